@@ -28,7 +28,8 @@ void LivenessCheck::begin(const kv::Client& client, const kv::ClientConfig& conf
                           NodeBits data_sites, Ctx& ctx) {
   if (client.self.value != config.servers) return;
   sites = data_sites;
-  poll_sequence = last_try = client.incarnation * kv::kPerIncarnation + config.share(0) + 1;
+  poll_sequence = last_try =
+      client.incarnation * kv::kPerIncarnation + std::max(config.share(0), client.issued) + 1;
   ctx.fact_urgent(LivenessCheckBegan{sites});  // a restarted client may still wait for its disk
   poll(ctx);
 }
@@ -122,6 +123,16 @@ void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
   if (lane == LivenessCheck::kTimerKey) return liveness_check.on_timer(ctx);
   kv::Client::Ctx inner(ctx);
   kv::Client::on_timer(timer, lane, inner);
+}
+
+void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  kv::Client::Ctx inner(ctx);
+  kv::Client::on_action(call, inner);
+}
+
+void Client::on_action_timeout(Ctx& ctx) {
+  kv::Client::Ctx inner(ctx);
+  kv::Client::on_action_timeout(inner);
 }
 
 void Client::on_liveness_phase(Ctx& ctx) {

@@ -64,6 +64,8 @@ struct Client : kv::Client {
   void on(const kv::Reply& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t lane, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
 };
 
 }  // namespace ordain::commit

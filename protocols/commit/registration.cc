@@ -6,6 +6,7 @@
 #include "protocols/commit/properties/goals.h"
 #include "protocols/commit/properties/healing.h"
 #include "protocols/commit/tell.h"
+#include "sim/scenario/actions.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 
@@ -49,6 +50,18 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
   return out;
 }
 
+ActionSpec vote_no_action() {
+  const auto read = [](ActionReader& in) {
+    in.subject(in.argument());
+    return std::any();
+  };
+  return {.name = "vote_no",
+          .about = "makes a site vote no on its next transaction, unless it restarts first",
+          .example = R"({"vote_no": "n2"})",
+          .read = read,
+          .performer = Performer::subject};
+}
+
 }  // namespace
 
 // Each site holds data that no other has.
@@ -57,6 +70,7 @@ Protocol family() { return family(all_sites); }
 Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   Protocol out;
   out.workloads = kv::transaction_workloads();
+  add_action(out.actions, vote_no_action());
   out.properties = properties(core);
   out.facts = fact_types<WorkBegan, RolledBack, LockAwaited, VotesRequested, Voted, Suspected,
                          Decided, InDoubt, DoubtEnded, Recovered, Halted, LivenessCheckBegan,

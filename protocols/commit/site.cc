@@ -52,6 +52,17 @@ bool reads_without_locks(const Transaction& parts, const SiteConfig& config) {
                      [](const TransactionPart& part) { return part.kind == PartKind::read; });
 }
 
+void Site::encode(Encoder& out) const {
+  for_each_field(*this, [&](std::string_view name, const auto& field) {
+    if (name != "votes_no" || votes_no) ordain::encode(out, field);
+  });
+}
+
+void Site::on_action(Ctx ctx) {
+  votes_no = true;
+  finish_action(ctx);
+}
+
 void Site::begin_life(const Durable& disk, DtLog& log) {
   const auto* last = disk.find<LifeRecord>(Area::incarnation);
   if (last != nullptr) {

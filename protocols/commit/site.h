@@ -26,6 +26,7 @@
 #include "protocols/commit/versions.h"
 #include "protocols/kv/apps/registers.h"
 #include "protocols/kv/command.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 
 namespace ordain::commit {
@@ -101,12 +102,17 @@ struct Site {
   Placement placement;
   KeyRange arriving;
   Versions versions;
+  bool votes_no = false;  // on the next transaction that it could prepare, as a story has asked
   BOOST_DESCRIBE_CLASS(Site, (),
                        (self, incarnation, seen, coordinated, values, locks, shares, fates,
-                        placement, arriving, versions),
+                        placement, arriving, versions, votes_no),
                        (), ())
 
+  // Adds `votes_no` only if it is set, so that it changes no other digest.
+  void encode(Encoder& out) const;
+
   // --- a server hands these on
+  void on_action(Ctx ctx);  // vote_no
   void on(const kv::Request& request, NodeId client, Ctx ctx);
   void on(const Execute& work, NodeId coordinator, Ctx ctx);
   void on(const RollBack& message, NodeId coordinator, Ctx ctx);
@@ -127,6 +133,8 @@ struct Site {
   // Whether it can carry out its part, and promises to: the share is then prepared. Not if it does
   // not know the transaction, or another of its lives did the work.
   Vote prepare(Txn txn, uint64_t incarnation, Ctx ctx);
+  // Returns the reason that a no from the next prepare() will have.
+  Reason objection() const { return votes_no ? Reason::refused : Reason::forgotten; }
   // Whether it has not voted for another attempt that may still commit, nor given this one up.
   bool may_vote(Txn txn) const;
   // Nothing, if it has neither voted for this attempt nor for a later one.

@@ -1,6 +1,7 @@
 // A participant: strict two-phase locking (BHG 3.2), with writes that nobody sees before the
 // transaction has committed.
 #include <algorithm>
+#include <utility>
 
 #include "protocols/commit/site.h"
 
@@ -184,8 +185,8 @@ void Site::list_locks(Ctx ctx) const {
 
 Vote Site::prepare(Txn txn, uint64_t life, Ctx ctx) {
   const auto share = shares.find(txn);
-  const bool able =
-      may_vote(txn) && share != shares.end() && share->second.done && life == incarnation;
+  const bool able = may_vote(txn) && share != shares.end() && share->second.done &&
+                    life == incarnation && !std::exchange(votes_no, false);
   note(txn, able ? Standing::uncertain : Standing::aborted);
   if (!able) return Vote::no;
   share->second.prepared = true;

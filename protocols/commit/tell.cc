@@ -21,7 +21,7 @@ std::string why(Reason reason) {
     case Reason::silent:
       return ": timeout";
     case Reason::forgotten:
-      return ": a participant lost its work";
+      return ": a participant voted no";
     case Reason::interrupted:
       return ": its coordinator crashed";
     case Reason::done_before:

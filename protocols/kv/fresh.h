@@ -39,4 +39,7 @@ inline Duration fresh_timeout(Duration configured, Duration longest, uint32_t at
   return out;
 }
 
+// Added to the values that a client generates, so that they differ from the numbers in a story.
+inline constexpr int64_t kValuesBesideStory = 987'654'000'000;
+
 }  // namespace ordain::kv

@@ -1,5 +1,7 @@
 #include "protocols/paxos/client.h"
 
+#include "sim/base/strings.h"
+
 namespace ordain::paxos {
 namespace {
 
@@ -32,6 +34,7 @@ void Client::on_start(Ctx& ctx) {
 }
 
 void Client::on_timer(Timer timer, Ctx& ctx) {
+  if (timer == Timer::resend) return ask(ctx, fresh == kv::Fresh::none ? timer : Timer::retry);
   timer == Timer::think ? propose(ctx) : try_again(ctx);
 }
 
@@ -64,27 +67,44 @@ void Client::propose(Ctx& ctx) {
   const auto& config = ctx.config();
   ++issued;
   proposed = static_cast<Value>(sequence() * config.clients - (self.value - config.servers));
+  if (config.story_clients > 0) proposed += kv::kValuesBesideStory;
   attempts = 0;
   ctx.operation(proposal(OpPhase::invoke));
   ask(ctx);
 }
 
-void Client::ask(Ctx& ctx) {
+void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  ++issued;
+  proposed = call.as<Value>();
+  attempts = 0;
+  if (call.to.valid()) server = call.to;
+  ctx.operation(proposal(OpPhase::invoke));
+  ask(ctx, call.to.valid() ? Timer::resend : Timer::retry);
+}
+
+void Client::on_action_timeout(Ctx& ctx) {
+  if (proposed != kNoValue) end(OpPhase::indeterminate, ctx);
+}
+
+void Client::ask(Ctx& ctx, Timer next) {
   const auto& config = ctx.config();
   ++attempts;
   const Propose request{proposed, self};
-  if (config.asks_all) {
+  if (config.asks_all && next != Timer::resend) {
     ctx.broadcast(request);
   } else {
     ctx.send(server, request);
   }
-  ctx.set_timer(Timer::retry, timeout(config));
+  ctx.set_timer(next, timeout(config));
 }
 
-void Client::on(const Decided& answer, NodeId, Ctx& ctx) {
+void Client::on(const Decided& answer, NodeId from, Ctx& ctx) {
   if (proposed == kNoValue) return;  // a second answer
-  if (answer.value == proposed) return end(OpPhase::ok, ctx);
-  ctx.operation(proposal(OpPhase::failed));
+  finish_action(ctx, {.values = {answer.value}, .server = from});
+  const bool is_chosen = answer.value == proposed;
+  if (is_chosen && !is_listed(proposed, ctx.config().repeated)) return end(OpPhase::ok, ctx);
+  // Only one of several equal proposals took effect, and the response does not say which.
+  ctx.operation(proposal(is_chosen ? OpPhase::indeterminate : OpPhase::failed));
   ctx.operation(reading(answer.value, OpPhase::invoke));
   ctx.operation(reading(answer.value, OpPhase::ok));
   rest(ctx);
@@ -94,7 +114,8 @@ void Client::try_again(Ctx& ctx) {
   const auto& config = ctx.config();
   if (proposed == kNoValue) return;
   server = NodeId((server.value + 1) % config.asked);
-  const bool gives_up = attempts >= config.attempts && !kv::is_issued(fresh);
+  const bool gives_up =
+      attempts >= config.attempts && !kv::is_issued(fresh) && !config.is_story_client(self);
   if (gives_up) return end(OpPhase::indeterminate, ctx);
   ask(ctx);
 }
@@ -107,6 +128,7 @@ void Client::end(OpPhase phase, Ctx& ctx) {
 void Client::rest(Ctx& ctx) {
   proposed = kNoValue;
   ctx.cancel_timer(Timer::retry);
+  if (ctx.config().is_story_client(self)) ctx.cancel_timer(Timer::resend);
   think(ctx);
 }
 

@@ -16,12 +16,14 @@
 #include "protocols/kv/fresh.h"
 #include "protocols/paxos/client_config.h"
 #include "protocols/paxos/messages.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 
 namespace ordain::paxos {
 
-BOOST_DEFINE_FIXED_ENUM_CLASS(ClientTimer, uint8_t, think, retry)
+// A story's proposal is retried without limit: on the next server, or on the one that it names.
+BOOST_DEFINE_FIXED_ENUM_CLASS(ClientTimer, uint8_t, think, retry, resend)
 BOOST_DEFINE_FIXED_ENUM_CLASS(ClientPick, uint8_t, think_time, incarnation)
 BOOST_DEFINE_FIXED_ENUM_CLASS(ClientArea, uint8_t, incarnation)
 
@@ -58,12 +60,14 @@ struct Client {
   void on(const Decided& answer, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
 
  private:
   Duration timeout(const Config& config) const;
   void think(Ctx& ctx);
   void propose(Ctx& ctx);
-  void ask(Ctx& ctx);
+  void ask(Ctx& ctx, Timer next = Timer::retry);
   void try_again(Ctx& ctx);
   void end(OpPhase phase, Ctx& ctx);
   void rest(Ctx& ctx);

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
+#include "sim/base/id.h"
 #include "sim/base/time.h"
 
 namespace ordain::paxos {
@@ -24,11 +26,18 @@ struct ClientConfig {
   Duration timeout = milliseconds(300);  // of one try
   uint32_t attempts = 20;                // before a proposal is given up
 
-  bool checks_liveness = true;  // issues fresh operations after healing (protocols/kv/fresh.h)
+  bool checks_liveness = true;      // issues fresh operations after healing (protocols/kv/fresh.h)
+  uint32_t story_clients = 0;       // the last ones, which issue only the operations of a story
+  std::vector<int64_t> repeated{};  // the values that may be proposed more than once
 
+  bool is_story_client(NodeId node) const {
+    return story_clients > 0 && node.value + story_clients >= servers + clients;
+  }
   // Proposals are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {
-    return operations / clients + (client < operations % clients ? 1 : 0);
+    const uint32_t sharing = clients - story_clients;
+    if (client >= sharing) return 0;
+    return operations / sharing + (client < operations % sharing ? 1 : 0);
   }
 };
 

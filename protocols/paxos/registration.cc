@@ -1,6 +1,10 @@
 #include "protocols/paxos/registration.h"
 
+#include <set>
+
 #include "protocols/paxos/properties/all.h"
+#include "protocols/paxos/vote.h"
+#include "sim/scenario/actions.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 
@@ -22,6 +26,21 @@ std::vector<WorkloadEntry> propose_workloads() {
   return {{"propose", "each proposal is a compare-and-set from 0 on a write-once register", table}};
 }
 
+void add_propose_action(Protocol& protocol) {
+  const auto read = [](ActionReader& in) {
+    const size_t before = in.reading().count();
+    const Value value = in.value(in.argument());
+    if (value == kNoValue && in.reading().count() == before)
+      in.expected(in.argument(), "a word, or a number other than 0");
+    return value;
+  };
+  add_action(protocol.actions, {.name = "propose",
+                                .about = "proposes a value, and returns the chosen one",
+                                .example = R"({"propose": "red", "to": "n1", "expect": "red"})",
+                                .read = read,
+                                .returns = ActionReturns::values});
+}
+
 ClientConfig client_config(const ClusterPlan& plan) {
   ClientConfig config;
   if (plan.workload_config) {
@@ -30,6 +49,12 @@ ClientConfig client_config(const ClusterPlan& plan) {
   config.servers = plan.servers;
   config.clients = plan.clients;
   config.operations = plan.operations;
+  config.story_clients = plan.story_clients;
+  std::set<Value> proposed;
+  for (const ActionCall& call : story_calls(plan)) {
+    const Value value = call.as<Value>();
+    if (!proposed.insert(value).second) config.repeated.push_back(value);
+  }
   config.checks_liveness = !plan.rules().has(quirk::liveness_without_requests);
   return config;
 }

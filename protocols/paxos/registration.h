@@ -52,6 +52,7 @@ uint32_t larger_quorum(const ClusterPlan& plan) {
 
 // The workload of clients that propose values.
 std::vector<WorkloadEntry> propose_workloads();
+void add_propose_action(Protocol& protocol);
 ClientConfig client_config(const ClusterPlan& plan);
 
 // The properties of single-decree Paxos and Fast Paxos.

@@ -51,6 +51,7 @@ struct AdminStep {
   uint32_t times = 1;      // so often in a row; 0: for ever
   uint32_t attempts = 30;  // before it is given up
   bool wait = true;        // for its end, before the next is asked for
+  bool in_story = false;   // a story's entry begins it, and not the schedule
 };
 
 }  // namespace ordain::raft

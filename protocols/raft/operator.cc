@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "protocols/raft/actions.h"
 #include "protocols/raft/facts.h"
 
 namespace ordain::raft {
@@ -52,7 +53,7 @@ const char* admin_warning(AdminOutcome outcome) {
 
 std::vector<Problem> unused_admin_steps(const std::vector<AdminStep>& steps,
                                         const std::vector<FactEvent>& facts, size_t limit) {
-  if (steps.empty()) return {};
+  if (steps.empty() || steps.front().in_story) return {};
   for (const FactType* type : fact_types<AdminAsked, TransferBegan, ConfigAppended>()) {
     const auto is = [&](const FactEvent& event) { return event.fact.type == type; };
     if (static_cast<size_t>(std::count_if(facts.begin(), facts.end(), is)) >= limit) return {};
@@ -116,7 +117,7 @@ void Operator::on_timer(Timer timer, Ctx& ctx) {
 
 void Operator::wait(Ctx& ctx) {
   const auto& config = ctx.config();
-  if (step == config.steps.size()) return;
+  if (step == config.steps.size() || config.steps[step].in_story) return;
   const AdminStep& next = config.steps[step];
   ctx.set_timer(Timer::wait, ctx.pick(Pick::wait_time, next.after_low, next.after_high));
 }
@@ -128,11 +129,24 @@ void Operator::begin(Ctx& ctx) {
   if (request.servers.empty()) {
     request.servers = {NodeId(static_cast<uint32_t>(ctx.pick(Pick::server, config.servers)))};
   }
+  submit(std::move(request), now.attempts, now.wait, ctx);
+  if (!now.wait) go_on(ctx);
+}
+
+void Operator::on_action(const ActionCall& call, Ctx& ctx) {
+  const AdminStep wanted = story_step(kv::member_request(call));
+  submit({++asked, wanted.command, wanted.servers}, UINT32_MAX, false, ctx);
+}
+
+void Operator::on_action_timeout(Ctx& ctx) {
+  if (!asking.empty()) end(asking.size() - 1, false, ctx);
+}
+
+void Operator::submit(AdminRequest request, uint32_t attempts, bool awaited, Ctx& ctx) {
   ctx.fact(AdminAsked{request.number, request.command, request.servers.front()});
   ctx.send(server, request);
-  if (asking.empty()) ctx.set_timer(Timer::retry, config.timeout);
-  asking.push_back({std::move(request), 1, now.attempts, now.wait, server, false});
-  if (!now.wait) go_on(ctx);
+  if (asking.empty()) ctx.set_timer(Timer::retry, ctx.config().timeout);
+  asking.push_back({std::move(request), 1, attempts, awaited, server, false});
 }
 
 void Operator::on(const AdminReply& reply, NodeId from, Ctx& ctx) {
@@ -143,7 +157,8 @@ void Operator::on(const AdminReply& reply, NodeId from, Ctx& ctx) {
   switch (reply.status) {
     case AdminStatus::done:
       server = from;
-      return end(place, true, ctx);
+      end(place, true, ctx);
+      return finish_action(ctx, {.server = from});
     case AdminStatus::redirect:
       if (!reply.leader.valid() || reply.leader == from || now.followed) return;
       now.followed = true;

@@ -1,5 +1,5 @@
 // The operator: one more node, after the clients, that works off the scenario's schedule of
-// administrative commands ("admin" in Raft's configuration). There is none without a schedule.
+// administrative commands ("admin" in Raft's configuration). It also makes a story's requests.
 //
 // It asks the server that answered last, follows a redirect's hint at once, once a try, and asks
 // the next server after a timeout. A command that is not done after so many tries is given up.
@@ -16,6 +16,7 @@
 #include "protocols/raft/admin.h"
 #include "protocols/raft/config.h"
 #include "sim/base/error.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 
 namespace ordain::raft {
@@ -71,10 +72,13 @@ struct Operator {
   void on(const AdminReply& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
 
  private:
   void wait(Ctx& ctx);
   void begin(Ctx& ctx);
+  void submit(AdminRequest request, uint32_t attempts, bool awaited, Ctx& ctx);
   void go_on(Ctx& ctx);
   void try_again(Ctx& ctx);
   void end(size_t place, bool done, Ctx& ctx);

@@ -4,6 +4,7 @@
 
 #include "protocols/kv/client.h"
 #include "protocols/kv/registration.h"
+#include "protocols/raft/actions.h"
 #include "protocols/raft/facts.h"
 #include "protocols/raft/operator.h"
 #include "protocols/raft/properties/all.h"
@@ -127,7 +128,7 @@ std::shared_ptr<const AnyTable> config_table() {
               "log compaction (section 7; thesis, chapter 5)")
       .object("membership", &Config::membership, membership_table(),
               "the initial voters and the rules for membership changes (section 6; thesis, chapter "
-              "4); request changes in \"admin\"")
+              "4); request changes in \"events\"")
       .field("batch_delay", &Config::batch_delay,
              "how long a leader batches commands before it sends them; 0: no batching delay")
       .at_least(Duration{})
@@ -156,9 +157,11 @@ std::shared_ptr<const AnyTable> config_table() {
               "availability requirements that are checked during the safety phase")
       .objects("admin", &Config::admin, admin_table(),
                "requests that an operator (an extra node after the clients) sends to the leader, "
-               "in order, retrying each until it completes")
+               "in order, retrying each until it completes; replaced by `events`, except for "
+               "random schedules")
       .objects("requests", &Config::requests, request_table(),
-               "writes that an extra client sends; each follows one redirect and is not retried")
+               "writes that an extra client sends; each follows one redirect and is not retried; "
+               "replaced by `events`")
       .share();
 }
 
@@ -166,6 +169,10 @@ const Config& config_of(const ClusterPlan& plan) { return plan.config_as<Config>
 
 void check_admin(const ClusterPlan& plan, std::vector<Problem>& problems) {
   const Config& config = config_of(plan);
+  if (!config.admin.empty() && config.admin.back().in_story) {
+    if (!config.admin.front().in_story) problems.push_back(kv::competing_schedule("admin"));
+    return;
+  }
   for (size_t i = 0; i < config.admin.size(); ++i) {
     const AdminStep& step = config.admin[i];
     const std::string place = "/admin/" + std::to_string(i) + "/servers";
@@ -284,6 +291,9 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   add_nodes<kv::Client>(clients, plan.clients, out);
   add_nodes<Operator>(schedule, schedule.steps.empty() ? 0 : 1, out);
   add_nodes<Submitter>(script, script.requests.empty() ? 0 : 1, out);
+  // A story's operator must be the last node.
+  if (!script.requests.empty() && !kv::member_requests(plan).empty())
+    std::swap(out.back(), out[out.size() - 2]);
   return out;
 }
 
@@ -313,6 +323,7 @@ void register_protocol(Registry& registry) {
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");
   kv::add_machine(raft, "raft");
+  add_operator_actions(raft);
   kv::declare_executed(raft, kFactType<Applied>);
   add_probes(probes(), raft.properties);
   raft.facts = fact_types<TermAdvanced, BecameCandidate, AskedForPreVotes, PreVoteGranted, Voted,

@@ -21,6 +21,8 @@ Protocol role(const Registry& registry, std::string name, std::string about,
   out.name = std::move(name);
   out.about = std::move(about);
   out.workloads.clear();
+  out.actions.clear();
+  out.config_for_story = nullptr;
   out.mutants.clear();
   out.servers_differ = nullptr;
   out.role_only = true;

@@ -18,10 +18,11 @@ using commit::Voted;
 void Server::handle(const Prepare& request, NodeId coordinator, Ctx& ctx) {
   const Txn txn = request.txn;
   const Roster roster{coordinator, request.participants};
-  if (doubts.count(txn) > 0) return vote(txn, roster, Vote::yes, ctx);
+  if (doubts.count(txn) > 0) return vote(txn, roster, Vote::yes, Reason::none, ctx);
   const Party* self = find(request.participants, site.self);
   const bool same_life = self != nullptr && self->incarnation == site.incarnation;
   if (!same_life || site.standing_of(txn)) return;
+  const Reason objection = site.objection();
   const Vote able = site.prepare(txn, self->incarnation, ctx);
   if (able == Vote::yes) {
     const Payload& writes = site.shares.at(txn).writes;
@@ -29,15 +30,15 @@ void Server::handle(const Prepare& request, NodeId coordinator, Ctx& ctx) {
     doubts[txn] = {roster, ctx.now(), false};
     wait_for_decision(txn, roster, ctx);
   }
-  vote(txn, roster, able, ctx);
+  vote(txn, roster, able, objection, ctx);
   if (able == Vote::no) ctx.fact(Decided{txn, Outcome::abort, Reason::forgotten});
   if (able != Vote::yes)  // it has no part in what follows
     site.finish(txn, able == Vote::no ? Outcome::abort : Outcome::commit, ctx);
 }
 
 // To as many acceptors as it takes; the others are asked only if one of these is silent.
-void Server::vote(Txn txn, const Roster& roster, Vote vote, Ctx& ctx) {
-  ctx.fact(Voted{txn, vote, vote == Vote::no ? Reason::forgotten : Reason::none});
+void Server::vote(Txn txn, const Roster& roster, Vote vote, Reason objection, Ctx& ctx) {
+  ctx.fact(Voted{txn, vote, vote == Vote::no ? objection : Reason::none});
   send_to_acceptors(Payload::make(VoteCast{txn, roster, vote}), roster.coordinator,
                     ctx.config().quorum(), ctx);
 }

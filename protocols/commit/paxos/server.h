@@ -84,6 +84,7 @@ struct Server {
   static Server recover(const Config& config, NodeId id, const Durable& disk);
 
   void on_start(Ctx& ctx);
+  void on_action(const ActionCall&, Ctx& ctx) { site.on_action(ctx); }
   void on_timer(Timer timer, uint64_t txn, Ctx& ctx);
   template <class M>
   void on(const M& message, NodeId from, Ctx& ctx) {
@@ -110,7 +111,7 @@ struct Server {
 
   // participant.cc
   void handle(const Prepare& request, NodeId coordinator, Ctx& ctx);
-  void vote(Txn txn, const Roster& roster, Vote vote, Ctx& ctx);
+  void vote(Txn txn, const Roster& roster, Vote vote, Reason objection, Ctx& ctx);
   void handle(const Decision& decision, NodeId from, Ctx& ctx);
   void end_doubt(Txn txn, Outcome outcome, Ctx& ctx);
 

@@ -22,6 +22,7 @@ void Server::handle(const VoteRequest& request, NodeId coordinator, Ctx& ctx) {
   }
   const Party* self = find(request.participants, site.self);
   if (self == nullptr) return;
+  const Reason objection = site.objection();
   const bool able = site.prepare(txn, self->incarnation, ctx) != Vote::no;
   const Vote vote = able ? Vote::yes : Vote::no;
   if (able) {
@@ -31,7 +32,7 @@ void Server::handle(const VoteRequest& request, NodeId coordinator, Ctx& ctx) {
     doubts[txn] = {request.participants, uncertain, ctx.now(), false, false, {}};
     wait_for_word(txn, ctx);
   }
-  ctx.fact(Voted{txn, vote, able ? Reason::none : Reason::forgotten});
+  ctx.fact(Voted{txn, vote, able ? Reason::none : objection});
   if (!able) learn(txn, Outcome::abort, Reason::forgotten, ctx);
   ctx.send(coordinator, VoteCast{txn, vote});
 }

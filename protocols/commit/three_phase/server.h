@@ -79,6 +79,7 @@ struct Server {
   static Server recover(const Config& config, NodeId id, const Durable& disk);
 
   void on_start(Ctx& ctx);
+  void on_action(const ActionCall&, Ctx& ctx) { site.on_action(ctx); }
   void on_timer(Timer timer, uint64_t txn, Ctx& ctx);
   template <class M>
   void on(const M& message, NodeId from, Ctx& ctx) {

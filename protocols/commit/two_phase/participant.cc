@@ -22,6 +22,7 @@ void Server::handle(const Prepare& request, NodeId coordinator, Ctx& ctx) {
   if (site.standing_of(txn) == Standing::committed) return;  // a late copy
   const Party* self = find(request.participants, site.self);
   if (self == nullptr) return;
+  const Reason objection = site.objection();
   const Vote able = site.prepare(txn, self->incarnation, ctx);
   if (able == Vote::yes) {
     commit::Share& share = site.shares.at(txn);
@@ -30,7 +31,7 @@ void Server::handle(const Prepare& request, NodeId coordinator, Ctx& ctx) {
     doubts[txn] = {coordinator, request.participants, ctx.now(), false};
     ctx.set_timer(Timer::decision, ctx.config().decision_timeout, txn.value);
   }
-  ctx.fact(Voted{txn, able, able == Vote::no ? Reason::forgotten : Reason::none});
+  ctx.fact(Voted{txn, able, able == Vote::no ? objection : Reason::none});
   vote(txn, able, coordinator, ctx);
   if (able == Vote::no && self->writes) ctx.fact(Decided{txn, Outcome::abort, Reason::forgotten});
   if (able == Vote::read_only && ctx.config().broken(Mutant::reader_keeps_locks)) return;

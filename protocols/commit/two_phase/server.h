@@ -61,6 +61,7 @@ struct Server {
   static Server recover(const Config& config, NodeId id, const Durable& disk);
 
   void on_start(Ctx& ctx);
+  void on_action(const ActionCall&, Ctx& ctx) { site.on_action(ctx); }
   void on_timer(Timer timer, uint64_t txn, Ctx& ctx);
   // For a server that has this one in it (protocols/sharding/store): after a crash, a record of the
   // log; and the coordinator's request, once it has a timestamp for the transaction.

@@ -64,8 +64,12 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 }
 
 paxos::Setting setting_of(const ClusterPlan& plan) {
-  return {plan.servers, plan.clients, plan.operations, plan.servers,
-          paxos::planned_quorums<Config>(plan)};
+  return {plan.servers,
+          plan.clients,
+          plan.operations,
+          plan.servers,
+          paxos::planned_quorums<Config>(plan),
+          plan.story_clients};
 }
 
 }  // namespace
@@ -79,6 +83,7 @@ void register_protocol(Registry& registry) {
   fast.config = config_table();
   fast.cluster_settings = {"q1", "q2", "fast_quorum", "fast", "coordinated", "teaching"};
   fast.workloads = paxos::propose_workloads();
+  paxos::add_propose_action(fast);
   fast.properties = paxos::property_entries(setting_of);
   add_probes(paxos::fast_probes(), fast.properties);
   fast.mutants = mutant_entries(mutants(), "fast_paxos");

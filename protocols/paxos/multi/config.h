@@ -60,8 +60,10 @@ struct Config : Planted<Mutant> {
   kv::MutantSet machine_mutants;  // planted in the state machine
   bool before_0_8 = false;        // ClusterPlan's
   EngineRules stored_rules{};
+  bool story_reconfigures = false;
   EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
+  bool reconfigures() const { return story_reconfigures || !reconfigure.empty(); }
   bool collects() const { return batch_delay > Duration{}; }
   bool leases() const { return reads == Reads::lease || reads == Reads::local; }
   // Reads the clock that times heartbeats. A lease needs one that never jumps.

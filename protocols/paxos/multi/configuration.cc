@@ -42,6 +42,25 @@ void Server::reconfigure(uint64_t number, Ctx& ctx) {
   collect(Payload::make(Reconfiguration{number, NodeBits::of(change.members)}), ctx);
 }
 
+void Server::on(const AdminRequest& request, NodeId from, Ctx& ctx) {
+  if (request.leader.valid()) favour(request.leader, ctx);
+  if (role != Role::leader || (request.leader.valid() && request.leader != self)) return;
+  const Configuration& latest = configurations.back();
+  if (slot_out < latest.from || slot_out <= reported_to) return;
+  const NodeBits wanted{(latest.members.bits | request.join.bits) & ~request.leave.bits};
+  if (wanted == latest.members) return ctx.send(from, AdminReply{request.number});
+  if (!wanted.empty()) collect(Payload::make(Reconfiguration{configurations.size(), wanted}), ctx);
+}
+
+// Any member can take over with a higher ballot, once the old leader's lease has expired.
+void Server::favour(NodeId leader, Ctx& ctx) {
+  if (!configurations.back().members.has(leader)) return;
+  if (leader == self && role == Role::follower) spawn_scout(ctx);
+  if (leader == self || role != Role::leader || !ctx.config().leases()) return;
+  stand_down(ctx);
+  restart_election_timer(ctx);
+}
+
 void Server::execute(const Reconfiguration& change, uint64_t slot, Ctx& ctx) {
   const auto& config = ctx.config();
   if (change.number != configurations.size()) return;  // done before

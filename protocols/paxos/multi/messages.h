@@ -145,6 +145,19 @@ struct RebuildReply {
   BOOST_DESCRIBE_CLASS(RebuildReply, (), (nonce, asked, life, rebuilding, report), (), ())
 };
 
+// --- the operator names the state that it wants, and a leader replies once that holds (operator.h)
+struct AdminRequest {
+  uint64_t number = 0;
+  NodeBits join{};
+  NodeBits leave{};
+  NodeId leader{};
+  BOOST_DESCRIBE_CLASS(AdminRequest, (), (number, join, leave, leader), (), ())
+};
+struct AdminReply {
+  uint64_t number = 0;
+  BOOST_DESCRIBE_CLASS(AdminReply, (), (number), (), ())
+};
+
 // What the disk keeps of an acceptor beside its journal of accepted pvalues and the snapshot.
 struct AcceptorState {
   Ballot promised;

@@ -25,7 +25,7 @@ std::string_view needs_quorum_reads(const Config& config, const MutantSetting& s
                                        : "";
 }
 std::string_view needs_a_change(const Config& config, const MutantSetting&) {
-  if (config.reconfigure.empty()) return "the configuration must change: set reconfigure";
+  if (!config.reconfigures()) return "the configuration must change: set reconfigure";
   return config.inflight < 2 ? "slots must be in flight: set inflight to 2 or more" : "";
 }
 std::string_view needs_snapshots(const Config& config, const MutantSetting& setting) {

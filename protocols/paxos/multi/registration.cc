@@ -1,8 +1,10 @@
 #include "protocols/paxos/multi/registration.h"
 
 #include "protocols/kv/client.h"
+#include "protocols/kv/membership.h"
 #include "protocols/kv/registration.h"
 #include "protocols/paxos/multi/facts.h"
+#include "protocols/paxos/multi/operator.h"
 #include "protocols/paxos/multi/properties/all.h"
 #include "protocols/paxos/multi/properties/probes.h"
 #include "protocols/paxos/multi/server.h"
@@ -79,7 +81,7 @@ std::shared_ptr<const AnyTable> config_table() {
              "the members of the initial configuration; the other servers are non-voting replicas. "
              "Default: all servers")
       .objects("reconfigure", &Config::reconfigure, change_table(),
-               "configuration changes, in order")
+               "configuration changes, in order; replaced by `events`")
       .share();
 }
 
@@ -104,6 +106,8 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
     out.push_back({"/lease", "a lease must be longer than the heartbeat interval",
                    "above " + format_duration(config.heartbeat), ""});
   }
+  if (config.story_reconfigures && !config.reconfigure.empty())
+    out.push_back(kv::competing_schedule("reconfigure"));
   if (names_a_stranger(config.members, plan)) {
     out.push_back({"/members", "only servers can be members of a configuration", "servers", ""});
   }
@@ -126,7 +130,27 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
   add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);
+  if (!kv::member_requests(plan).empty()) add_nodes<Operator>(config_of(plan), 1, out);
   return out;
+}
+
+std::shared_ptr<const void> config_for_story(const ClusterPlan& plan) {
+  Config config = config_of(plan);
+  if (config.members.empty()) config.members = kv::initial_members(plan);
+  for (const kv::MemberRequest& request : kv::member_requests(plan)) {
+    if (request.change != kv::MemberChange::transfer) config.story_reconfigures = true;
+  }
+  return std::make_shared<const Config>(std::move(config));
+}
+
+void add_operator_actions(Protocol& protocol) {
+  const auto add = [&](kv::MemberChange change, const char* about) {
+    add_action(protocol.actions, kv::member_action(change, about));
+  };
+  add(kv::MemberChange::join, "adds a server, or a list of servers, to the configuration");
+  add(kv::MemberChange::leave, "removes a server, or a list of servers, from the configuration");
+  add(kv::MemberChange::transfer, "makes a server take over as the leader");
+  protocol.config_for_story = config_for_story;
 }
 
 Setting setting_of(const ClusterPlan& plan) {
@@ -173,6 +197,7 @@ void register_protocol(Registry& registry) {
   add_properties(properties(), setting_of, multi.properties);
   multi.mutants = own_mutants();
   kv::add_machine(multi, "multi_paxos");
+  add_operator_actions(multi);
   kv::declare_executed(multi, kFactType<Applied>);
   add_probes(probes(), multi.properties);
   multi.facts =
@@ -190,7 +215,7 @@ void register_protocol(Registry& registry) {
     const auto& config = plan.config_as<Config>();
     if (config.leases()) tolerance.clock_drift = false;
     // A minority of the servers can be a majority of the members.
-    if (!config.reconfigure.empty() || !config.members.empty()) tolerance.bit_rot = false;
+    if (config.reconfigures() || !config.members.empty()) tolerance.bit_rot = false;
   };
   registry.add(std::move(multi));
 }

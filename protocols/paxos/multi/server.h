@@ -102,7 +102,7 @@ struct Server {
   using Config = multi_paxos::Config;
   using Messages = std::variant<Accept, Acceptance, kv::Request, Heartbeat, HeartbeatReply, Prepare,
                                 Promise, Nack, CatchUp, Decisions, Snapshot, Rebuild, RebuildReply,
-                                TransferCheck, TransferCheckReply>;
+                                TransferCheck, TransferCheckReply, AdminRequest>;
   using Timer = ServerTimer;
   using Pick = ServerPick;
   using Area = ServerArea;
@@ -183,6 +183,7 @@ struct Server {
   void on(const TransferCheckReply& reply, NodeId from, Ctx& ctx);
   void on(const Rebuild& request, NodeId from, Ctx& ctx);
   void on(const RebuildReply& reply, NodeId from, Ctx& ctx);
+  void on(const AdminRequest& request, NodeId from, Ctx& ctx);
   void on(const kv::Request& request, NodeId client, Ctx& ctx);
 
  private:
@@ -260,6 +261,7 @@ struct Server {
   bool is_quorum(const Voters& voters, uint64_t slot) const;
   bool is_quorum_from(const Voters& voters, uint64_t slot) const;
   bool is_member(uint64_t slot) const;
+  void favour(NodeId leader, Ctx& ctx);
   void reconfigure(uint64_t number, Ctx& ctx);
   void execute(const Reconfiguration& change, uint64_t slot, Ctx& ctx);
   void retire_if_left_out(Ctx& ctx);

@@ -34,6 +34,7 @@ kv::ClientConfig client_config(const Setting& setting) {
   kv::ClientConfig config;
   config.servers = setting.servers;
   config.clients = setting.clients;
+  config.story_clients = setting.story_clients;
   config.operations = setting.operations;
   return config;
 }

@@ -11,6 +11,7 @@ struct Setting {
   uint64_t operations = 0;
   uint32_t learners = 0;  // the first so many servers
   Quorums quorums;
+  uint32_t story_clients = 0;
 };
 
 }  // namespace ordain::paxos

@@ -84,7 +84,8 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 
 Setting setting_of(const ClusterPlan& plan) {
   const Config config = config_of<Config>(plan);
-  return {plan.servers, plan.clients, plan.operations, config.learner_count(), config.quorums()};
+  return {plan.servers,           plan.clients,     plan.operations,
+          config.learner_count(), config.quorums(), plan.story_clients};
 }
 
 }  // namespace
@@ -100,6 +101,7 @@ void register_protocol(Registry& registry) {
   paxos.cluster_settings = {"q1",       "q2",       "proposers",    "acceptors",
                             "learners", "teaching", "distinguished"};
   paxos.workloads = propose_workloads();
+  add_propose_action(paxos);
   paxos.properties = property_entries(setting_of);
   paxos.mutants = mutant_entries(mutants(), "paxos");
   paxos.facts = fact_types<BallotBegun, Promised, Refused, Proposed, Accepted, Learned, BackedOff,

@@ -1,5 +1,6 @@
 #include "protocols/sharding/ring/client.h"
 
+#include "protocols/kv/actions.h"
 #include "protocols/sharding/ring/facts.h"
 
 namespace ordain::ring_store {
@@ -23,6 +24,12 @@ Client Client::recover(const Config& config, NodeId id, const Durable& disk) {
       last == nullptr && disk.area(static_cast<uint8_t>(Area::incarnation)).single.value;
   client.incarnation = last == nullptr ? 0 : last->number + 1;
   return client;
+}
+
+void Client::encode(Encoder& out) const {
+  for_each_field(*this, [&](std::string_view name, const auto& field) {
+    if (name != "story" || story) ordain::encode(out, field);
+  });
 }
 
 void Client::on_start(Ctx& ctx) {
@@ -68,6 +75,7 @@ void Client::invoke(Ctx& ctx) {
   const Config& config = ctx.config();
   ++issued;
   operation = sequence() * config.clients - (self.value - config.servers);
+  if (config.story_clients > 0) operation += kv::kValuesBesideStory;
   const bool reads = kv::is_issued(fresh) ? fresh == kv::Fresh::read
                                           : config.reads.hit(ctx.pick(Pick::function, 0));
   function = reads ? Function::get : Function::put;
@@ -77,13 +85,30 @@ void Client::invoke(Ctx& ctx) {
   ask(ctx);
 }
 
+void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  const Config& config = ctx.config();
+  const auto& wanted = call.as<kv::StoryOperation>();
+  ++issued;
+  operation = sequence() * config.clients - (self.value - config.servers);
+  function = wanted.function;
+  key = wanted.key;
+  attempts = 0;
+  story = StoryRequest{wanted.value, call.to.valid()};
+  if (call.to.valid()) server = call.to;
+  ctx.operation(event(OpPhase::invoke));
+  ask(ctx);
+}
+
+void Client::on_action_timeout(Ctx& ctx) {
+  if (story) end(event(OpPhase::indeterminate), ctx);
+}
+
 void Client::ask(Ctx& ctx) {
   ++attempts;
   if (function == Function::get) {
     ctx.send(server, Get{operation, key});
   } else {
-    ctx.send(server,
-             Put{operation, key, static_cast<int64_t>(operation), seen[key], writer(), issued});
+    ctx.send(server, Put{operation, key, value(), seen[key], writer(), issued});
   }
   ctx.set_timer(Timer::retry, timeout(ctx.config()));
 }
@@ -91,29 +116,35 @@ void Client::ask(Ctx& ctx) {
 void Client::try_again(Ctx& ctx) {
   const Config& config = ctx.config();
   if (operation == 0) return;
+  if (story && story->pinned && fresh == kv::Fresh::none) return ask(ctx);
   server = NodeId((server.value + 1) % config.servers);
   const bool persists = config.checks_retries ? fresh != kv::Fresh::none : kv::is_issued(fresh);
-  const bool gives_up = attempts >= config.attempts && !persists;
+  const bool gives_up = attempts >= config.attempts && !persists && !story;
   if (gives_up) return end(event(OpPhase::indeterminate), ctx);
   ask(ctx);
 }
 
-void Client::on(const Got& got, NodeId, Ctx& ctx) {
+void Client::on(const Got& got, NodeId from, Ctx& ctx) {
   if (got.operation != operation) return;  // answered before, or given up
   OpEvent read = event(OpPhase::ok);
+  std::vector<int64_t> found;
   if (got.siblings) {
     for (const Version& version : got.siblings.as<Siblings>().versions) {
       seen[key].merge(version.clock);
       ctx.fact(Found{key, version.value});
+      if (story) found.push_back(version.value);
       read.has_value = true;
       read.value = version.value;
     }
   }
+  if (story) finish_action(ctx, {.values = found, .server = from});
   end(read, ctx);
 }
 
-void Client::on(const Stored& stored, NodeId, Ctx& ctx) {
-  if (stored.operation == operation) end(event(OpPhase::ok), ctx);
+void Client::on(const Stored& stored, NodeId from, Ctx& ctx) {
+  if (stored.operation != operation) return;
+  if (story) finish_action(ctx, {.server = from});
+  end(event(OpPhase::ok), ctx);
 }
 
 // A write that may have happened has been seen by who wrote it, too.
@@ -121,6 +152,7 @@ void Client::end(OpEvent event, Ctx& ctx) {
   ctx.operation(event);
   if (function == Function::put) seen[key].counts[writer()] = issued;
   operation = 0;
+  story.reset();
   ctx.cancel_timer(Timer::retry);
   think(ctx);
 }
@@ -132,11 +164,13 @@ OpEvent Client::event(OpPhase phase) const {
   out.number = sequence();
   out.key = key;
   out.fresh = kv::is_issued(fresh);
-  if (function == Function::put) out.value = static_cast<int64_t>(operation);
+  if (function == Function::put) out.value = value();
   return out;
 }
 
 uint64_t Client::sequence() const { return incarnation * kPerIncarnation + issued; }
+
+int64_t Client::value() const { return story ? story->value : static_cast<int64_t>(operation); }
 
 Writer Client::writer() const { return incarnation << 32 | self.value; }
 

@@ -11,11 +11,13 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <variant>
 
 #include "protocols/kv/fresh.h"
 #include "protocols/sharding/ring/client_config.h"
 #include "protocols/sharding/ring/messages.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 
@@ -28,6 +30,12 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(ClientArea, uint8_t, incarnation)
 struct Incarnation {
   uint64_t number = 0;
   BOOST_DESCRIBE_CLASS(Incarnation, (), (number), (), ())
+};
+
+struct StoryRequest {
+  int64_t value = 0;    // to write
+  bool pinned = false;  // retries go to the same server
+  BOOST_DESCRIBE_CLASS(StoryRequest, (), (value, pinned), (), ())
 };
 
 struct Client {
@@ -50,10 +58,14 @@ struct Client {
   uint64_t key = 0;
   uint32_t attempts = 0;
   kv::Fresh fresh = kv::Fresh::none;
+  std::optional<StoryRequest> story;  // of the current operation
   BOOST_DESCRIBE_CLASS(Client, (),
                        (self, server, incarnation, count_lost, issued, seen, operation, function,
-                        key, attempts, fresh),
+                        key, attempts, fresh, story),
                        (), ())
+
+  // Adds `story` only if it is set, so that it changes no other digest.
+  void encode(Encoder& out) const;
 
   Client(const Config& config, NodeId id);
   static Client recover(const Config& config, NodeId id, const Durable& disk);
@@ -63,6 +75,8 @@ struct Client {
   void on(const Stored& stored, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
 
  private:
   Duration timeout(const Config& config) const;
@@ -73,6 +87,7 @@ struct Client {
   void end(OpEvent event, Ctx& ctx);
   OpEvent event(OpPhase phase) const;
   uint64_t sequence() const;  // of the operation under way
+  int64_t value() const;      // that it writes
   Writer writer() const;
 };
 

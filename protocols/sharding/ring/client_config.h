@@ -24,10 +24,13 @@ struct ClientConfig {
 
   bool checks_liveness = true;  // issues fresh operations after healing (protocols/kv/fresh.h)
   bool checks_retries = true;   // and never gives up the operation that is in flight then
+  uint32_t story_clients = 0;   // the last ones, which issue only the operations of a story
 
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {
-    return operations / clients + (client < operations % clients ? 1 : 0);
+    const uint32_t sharing = clients - story_clients;
+    if (client >= sharing) return 0;
+    return operations / sharing + (client < operations % sharing ? 1 : 0);
   }
 };
 

@@ -34,7 +34,9 @@ struct Config : Planted<Mutant> {
 
   // Filled in by the registration.
   uint32_t servers = 0;
+  bool story_changes = false;
 
+  bool ring_changes() const { return story_changes || !changes.empty(); }
   Membership first_ring() const {
     return {1, members.empty() ? NodeBits::first(servers) : NodeBits::of(members), {}};
   }

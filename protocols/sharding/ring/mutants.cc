@@ -12,7 +12,7 @@ std::string_view needs_strict(const Config& config, const MutantSetting& setting
   return needs_clients_of_two(config, setting);
 }
 std::string_view needs_strict_changes(const Config& config, const MutantSetting& setting) {
-  if (config.changes.empty()) return "the ring must change: set \"changes\"";
+  if (!config.ring_changes()) return "the ring must change: set \"changes\"";
   return needs_strict(config, setting);
 }
 std::string_view needs_sloppy(const Config& config, const MutantSetting& setting) {

@@ -1,5 +1,6 @@
 #include "protocols/sharding/ring/operator.h"
 
+#include "protocols/kv/membership.h"
 #include "protocols/sharding/ring/facts.h"
 
 namespace ordain::ring_store {
@@ -34,9 +35,30 @@ void Operator::wait(Ctx& ctx) {
 
 void Operator::make_next(Ctx& ctx) {
   const sharding::RingChange& change = ctx.config().changes[ring.number - 1];
+  NodeBits members = ring.members;
+  for (const NodeId node : change.leave) members.remove(node);
+  for (const NodeId node : change.join) members.add(node);
+  change_to(members, ctx);
+}
+
+// A change cannot be withdrawn, so one that has timed out goes on.
+void Operator::on_action(const ActionCall& call, Ctx& ctx) {
+  const auto [change, servers] = kv::member_request(call);
+  const uint64_t named = NodeBits::of(servers).bits;
+  const NodeBits members{change == kv::MemberChange::join ? ring.members.bits | named
+                                                          : ring.members.bits & ~named};
+  if (members == ring.members) {
+    if (settled) finish_action(ctx);
+  } else if (!settled || members.count() < ctx.config().n) {
+    finish_action(ctx, {.status = "refused"});
+  } else {
+    change_to(members, ctx);
+  }
+}
+
+void Operator::change_to(NodeBits members, Ctx& ctx) {
   ring.before = ring.members;
-  for (const NodeId node : change.leave) ring.members.remove(node);
-  for (const NodeId node : change.join) ring.members.add(node);
+  ring.members = members;
   ++ring.number;
   settled = false;
   ctx.put(Area::ring, ring);
@@ -54,6 +76,7 @@ void Operator::on(const Settled& answer, NodeId, Ctx& ctx) {
   if (settled || answer.ring != ring.number) return;
   settled = true;
   ctx.fact(RingSettled{ring.number});
+  finish_action(ctx);
   ctx.cancel_timer(Timer::retry);
   wait(ctx);
 }

@@ -1,5 +1,5 @@
 // The operator: one more node, after the clients, that adds servers to the ring and removes them by
-// the scenario's schedule (DeCandia et al., 4.8.1). There is none without a schedule.
+// the scenario's schedule (DeCandia et al., 4.8.1). It also makes a story's changes.
 //
 // It alone makes rings, one after another, and the next one only when a server has told it that the
 // last is settled. It tells one server, and after a while the next: gossip does the rest. The ring
@@ -10,6 +10,7 @@
 
 #include "protocols/sharding/ring/config.h"
 #include "protocols/sharding/ring/messages.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 
@@ -39,10 +40,12 @@ struct Operator {
   void on_start(Ctx& ctx);
   void on(const Settled& settled, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
 
  private:
   void wait(Ctx& ctx);
   void make_next(Ctx& ctx);
+  void change_to(NodeBits members, Ctx& ctx);
   void announce(Ctx& ctx);
 };
 

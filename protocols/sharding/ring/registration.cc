@@ -4,6 +4,7 @@
 
 #include "protocols/kv/operations_complete.h"
 #include "protocols/sharding/registration.h"
+#include "protocols/sharding/ring/actions.h"
 #include "protocols/sharding/ring/client.h"
 #include "protocols/sharding/ring/operator.h"
 #include "protocols/sharding/ring/properties/available.h"
@@ -40,9 +41,10 @@ std::shared_ptr<const AnyTable> config_table() {
       .varies_among("[1, 4]")
       .field("members", &Config::members,
              "the servers that are on the ring at the start. Default: all servers")
-      .objects("changes", &Config::changes, sharding::change_table(),
-               "the servers that join and leave, step by step; an operator node, numbered after "
-               "the clients, requests each change")
+      .objects(
+          "changes", &Config::changes, sharding::change_table(),
+          "the servers that join and leave, step by step; an operator node, numbered after "
+          "the clients, requests each change; replaced by `events`, except for random schedules")
       .field("gossip", &Config::gossip, "the gossip interval")
       .at_least(milliseconds(1))
       .field("suspect_after", &Config::suspect_after,
@@ -82,6 +84,7 @@ ClientConfig client_config(const ClusterPlan& plan) {
     config = *std::static_pointer_cast<const ClientConfig>(plan.workload_config);
   config.servers = plan.servers;
   config.clients = plan.clients;
+  config.story_clients = plan.story_clients;
   config.operations = plan.operations;
   config.checks_liveness = !plan.rules().has(quirk::liveness_without_requests);
   config.checks_retries = !plan.rules().has(quirk::liveness_of_writes_and_reads);
@@ -93,6 +96,7 @@ kv::ClientConfig shares(const ClusterPlan& plan) {
   kv::ClientConfig out;
   out.servers = plan.servers;
   out.clients = plan.clients;
+  out.story_clients = plan.story_clients;
   out.operations = plan.operations;
   return out;
 }
@@ -101,6 +105,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   const Config config = config_of(plan);
   std::vector<Problem> problems =
       sharding::check_changes(plan, config.members, config.changes, config.n);
+  for (Problem& problem : story_problems(plan)) problems.push_back(std::move(problem));
   const std::string most = std::to_string(config.n) + " or fewer (the value of \"n\")";
   if (config.r > config.n)
     problems.push_back({"/r", "the quorum is larger than the number of replicas", most, ""});
@@ -133,7 +138,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(shared, plan.servers, out);
   add_nodes<Client>(client_config(plan), plan.clients, out);
-  add_nodes<Operator>(shared, config.changes.empty() ? 0 : 1, out);
+  add_nodes<Operator>(shared, config.ring_changes() ? 1 : 0, out);
   return out;
 }
 
@@ -161,7 +166,7 @@ WorkloadEntry workload() {
 bool several(const Fact& fact) { return fact.as<Held>().of > 1; }
 bool lost(const Fact& fact) { return fact.as<Recovered>().lost; }
 bool gained(const Fact& fact) { return fact.as<TookOver>().keys > 0; }
-bool changes(const void* config) { return !static_cast<const Config*>(config)->changes.empty(); }
+bool changes(const void* config) { return static_cast<const Config*>(config)->ring_changes(); }
 bool refused(const Fact& fact) { return fact.as<Full>().refused; }
 bool has_limit(const void* config) { return static_cast<const Config*>(config)->room > 0; }
 bool is_sloppy(const void* config) { return static_cast<const Config*>(config)->sloppy; }
@@ -202,6 +207,7 @@ void register_protocol(Registry& registry) {
   out.cluster_settings = {"n", "r", "w", "sloppy", "tokens", "members", "changes", "max_outage"};
   out.shrinkable = {{"/changes", true}};
   out.workloads = {workload()};
+  add_actions(out);
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "ring_store");
   out.facts = fact_types<RingAnnounced, RingSettled, RingAdopted, TookOver, Suspected, Trusted,

@@ -11,4 +11,7 @@ namespace ordain::sharded_store {
 // most, so that a merge may take two: first both lie at one group, then they are one.
 std::optional<Configuration> next_configuration(const commit::Placement& now, const Change& change);
 
+// Returns the next move or split on the way to a join or a leave, and otherwise the change itself.
+Change next_step(const commit::Placement& now, const Change& change, const Config& config);
+
 }  // namespace ordain::sharded_store

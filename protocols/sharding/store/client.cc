@@ -10,7 +10,7 @@ namespace ordain::sharded_store {
 // for the first time goes where the map says. Only a group that was sent something asks whether the
 // client is still waiting for it; what it sends then is for that group.
 template <class Handle>
-void Client::step(Ctx& ctx, Handle&& handle) {
+void Client::step(Ctx& ctx, Handle&& handle, NodeId coordinator) {
   EffectList asked;
   CtxSource window = ctx.source();
   window.effects = &asked;
@@ -22,19 +22,20 @@ void Client::step(Ctx& ctx, Handle&& handle) {
     const uint64_t operation = asks ? effect.payload.as<kv::Request>().command.sequence : 0;
     if (operation > last) {
       last = sent = operation;
-      send_first(operation, ctx);
+      send_first(operation, coordinator, ctx);
     } else if (!asks || operation != sent) {
       ctx.relay(effect, asked);
     }
   }
 }
 
-void Client::send_first(uint64_t operation, Ctx& ctx) {
+void Client::send_first(uint64_t operation, NodeId coordinator, Ctx& ctx) {
   const auto lane = std::find_if(user.lanes.begin(), user.lanes.end(), [&](const kv::Lane& one) {
     return one.command.sequence == operation;
   });
   kv::Command& command = lane->command;
-  const NodeId group = map.site_of(command.body.as<Transaction>().begin()->key);
+  const NodeId group =
+      coordinator.valid() ? coordinator : map.site_of(command.body.as<Transaction>().begin()->key);
   command.session = sessions[group];
   ctx.send(group, kv::Request{command});
 }
@@ -46,6 +47,15 @@ void Client::on_start(Ctx& ctx) {
 void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
   if (lane == commit::LivenessCheck::kTimerKey) return liveness_check.on_timer(ctx);
   step(ctx, [&](auto& inner) { user.on_timer(timer, lane, inner); });
+}
+
+void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  const auto begin = [&](auto& inner) { user.on_action(call, inner); };
+  step(ctx, begin, call.to);
+}
+
+void Client::on_action_timeout(Ctx& ctx) {
+  step(ctx, [this](auto& inner) { user.on_action_timeout(inner); });
 }
 
 void Client::on_liveness_phase(Ctx& ctx) {

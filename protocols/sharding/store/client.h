@@ -44,6 +44,8 @@ struct Client {
   void on_start(Ctx& ctx);
   void on_timer(Timer timer, uint64_t lane, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
   void on(const kv::Reply& reply, NodeId from, Ctx& ctx);
   void on(const commit::Placement& newer, NodeId, Ctx&) {
     if (newer.number > map.number) map = newer;
@@ -51,8 +53,8 @@ struct Client {
 
  private:
   template <class Handle>
-  void step(Ctx& ctx, Handle&& handle);
-  void send_first(uint64_t operation, Ctx& ctx);
+  void step(Ctx& ctx, Handle&& handle, NodeId coordinator = {});
+  void send_first(uint64_t operation, NodeId coordinator, Ctx& ctx);
 };
 
 }  // namespace ordain::sharded_store

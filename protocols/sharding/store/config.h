@@ -9,6 +9,7 @@
 #include "protocols/commit/placement.h"
 #include "protocols/commit/two_phase/config.h"
 #include "protocols/sharding/store/mutants.h"
+#include "sim/base/node_bits.h"
 
 namespace ordain::sharded_store {
 
@@ -18,7 +19,9 @@ inline constexpr NodeId kController{0};
 // move   the shard with this key goes to another group
 // split  a shard begins with this key
 // merge  none does any more: what had begun there belongs to the one before, and to its group
-BOOST_DEFINE_FIXED_ENUM_CLASS(ChangeKind, uint8_t, move, split, merge)
+// join   a group gets its share of the shards
+// leave  it gives all of its shards away
+BOOST_DEFINE_FIXED_ENUM_CLASS(ChangeKind, uint8_t, move, split, merge, join, leave)
 
 // One line of the operator's schedule (operator.h).
 struct ChangeStep {
@@ -38,18 +41,22 @@ struct Config : two_phase::Config {
   // Filled in by the registration.
   uint64_t keys = 1;
   ordain::MutantSet<Mutant> planted;
+  bool story_changes = false;
+  NodeBits spares{};  // groups that have no shard at first
   using two_phase::Config::broken;
   bool broken(Mutant mutant) const { return planted.has(mutant); }
 
   uint32_t groups() const { return sites - 1; }
   // Configuration 1, which nobody has to be told.
   commit::Placement first_placement() const {
-    const uint64_t count = std::min<uint64_t>(shards == 0 ? groups() : shards, keys);
-    commit::Placement out{1, {}};
-    for (uint64_t i = 0; i < count; ++i) {
-      const auto group = static_cast<uint32_t>(i % groups());
-      out.shards.push_back({keys * i / count, NodeId(kController.value + 1 + group)});
+    std::vector<NodeId> owners;
+    for (NodeId group(kController.value + 1); group.value < sites; ++group.value) {
+      if (!spares.has(group)) owners.push_back(group);
     }
+    const uint64_t count = std::min<uint64_t>(shards == 0 ? owners.size() : shards, keys);
+    commit::Placement out{1, {}};
+    for (uint64_t i = 0; i < count; ++i)
+      out.shards.push_back({keys * i / count, owners[i % owners.size()]});
     return out;
   }
 };

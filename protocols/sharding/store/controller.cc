@@ -65,7 +65,8 @@ void Controller::on(const CarriedOut& done, NodeId group, Ctx& ctx) {
 // One change after another: what is asked for meanwhile will be asked for again.
 void Controller::on(const ChangeRequest& request, NodeId from, Ctx& ctx) {
   if (halted || !awaited.empty()) return;
-  const auto next = next_configuration(configuration.placement, request.change);
+  const Change step = next_step(configuration.placement, request.change, ctx.config());
+  const auto next = next_configuration(configuration.placement, step);
   next ? make(*next, ctx) : ctx.send(from, ChangeDone{request.number});
 }
 

@@ -8,7 +8,7 @@ namespace {
 std::string_view needs_moves(const Config& config, const MutantSetting& setting) {
   if (setting.clients == 0) return "it needs clients";
   if (setting.servers < 3) return "it needs a controller and two groups";
-  const bool moves = !config.changes.empty() || config.balance.ns > 0;
+  const bool moves = config.story_changes || !config.changes.empty() || config.balance.ns > 0;
   return moves ? "" : "no shard ever moves: set changes or balance";
 }
 std::string_view needs_clocks(const Config& config, const MutantSetting& setting) {

@@ -28,8 +28,13 @@ void Operator::begin(Ctx& ctx) {
   ask(ctx);
 }
 
+void Operator::on_action(const ActionCall& call, Ctx& ctx) {
+  request = {request.number + 1, call.as<Change>()};
+  ask(ctx);
+}
+
 void Operator::ask(Ctx& ctx) {
-  if (tries == kMostTries) return go_on(ctx);
+  if (tries == kMostTries && !ctx.config().story_changes) return go_on(ctx);
   ++tries;
   ctx.send(kController, request);
   ctx.set_timer(Timer::again, kAgain);
@@ -37,9 +42,10 @@ void Operator::ask(Ctx& ctx) {
 
 // To the next time, or the next step.
 void Operator::go_on(Ctx& ctx) {
-  const ChangeStep& now = ctx.config().changes[step];
   tries = 0;
   ctx.cancel_timer(Timer::again);
+  if (ctx.config().story_changes) return;
+  const ChangeStep& now = ctx.config().changes[step];
   ++repeated;
   if (now.times != 0 && repeated >= now.times) {
     ++step;

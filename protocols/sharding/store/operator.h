@@ -1,5 +1,5 @@
 // The operator: one more node, after the clients, that works off the scenario's schedule of changes
-// ("changes" in the store's configuration). There is none without a schedule.
+// ("changes" in the store's configuration). It also makes a story's changes.
 //
 // It names the state that it wants ("key 4 lies at group 2"), and asks again and again until the
 // controller says that it is so, or for so long that it gives up. It has no disk: after a crash it
@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "protocols/sharding/store/messages.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 
 namespace ordain::sharded_store {
@@ -34,8 +35,12 @@ struct Operator {
   void on_start(Ctx& ctx) { wait(ctx); }
   void on_timer(Timer timer, Ctx& ctx) { timer == Timer::wait ? begin(ctx) : ask(ctx); }
   void on(const ChangeDone& done, NodeId, Ctx& ctx) {
-    if (tries > 0 && done.number == request.number) go_on(ctx);
+    if (tries == 0 || done.number != request.number) return;
+    finish_action(ctx);
+    go_on(ctx);
   }
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx) { go_on(ctx); }
 
  private:
   void wait(Ctx& ctx);

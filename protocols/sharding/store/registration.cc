@@ -2,12 +2,14 @@
 
 #include "protocols/commit/registration.h"
 #include "protocols/replicated/registration.h"
+#include "protocols/sharding/store/actions.h"
 #include "protocols/sharding/store/client.h"
 #include "protocols/sharding/store/controller.h"
 #include "protocols/sharding/store/operator.h"
 #include "protocols/sharding/store/properties.h"
 #include "protocols/sharding/store/server.h"
 #include "protocols/sharding/store/tell.h"
+#include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
@@ -44,7 +46,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(Duration{})
       .objects("changes", &Config::changes, changes_table(),
                "the shard changes that an operator node, numbered after the clients, requests from "
-               "the controller in order")
+               "the controller in order; replaced by `events`, except for random schedules")
       .field("clock_error", static_cast<Duration Config::*>(&commit::SiteConfig::clock_error),
              "the bound on clock error (TrueTime's epsilon), which enables timestamps and "
              "lock-free snapshot reads; 0: disabled")
@@ -58,13 +60,14 @@ Config config_of(const ClusterPlan& plan) {
   config.clients = plan.clients;
   config.client_timeout = kv::client_config(plan).timeout;
   config.keys = kv::client_config(plan).keys;
+  if (plan.operations == 0 && story_key_count(plan) > 0) config.keys = story_key_count(plan);
   config.planted = planted_mutants(mutants(), plan);
   return config;
 }
 
 std::vector<Problem> check_config(const ClusterPlan& plan) {
   const Config& config = plan.config_as<Config>();
-  std::vector<Problem> problems;
+  std::vector<Problem> problems = story_problems(plan);
   for (size_t i = 0; i < config.changes.size(); ++i) {
     if (config.changes[i].to < plan.servers) continue;
     problems.push_back(
@@ -83,7 +86,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   add_nodes<Server>(config, config->groups(), out);
   add_nodes<Client>(ClientConfig{kv::client_config(plan), config->first_placement()}, plan.clients,
                     out);
-  add_nodes<Operator>(config, config->changes.empty() ? 0 : 1, out);
+  add_nodes<Operator>(config, config->changes.empty() && !config->story_changes ? 0 : 1, out);
   return out;
 }
 
@@ -134,6 +137,7 @@ void register_protocol(Registry& registry) {
        fact_types<commit::KeyWritten, ConfigurationMade, ConfigurationSettled, LoadUneven,
                   ConfigurationTakenUp, ShardLeft, ShardArrived, Timestamped>())
     out.facts.push_back(type);
+  add_operator_actions(out);
   out.min_servers = 2;
   out.build = build;
   out.check_config = check_config;

@@ -19,7 +19,7 @@ bool snapshots(const void* config) { return of(config).snapshot.every > 0; }
 bool leases(const void* config) { return of(config).leases(); }
 bool reads_by_quorum(const void* config) { return of(config).reads == Reads::quorum; }
 bool reads_locally(const void* config) { return of(config).reads == Reads::local; }
-bool changes(const void* config) { return !of(config).reconfigure.empty(); }
+bool changes(const void* config) { return of(config).reconfigures(); }
 
 }  // namespace
 

@@ -15,18 +15,17 @@ void Causality::on_operation(const OpRecord& record) {
   if (op.phase == OpPhase::invoke) {
     Clock& clock = seen_[record.client][op.key];
     const uint64_t count = clock.counts[writer(record.client)] = writes_.size() + 1;
-    writes_[op.value] = {op.key, writer(record.client), count, clock};
+    writes_[{op.value, op.key}] = {writer(record.client), count, clock};
   }
   if (op.phase != OpPhase::ok) return;
   std::vector<int64_t>& newest = acknowledged_[op.key];
-  if (any_covers(newest, op.value)) return;
-  std::erase_if(newest, [&](int64_t other) { return covers(op.value, other); });
+  if (any_covers(newest, op.value, op.key)) return;
+  std::erase_if(newest, [&](int64_t other) { return covers(op.value, other, op.key); });
   newest.push_back(op.value);
 }
 
 void Causality::found(NodeId client, uint64_t key, int64_t value) {
-  const auto write = writes_.find(value);
-  if (write != writes_.end()) seen_[client][key].merge(write->second.clock);
+  if (const Write* write = find(value, key)) seen_[client][key].merge(write->clock);
 }
 
 void Causality::restarted(NodeId client) {
@@ -35,18 +34,24 @@ void Causality::restarted(NodeId client) {
 }
 
 bool Causality::was_written(uint64_t key, int64_t value) const {
-  const auto write = writes_.find(value);
-  return write != writes_.end() && write->second.key == key;
+  return writes_.contains({value, key});
 }
 
-bool Causality::covers(int64_t one, int64_t other) const {
-  const auto later = writes_.find(one), earlier = writes_.find(other);
-  return later != writes_.end() && earlier != writes_.end() &&
-         later->second.clock.of(earlier->second.writer) >= earlier->second.count;
+const Causality::Write* Causality::find(int64_t value, uint64_t key) const {
+  const auto write = writes_.lower_bound({value, key});
+  return write != writes_.end() && write->first.first == value ? &write->second : nullptr;
 }
 
-bool Causality::any_covers(const std::vector<int64_t>& some, int64_t other) const {
-  return std::any_of(some.begin(), some.end(), [&](int64_t one) { return covers(one, other); });
+bool Causality::covers(int64_t one, int64_t other, uint64_t key) const {
+  const Write* later = find(one, key);
+  const Write* earlier = find(other, key);
+  return later != nullptr && earlier != nullptr &&
+         later->clock.of(earlier->writer) >= earlier->count;
+}
+
+bool Causality::any_covers(const std::vector<int64_t>& some, int64_t other, uint64_t key) const {
+  return std::any_of(some.begin(), some.end(),
+                     [&](int64_t one) { return covers(one, other, key); });
 }
 
 }  // namespace ordain::ring_store

@@ -19,24 +19,24 @@ class Causality {
   void restarted(NodeId client);  // it has forgotten what it had seen
 
   bool was_written(uint64_t key, int64_t value) const;
-  // Whether the one is the other or a successor of it.
-  bool covers(int64_t one, int64_t other) const;
-  bool any_covers(const std::vector<int64_t>& some, int64_t other) const;
+  // Whether the one is the other or a successor of it. Without a key, values must be unique.
+  bool covers(int64_t one, int64_t other, uint64_t key = 0) const;
+  bool any_covers(const std::vector<int64_t>& some, int64_t other, uint64_t key = 0) const;
 
   // Those acknowledged that no other acknowledged one replaces, by key.
   const std::map<uint64_t, std::vector<int64_t>>& acknowledged() const { return acknowledged_; }
 
  private:
   struct Write {
-    uint64_t key = 0;
     Writer writer = 0;
     uint64_t count = 0;
     Clock clock;
   };
+  const Write* find(int64_t value, uint64_t key) const;
   Writer writer(NodeId client) const;
 
-  std::map<int64_t, Write> writes_;         // by value
-  ByNode<std::map<uint64_t, Clock>> seen_;  // by key
+  std::map<std::pair<int64_t, uint64_t>, Write> writes_;  // by value and key
+  ByNode<std::map<uint64_t, Clock>> seen_;                // by key
   std::map<NodeId, uint64_t> lives_;
   std::map<uint64_t, std::vector<int64_t>> acknowledged_;  // by key
 };

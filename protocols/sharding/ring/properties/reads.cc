@@ -16,7 +16,7 @@ void violated(std::string_view property, std::string reason, const OpRecord& at,
 
 void ReadsSeeWrites::judge(const Reading& reading, const OpRecord& record, Report& report) {
   for (const int64_t due : reading.due) {
-    if (causality.any_covers(reading.found, due)) continue;
+    if (causality.any_covers(reading.found, due, record.op.key)) continue;
     std::string found;
     for (const int64_t value : reading.found)
       found += (found.empty() ? "" : ", ") + std::to_string(value);
@@ -37,7 +37,7 @@ void SiblingsConcurrent::judge(const Reading& reading, const OpRecord& record, R
   }
   for (const int64_t one : reading.found) {
     for (const int64_t other : reading.found) {
-      if (one == other || !causality.covers(one, other)) continue;
+      if (one == other || !causality.covers(one, other, key)) continue;
       return violated(name(),
                       "a read returns " + text(other, key) + " as a sibling of " +
                           std::to_string(one) + ", which had superseded it",

@@ -111,7 +111,7 @@ void WritesArrive::settle() {
     bool everywhere = true;
     replicas_.owners(write.first).for_each([&](NodeId owner) {
       const std::vector<int64_t>& values = replicas_.values(owner, write.first);
-      everywhere = everywhere && causality_.any_covers(values, write.second);
+      everywhere = everywhere && causality_.any_covers(values, write.second, write.first);
     });
     return everywhere;
   });

@@ -1,0 +1,79 @@
+#include "protocols/kv/membership.h"
+
+#include <array>
+#include <set>
+#include <utility>
+
+#include "sim/base/strings.h"
+
+namespace ordain::kv {
+namespace {
+
+MemberRequest read_member_request(MemberChange change, ActionReader& in) {
+  MemberRequest out{change};
+  const At& at = in.argument();
+  if (change == MemberChange::transfer || !at.value.is(ordain::Value::Kind::array)) {
+    in.subject(at);
+    return out;
+  }
+  if (at.value.items.empty()) in.expected(at, "at least one server");
+  for (size_t i = 0; i < at.value.items.size(); ++i)
+    out.servers.push_back(in.server(at.element(i)));
+  return out;
+}
+
+}  // namespace
+
+ActionSpec member_action(MemberChange change, std::string about) {
+  constexpr std::array kNames{"join", "leave", "learner", "transfer"};
+  const std::string name = kNames.at(static_cast<size_t>(change));
+  return {.name = name,
+          .about = std::move(about),
+          .example = "{\"" + name + R"(": "n3"})",
+          .read = [change](ActionReader& in) { return read_member_request(change, in); },
+          .performer = Performer::last_node};
+}
+
+MemberRequest member_request(const ActionCall& call) {
+  MemberRequest out = call.as<MemberRequest>();
+  if (call.subject.valid()) out.servers = {call.subject};
+  return out;
+}
+
+std::vector<MemberRequest> member_requests(const ClusterPlan& plan) {
+  std::vector<MemberRequest> out;
+  for (const ActionCall& call : story_calls(plan)) {
+    if (std::any_cast<MemberRequest>(&call.argument) != nullptr)
+      out.push_back(member_request(call));
+  }
+  return out;
+}
+
+std::vector<NodeId> spare_servers(const ClusterPlan& plan) {
+  std::vector<NodeId> out;
+  std::set<NodeId> named;
+  for (const MemberRequest& request : member_requests(plan)) {
+    if (request.change == MemberChange::transfer) continue;
+    for (const NodeId server : request.servers) {
+      const bool is_first = named.insert(server).second;
+      if (is_first && request.change != MemberChange::leave) out.push_back(server);
+    }
+  }
+  return out;
+}
+
+std::vector<NodeId> initial_members(const ClusterPlan& plan) {
+  const std::vector<NodeId> spares = spare_servers(plan);
+  std::vector<NodeId> out;
+  for (NodeId server(0); !spares.empty() && server.value < plan.servers; ++server.value) {
+    if (!is_listed(server, spares)) out.push_back(server);
+  }
+  return out;
+}
+
+Problem competing_schedule(const std::string& key) {
+  return {"/" + key, "\"" + key + R"(" and "events" both have requests of the operator)",
+          R"(all of them in "events")", ""};
+}
+
+}  // namespace ordain::kv
