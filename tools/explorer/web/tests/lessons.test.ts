@@ -176,7 +176,7 @@ it('shows in the table of ballots only what has happened at this step', async ()
     await button('Step forward').click();
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
-  expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*(none)?2 in 1\.n1/);
+  expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*(none)?red in 1\.n1/);
 });
 
 it('compares 2PC with 3PC, and the ring with hash mod N, from the lessons and with a link to each state', async () => {
