@@ -58,6 +58,7 @@ struct Config : Planted<Mutant> {
   mutable bool prepared = false;  // `plan` and `expected` are final
   bool before_0_8 = false;        // ClusterPlan's
   EngineRules stored_rules{};
+  bool awaits_submission = false;  // a story submits the job
   EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
   bool expects_identity(const Durable& disk) const {

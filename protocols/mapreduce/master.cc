@@ -17,6 +17,10 @@ Master::Master(const Config& config, NodeId) : seats(config.workers) {
 
 void Master::on_start(Ctx& ctx) {
   if (damage != DiskDamage::none) return ctx.fact(Halted{damage});
+  if (!lacks_job(ctx.config())) start_job(ctx);
+}
+
+void Master::start_job(Ctx& ctx) {
   for (Seat& seat : seats) seat.heard = ctx.now();
   ctx.put(Area::life, Life{life});
   if (life > 1) ctx.fact(MasterRecovered{round, maps.completed, reduces.completed});
@@ -44,7 +48,7 @@ void Master::on_timer(Timer, Ctx& ctx) {
 }
 
 void Master::on(const WorkerReport& report, NodeId from, Ctx& ctx) {
-  if (damage != DiskDamage::none) return;
+  if (damage != DiskDamage::none || lacks_job(ctx.config())) return;
   Seat& seat = this->seat(from);
   if (report.life < seat.life) return;
   if (report.life > seat.life && seat.life > 0) lose(from, ctx);
@@ -106,6 +110,7 @@ void Master::publish(Ctx& ctx) {
 }
 
 void Master::on(const AskOutput&, NodeId from, Ctx& ctx) {
+  if (damage == DiskDamage::none && lacks_job(ctx.config())) start_job(ctx);
   if (!finished) return;
   OutputFiles out{files, map_counters};
   out.counters += reduce_counters;

@@ -106,7 +106,13 @@ struct Master {
   TaskTable& table(Kind kind) { return kind == Kind::map ? maps : reduces; }
   uint64_t next_number() { return (life << 32) + ++issued; }
 
+  // A master that has begun its job has sent orders, or has found its earlier start on the disk.
+  bool lacks_job(const Config& config) const {
+    return config.awaits_submission && life == 1 && issued == 0;
+  }
+
   // --- master.cc
+  void start_job(Ctx& ctx);
   void lose(NodeId worker, Ctx& ctx);
   void order(NodeId worker, bool answer, Ctx& ctx);
   void order_everybody(bool answer, Ctx& ctx);

@@ -5,6 +5,7 @@
 #include "protocols/mapreduce/master.h"
 #include "protocols/mapreduce/prepare.h"
 #include "protocols/mapreduce/properties.h"
+#include "protocols/mapreduce/submit.h"
 #include "protocols/mapreduce/summary.h"
 #include "protocols/mapreduce/tell.h"
 #include "protocols/mapreduce/user_program.h"
@@ -108,7 +109,7 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
 
 void prepare_once(const ClusterPlan& plan) {
   const auto& config = plan.config_as<Config>();
-  if (!config.prepared) prepare(config, files_of(plan.inputs));
+  if (!config.prepared) prepare(config, files_of(job_inputs(plan)));
   config.prepared = true;
 }
 
@@ -128,7 +129,7 @@ Config config_of_nodes(const ClusterPlan& plan) {
   config.workers = plan.servers - 1;
   if (config.plan != nullptr) return config;
   config.compare = false;
-  prepare(config, files_of(plan.inputs));
+  prepare(config, files_of(job_inputs(plan)));
   config.compare = shared.compare;
   shared.plan = config.plan;
   return config;
@@ -152,12 +153,14 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
     problems.push_back({"/lost_after", "every worker would be marked as failed between two pings",
                         "longer than \"ping\"", ""});
   }
+  if (const std::vector<Submission> all = submissions(plan); all.size() > 1)
+    problems.push_back({all[1].entry, "a master runs only one job", "", "write a second story"});
   if (!problems.empty()) return problems;
   try {
     find_job(config)->make(config.argument);
     // Reads the tables without running the job. demands() refuses an input with too many blocks.
-    if (!plan.inputs.empty() &&
-        count_blocks(plan.inputs, config.text, config.block) <= kMostInputBlocks) {
+    if (!job_inputs(plan).empty() &&
+        count_blocks(job_inputs(plan), config.text, config.block) <= kMostInputBlocks) {
       config_of_nodes(plan);
     }
   } catch (const InputError& error) {
@@ -193,7 +196,7 @@ std::vector<Demand> job_demands(const ClusterPlan& plan) {
   std::vector<Demand> out = input_demands(plan, config.text, config.block, config.replicas);
   const uint64_t rounds = find_job(config)->make(config.argument).size();
   const uint64_t maps =
-      count_blocks(plan.inputs, config.text, config.block) + (rounds - 1) * config.reduces;
+      count_blocks(job_inputs(plan), config.text, config.block) + (rounds - 1) * config.reduces;
   out.push_back({"shuffle pieces", maps * config.reduces, kMostMapOutputPieces,
                  std::to_string(maps) + " map tasks" +
                      (rounds > 1 ? " in " + std::to_string(rounds) + " rounds" : "") + " x " +
@@ -259,6 +262,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
       "MapReduce: a master schedules map and reduce tasks on workers. Failed tasks are "
       "re-executed, so the output equals that of a sequential execution.";
   out.paper = "Dean and Ghemawat, MapReduce: Simplified Data Processing on Large Clusters, 2004";
+  add_submit_action(out, names_of(jobs));
   out.config = config_table(std::move(jobs));
   out.cluster_settings = {"job",       "argument", "text",    "reduces", "block",   "replicas",
                           "clones",    "slots",    "backups", "compare", "within",  "identity",
@@ -347,8 +351,8 @@ uint64_t count_blocks(const Inputs& inputs, const MadeUp& text, uint64_t block) 
 
 std::vector<Demand> input_demands(const ClusterPlan& plan, const MadeUp& text, uint64_t block,
                                   uint32_t replicas) {
-  const uint64_t lines = plan.inputs.empty() ? text.lines : 0;
-  const uint64_t blocks = count_blocks(plan.inputs, text, block);
+  const uint64_t lines = job_inputs(plan).empty() ? text.lines : 0;
+  const uint64_t blocks = count_blocks(job_inputs(plan), text, block);
   const uint64_t copies = std::min(replicas, plan.servers - 1);
   return {{"lines of generated text", lines, kMostGeneratedLines, std::to_string(lines) + " lines",
            "/config/text/lines", "use fewer groups or fewer lines"},

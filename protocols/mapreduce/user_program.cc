@@ -1,10 +1,16 @@
 #include "protocols/mapreduce/user_program.h"
 
 #include "protocols/mapreduce/facts.h"
+#include "protocols/mapreduce/submit.h"
 
 namespace ordain::mapreduce {
 
-void UserProgram::on_start(Ctx& ctx) { ctx.set_timer(Timer::repeat, ctx.config().ping); }
+void UserProgram::on_start(Ctx& ctx) {
+  if (!ctx.config().awaits_submission) ctx.set_timer(Timer::repeat, ctx.config().ping);
+}
+
+// The first request for the output submits the job.
+void UserProgram::on_action(const ActionCall&, Ctx& ctx) { on_timer(Timer::repeat, ctx); }
 
 void UserProgram::on_timer(Timer, Ctx& ctx) {
   if (!done) ctx.send(kMaster, AskOutput{});
@@ -47,13 +53,17 @@ void UserProgram::on(const BlockText& text, NodeId, Ctx& ctx) {
 }
 
 void UserProgram::show(Ctx& ctx) const {
+  std::string all;
   for (uint32_t task = 0; task < files.size(); ++task) {
     std::string text;
     for (const Block& block : files[task]) text.append(texts.at(block.id).view());
     const Bytes output(std::move(text));
     ctx.fact(OutputRead{task, static_cast<uint32_t>(files.size()), output.size(), output.hash()});
-    ctx.output(part_name(task), output_text(output, ctx.config().plan->tables));
+    const Bytes lines = output_text(output, ctx.config().plan->tables);
+    ctx.output(part_name(task), lines);
+    if (ctx.config().awaits_submission) all.append(lines.view());
   }
+  if (ctx.config().awaits_submission) finish_action(ctx, counts_of(all));
 }
 
 }  // namespace ordain::mapreduce

@@ -8,6 +8,7 @@
 #include "protocols/mapreduce/config.h"
 #include "protocols/mapreduce/files/requests.h"
 #include "protocols/mapreduce/messages.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 
 namespace ordain::mapreduce {
@@ -29,6 +30,7 @@ struct UserProgram {
   UserProgram(const Config&, NodeId) {}
 
   void on_start(Ctx& ctx);
+  void on_action(const ActionCall&, Ctx& ctx);
   void on(const OutputFiles& output, NodeId from, Ctx& ctx);
   void on(const BlockText& text, NodeId from, Ctx& ctx);
   void on_timer(Timer, Ctx& ctx);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -63,6 +64,7 @@ struct Config : Planted<Mutant> {
   mutable bool prepared = false;  // `plan` and `expected` are final
   bool before_0_8 = false;        // ClusterPlan's
   EngineRules stored_rules{};
+  std::map<std::string, size_t> submitted_lines{};  // of `program`, up to each entry of a story
   EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
   bool expects_identity(const Durable& disk) const {

@@ -18,6 +18,8 @@ Driver Driver::recover(const Config& config, NodeId self, const Durable& disk) {
   Driver out(config, self);
   out.damage = mapreduce::damage_of(disk, config.expects_identity(disk));
   if (const Start* last = disk.find<Start>(Area::start)) out.life = last->life + 1;
+  if (const auto* last = disk.find<Submitted>(Area::submitted))
+    out.backlog.submitted = last->actions;
   out.valid_from.assign(out.valid_from.size(), out.life << 32);
   return out;
 }

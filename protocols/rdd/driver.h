@@ -17,6 +17,7 @@
 #include "protocols/rdd/config.h"
 #include "protocols/rdd/facts.h"
 #include "protocols/rdd/messages.h"
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 
@@ -25,12 +26,18 @@ namespace ordain::rdd {
 using mapreduce::TaskTable;
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(DriverTimer, uint8_t, ping)
-BOOST_DEFINE_FIXED_ENUM_CLASS(DriverArea, uint8_t, start)
+BOOST_DEFINE_FIXED_ENUM_CLASS(DriverArea, uint8_t, start, submitted)
 
 // How often a node has started.
 struct Start {
   uint64_t life = 0;
   BOOST_DESCRIBE_CLASS(Start, (), (life), (), ())
+};
+
+// The number of actions that a story has submitted. A restarted driver runs them again.
+struct Submitted {
+  uint32_t actions = 0;
+  BOOST_DESCRIBE_CLASS(Submitted, (), (actions), (), ())
 };
 
 struct RunningTask {
@@ -84,9 +91,11 @@ struct StageTry {
 // The stages that each long job still needs, by action. An empty backlog adds nothing to a digest.
 struct Backlog {
   std::map<uint32_t, std::set<uint32_t>> stages;
+  uint32_t submitted = 0;  // in a story, only so many actions may start
 
   void encode(Encoder& out) const {
     if (!stages.empty()) ordain::encode(out, stages);
+    if (submitted > 0) ordain::encode(out, submitted);
   }
   void write_json(JsonWriter& out) const { ordain::write_json(out, stages); }
 };
@@ -97,7 +106,7 @@ struct Driver {
   using Messages = std::variant<ExecutorReport, FetchBlocks, FetchedBlocks>;
   using Timer = DriverTimer;
   using Area = DriverArea;
-  using Records = std::variant<Start, Directory>;
+  using Records = std::variant<Start, Directory, Submitted>;
 
   uint64_t life = 1;
   uint64_t issued = 0;  // attempts, orders and directories, in this life
@@ -139,6 +148,7 @@ struct Driver {
   void on(const ExecutorReport& report, NodeId from, Ctx& ctx);
   void on(const FetchBlocks& fetch, NodeId from, Ctx& ctx);
   void on(const FetchedBlocks& fetched, NodeId from, Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
 
  private:
@@ -198,6 +208,9 @@ struct Driver {
   bool is_unwanted(const KeptBlock& block) const;
   void read(const BlockId& file, uint32_t asked, Ctx& ctx);
   void show_if_read(uint32_t action, Ctx& ctx);
+
+  // --- submit.cc
+  void finish_submission(uint32_t action, const Bytes& elements, Ctx& ctx) const;
 };
 
 }  // namespace ordain::rdd

@@ -36,6 +36,8 @@ void Driver::end_job(uint32_t action, Ctx& ctx) {
       if (reading.add(file)) read(file, 0, ctx);
     }
     show_if_read(action, ctx);
+  } else {
+    finish_submission(action, result, ctx);
   }
 }
 
@@ -98,9 +100,11 @@ void Driver::show_if_read(uint32_t action, Ctx& ctx) {
     ctx.output(ctx.config().plan->actions[action].name + "/" + mapreduce::part_name(i),
                lines_of(text, *ctx.config().plan));
   }
-  const Outline outline = outline_of(Bytes(std::move(all)));
+  const Bytes elements(std::move(all));
+  const Outline outline = outline_of(elements);
   ctx.fact(OutputRead{action, outline.hash, outline.content, outline.elements});
   for (const BlockId& file : saved) texts.erase(file);
+  finish_submission(action, elements, ctx);
 }
 
 }  // namespace ordain::rdd

@@ -24,6 +24,7 @@ void Driver::start_jobs(Ctx& ctx) {
   const auto started = static_cast<uint32_t>(done.size() + jobs.size());
   for (uint32_t next = started; next < config.plan->actions.size(); ++next) {
     if (jobs.size() == config.jobs) return;
+    if (!config.submitted_lines.empty() && next >= backlog.submitted) return;
     const Action& action = config.plan->actions[next];
     const bool waits = std::any_of(action.after.begin(), action.after.end(),
                                    [&](uint32_t other) { return done.count(other) == 0; });

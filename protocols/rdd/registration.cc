@@ -7,6 +7,7 @@
 #include "protocols/rdd/executor.h"
 #include "protocols/rdd/prepare.h"
 #include "protocols/rdd/properties.h"
+#include "protocols/rdd/submit.h"
 #include "protocols/rdd/summary.h"
 #include "protocols/rdd/tell.h"
 #include "sim/base/text.h"
@@ -95,14 +96,17 @@ ProgramInputs inputs_of(const Inputs& inputs) {
 }
 
 template <class Work>
-std::vector<Problem> problems_of_program(Work work) {
+std::vector<Problem> problems_of_program(const ClusterPlan& plan, Work work) {
   try {
     work();
   } catch (const InputError& error) {
     if (error.source() == "table") return error.problems();
     if (error.source() != "program") throw;
     std::vector<Problem> problems = error.problems();
-    for (Problem& problem : problems) problem.place = "/program" + problem.place;
+    for (Problem& problem : problems) {
+      const std::string entry = submitting_entry(plan, problem.place);
+      problem.place = entry.empty() ? "/program" + problem.place : entry;
+    }
     return problems;
   }
   return {};
@@ -111,8 +115,8 @@ std::vector<Problem> problems_of_program(Work work) {
 void prepare_once(const ClusterPlan& plan) {
   const auto& config = plan.config_as<Config>();
   if (config.prepared) return;
-  prepare(config, inputs_of(plan.inputs));
-  check_uncompared(config, inputs_of(plan.inputs));
+  prepare(config, inputs_of(mapreduce::job_inputs(plan)));
+  check_uncompared(config, inputs_of(mapreduce::job_inputs(plan)));
   config.prepared = true;
 }
 
@@ -133,7 +137,8 @@ void check_with_stand_in(Config config, uint64_t blocks) {
 // The nodes need no reference, and the loader builds them to learn their names.
 Config config_of_nodes(const ClusterPlan& plan) {
   const auto& shared = plan.config_as<Config>();
-  if (shared.plan == nullptr) shared.plan = program_of(shared, inputs_of(plan.inputs));
+  if (shared.plan == nullptr)
+    shared.plan = program_of(shared, inputs_of(mapreduce::job_inputs(plan)));
   Config config = shared;
   config.executors = plan.servers - 1;
   return config;
@@ -156,14 +161,16 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
     return {{"/lost_after", "every executor would be marked as lost between two pings",
              "longer than \"ping\"", ""}};
   }
+  if (auto problems = submission_problems(plan); !problems.empty()) return problems;
   constexpr uint32_t kLinesWorthGenerating = 20'000;
-  const uint64_t blocks = mapreduce::count_blocks(plan.inputs, config.text, config.block);
+  const uint64_t blocks =
+      mapreduce::count_blocks(mapreduce::job_inputs(plan), config.text, config.block);
   if (blocks > mapreduce::kMostInputBlocks) return {};  // demands() refuses it
-  return problems_of_program([&] {
-    if (plan.inputs.empty() && config.text.lines > kLinesWorthGenerating) {
+  return problems_of_program(plan, [&] {
+    if (mapreduce::job_inputs(plan).empty() && config.text.lines > kLinesWorthGenerating) {
       return check_with_stand_in(config, blocks);
     }
-    config.plan = program_of(config, inputs_of(plan.inputs));
+    config.plan = program_of(config, inputs_of(mapreduce::job_inputs(plan)));
   });
 }
 
@@ -262,8 +269,9 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.check_config = check_config;
   out.demands = demands;
   out.prepare = [](const ClusterPlan& plan) {
-    return problems_of_program([&] { prepare_once(plan); });
+    return problems_of_program(plan, [&] { prepare_once(plan); });
   };
+  add_submit_action(out);
   out.tell = tell;
   out.unused_steps = input_warnings;
   out.summary = [] { return std::make_unique<ProgramSummary>(); };

@@ -27,6 +27,7 @@ void ProgramSummary::on_fact(const FactEvent& event) {
     datasets_.clear();
     stages_.clear();
     shuffles_.clear();
+    holders_.clear();
   } else if (fact.is<ProgramGenerated>()) {
     random_program_ = fact.as<ProgramGenerated>().seed;
   } else if (fact.is<DatasetDefined>()) {
@@ -54,6 +55,13 @@ void ProgramSummary::on_fact(const FactEvent& event) {
     far_ += fact.as<InputRead>().far;
   } else if (fact.is<PartitionEvicted>()) {
     ++evicted_;
+  } else if (fact.is<ExecutorLost>()) {
+    for (auto& [partition, holders] : holders_) holders.erase(fact.as<ExecutorLost>().executor);
+  } else if (fact.is<PartitionKept>()) {
+    const auto kept = fact.as<PartitionKept>();
+    const auto [known, is_first] = holders_.try_emplace({kept.dataset, kept.partition});
+    if (!is_first && known->second.empty()) ++rebuilt_;
+    known->second.insert(event.node);
   }
 }
 
@@ -128,9 +136,10 @@ std::string ProgramSummary::tasks() const {
     all.speculative += work.speculative;
     all.local += work.local;
   }
-  std::string out = std::to_string(all.first) + " computed, ";
-  out +=
-      all.again == 0 ? "none recomputed" : std::to_string(all.again) + " recomputed after a loss";
+  std::string out = std::to_string(all.first) + " computed";
+  if (all.again > 0) out += ", " + std::to_string(all.again) + " recomputed after a loss";
+  if (rebuilt_ > 0) out += ", " + std::to_string(rebuilt_) + " cached again after a loss";
+  if (all.again + rebuilt_ == 0) out += ", none recomputed";
   if (all.speculative > 0) out += "; " + std::to_string(all.speculative) + " speculative";
   return out + "; " + std::to_string(all.local) + " data-local";
 }

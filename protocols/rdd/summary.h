@@ -43,6 +43,8 @@ class ProgramSummary : public Summary {
   std::map<Name, size_t> open_;
   uint64_t read_ = 0, far_ = 0;  // bytes
   uint32_t evicted_ = 0;
+  std::map<std::pair<uint32_t, uint32_t>, std::set<NodeId>> holders_;  // of cached partitions
+  uint32_t rebuilt_ = 0;  // after all their holders were lost
   uint64_t random_program_ = 0;
   Time now_;
 };

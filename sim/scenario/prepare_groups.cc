@@ -21,7 +21,9 @@ void prepare_groups(const Scenario& scenario, const Registry& registry) {
     Reading reading;
     for (const Problem& problem : protocol->prepare(group.plan)) {
       const std::string pointer =
-          pointer_of_group(scenario.tree, group.name) + "/config" + problem.place;
+          problem.place.starts_with("/events")
+              ? problem.place
+              : pointer_of_group(scenario.tree, group.name) + "/config" + problem.place;
       const Value* value = scenario.tree.at_pointer(pointer);
       reading.problem(value != nullptr ? value->place : Place{}, pointer, problem.message,
                       problem.allowed, problem.suggestion);

@@ -59,6 +59,7 @@ class Builder {
   void name_value(const std::string& name, const std::string& value);
 
   void name_dataset(uint32_t dataset, const std::string& name);
+  uint32_t action_count() const { return static_cast<uint32_t>(program_.actions.size()); }
   Program take();
 
  private:

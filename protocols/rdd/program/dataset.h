@@ -131,6 +131,7 @@ struct Program {
   uint64_t most_bytes = ~uint64_t{0};  // that one task may produce, in all its transformations
   bool tables = false;                 // some input was converted from a table
   std::vector<Problem> warnings{};
+  std::vector<uint32_t> actions_before{};  // by line, and for the end
 
   const Dataset& dataset_of(const Stage& stage) const { return datasets[stage.dataset]; }
   uint32_t tasks_of(uint32_t stage) const { return dataset_of(stages[stage]).partitions; }

@@ -52,7 +52,9 @@ class Parser {
 
   Program run() {
     block(0, lines_.size(), 0);
+    actions_before_.resize(lines_.size() + 1, builder_.action_count());
     Program out = builder_.take();
+    out.actions_before = actions_before_;
     if (out.actions.empty())
       throw InputError("program", {"", "the program has no action, so nothing would run",
                                    "collect, count, reduce, take, save", ""});
@@ -71,6 +73,7 @@ class Parser {
   // The lines [from, to), which stand `depth` blanks in.
   void block(size_t from, size_t to, size_t depth) {
     for (size_t at = from; at < to; ++at) {
+      if (depth == 0) actions_before_.resize(at + 1, builder_.action_count());
       count_steps(1 + lines_[at].size() / kCharactersPerStep, at);
       const std::string line = lines_[at].substr(std::min(depth, lines_[at].size()));
       if (trimmed(line).empty()) continue;
@@ -236,6 +239,7 @@ class Parser {
   uint32_t dataset_ = kNone;  // at which the statement is
   uint32_t action_ = kNone;
   uint64_t steps_ = 0;
+  std::vector<uint32_t> actions_before_;
 };
 
 }  // namespace
