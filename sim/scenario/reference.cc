@@ -4,6 +4,7 @@
 #include "sim/scenario/documents.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/story_reader.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain {
@@ -213,11 +214,25 @@ std::string field_list(const FactType& fact) {
   return out;
 }
 
+ReferenceRows action_rows(const Protocol& protocol) {
+  ReferenceRows out;
+  for (const auto& action : all_actions(protocol)) {
+    std::string about = action->about;
+    for (const NamedEntry& option : action->options)
+      about += "; `" + option.name + "`: " + option.about;
+    if (action->statuses.size() > 1) about += "; results: `" + join(action->statuses, "`, `") + "`";
+    out.emplace_back(action->name, cell(about) + " | `" + cell(action->example) + "`");
+  }
+  return out;
+}
+
 void add_protocol(ReferencePage& page, const Protocol& protocol) {
   page.begin_section("Protocol `" + protocol.name + "`");
   page.add_text(protocol.about + (protocol.paper.empty() ? "" : " Paper: " + protocol.paper + ".") +
                 " It runs on " + std::to_string(protocol.min_servers) + " to " +
                 std::to_string(protocol.max_servers) + " servers.\n\n");
+  page.add_table("Actions of `events`", "| action | description | example |\n|---|---|---|\n",
+                 action_rows(protocol));
   if (protocol.config) {
     add_keys(page, *protocol.config, "Keys of `config`");
     add_nested_keys(page, *protocol.config, "config");
@@ -249,6 +264,11 @@ std::string scenario_reference(const Registry& registry) {
   ReferencePage page;
   page.add_text(kIntroduction);
   add_sections(page, *scenario_text::top_table(), "Top level");
+  page.begin_section("`events`");
+  page.add_text(
+      "An entry has the keys of a [fault](#faults), or one of its protocol's actions, and "
+      "these:\n\n");
+  page.add_table("", kKeyColumns, key_rows(*story_table()));
   page.add_text(kOverrides);
   // The main systems come first, so that their variants refer to them.
   for (const BundledSystem& system : kBundledSystems) {
