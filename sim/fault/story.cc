@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/fault/message_fault.h"
 
 namespace ordain {
 namespace {
@@ -15,6 +16,18 @@ std::optional<int64_t> value_named(const ActionResult& result, const std::string
 }
 
 }  // namespace
+
+void NameUse::bind(Trigger& trigger, NodeId server, NodeId number) const {
+  if (slot == Slot::node) {
+    trigger.fact.node = server;
+  } else if (slot == Slot::condition) {
+    trigger.fact.where[condition].value = number.value;
+  } else {
+    MessageTrigger message = *trigger.message;
+    (slot == Slot::from ? message.from : message.to) = Target{TargetKind::nodes, {server}};
+    trigger.message = std::make_shared<const MessageTrigger>(std::move(message));
+  }
+}
 
 bool StorySpec::has_checks() const {
   return std::any_of(entries.begin(), entries.end(),
@@ -56,7 +69,7 @@ std::string result_text(const StorySpec& story, const StoryEntry& entry,
   return result.status + (parts.empty() ? "" : " with " + join(parts, ", "));
 }
 
-std::string premises_of(const StorySpec& story, uint32_t index, bool has_wrong_data) {
+std::string premises_of(const StorySpec& story, uint32_t index) {
   const std::set<uint64_t>& keys = story.entries[index].keys;
   const auto is_used = [&](uint64_t key) { return keys.contains(key); };
   std::string out;
@@ -64,9 +77,7 @@ std::string premises_of(const StorySpec& story, uint32_t index, bool has_wrong_d
     const StoryEntry& entry = story.entries[i];
     const bool is_related = keys.empty() || entry.keys.empty() ||
                             std::any_of(entry.keys.begin(), entry.keys.end(), is_used);
-    if (entry.kind == StoryEntry::Kind::action ? is_related : !has_wrong_data) {
-      out += entry.text + "\n";
-    }
+    if (is_related) out += entry.text + "\n";
   }
   return out;
 }

@@ -18,6 +18,18 @@ struct LateServer {
   std::optional<uint32_t> entry{};
 };
 
+// A place in a rule's trigger where an entry's name stands for that entry's server.
+struct NameUse {
+  enum class Slot : uint8_t { node, from, to, condition };
+
+  uint32_t rule = 0;
+  Slot slot = Slot::node;
+  uint32_t condition = 0;  // its position in the fact's conditions
+
+  // `number` is the server's in its own group.
+  void bind(Trigger& trigger, NodeId server, NodeId number) const;
+};
+
 struct StoryEntry {
   enum class Kind : uint8_t { fault, action, wait, expect, never };
 
@@ -31,6 +43,9 @@ struct StoryEntry {
   std::optional<uint32_t> since{};  // the entry from which its pattern counts; none: the start
   std::vector<uint32_t> arms{};     // the ids of the rules that count matches once it begins
   LateServer to{}, subject{};       // a fault's subject is its target "reporter"
+
+  std::string cause{};          // the text of its "when"
+  std::vector<NameUse> uses{};  // of its name
 
   // The rest describes an action.
   ActionCall call{};
@@ -74,6 +89,6 @@ std::string result_text(const StorySpec& story, const StoryEntry& entry,
 
 // Returns the texts of an entry and of the earlier ones that may justify its expectation. They are
 // part of a violation's fingerprint, so the shrinker cannot remove the put that a get expects.
-std::string premises_of(const StorySpec& story, uint32_t index, bool has_wrong_data);
+std::string premises_of(const StorySpec& story, uint32_t index);
 
 }  // namespace ordain

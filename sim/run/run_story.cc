@@ -10,7 +10,12 @@ void Run::follow_story() {
     deadline_ = std::max({*story.spec->earliest_end, story.end(), world_.now()});
   }
   if (!story.mismatch) return;
-  const auto& [reason, signature, event, time, node] = *story.mismatch;
+  const auto& [reason, signature, event, time, node, is_explicable] = *story.mismatch;
+  if (is_explicable && !swarm_.on.empty()) {
+    return monitor_.report().undecided(kStoryProperty,
+                                       reason + "; the swarm's faults may be the cause",
+                                       UndecidedKind::too_few_results);
+  }
   Violation violation{kStoryProperty, reason, event, time, node};
   violation.group = world_.groups().size() - 1;
   monitor_.report().add_verbatim(std::move(violation), signature);
@@ -18,7 +23,11 @@ void Run::follow_story() {
 
 void Run::end_story() {
   const std::string reason = world_.story()->why_incomplete();
-  if (!reason.empty()) monitor_.report().undecided(kStoryProperty, reason);
+  if (reason.empty()) return;
+  // A campaign goes on after a run with too few results.
+  monitor_.report().undecided(
+      kStoryProperty, reason,
+      swarm_.on.empty() ? UndecidedKind::unchecked : UndecidedKind::too_few_results);
 }
 
 }  // namespace ordain

@@ -115,6 +115,15 @@ void read_where(const At& at, FactPattern& out, Reading& reading) {
 
 }  // namespace
 
+std::string fact_fields_text(const FactType& type) {
+  std::vector<std::string> fields = fields_of(type);
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    const std::vector<std::string> names = names_of_values(type, i);
+    if (!names.empty()) fields[i] += " (" + join(names, ", ") + ")";
+  }
+  return join(fields, ", ");
+}
+
 FactPattern read_fact_pattern(const At& at, const fault_text::When& text,
                               const std::vector<const FactType*>& facts, Reading& reading) {
   FactPattern out;

@@ -54,6 +54,7 @@ class EntryListReader {
     StoryEntry& entry = story_.entries.emplace_back();
     const uint32_t line = at.value.place.line;
     entry.place = line > 0 ? "line " + std::to_string(line) : at.pointer();
+    if (const Value* when = at.value.find("when")) entry.cause = "when " + plain_json(*when);
     entry.follows = !has_trigger(at.value);
     if (const ActionSpec* action = action_in(at.value, actions_)) {
       return read_action(at, *action, entry);

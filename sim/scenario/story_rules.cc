@@ -19,9 +19,11 @@ class StoryRuleReader {
       const At at = events_.element(i);
       if (!at.value.is(Value::Kind::object)) continue;
       StoryEntry& entry = story_.entries[i];
-      const Value text = entry.kind == StoryEntry::Kind::fault ? fault_of(at, i) : trigger_of(at);
+      Value text = entry.kind == StoryEntry::Kind::fault ? fault_of(at, i) : trigger_of(at);
+      if (Value* when = text.find("when")) *when = without_names(*when, i);
       FaultRule rule = read_fault({text, &events_, at.step}, context_, reading_);
       rule.id = story_rule(i);
+      if (const Value* when = at.value.find("when")) note_names(*when, rule);
       rule.trigger.needs_arming = entry.follows && i > 0;
       const bool reacts = rule.trigger.kind == TriggerKind::fact;
       if (!reacts) entry.repeats = std::max(rule.trigger.times, 1U);
@@ -52,7 +54,8 @@ class StoryRuleReader {
       }
     }
     const char* key = entry.kind == StoryEntry::Kind::never ? "never" : "expect";
-    const At pattern{*at.value.find(key), &at, pointer_step(key)};
+    const Value text = without_names(*at.value.find(key), index);
+    const At pattern{text, &at, pointer_step(key)};
     for (const char* unused : {"times", "sampled"}) {
       if (pattern.value.find(unused) == nullptr) continue;
       reading_.problem(pattern, '"' + std::string(unused) + R"(" applies only to "when")", "",
@@ -61,7 +64,53 @@ class StoryRuleReader {
     FaultRule rule;
     rule.id = pattern_rule(index);
     rule.trigger = read_pattern(pattern, context_, reading_);
+    note_names(*at.value.find(key), rule);
     add(std::move(rule), entry.since);
+  }
+
+  // Nodes, roles and the story's words take precedence over entries of the same name.
+  std::optional<uint32_t> named_entry(const Value* name, uint32_t before,
+                                      bool may_be_word = false) const {
+    if (name == nullptr || reading_.nodes().find(name->text) ||
+        is_listed(name->text, target_words()))
+      return std::nullopt;
+    if (may_be_word && (story_.words.find_key(name->text) || story_.words.find_value(name->text)))
+      return std::nullopt;
+    return entry_named(events_.value, before, name->text);
+  }
+
+  // The first server stands in for each entry's name, until note_names() replaces it.
+  Value without_names(Value pattern, uint32_t index) const {
+    const std::string stand_in = reading_.nodes().name(NodeId(0));
+    for (const char* key : {"node", "from", "to"}) {
+      if (named_entry(pattern.find(key), index)) pattern.find(key)->text = stand_in;
+    }
+    Value* where = pattern.find("where");
+    if (where == nullptr || pattern.find("fact") == nullptr) return pattern;
+    for (Value& bound : where->items) {
+      if (named_entry(&bound, index, true)) bound.text = stand_in;
+    }
+    return pattern;
+  }
+
+  // A name matches no node until its entry has a server.
+  void note_names(const Value& pattern, FaultRule& rule) {
+    if (!reading_.clean()) return;
+    using Slot = NameUse::Slot;
+    const auto note = [&](const Value* name, const NameUse& use) {
+      const auto named = named_entry(name, entry_of_rule(rule.id), use.slot == Slot::condition);
+      if (!named) return;
+      use.bind(rule.trigger, NodeId(Group::kEverybody), NodeId(Group::kEverybody));
+      story_.entries[*named].uses.push_back(use);
+    };
+    note(pattern.find("node"), {rule.id, Slot::node});
+    note(pattern.find("from"), {rule.id, Slot::from});
+    note(pattern.find("to"), {rule.id, Slot::to});
+    const FactPattern& fact = rule.trigger.fact;
+    for (uint32_t i = 0; i < fact.where.size(); ++i) {
+      const std::string_view field = fact.type->field_names[fact.where[i].field];
+      note(pattern.find("where")->find(field), {rule.id, Slot::condition, i});
+    }
   }
 
   static Value with_trigger(Value text) {
@@ -103,10 +152,9 @@ class StoryRuleReader {
       if (!is_listed(target.keys[i].name, {"message", "where"}))
         replace_name(target.items[i], index);
     }
-    const std::optional<uint32_t> named = entry_named(events_.value, index, target.text);
+    const std::optional<uint32_t> named = named_entry(&target, index);
     std::optional<uint32_t>& subject = story_.entries[index].subject.entry;
     if (!named || (subject && subject != named)) return;
-    if (reading_.nodes().find(target.text) || is_listed(target.text, target_words())) return;
     subject = named;
     target.text = "reporter";
   }

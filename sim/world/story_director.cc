@@ -67,9 +67,11 @@ void StoryDirector::fire(StrikeId id, NodeId reporter) {
   std::vector<Firing>& firings = progress_.firings;
   if (id.rule == pattern_rule(index)) {
     progress_.entries[index].matched = true;
-    progress_.entries[index].server = reporter;
+    note_server(index, reporter);
   } else if (id.strike < entry.repeats || std::none_of(firings.begin(), firings.end(), is_open)) {
     firings.push_back({id, reporter, world_.now() + std::max(entry.length, kStoryTimeout)});
+    if (reporter.valid())
+      narrate(index, kNoNode, entry.cause + " -> seen at " + world_.groups().name(reporter));
   }
   advance();
 }
@@ -142,7 +144,7 @@ std::string StoryDirector::begin_fault(Firing& firing) {
   if (world_.struck_.size() == before) return "";
   const StruckFault& fault = world_.struck_.back();
   if (const Target* target = fault.action.target(); target != nullptr && !target->nodes.empty()) {
-    progress_.entries[index].server = target->nodes.front();
+    note_server(index, target->nodes.front());
   }
   if (firing.id.strike < entry.repeats) {
     progress_.settled_at = std::max(progress_.settled_at, fault.time + fault.lasts);
@@ -158,14 +160,14 @@ std::string StoryDirector::begin_action(Firing& firing) {
     return "no server had the role that it names";
   }
   const NodeId node = idle_performer(entry, call);
-  if (!node.valid()) return "the node that carries it out was down, paused or busy";
+  if (!node.valid()) return "the node that executes it was down, paused or busy";
   if (!world_.table(node).takes_actions()) {
     return world_.groups().name(node) + " has no on_action(const ActionCall&, Ctx&)";
   }
   firing.performer = node;
   firing.incarnation = world_.population_.status(node).incarnation;
   if (const NodeId server = call.subject.valid() ? call.subject : call.to; server.valid()) {
-    progress_.entries[index].server = world_.groups()[group_].outside(server);
+    note_server(index, world_.groups()[group_].outside(server));
   }
   note_begin(firing);
   narrate(index, node,
@@ -201,16 +203,18 @@ void StoryDirector::end_action(const Firing& firing, const ActionResult& result)
   const std::string outcome = result_text(story_, entry, result);
   std::string text = outcome + (result.server.valid() ? " from " + name(result.server) : "");
   if (world_.now() >= firing.deadline) text += " within " + format_duration(entry.length);
-  if (NodeId& server = progress_.entries[index].server; !server.valid() && result.server.valid()) {
-    server = world_.groups()[group_].outside(result.server);
+  if (!progress_.entries[index].server.valid() && result.server.valid()) {
+    note_server(index, world_.groups()[group_].outside(result.server));
   }
   narrate(index, firing.performer, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
+  progress_.has_unsuccessful_action |= result.status != entry.success;
   if (entry.expected && !is_met) {
     const ActionResult& wanted = *entry.expected;
     fail(index, firing.performer,
          "expected " + (entry.expects_data ? result_text(story_, entry, wanted) : wanted.status) +
              ", but got " + text,
-         premises_of(story_, index, wanted.status == result.status) + outcome);
+         premises_of(story_, index) + outcome,
+         wanted.status != result.status || progress_.has_unsuccessful_action);
   }
   note_end(index);
 }
@@ -221,12 +225,21 @@ void StoryDirector::end_pattern(uint32_t index) {
   const bool is_met = state.matched == (entry.kind == StoryEntry::Kind::expect);
   const std::string text = state.matched ? "seen at " + world_.groups().name(state.server)
                                          : "not seen within " + format_duration(entry.length);
-  narrate(index, state.server, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
+  narrate(index, kNoNode, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
   if (is_met) return;
   std::string reason = text;
   if (entry.since) reason += ", counting from " + story_.entries[*entry.since].label();
   if (entry.since && !state.matched) reason += R"(; "since": "start" also counts earlier matches)";
-  fail(index, state.server, reason, premises_of(story_, index, false));
+  fail(index, state.server, reason, premises_of(story_, index), true);
+}
+
+void StoryDirector::note_server(uint32_t index, NodeId server) {
+  progress_.entries[index].server = server;
+  if (!server.valid()) return;
+  const NodeId number = world_.groups()[world_.group(server)].inside(server);
+  for (const NameUse& use : story_.entries[index].uses) {
+    use.bind(const_cast<Trigger&>(world_.faults_.rule({use.rule, 0}).trigger), server, number);
+  }
 }
 
 void StoryDirector::note_end(uint32_t index) {
@@ -299,19 +312,22 @@ NodeId StoryDirector::idle_performer(const StoryEntry& entry, const ActionCall& 
 // An entry without a node of its own is recorded at the last node, which is usually a client.
 void StoryDirector::narrate(uint32_t index, NodeId node, const std::string& text) {
   const StoryEntry& entry = story_.entries[index];
-  const bool is_operation =
-      entry.kind == StoryEntry::Kind::action && entry.performer == Performer::client;
+  const bool is_operation = node.valid() && entry.kind == StoryEntry::Kind::action &&
+                            entry.performer == Performer::client;
   if (!node.valid()) node = NodeId(world_.size() - 1);
   const LogLine line{is_operation ? world_.groups().name(node) + ": " + text : text};
   world_.trace_.story(world_.now(), node, world_.group(node), index, Payload::make(line));
 }
 
 void StoryDirector::fail(uint32_t index, NodeId node, const std::string& reason,
-                         std::string signature) {
+                         std::string signature, bool is_explicable) {
   if (progress_.mismatch) return;
-  progress_.mismatch =
-      StoryProgress::Mismatch{story_.entries[index].label() + ": " + reason, std::move(signature),
-                              world_.trace_.count() - 1, world_.now(), node};
+  progress_.mismatch = StoryProgress::Mismatch{story_.entries[index].label() + ": " + reason,
+                                               std::move(signature),
+                                               world_.trace_.count() - 1,
+                                               world_.now(),
+                                               node,
+                                               is_explicable};
 }
 
 std::string StoryDirector::name(NodeId server) const {

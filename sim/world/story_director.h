@@ -30,6 +30,7 @@ struct StoryProgress {
     uint64_t event = 0;
     Time time;
     NodeId node;
+    bool is_explicable = false;  // further faults could have caused it in a correct protocol
   };
 
   std::shared_ptr<const StorySpec> spec{};
@@ -39,6 +40,7 @@ struct StoryProgress {
   Time busy_until{};      // the latest time at which an unfinished entry fires or times out
   Time settled_at{};      // the latest end of an entry, or of its fault
   Time next_retry{};
+  bool has_unsuccessful_action = false;
   std::optional<Mismatch> mismatch{};  // the first
 
   // Returns when the run should end, unless a further entry fires.
@@ -72,6 +74,7 @@ class StoryDirector {
   void note_begin(Firing& firing);
   void end_pattern(uint32_t index);
   void end_action(const Firing& firing, const ActionResult& result);
+  void note_server(uint32_t index, NodeId server);
   void note_end(uint32_t index);
   void arm(uint32_t rule);
   void arm_next(uint32_t index);
@@ -81,7 +84,8 @@ class StoryDirector {
   bool awaits_first_leader(TargetKind role) const;
   NodeId idle_performer(const StoryEntry& entry, const ActionCall& call) const;
   void narrate(uint32_t index, NodeId node, const std::string& text);
-  void fail(uint32_t index, NodeId node, const std::string& reason, std::string signature);
+  void fail(uint32_t index, NodeId node, const std::string& reason, std::string signature,
+            bool is_explicable);
   std::string name(NodeId server) const;
 
   World& world_;

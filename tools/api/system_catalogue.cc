@@ -7,6 +7,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/scenario/systems.h"
@@ -39,9 +40,12 @@ void add_settings(Value& rows, const AnyTable& table, const std::string& prefix 
 
 void add_facts(Value& rows, const Protocol& protocol) {
   for (const FactType* fact : protocol.facts) {
-    const std::vector<std::string> fields(fact->field_names.begin(),
-                                          fact->field_names.begin() + fact->fields);
-    add_row(rows, fact->name, fields.empty() ? "no fields" : "fields: " + join(fields, ", "));
+    // The facts of programs have texts, which only a run can resolve.
+    const std::string fields =
+        protocol.runs_programs
+            ? join({fact->field_names.begin(), fact->field_names.begin() + fact->fields}, ", ")
+            : fact_fields_text(*fact);
+    add_row(rows, fact->name, fields.empty() ? "no fields" : "fields: " + fields);
   }
 }
 

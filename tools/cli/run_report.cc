@@ -6,6 +6,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/fault/story.h"
 #include "tools/cli/ask_why.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
@@ -140,6 +141,12 @@ std::string missing_violation_text(const RunReport& report, const Palette& palet
   }
   for (const Violation& violation : violations) {
     if (violation.property == expect.violates) return "";
+  }
+  if (report.scenario.story) {
+    if (violations.empty() || violations.front().property == kStoryProperty) return "";
+    return labelled(palette, "hint",
+                    "A run ends at its first violation. To go on, add \"properties\": [\"-" +
+                        violations.front().property + "\"].");
   }
   if (!violations.empty() && expect.tolerates(violations.front().property)) {
     const std::string& newer = violations.front().property;
@@ -326,7 +333,10 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette) {
   std::string out =
       palette.paint(Colour::bold, scenario.name) + ": " + scenario.protocol + ", " +
-      (scenario.groups.size() > 1 ? count(scenario.groups.size(), "group") + " of " : "") +
+      (scenario.groups.size() > 1
+           ? count(scenario.groups.size() - (scenario.groups.back().of_groups ? 1 : 0), "group") +
+                 " with "
+           : "") +
       count(scenario.nodes.servers().size(), "server");
   if (const size_t clients = scenario.nodes.clients().size(); clients > 0) {
     out += " and " + count(clients, "client");

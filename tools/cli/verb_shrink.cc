@@ -103,6 +103,12 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += reproduce;
   const StepDetail detail = verbose ? StepDetail::full : StepDetail::brief;
   if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
+  if (const Value* events = outcome.scenario.find("events"); events != nullptr && !output.quiet) {
+    text += "The shrunk story:\n";
+    for (const Value& entry : events->items)
+      text += wrapped(palette, write_value_inline(entry), "  ");
+    text += "\n";
+  }
   if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
   text += labelled(palette, "before", api::size_text(outcome.original));
   text += labelled(palette, "after", api::size_text(outcome.shrunk));

@@ -42,4 +42,6 @@ export type Shape = keyof typeof kShapes;
 export const marksOf = (shape: Shape): Mark[] => kShapes[shape];
 // Text stands inside these; "?" is what an asking diamond says by itself.
 export const textInk = (shape: Shape): Ink => (shape === 'cell' ? 'on' : 'tone');
+// Shortens a word to the width of a cell.
+export const cellText = (value: string) => (/^-?\d+$/.test(value) ? value : value.slice(0, 3));
 export const kSmall: ReadonlySet<Shape> = new Set<Shape>(['dot', 'hollow dot', 'square', 'hollow square']);

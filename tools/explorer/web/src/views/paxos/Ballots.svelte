@@ -1,6 +1,7 @@
 <!-- A row for each ballot, a column for each acceptor: hollow has promised, full has accepted, a cross has
      refused. A value is chosen once a quorum of one row is full. -->
 <script lang="ts">
+  import {cellText} from '../../draw/shapes';
   import type {Explorer} from '../../model/explorer.svelte';
   import Mark from '../../ui/Mark.svelte';
   import {toneVar} from '../../ui/theme.svelte';
@@ -21,7 +22,7 @@
   function look(answer: Answer | undefined): {shape: 'yes' | 'hollow dot' | 'no' | 'cell'; text?: string; says: string} | null {
     const by = (time?: number) => time !== undefined && time <= focus.time;
     // In a fast ballot each may take another value.
-    if (by(answer?.accepted) && answer!.fast) return {shape: 'cell', text: answer!.value, says: `accepted ${answer!.value} from a client`};
+    if (by(answer?.accepted) && answer!.fast) return {shape: 'cell', text: cellText(answer!.value ?? ''), says: `accepted ${answer!.value} from a client`};
     if (by(answer?.accepted)) return {shape: 'yes', says: `accepted ${answer!.value}`};
     if (by(answer?.refused)) return {shape: 'no', says: 'rejected this ballot for a higher one'};
     return by(answer?.promised) ? {shape: 'hollow dot', says: 'promised'} : null;

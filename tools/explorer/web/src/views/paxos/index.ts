@@ -1,5 +1,6 @@
 // Paxos, Fast Paxos and CASPaxos: colour is whose ballot it is, so that two proposers in each other's way
 // are two colours that take turns. The number of its round is always written.
+import {cellText} from '../../draw/shapes';
 import type {Json, NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
 import Ballots from './Ballots.svelte';
@@ -7,7 +8,7 @@ import {nameOf, toneOf} from './ballots';
 
 interface Vote {
   ballot: {round: number; node: string | null};
-  value?: number;
+  value?: number | string;
 }
 interface Standing {
   promised: Vote['ballot'];
@@ -71,7 +72,7 @@ function message({type = '', payload}: TraceEvent): MessageLook {
     case 'Prepare': return look('ask', `Prepare${ballot ? ` (ballot ${called(ballot)})` : ''}`, round);
     case 'Promise': return look('hollow dot', 'Promise');
     case 'Nack': return look('no', 'Nack (promised a higher ballot)');
-    case 'Accept': return look('cell', `Accept (${p.any ? 'any value' : p.value === undefined ? 'new state' : `value ${p.value}`})`, p.any ? '*' : p.value === undefined ? '' : String(p.value));
+    case 'Accept': return look('cell', `Accept (${p.any ? 'any value' : p.value === undefined ? 'new state' : `value ${p.value}`})`, p.any ? '*' : p.value === undefined ? '' : cellText(String(p.value)));
     case 'Acceptance': return look('yes', 'Accepted');
     case 'Propose': case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client request'};
     case 'Chosen': case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'a response'};
