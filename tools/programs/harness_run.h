@@ -51,6 +51,7 @@ class TestRecorder {
   TestRun run(api::RunOptions options, const std::function<void(TestRun&)>& on_result);
 
   // These observe a campaign's run instead.
+  const Names& names() const { return out_.run.names; }
   void take(const TraceEvent& event);
   TestRun finish(const RunResult& result);
 

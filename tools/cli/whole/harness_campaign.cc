@@ -81,19 +81,20 @@ SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::st
 // Each strategy of `test` leaves the first run to its seed.
 RunWatch TestCommand::watch_first_run(FirstRun& first) {
   RunWatch watch;
-  watch.on_start = [&](const World& world) {
+  const auto start = [&] {
     first.clear();  // a worker that is killed from outside has a successor
     first.recorder.emplace(bound_registry(), scenario_, first.folder);
-    story_.emplace(names_.emplace(world), teller(scenario_, bound_registry()), palette_, true);
+    story_.emplace(first.recorder->names(), teller(scenario_, bound_registry()), palette_, true);
   };
-  watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+  watch.on_event = [&, start](const TraceEvent& event, const Scenario& /*sampled*/) {
+    if (!first.recorder) start();
     first.recorder->take(event);
     story_->take(event);
   };
   watch.on_end = [&](const RunResult& result) {
     if (result.verdict != Verdict::pass) return;
-    programs::TestRun test = first.recorder->finish(result);
     first.folder.append("timeline.txt", without_colours(story_->text()));
+    programs::TestRun test = first.recorder->finish(result);
     programs::write_verdict(test, first.folder);
     if (first.folder.is_complete()) first.report = report_seed(test, seed_command());
   };
