@@ -73,7 +73,7 @@ BEHAVIOURS = {
         '/faults=[{"at": "2s", "pause": "all"}]', "/config/timeout=300ms"]),
     "hang": Behaviour(4, {"bin": "servers_answer", "cluster": "final_reads"}, "hangs", [KILL], 3,
                       {"grade": 1}),
-    # A lab of workloads leaves this to its own minimums, and adds a note.
+    # A lab of workloads only adds a note, and only if the test has no minimums.
     "paused": Behaviour(4, {"bin": "progress", "cluster": "before_healing"},
                         settings=['/faults=[{"at": "40ms", "pause": "all"}]'],
                         differs={**BEYOND_HISTORY, "grade": 0 if SUBJECT == "bin" else 1}),

@@ -38,7 +38,9 @@ void print_conclusions(const std::vector<std::string>& words) {
   const Scenario scenario = api::load(registry, words[0]);
   const bool verify = words.back() == "--verify";
   print(api::run(registry, scenario, {.verify = verify}));
-  print(api::run_seeds(registry, scenario, {scenario.seed, scenario.seed + 1}, {.verify = verify}));
+  const uint64_t runs = subject.empty() ? 10 : 2;  // the rule `every_kind` needs ten
+  print(api::run_seeds(registry, scenario, {scenario.seed, scenario.seed + runs - 1},
+                       {.verify = verify}));
 }
 
 }  // namespace

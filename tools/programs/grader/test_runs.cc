@@ -146,13 +146,16 @@ class GradedRuns {
     out_ = with_example(grading_, test_, finding, is_hidden, std::move(example));
   }
 
-  // Applies the rules about a whole campaign. The test's own minimums decide about progress.
+  // Applies the rules about a whole campaign. A test's own minimums replace those on progress.
   void judge_together() {
     const Conclusion all = conclude(tally_.finish());
-    if (!all.passed()) {
+    const Minimums& least = test_.progress;
+    const bool has_minimums = least.ok > 0 || least.ok_share.num > 0 || !least.facts.empty();
+    const bool lacks_progress =
+        !all.passed() && row_of(all.reasons[0].rule).lack != RunLack::nothing;
+    if (!all.passed() && !(lacks_progress && has_minimums)) {
       const VerdictReason& reason = all.reasons.front();
-      const bool keeps_points = row_of(reason.rule).lack != RunLack::nothing ||
-                                grading_.lab.engine.empty() ||
+      const bool keeps_points = lacks_progress || grading_.lab.engine.empty() ||
                                 scenario_.rules().has(quirk::labs_ignore_campaign_rules);
       if (keeps_points) {
         out_.caveat = reason.text;
