@@ -43,8 +43,8 @@ constexpr NamedFault kRows[] = {
     {"partition", Kind::partition, kAll, "partition", {"partitions"}, kPartitions},
     {"delay", Kind::delay, kPrograms, "delay"},
     {"delay", Kind::delay, kProtocol, "link", {"long_delays"}},
-    {"kill", Kind::power_loss, kProtocol | kBin, "", {"crashes", "torn_writes"}},
-    {"kill", Kind::process_kill, kCluster},
+    {"kill", Kind::power_loss, kProtocol | kBin, "crash", {"crashes", "torn_writes"}},
+    {"kill", Kind::process_kill, kCluster, "kill"},
     {"process-kill", Kind::process_kill, kAll, "kill", {"crashes"}},
     {"power-loss", Kind::power_loss, kAll, "crash", {"crashes", "torn_writes"}},
     {"pause", Kind::pause, kAll, "pause", {"pauses"}, kPauses},
@@ -60,18 +60,18 @@ constexpr NamedFault kRows[] = {
     {"disk-full", Kind::disk_full, kPrograms, "disk", {}, "/disk/capacity=100", "", fills_disk},
     {"disk-stuck", Kind::disk_stuck, kPrograms, "disk", {}, "/disk/stall=5%", "", blocks_disk},
     {"bitflip", Kind::bitflip, kPrograms, "kill", {}, "", "GLOB", damages<DamageKind::flip>},
-    {"bitflip", Kind::bitflip, kProtocol, "", {"bit_rot", "crashes"}},
+    {"bitflip", Kind::bitflip, kProtocol, "crash", {"bit_rot", "crashes"}},
     {"truncate", Kind::truncate, kPrograms, "kill", {}, "", "GLOB", damages<DamageKind::truncate>},
-    {"truncate", Kind::power_loss, kProtocol, "", {"torn_writes", "crashes"}},
+    {"truncate", Kind::power_loss, kProtocol, "crash", {"torn_writes", "crashes"}},
     {"stall", Kind::stall, kPrograms, "stall"},
     {"reset", Kind::reset, kCluster, "reset"},
     {"terminate", Kind::terminate, kCluster, "terminate"},
     {"rolling-restart", Kind::rolling_restart, kCluster, "rolling_restart"},
     {"upgrade", Kind::upgrade, kCluster, "upgrade", {}, "", "VERSION"},
     {"admin", Kind::admin, kCluster, "admin", {}, "", "TASK"},
-    {"loss", Kind::loss, kAll, "", {"loss"}, "/network/loss=5%"},
-    {"duplicate", Kind::duplicate, kAll, "", {"duplication"}, "/network/duplicate=5%"},
-    {"corrupt", Kind::corrupt, kProtocol, "", {"corruption"}, "/network/corrupt=5%"},
+    {"loss", Kind::loss, kAll, "drop", {"loss"}, "/network/loss=5%"},
+    {"duplicate", Kind::duplicate, kAll, "duplicate", {"duplication"}, "/network/duplicate=5%"},
+    {"corrupt", Kind::corrupt, kProtocol, "link", {"corruption"}, "/network/corrupt=5%"},
     {"slow", Kind::slow, kProtocol, "slow", {"slow_nodes"}},
 };
 
@@ -142,6 +142,9 @@ std::vector<std::string> faults_not_among(const std::vector<Action>& injected,
   std::vector<std::string> out;
   for (const NamedFault& row : named_faults()) {
     if (!row.applies_to(subject) || row.action.empty()) continue;
+    if (row.name == "kill") continue;  // a synonym
+    // These are rates of the network, which inject no action.
+    if (row.kind == NemesisKind::loss || row.kind == NemesisKind::duplicate) continue;
     // Most cluster files define no versions or tasks.
     if (row.kind == NemesisKind::upgrade || row.kind == NemesisKind::admin) continue;
     if (row.kind == NemesisKind::partition && nodes.servers().size() < 2) continue;

@@ -49,7 +49,7 @@ struct NamedFault {
   std::string_view name;
   NemesisKind kind;
   uint8_t subjects;           // a bit for each TestSubject
-  std::string_view action{};  // that it injects; empty for a synonym, or if it is a setting
+  std::string_view action{};  // that it injects; for a rate, the one with the same effect
   SwarmKinds swarm{};
   std::string_view setting{};                // for --set: this fault or a similar one
   std::string_view argument{};               // may follow an equals sign: "GLOB"

@@ -1,6 +1,9 @@
 #include "tools/api/catalogue.h"
 
+#include <algorithm>
+
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/fault_reader.h"
@@ -66,15 +69,30 @@ Value workloads(const Registry& registry) {
   });
 }
 
+// Returns the row's subjects if its word has another meaning for the others, or else nothing.
+std::string subjects_of_meaning(const NamedFault& row) {
+  if (std::ranges::count(named_faults(), row.name, &NamedFault::name) == 1) return "";
+  std::vector<std::string> subjects;
+  if (row.applies_to(TestSubject::protocol)) subjects.emplace_back("protocols");
+  if (row.applies_to(TestSubject::workload)) subjects.emplace_back("--bin");
+  if (row.applies_to(TestSubject::cluster)) subjects.emplace_back("--cluster");
+  return join(subjects, " and ");
+}
+
 Value faults(const Registry&) {
   Value out = Value::array();
   for (const ActionText& fault : action_texts_with_maintenance()) {
     std::vector<std::string> words;
+    Value subjects = Value::object();
     for (const NamedFault& row : named_faults()) {
-      if (row.action == fault.name) words.emplace_back(row.name);
+      if (row.action != fault.name) continue;
+      words.emplace_back(row.name);
+      const std::string only = subjects_of_meaning(row);
+      if (!only.empty()) subjects.set(words.back(), Value::string(only));
     }
     out.items.push_back(entry(std::string(fault.name), std::string(fault.about))
-                            .with("nemesis", Value::strings(words)));
+                            .with("nemesis", Value::strings(words))
+                            .with("nemesis_for", subjects));
   }
   return out;
 }

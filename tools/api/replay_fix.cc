@@ -4,6 +4,7 @@
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/series.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/inputs.h"
 #include "tools/api/replay_nearby.h"
@@ -19,7 +20,7 @@ namespace {
 bool may_lack_results(const RunOutcome& run) {
   const auto& operations = run.result.operations;
   const bool has_faults = !run.result.struck.empty() || !run.scenario.overrides.empty();
-  return run.scenario.tree.at_pointer("/repro/shrunk") != nullptr &&
+  return is_shrunk(run.scenario) &&
          (has_faults || operations.invoked == 0 || operations.ok + operations.failed > 0);
 }
 
@@ -54,12 +55,12 @@ void note_trial(FixTrial trial, const RunResult& result, ReplayOutcome& out) {
 // Adds the schedules to the outcome, until one violates the saved property. Returns their events.
 uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_original,
                        const std::vector<std::vector<std::string>>& schedules,
-                       const Control& control, ReplayOutcome& out) {
+                       const Control& control, Evidence& tried, ReplayOutcome& out) {
   if (has_recurred(out)) return 0;
   repro.expect = {};
   const bool is_guessed = !schedules.front().empty();
-  Tally tally(repro, is_guessed ? Tally::Kind::guessed : Tally::Kind::seeds);
-  const Tally alone(repro, is_original ? Tally::Kind::seeds : Tally::Kind::shrunk);
+  Tally tally(repro, is_guessed ? Tally::Kind::guessed : Tally::Kind::single);
+  const Tally alone(repro, is_original ? Tally::Kind::single : Tally::Kind::shrunk);
   RunSeries series{schedules.size()};
   series.make = [&](uint64_t i) {
     begin_stage(control, "trying other schedules");
@@ -78,6 +79,7 @@ uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_origina
   series.is_done = [&] { return has_recurred(out); };
   repeat(series, tally);
   const ScenarioOutcome sum = tally.finish();
+  tried.add(sum.evidence);
   const Conclusion found = conclude(sum);
   if (found.passed()) return sum.events;
   for (const VerdictReason& reason : found.reasons) add_reason(out, reason);
@@ -88,9 +90,25 @@ uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_origina
   return sum.events;
 }
 
+bool lacks_success(const Evidence& tried, const ReplayOutcome& out) {
+  return out.conclusion.passed() && tried.invoked > 0 && tried.ok == 0;
+}
+
+// A repro may end before correct code can answer, so the code gets a few easier runs.
+void try_calm_schedules(const Registry& registry, const Control& control, Evidence& tried,
+                        ReplayOutcome& out) {
+  constexpr uint64_t kSeeds = 3;
+  const Scenario& repro = out.run.scenario;
+  for (uint64_t i = 0; i < kSeeds && lacks_success(tried, out); ++i) {
+    std::vector<std::string> settings = calm_schedule(repro);
+    settings.push_back("/seed=" + std::to_string(repro.seed + i));
+    try_schedules(registry, repro, false, {settings}, control, tried, out);
+  }
+}
+
 // A change may hide the bug from the saved schedule even if all of its faults occur.
 void try_other_schedules(const Registry& registry, const ReplayOptions& how, bool of_programs,
-                         ReplayOutcome& out) {
+                         Evidence& tried, ReplayOutcome& out) {
   constexpr size_t kOfShrunk = 8, kOfOriginal = 3;
   constexpr uint64_t kNativeEvents = 20'000, kMostNativeFactor = 10;
   const Control& control = how.run.control;
@@ -100,11 +118,12 @@ void try_other_schedules(const Registry& registry, const ReplayOptions& how, boo
       runs *= std::clamp<uint64_t>(kNativeEvents / (events + 1), 1, kMostNativeFactor);
     try_schedules(registry, repro, is_original,
                   nearby_schedules(repro, of_programs && !is_original, out.missed_faults, runs),
-                  control, out);
+                  control, tried, out);
   };
   const std::vector<std::vector<std::string>> unchanged(1);
   const uint64_t events =
-      how.original ? try_schedules(registry, *how.original, true, unchanged, control, out) : 0;
+      how.original ? try_schedules(registry, *how.original, true, unchanged, control, tried, out)
+                   : 0;
   try_nearby(out.run.scenario, false, kOfShrunk, out.run.result.events);
   if (how.original) try_nearby(*how.original, true, kOfOriginal, events);
 }
@@ -137,9 +156,17 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   out.same_verdict = has_same_verdict(saved, out.run.result);
   out.missed_faults = warn_of_missed_faults(out.run);
   set_conclusion(out, out.run.conclusion);
+  Evidence tried = out.conclusion.evidence;
   // Another schedule of a run that crashed or hung its process could end this one.
   if (out.conclusion.passed() && saved.fingerprint && !is_lost(saved)) {
-    try_other_schedules(registry, how, prepared.spec.group().runs_programs(), out);
+    try_other_schedules(registry, how, prepared.spec.group().runs_programs(), tried, out);
+  }
+  if (!is_lost(saved)) try_calm_schedules(registry, options.control, tried, out);
+  if (lacks_success(tried, out)) {
+    std::string text = "no operation succeeded in any schedule that was tried";
+    if (!how.original && is_shrunk(out.run.scenario))
+      text += ", and the unshrunk repro (.original.json) is missing";
+    add_reason(out, {VerdictRule::progress, text + ", so the fix is not confirmed"});
   }
   return out;
 }

@@ -87,4 +87,17 @@ std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro, bo
   return out;
 }
 
+std::vector<std::string> calm_schedule(const Scenario& repro) {
+  const Duration longer = repro.duration + std::clamp(repro.duration, seconds(5), seconds(600));
+  std::vector<std::string> out{"/duration=" + format_duration(longer)};
+  if (!repro.faults.empty()) out.emplace_back("/faults=[]");
+  if (!repro.overrides.empty()) out.emplace_back("/overrides={}");
+  if (repro.tree.at_pointer("/clients/only") != nullptr) {
+    Value clients = *repro.tree.find("clients");
+    clients.erase("only");
+    out.push_back("/clients=" + write_value_inline(clients));
+  }
+  return out;
+}
+
 }  // namespace ordain::api

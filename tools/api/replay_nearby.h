@@ -15,4 +15,8 @@ std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro, bo
                                                        const std::vector<uint32_t>& missed,
                                                        size_t count);
 
+// Returns the settings for a longer run of the repro, with all its operations and without its fault
+// rules and overrides.
+std::vector<std::string> calm_schedule(const Scenario& repro);
+
 }  // namespace ordain::api

@@ -137,6 +137,16 @@ void run_point(const Registry& registry, const SweepOptions& options, uint64_t t
   point.measured.sort();
 }
 
+// A reason about all the runs of a point has no seed by which to find that point.
+Conclusion conclusion_naming(const SweepPoint& point) {
+  Conclusion out = point.runs.conclusion;
+  for (VerdictReason& reason : out.reasons) {
+    if (reason.runs > 0 || reason.rule == VerdictRule::completion || point.values.empty()) continue;
+    reason.text = "with " + point.measured.heading + ", " + reason.text;
+  }
+  return out;
+}
+
 }  // namespace
 
 SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
@@ -155,7 +165,7 @@ SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
   for (SweepPoint& point : out.points) {
     if (control.stopped()) break;
     run_point(registry, options, total, done, point);
-    all.add(point.runs.conclusion);
+    all.add(conclusion_naming(point));
     for (const std::vector<Problem>& problems : {in_vain(point.scenario), point.runs.warnings}) {
       for (const Problem& problem : problems) {
         if (warned.insert(problem.message).second) out.warnings.push_back(problem);

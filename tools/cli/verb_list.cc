@@ -55,8 +55,11 @@ std::string remark(const Value& row) {
   }
   if (const Value* words = row.find("nemesis"); words != nullptr && !words->items.empty()) {
     std::string option;
-    for (const Value& word : words->items)
+    for (const Value& word : words->items) {
       option += (option.empty() ? "--nemesis " : ", ") + word.text;
+      if (const Value* subjects = row.at_pointer("/nemesis_for/" + word.text))
+        option += " for " + subjects->text;
+    }
     parts.push_back(option);
   }
   return join(parts, "; ");

@@ -37,7 +37,7 @@ const api::FixTrial* deciding_trial(const api::ReplayOutcome& outcome) {
     return trial.undecided.empty() ? 0 : 1;
   };
   const auto found = std::ranges::max_element(outcome.trials, {}, weight);
-  return found == outcome.trials.end() ? nullptr : &*found;
+  return found == outcome.trials.end() || weight(*found) == 0 ? nullptr : &*found;
 }
 
 std::string trial_failure(const api::FixTrial& trial, const api::ReplayOutcome& outcome) {

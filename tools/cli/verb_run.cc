@@ -259,7 +259,7 @@ void add_run_verb(CLI::App& app, int& status) {
       ->allow_extra_args(false)
       ->option_text("/POINTER=A,B,...");
   verb->add_option("--outage", options->outage_ms,
-                   "a longer time without any response counts as an outage; default: 250")
+                   "a longer time in which no client is served is an outage; default: 250")
       ->option_text("MS")
       ->check(CLI::Range(uint64_t{1}, uint64_t{3'600'000}));
   add_program_options(*verb, options->program);

@@ -1,5 +1,6 @@
 #include "sim/check/conclusion/rules.h"
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/successes.h"
 
@@ -37,12 +38,17 @@ std::string damage(const RuleInput& in) {
                              : ", because /disk/budget is 0");
 }
 
-// A lesson shows a blocked protocol on purpose, in a single run.
+// A single run may show a blocked protocol on purpose, or repeat one seed of a passing campaign.
+bool may_show_blocking(const RuleInput& in) {
+  if (in.subject != TestSubject::protocol) return false;
+  return in.is_single_run ||
+         (in.engine.has(quirk::passes_without_input) && !in.is_search && in.evidence->runs == 1);
+}
+
 std::string progress(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
-  const bool is_lesson = in.subject == TestSubject::protocol && !in.is_search && sum.runs == 1;
   const bool needs_healing = in.has_uncounted_faults || !sum.faults.empty() || !sum.damage.empty();
-  if (in.may_be_blocked || is_lesson || (sum.ok > 0 && !needs_healing)) return "";
+  if (in.may_be_blocked || may_show_blocking(in) || (sum.ok > 0 && !needs_healing)) return "";
   const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
   if (sum.invoked == 0 || blocked < sum.runs) return "";
   return "no operation succeeded before healing; run longer, with more operations or fewer faults, "
@@ -52,7 +58,8 @@ std::string progress(const RuleInput& in) {
 // In a few runs, every cas or acquire may be refused by chance.
 std::string every_kind(const RuleInput& in) {
   constexpr uint64_t kFewestRuns = 10;
-  const std::vector<std::string> kinds = in.evidence->operations_without_success();
+  std::vector<std::string> kinds = in.evidence->operations_without_success();
+  std::erase_if(kinds, [&](const std::string& kind) { return is_listed(kind, in.group_work); });
   if (kinds.empty() || in.evidence->watched_runs < kFewestRuns) return "";
   if (in.may_be_blocked || !progress(in).empty()) return "";
   return "no " + join(kinds, " or ") +
@@ -65,7 +72,7 @@ bool had_only_one_server(const Evidence& sum) {
 
 // A protocol without a workload may need no message: it computes a placement, or has one node. The
 // servers of other protocols poll and report facts even if idle, so only their elections count.
-std::string missing_input(const RuleInput& in) {
+std::string idle_cluster(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (in.may_be_blocked || sum.ok > 0 || sum.watched_runs == 0) return "";
   if (sum.explored_operations) {
@@ -90,12 +97,27 @@ std::string missing_input(const RuleInput& in) {
          " set /expect/blocked=true";
 }
 
+std::string blocked_groups(const RuleInput& in) {
+  std::vector<std::string> work = in.evidence->operations_without_success();
+  std::erase_if(work, [&](const std::string& kind) { return !is_listed(kind, in.group_work); });
+  if (work.empty() || in.may_be_blocked || !progress(in).empty()) return "";
+  const std::string more = " (" + std::to_string(work.size()) + " groups are blocked)";
+  return "no " + work.front() + " succeeded" + (work.size() == 1 ? "" : more);
+}
+
+std::string missing_input(const RuleInput& in) {
+  if (std::string text = idle_cluster(in); !text.empty()) return text;
+  const std::string blocked = may_show_blocking(in) ? "" : blocked_groups(in);
+  return blocked.empty() ? "" : blocked + "; if that is intended, set /expect/blocked=true";
+}
+
 std::string activity(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (sum.runs_without_model > 0) {
     return "no model checked the operations, only assertions or invariants";
   }
   if (!in.engine.has(quirk::passes_without_input) && !missing_input(in).empty()) return "";
+  if (std::string text = blocked_groups(in); !text.empty()) return text;
   if (sum.ok > 0 || !progress(in).empty()) return "";
   if (sum.invoked > 0) return in.may_be_blocked ? "" : "no operation succeeded";
   if (in.subject != TestSubject::protocol) {

@@ -35,6 +35,9 @@ struct RuleInput {
   bool has_disk_budget = true, may_be_blocked = false, is_search = false;
   bool has_uncounted_faults = false;  // beyond those of Evidence::faults
   bool takes_clients = false;         // the protocol has a workload
+  bool is_single_run = false;         // not a series, even of one seed
+  // The entries of Evidence::operations that stand for all the work of a group.
+  std::vector<std::string> group_work{};
 };
 
 struct RuleRow {

@@ -6,6 +6,10 @@
 
 namespace ordain {
 
+std::string work_of_group(const std::string& group, bool has_clients) {
+  return (has_clients ? "operation" : "election") + (group.empty() ? "" : " in group " + group);
+}
+
 class Activity::Observer final : public PropertyOf<Observer> {
  public:
   Observer(const GroupSpec& group, bool is_replica_group, Activity& activity)
@@ -29,9 +33,25 @@ class Activity::Observer final : public PropertyOf<Observer> {
     }
   }
 
+  // A group without clients has work only if it has a leader.
+  void watch_work(const GroupSpec& group) {
+    if (group.clients == 0) {
+      const auto is_election = [&](const FactType* type) { return type->tag == leader_tag_; };
+      if (std::none_of(facts_.begin(), facts_.end(), is_election)) {
+        if (group.leader.type == nullptr) return;
+        facts_.push_back(unchecked_fact_ = group.leader.type);
+      }
+      has_elected_ = &activity_->group_work_[work_of_group(group.name, false)];
+    } else if (!group.name.empty()) {
+      operations_name_ = work_of_group(group.name, true);
+    }
+  }
+
   std::string_view name() const override { return "activity"; }
   std::vector<const FactType*> facts() const override { return facts_; }
   void on_fact(const FactEvent& event, Report& /*report*/) override {
+    if (has_elected_ != nullptr) *has_elected_ |= event.fact.type->tag == leader_tag_;
+    if (event.fact.type == unchecked_fact_) return;
     activity_->has_input_ = activity_->has_fact_ = true;
     activity_->has_election_ |= event.fact.type->tag == leader_tag_;
   }
@@ -39,6 +59,8 @@ class Activity::Observer final : public PropertyOf<Observer> {
   void on_operation(const OpRecord& record, Report& /*report*/) override {
     const OpEvent& op = record.op;
     activity_->has_input_ |= checks_operations_;
+    if (!operations_name_.empty())
+      activity_->group_work_[operations_name_] |= op.phase == OpPhase::ok;
     if (op.function != Function::call) {
       activity_->functions_[op.function] |= op.phase == OpPhase::ok;
     } else if (op.phase == OpPhase::invoke) {
@@ -54,6 +76,9 @@ class Activity::Observer final : public PropertyOf<Observer> {
   uint64_t leader_tag_;
   bool checks_operations_ = false;
   std::vector<const FactType*> facts_;
+  const FactType* unchecked_fact_ = nullptr;                 // no property receives it
+  bool* has_elected_ = nullptr;                              // its entry in Activity::group_work_
+  std::string operations_name_;                              // its key there
   std::map<std::pair<NodeId, uint64_t>, bool*> open_calls_;  // their entries in Activity::calls_
 };
 
@@ -61,7 +86,8 @@ void Activity::watch(RunSpec& spec) {
   for (GroupSpec& group : spec.groups) {
     if (group.runs_programs()) continue;
     watched_ = true;
-    const Observer observer(group, spec.groups.back().of_groups && !group.of_groups, *this);
+    Observer observer(group, spec.groups.back().of_groups && !group.of_groups, *this);
+    if (!spec.groups.back().of_groups) observer.watch_work(group);
     group.properties.emplace_back([observer] { return observer.clone(); });
   }
 }
@@ -73,6 +99,7 @@ Evidence Activity::evidence() const {
   for (const auto& [function, ok] : functions_)
     evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
   for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;
+  for (const auto& [name, ok] : group_work_) evidence.operations[name] += ok ? 1 : 0;
   return evidence;
 }
 

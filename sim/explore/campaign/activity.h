@@ -9,6 +9,10 @@
 
 namespace ordain {
 
+// Returns the entry of Evidence::operations for all the work of a group: its clients' operations,
+// or else its elections.
+std::string work_of_group(const std::string& group, bool has_clients);
+
 class Activity {
  public:
   // Adds an observer to each group, which does not change the run. This object must outlive the
@@ -25,6 +29,7 @@ class Activity {
   // Whether each invoked kind of operation succeeded. Calls go by the type of their argument.
   std::map<Function, bool> functions_;
   std::map<std::string, bool> calls_;
+  std::map<std::string, bool> group_work_;
 };
 
 }  // namespace ordain

@@ -87,7 +87,7 @@ Conclusion conclude(const Scenario& scenario, const RunResult& result, const Evi
 }
 
 Conclusion conclude(const Scenario& scenario, const RunSummary& run) {
-  Tally tally(scenario, Tally::Kind::seeds);
+  Tally tally(scenario, Tally::Kind::single);
   tally.add(run);
   Conclusion out = conclude(tally.finish());
   if (!out.passed() && !out.remarks().empty()) return out;  // a rule about the campaign objects

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/driver_node.h"
 
@@ -55,6 +56,11 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
   input_.is_search = kind == Kind::search;
+  input_.is_single_run = kind == Kind::single || kind == Kind::shrunk;
+  for (const ScenarioGroup& group : scenario.groups) {
+    input_.group_work.push_back(work_of_group(group.name, true));
+    input_.group_work.push_back(work_of_group(group.name, false));
+  }
   input_.has_uncounted_faults = has_uncounted_faults(scenario);
   input_.takes_clients = !scenario.groups.back().plan.workload.empty();
   input_.has_disk_budget = scenario.disk.budget != 0;

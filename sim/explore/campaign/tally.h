@@ -9,10 +9,10 @@ namespace ordain {
 class Tally {
  public:
   // In a search, some run must end as the scenario expects, and the probes of "reach" must be hit.
-  // In a range of seeds, every run must end so.
+  // In a range of seeds, every run must end so. A single run may also show a blocked protocol.
   // A shrunk run ends early and keeps few operations, so it need not show progress. A schedule that
   // Ordain has guessed may test nothing, so only a violation or an exhausted limit counts.
-  enum class Kind : uint8_t { search, seeds, shrunk, guessed };
+  enum class Kind : uint8_t { search, seeds, single, shrunk, guessed };
   explicit Tally(const Scenario& scenario, Kind kind = Kind::search);
 
   // requires that runs come in the order of their numbers
