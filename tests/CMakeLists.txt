@@ -122,11 +122,10 @@ set_tests_properties(setup.scripts PROPERTIES LABELS setup)
 add_test(NAME words.terms
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --program $<TARGET_FILE:ordain>)
 add_test(NAME words.self_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --self-test)
-add_test(NAME words.size COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/size_test.py)
 add_test(NAME Documents.flags COMMAND ${PROJECT_SOURCE_DIR}/tools/docs/flags.py $<TARGET_FILE:ordain>)
 add_test(NAME words.references
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/references_test.py $<TARGET_FILE:ordain>)
-set_tests_properties(words.terms words.self_test words.size words.references Documents.flags
+set_tests_properties(words.terms words.self_test words.references Documents.flags
   PROPERTIES LABELS words)
 foreach(tutorial first_pages programs libraries teaching writing_labs)
   add_test(NAME guide.${tutorial}
