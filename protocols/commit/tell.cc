@@ -89,8 +89,10 @@ std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<InDoubt>()) {
     const auto doubt = fact.as<InDoubt>();
-    return "is in doubt about " + name_of(doubt.txn) + ": no decision from " +
-           name_of(doubt.coordinator) + "; holds " + locks_of(doubt.locks);
+    const std::string cause = doubt.coordinator == event.node
+                                  ? " as a participant"
+                                  : ": no decision from " + name_of(doubt.coordinator);
+    return "is in doubt about " + name_of(doubt.txn) + cause + "; holds " + locks_of(doubt.locks);
   }
   if (fact.is<DoubtEnded>()) {
     const auto ended = fact.as<DoubtEnded>();

@@ -22,6 +22,11 @@ NodeId next_to(NodeId server, const ClientConfig& config) {
   return NodeId((server.value + 1) % config.servers);
 }
 
+bool servers_are_groups(const Ctx& ctx) {
+  const CtxSource& source = ctx.source();
+  return source.groups != nullptr && (*source.groups)[source.group].parties > 0;
+}
+
 bool answers_with_value(Function function) {
   return function == Function::get || function == Function::read || function == Function::dequeue ||
          function == Function::acquire;
@@ -156,7 +161,12 @@ void Client::try_again(uint64_t lane, Ctx& ctx) {
   Lane& waiting = lanes[lane];
   if (waiting.command.sequence == 0) return;
   if (waiting.action != Function::none && waiting.fresh == Fresh::none) {
-    if (config.attempts == 1) return wait(waiting, lane, ctx);  // it must not be sent twice
+    if (config.attempts == 1) {
+      // A transaction must stay with its coordinator. A replicated one ignores requests while it
+      // has no leader, and recognises a duplicate.
+      if (servers_are_groups(ctx)) ask(waiting.server, waiting, ctx);
+      return wait(waiting, lane, ctx);
+    }
   } else if (!persists(waiting, config) && waiting.attempts >= config.attempts) {
     return give_up(lane, ctx);
   }

@@ -29,7 +29,11 @@ std::string GroupNames::sentence(std::string_view text) const {
     while (end < text.size() && in_word(text[end])) ++end;
     const bool part = at > 0 && text[at - 1] == '.';  // of "shard2.n1", or of the ballot "3.n1"
     const NodeId node = part ? kNoNode : node_of(text.substr(at, end - at), group_);
-    out += node.valid() ? name(node) : text.substr(at, end - at);
+    if (node.valid() && node.value < group_.parties) {
+      out += groups_[static_cast<uint16_t>(node.value)].name;
+    } else {
+      out += node.valid() ? name(node) : text.substr(at, end - at);
+    }
     while (end < text.size() && !in_word(text[end])) out += text[end++];
     at = end;
   }

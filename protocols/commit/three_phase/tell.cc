@@ -1,5 +1,6 @@
 #include "protocols/commit/three_phase/tell.h"
 
+#include "protocols/commit/facts.h"
 #include "protocols/commit/tell.h"
 #include "protocols/commit/three_phase/facts.h"
 #include "sim/check/by_node.h"
@@ -8,6 +9,11 @@ namespace ordain::three_phase {
 
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
+  if (fact.is<commit::VotesRequested>()) {
+    const auto requested = fact.as<commit::VotesRequested>();
+    return "sends VoteRequest for " + name_of(requested.txn) + " to " +
+           names_of(requested.participants);
+  }
   if (fact.is<TookOver>()) {
     const auto taken = fact.as<TookOver>();
     return "replaces coordinator " + name_of(taken.from) + " of " + name_of(taken.txn) +

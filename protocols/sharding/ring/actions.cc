@@ -12,6 +12,7 @@ namespace {
 
 std::shared_ptr<const void> config_for_story(const ClusterPlan& plan) {
   Config config = plan.config_as<Config>();
+  config.in_story = true;
   if (config.members.empty()) config.members = kv::initial_members(plan);
   config.story_changes = !kv::member_requests(plan).empty();
   return std::make_shared<const Config>(std::move(config));

@@ -34,6 +34,7 @@ struct Config : Planted<Mutant> {
 
   // Filled in by the registration.
   uint32_t servers = 0;
+  bool in_story = false;  // servers also report how they route each request
   bool story_changes = false;
 
   bool ring_changes() const { return story_changes || !changes.empty(); }

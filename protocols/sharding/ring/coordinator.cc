@@ -72,6 +72,11 @@ void Server::handle(const Put& put, NodeId client, Ctx& ctx) {
     ctx.send(replica.node, Write{put.operation, ring.number, put.key, siblings, replica.hint});
   }
   ctx.fact(HostsChosen{put.key, hosts, peers.suspected});
+  if (!ctx.config().in_story) return;
+  NodeBits owners;
+  for (const Target& replica : replicas)
+    owners.add(replica.hint.valid() ? replica.hint : replica.node);
+  ctx.fact(WriteRouted{put.key, hosts, owners});
 }
 
 // The new version's: what its client had seen, and one write more.

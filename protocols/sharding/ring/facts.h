@@ -51,6 +51,14 @@ struct HostsChosen {
   BOOST_DESCRIBE_CLASS(HostsChosen, (), (key, hosts, suspected), (), ())
 };
 
+// The same for the timeline of a story, with the owners for which some hosts may stand in.
+struct WriteRouted {
+  uint64_t key = 0;
+  NodeBits hosts;
+  NodeBits owners;
+  BOOST_DESCRIBE_CLASS(WriteRouted, (), (key, hosts, owners), (), ())
+};
+
 // --- what is kept
 // One of the versions that a server now keeps of a key, `place` from 1 to `of`. With the first one
 // it has forgotten what it kept before.

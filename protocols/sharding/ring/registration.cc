@@ -212,7 +212,7 @@ void register_protocol(Registry& registry) {
   out.mutants = mutant_entries(mutants(), "ring_store");
   out.facts = fact_types<RingAnnounced, RingSettled, RingAdopted, TookOver, Suspected, Trusted,
                          Held, HintKept, HandedOver, Repaired, Synchronised, Recovered, Halted,
-                         Found, TokenPlaced, Full, HostsChosen>();
+                         Found, TokenPlaced, Full, HostsChosen, WriteRouted>();
   out.max_servers = NodeBits::kMost;
   out.core = core;
   out.build = build;

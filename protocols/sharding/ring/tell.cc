@@ -30,6 +30,11 @@ std::string tell_ring(const Fact& fact) {
 
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
+  if (fact.is<WriteRouted>()) {
+    const auto routed = fact.as<WriteRouted>();
+    const std::string via = routed.hosts == routed.owners ? "" : names_of(routed.hosts) + " for ";
+    return "sends " + key(routed.key) + " to " + via + "its owners " + names_of(routed.owners);
+  }
   if (fact.is<HintKept>()) {
     const auto hint = fact.as<HintKept>();
     return "stores a hinted replica of " + key(hint.key) + " for " + name_of(hint.owner);

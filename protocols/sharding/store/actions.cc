@@ -31,6 +31,7 @@ Change read_change(ChangeKind kind, ActionReader& in) {
 
 std::shared_ptr<const void> config_for_story(const ClusterPlan& plan) {
   Config config = plan.config_as<Config>();
+  config.in_story = true;
   NodeBits named;
   for (const ActionCall& call : story_calls(plan)) {
     const auto* change = std::any_cast<Change>(&call.argument);

@@ -36,6 +36,7 @@ void Client::send_first(uint64_t operation, NodeId coordinator, Ctx& ctx) {
   kv::Command& command = lane->command;
   const NodeId group =
       coordinator.valid() ? coordinator : map.site_of(command.body.as<Transaction>().begin()->key);
+  if (lane->action != Function::none) lane->server = group;
   command.session = sessions[group];
   ctx.send(group, kv::Request{command});
 }

@@ -41,6 +41,7 @@ struct Config : two_phase::Config {
   // Filled in by the registration.
   uint64_t keys = 1;
   ordain::MutantSet<Mutant> planted;
+  bool in_story = false;  // servers also report how they route each request
   bool story_changes = false;
   NodeBits spares{};  // groups that have no shard at first
   using two_phase::Config::broken;

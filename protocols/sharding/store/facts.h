@@ -59,4 +59,11 @@ struct Timestamped {
   BOOST_DESCRIBE_CLASS(Timestamped, (), (txn, at), (), ())
 };
 
+// In a story: a group gets a transaction whose first key is elsewhere.
+struct Forwarded {
+  uint64_t key = 0;
+  NodeId owner;
+  BOOST_DESCRIBE_CLASS(Forwarded, (), (key, owner), (), ())
+};
+
 }  // namespace ordain::sharded_store

@@ -135,7 +135,7 @@ void register_protocol(Registry& registry) {
   out.mutants = mutant_entries(mutants(), "sharded_store");
   for (const FactType* type :
        fact_types<commit::KeyWritten, ConfigurationMade, ConfigurationSettled, LoadUneven,
-                  ConfigurationTakenUp, ShardLeft, ShardArrived, Timestamped>())
+                  ConfigurationTakenUp, ShardLeft, ShardArrived, Timestamped, Forwarded>())
     out.facts.push_back(type);
   add_operator_actions(out);
   out.min_servers = 2;

@@ -80,6 +80,10 @@ void Server::handle(const kv::Request& request, NodeId client, Ctx& ctx) {
   const bool astray = body.is<Transaction>() &&
                       site().placement.site_of(body.as<Transaction>().begin()->key) != site().self;
   if (astray) ctx.send(client, site().placement);
+  if (astray && ctx.config().in_story && request.command.session == site().incarnation) {
+    const uint64_t key = body.as<Transaction>().begin()->key;
+    if (!commit::is_pinned(key)) ctx.fact(Forwarded{key, site().placement.site_of(key)});
+  }
   pass_on(request, client, ctx);
 }
 

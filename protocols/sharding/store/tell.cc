@@ -37,6 +37,11 @@ std::string tell(const FactEvent& event) {
     return "sees uneven load: " + name_of(load.hot) + " has " + std::to_string(load.most) +
            " requests, " + name_of(load.cold) + " has " + std::to_string(load.least);
   }
+  if (fact.is<Forwarded>()) {
+    const auto forwarded = fact.as<Forwarded>();
+    return "forwards the request for " + keys_of(forwarded.key, forwarded.key + 1) +
+           " to its owner " + name_of(forwarded.owner) + ", and sends the client its map";
+  }
   if (fact.is<ShardLeft>()) {
     const auto left = fact.as<ShardLeft>();
     return "releases " + keys_of(left.first, left.end);
