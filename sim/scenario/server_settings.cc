@@ -81,6 +81,8 @@ class GroupSettings {
     merged.place = last.value.place;
     ClusterPlan plan = group_.plan;
     plan.config = protocol_.config->parse({merged, &at_, last.step}, reading_);
+    if (plan.story && protocol_.config_for_story != nullptr && reading_.clean())
+      plan.config = protocol_.config_for_story(plan);
     if (reading_.count() == before) check_plan(last, plan);
     group_.server_configs.push_back({servers, plan.config});
     return reading_.count() == before;
