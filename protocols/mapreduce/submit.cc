@@ -41,7 +41,8 @@ void add_submit_action(Protocol& protocol, const std::vector<std::string>& jobs)
   add_action(protocol.actions,
              {.name = "submit",
               .about = "runs the story's one job, and returns each output key's number, or how "
-                       "often each other line occurs",
+                       "often each other line occurs. Jobs: " +
+                       ordain::join(jobs, ", "),
               .example = R"({"submit": "word_count", "text": ["a b", "a"], "expect": {"a": 2}})",
               .read = read,
               .returns = ActionReturns::named,

@@ -72,7 +72,8 @@ std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
       .at_least(Duration{})
       .varies()
       .field("speculation", &Config::speculation,
-             "whether the driver starts speculative tasks for stragglers")
+             "whether the driver starts speculative tasks for stragglers, once 75% of a stage's "
+             "tasks have finished")
       .varies()
       .field("compare", &Config::compare,
              "whether results are compared with serial evaluation, which doubles the run time")

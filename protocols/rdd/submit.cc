@@ -1,6 +1,7 @@
 #include "protocols/rdd/submit.h"
 
 #include "protocols/rdd/driver.h"
+#include "protocols/rdd/program/parse.h"
 #include "protocols/rdd/result_lines.h"
 
 namespace ordain::rdd {
@@ -40,7 +41,10 @@ void add_submit_action(Protocol& protocol) {
       {.name = "submit",
        .about = "runs \"word_count\", or a statement or list of statements that may use "
                 "earlier entries' datasets; returns each key's number, or the value of "
-                "\"count\" or \"reduce\"",
+                "\"count\" or \"reduce\". A statement chains these after text(), and persist() is "
+                "Spark's cache(): " +
+                ordain::join(names_of_links(), ", ") +
+                ". The setting \"program\" lists their functions",
        .example = R"j({"submit": "text().count()", "text": ["a", "b"], "expect": {"count": 2}})j",
        .read = read_statements,
        .returns = ActionReturns::named,

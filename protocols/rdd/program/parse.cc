@@ -35,15 +35,6 @@ struct Link {
   std::string argument;
 };
 
-const std::vector<std::string>& names_of_links() {
-  static const std::vector<std::string> names = {
-      "map",         "flat_map", "filter",        "map_values",   "sample",  "union",
-      "repartition", "distinct", "reduce_by_key", "group_by_key", "cogroup", "join",
-      "sort_by_key", "persist",  "checkpoint",    "collect",      "count",   "reduce",
-      "take",        "save",     "then"};
-  return names;
-}
-
 class Parser {
  public:
   Parser(const std::vector<std::string>& lines, const ProgramInputs& inputs, uint32_t partitions,
@@ -230,7 +221,7 @@ class Parser {
     refuse("there is no transformation or action \"" + link.name + "\"",
            "for example: text().map(pair).group_by_key().map_values(mean).collect(); one of: " +
                ordain::join(names_of_links(), ", "),
-           did_you_mean(link.name, names_of_links()));
+           did_you_mean(link.name == "cache" ? "persist" : link.name, names_of_links()));
   }
 
   const std::vector<std::string>& lines_;
@@ -243,6 +234,15 @@ class Parser {
 };
 
 }  // namespace
+
+const std::vector<std::string>& names_of_links() {
+  static const std::vector<std::string> names = {
+      "map",         "flat_map", "filter",        "map_values",   "sample",  "union",
+      "repartition", "distinct", "reduce_by_key", "group_by_key", "cogroup", "join",
+      "sort_by_key", "persist",  "checkpoint",    "collect",      "count",   "reduce",
+      "take",        "save",     "then"};
+  return names;
+}
 
 Program parse_program(const std::vector<std::string>& lines, const ProgramInputs& inputs,
                       uint32_t partitions, const Functions& functions) {

@@ -17,6 +17,9 @@
 
 namespace ordain::rdd {
 
+// Returns the names of the transformations and actions.
+const std::vector<std::string>& names_of_links();
+
 // Throws InputError, whose problems have the line's number as their place.
 Program parse_program(const std::vector<std::string>& lines, const ProgramInputs& inputs,
                       uint32_t partitions, const Functions& functions);
