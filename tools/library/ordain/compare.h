@@ -43,7 +43,7 @@ struct Variant {
 struct CompareOptions {
   std::vector<Variant> variants;
   Seeds seeds{};
-  Duration outage = milliseconds(250);  // a longer time without any response is an outage
+  Duration outage = milliseconds(250);  // a longer time in which no client is served is an outage
   Control control{};
 };
 

@@ -27,7 +27,7 @@ struct SweepKey {
 struct SweepOptions {
   std::vector<SweepKey> keys;  // without any, the only point is the scenario itself
   Seeds seeds{};
-  Duration outage = milliseconds(250);  // a longer time without any response is an outage
+  Duration outage = milliseconds(250);  // a longer time in which no client is served is an outage
   bool verify = false;                  // as in SeedsOptions
   // Returns the scenario with these further settings. It is needed only for values that name files;
   // by default the settings are applied to the loaded scenario.
