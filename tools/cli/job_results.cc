@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/core/job_result.h"
+#include "sim/run/export/event_text.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
