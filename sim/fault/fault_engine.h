@@ -25,6 +25,7 @@ class FaultEngine {
   bool stopped() const { return stopped_; }
 
   const FaultRule& rule(StrikeId id) const { return rules_[place_of(id.rule)]; }
+  Trigger& trigger_of(uint32_t id) { return rules_[place_of(id)].trigger; }
   const std::vector<FaultRule>& rules() const { return rules_; }
 
   // The strikes known at the start.

@@ -238,7 +238,7 @@ void StoryDirector::note_server(uint32_t index, NodeId server) {
   if (!server.valid()) return;
   const NodeId number = world_.groups()[world_.group(server)].inside(server);
   for (const NameUse& use : story_.entries[index].uses) {
-    use.bind(const_cast<Trigger&>(world_.faults_.rule({use.rule, 0}).trigger), server, number);
+    use.bind(world_.faults_.trigger_of(use.rule), server, number);
   }
 }
 
