@@ -123,11 +123,18 @@ void check_faults(const Scenario& scenario, const RunResult& result, const Heede
   }
 }
 
-// An entry that never fired makes the run undecided, and needs no warning.
+// An entry that never fired makes the run undecided, unless an expected violation came first.
 void check_story(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
                  Reading& reading) {
   const Value* events = scenario.tree.find("events");
   if (!scenario.story || events == nullptr) return;
+  if (!result.violations.empty() && scenario.expect.verdict == Verdict::violation) {
+    for (uint32_t i = 0; i < scenario.story->entries.size(); ++i) {
+      if (!scenario.story->entries[i].is_check() || heeded.has_result(*scenario.story, i)) continue;
+      reading.problem(At{*events, nullptr, "/events"}.element(i),
+                      "this expectation was not checked, because a violation ended the run");
+    }
+  }
   for (const FaultRule& rule : scenario.story->rules) {
     const auto is_own = [&](const StruckFault& fault) { return fault.id.rule == rule.id; };
     if (std::none_of(result.struck.begin(), result.struck.end(), is_own)) continue;
@@ -256,8 +263,15 @@ void Heeded::take(const TraceEvent& event) {
     if (kept.size() < kFactsKeptForWarnings) {
       kept.push_back({event.fact, kNoNode, event.time, event.number, event.channel, event.node});
     }
+  } else if (is_story_event(event)) {
+    story_events_.insert(event.a);
   }
   if (event.note || !waiting_.empty()) watch(event);
+}
+
+// An action also has an event at its beginning.
+bool Heeded::has_result(const StorySpec& story, uint32_t entry) const {
+  return story_events_.count(entry) > (story.entries[entry].has_pattern() ? 0U : 1U);
 }
 
 void Heeded::watch(const TraceEvent& event) {

@@ -24,6 +24,8 @@ class Heeded {
   uint64_t sent(NodeId from, NodeId to) const;
   // The first facts of each type that a group reported (kFactsKeptForWarnings), in order.
   std::vector<FactEvent> facts(uint16_t group) const;
+  // Returns whether the result of a story's entry was seen.
+  bool has_result(const StorySpec& story, uint32_t entry) const;
 
  private:
   void watch(const TraceEvent& event);
@@ -33,6 +35,7 @@ class Heeded {
   std::set<uint64_t> unused_;  // the strikes that wait, or that ended while they waited
   std::map<std::pair<uint16_t, std::string_view>, std::vector<FactEvent>> facts_;
   std::map<std::pair<NodeId, NodeId>, uint64_t> sent_;
+  std::multiset<uint64_t> story_events_;  // the entry of each
 };
 
 // Returns a warning for each type of message that a kind of node received and did not handle.

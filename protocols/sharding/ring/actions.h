@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "sim/scenario/protocol.h"
+#include "sim/scenario/actions.h"
 
 namespace ordain::ring_store {
 
