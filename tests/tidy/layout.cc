@@ -23,6 +23,9 @@ constexpr auto kTopLevel = std::to_array<std::string_view>({
     // made by the build, never committed
     "build",
     "compile_commands.json",
+    // made by the manual's commands
+    "ordain-failures",
+    "store",
 });
 
 }  // namespace

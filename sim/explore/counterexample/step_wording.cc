@@ -81,12 +81,10 @@ class StepWording {
     const bool extends = std::exchange(open_facts_, false);
     const std::string node = event.node.valid() ? names_.node(event.node) : "";
     const std::string subject = node == out_.node ? "" : node + ": ";
-    if (is_story_event(event)) {
+    if (event.kind == EventKind::operation || is_story_event(event)) {
       report("op", event_sentence(event, names_));
     } else if (event.kind == EventKind::log) {
       report("log", subject + without_colours(event.payload.as<LogLine>().text));
-    } else if (event.kind == EventKind::operation) {
-      report("op", event_sentence(event, names_));
     } else if (event.kind == EventKind::deliver) {
       const std::string fields = fields_of(event);
       report("self",
