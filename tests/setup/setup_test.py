@@ -158,13 +158,14 @@ class Builds(unittest.TestCase):
             (self.root / name).write_text(f"#!/bin/sh\n{text}\n")
             (self.root / name).chmod(0o755)
 
-    def dev(self, command):
+    def dev(self, command, **environment):
         """Returns what was configured and run, and keeps the output."""
         log = self.root / "log"
         log.write_text("")
         self.output = subprocess.check_output(
             ["./dev", *command.split()], cwd=self.root, text=True, stderr=subprocess.STDOUT,
-            env={"PATH": f"{self.root}:{os.environ['PATH']}", "LOG": log, **TWO_JOBS})
+            env={"PATH": f"{self.root}:{os.environ['PATH']}", "LOG": log, **TWO_JOBS,
+                 **environment})
         return log.read_text().splitlines()
 
     def option(self, preset, name):
@@ -194,6 +195,12 @@ class Builds(unittest.TestCase):
         self.assertEqual(self.dev("build ordain"), ["configure release"])
         self.assertEqual(self.dev("fuzz raft"), ["release/ordain fuzz"])
         self.assertNotIn("./dev build ordain", self.output)
+
+    def test_an_unknown_preset_is_bad_input(self):
+        with self.assertRaises(subprocess.CalledProcessError) as refusal:
+            self.dev("run raft", ORDAIN_PRESET="relase")
+        self.assertEqual(refusal.exception.returncode, 2)
+        self.assertFalse((self.root / "build").exists())
 
     def test_gcc_serves_where_clang_cannot_be_installed(self):
         with open(self.root / "tools/setup/packages.sh", "a") as script:

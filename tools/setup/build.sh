@@ -80,6 +80,10 @@ announce() {
 # build TARGET...: builds them with $preset, and sets $build to its folder, which it locks meanwhile.
 build() {
   build=$root/build/$preset
+  if ! grep -qsF "\"$preset\"" "$root"/CMake*Presets.json; then
+    say "ORDAIN_PRESET: there is no preset \"$preset\"; use quick or release, or see CMakePresets.json"
+    exit 2
+  fi
   mkdir -p "$build"
   local log=$build/build.log
   exec 9>"$build/lock"
