@@ -31,7 +31,8 @@ def expect_valid(schema, value, source):
 def scenario_files(folder):
     for path in sorted(folder.rglob("*.json")):
         value = json.loads(path.read_text())
-        if "protocol" in value and path.name != "results.json":  # a report names its protocol too
+        # A report names its protocol too, and the schema describes only the standard form.
+        if "protocol" in value and path.name not in ("results.json", "spellings.json"):
             yield path, value
 
 
@@ -87,6 +88,9 @@ def check_traces():
     runs = [(path, "--set", '/limits={"events":600}') for path in by_workload.values()]
     runs += [("every_fault.json",), ("keyword_groups.json",), ("small_job.json",),
              (SCENARIOS / "ping/corrupted.json",)]
+    words = [{"put": {"x": "a"}}, {"cas": {"x": ["a", "b"]}}, {"get": "x"}]
+    runs += [(name, "--set", "/events=" + json.dumps(words))
+             for name in ("raft/put_crash_get", "2pc/blocked")]
     Path("program.json").write_text('{"name": "logs", "protocol": "maelstrom", "nodes": 1}')
     runs += [("program.json", "--bin", "/bin/sh", "--", "-c", "echo a log line >&2")]
     idle = {"command": ["sleep", "100"]}
