@@ -46,7 +46,10 @@ foreach(project ${projects})
     ordain_hash_files(text ${scenario})
     if(NOT DEFINED tested_${code}_${text})
       set(tested_${code}_${text} ON)
-      add_test(NAME compat.project.${engine}.${name}
+      # A passing campaign removes its empty folder of failures, so the tests share none.
+      set(folder ${CMAKE_CURRENT_BINARY_DIR}/${engine}.${name})
+      file(MAKE_DIRECTORY ${folder})
+      add_test(NAME compat.project.${engine}.${name} WORKING_DIRECTORY ${folder}
         COMMAND ${program_${code}} ${command_${name}} ${scenario})
     endif()
   endforeach()
