@@ -317,11 +317,8 @@ void register_protocol(Registry& registry) {
       "Version), 2014";
   raft.config = config_table();
   raft.cluster_settings = {"membership", "reads", "follower_reads", "demand", "admin", "requests"};
-  raft.shrinkable = {{"/admin", true},
-                     {"/requests", true},
-                     {"/snapshot/every"},
-                     {"/snapshot/chunk"},
-                     {"/max_batch"}};
+  raft.shrinkable = {{"/admin", true},    {"/requests", true}, {"/snapshot/every"},
+                     {"/snapshot/chunk"}, {"/max_batch"},      {"/membership/voters"}};
   add_properties(properties(), setting_of, raft.properties);
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");

@@ -253,7 +253,11 @@ Protocol protocol(std::string name, const Functions& functions) {
                           "block",       "replicas",       "slots",    "jobs",      "sharing",
                           "speculation", "compare",        "within",   "separator", "header",
                           "decimal",     "skip",           "columns",  "tables"};
-  out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/partitions"}, {"/program"}};
+  out.shrinkable = {{"/text/lines", true},
+                    {"/text/files", true},
+                    {"/partitions"},
+                    {"/program"},
+                    {"/random_program"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
   out.tolerates = Tolerance::everything();

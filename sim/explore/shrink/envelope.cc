@@ -53,7 +53,7 @@ bool differ_only_in(const MayChange& may_change, const Value* before, const Valu
       const Value* is = after != nullptr ? after->find(key) : nullptr;
       const Field* field = table != nullptr ? table->find(key) : nullptr;
       const Value* usual = field != nullptr ? &field->fallback : nullptr;
-      if (may_change(place, was, is) ||
+      if (may_change(place, was != nullptr ? was : usual, is) ||
           is_same_value(was != nullptr ? was : usual, is != nullptr ? is : usual)) {
         continue;
       }
@@ -186,7 +186,7 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
 bool Envelope::allows(const Scenario& candidate) const {
   for (size_t i = 0; i < start_.tree.keys.size(); ++i) {
     const std::string& key = start_.tree.keys[i].name;
-    if (is_changeable(key)) continue;
+    if (is_changeable(key) || (key == "inputs" && job_ && timing_ != Timing::deadline)) continue;
     if (!is_same_value(&start_.tree.items[i], candidate.tree.find(key))) return false;
   }
   const bool single = candidate.tree.find("groups") == nullptr;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/scenario/saved_inputs.h"
 
 namespace ordain::stepwise {
 namespace {
@@ -104,23 +105,32 @@ void add_fewer_operations(const Scenario& quiet, const std::string& group,
   }
 }
 
-// Only an input whose text is in the scenario can change.
+// Returns the input with fewer files, or its only file with fewer lines. Of a large file, only the
+// beginning is tried.
+std::vector<Input> parts_of(const Input& input) {
+  constexpr size_t kMostLines = 1000;
+  if (input.size() != 1) return shorter(input);
+  std::vector<std::string_view> lines;
+  for (std::string_view rest = input.front().contents.view();
+       !rest.empty() && lines.size() < kMostLines; rest.remove_prefix(lines.back().size())) {
+    lines.push_back(rest.substr(0, std::min(rest.find('\n'), rest.size() - 1) + 1));
+  }
+  std::vector<Input> out;
+  for (const std::vector<std::string_view>& kept : shorter(lines)) {
+    out.push_back({{input.front().name, Bytes(join({kept.begin(), kept.end()}, ""))}});
+  }
+  return out;
+}
+
+// No file on the disk has the shorter input, so the repro must be able to contain it.
 void add_shorter_inputs(const Value& tree, std::vector<SmallerSetting>& out) {
   const Value* inputs = tree.find("inputs");
   for (size_t i = 0; inputs != nullptr && i < inputs->keys.size(); ++i) {
-    const Value* text = inputs->items[i].find("text");
-    if (text == nullptr) continue;
-    std::vector<std::string> lines;
-    for (size_t begin = 0; begin < text->text.size(); begin += lines.back().size()) {
-      const size_t end = std::min(text->text.find('\n', begin), text->text.size() - 1);
-      lines.push_back(text->text.substr(begin, end + 1 - begin));
-    }
-    for (const std::vector<std::string>& kept : shorter(lines)) {
-      Value input = inputs->items[i];
-      input.files = nullptr;
-      input.set("text", Value::string(join(kept, "")));
-      const std::string pointer = "/inputs" + pointer_step(inputs->keys[i].name);
-      out.push_back({with_value_at(tree, pointer, std::move(input)), pointer});
+    if (inputs->items[i].files == nullptr) continue;
+    const std::string pointer = "/inputs" + pointer_step(inputs->keys[i].name);
+    for (const Input& part : parts_of(*inputs->items[i].files)) {
+      if (!is_short_text(part)) continue;
+      out.push_back({with_value_at(tree, pointer, carried_form(part)), pointer});
     }
   }
 }
