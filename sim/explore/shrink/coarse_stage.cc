@@ -1,5 +1,8 @@
 #include "sim/explore/shrink/coarse_stage.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/steps/smaller_settings.h"
 #include "sim/scenario/prepared_run.h"
@@ -27,7 +30,8 @@ std::optional<Value> CoarseStage::next_run() {
   const auto settings = [&](const Value& tree) {
     return stepwise::smaller_settings(read_scenario(tree, failing_.source, registry_), registry_);
   };
-  Sampling sampling{failing_.duration, kSamplingBudget, round > 0, settings};
+  Sampling sampling{failing_.duration, kSamplingBudget * std::max<uint64_t>(round, 1), round > 0,
+                    settings};
   Scenario scenario = failing_;
   // Rules adapt to a smaller scenario and to another seed, which listed faults cannot.
   if (round > 0 || length_of_run(search_.trial()) > kLongRun) {
@@ -35,6 +39,7 @@ std::optional<Value> CoarseStage::next_run() {
     if (round > 0 && scenario.seed == failing_.seed) return std::nullopt;
   }
   sampling.needs_other_seed = false;
+  sampling.budget = kSamplingBudget;
   scenario = cut(scenario, false, [&](Search& part) {
     run_cluster_passes(part);
     if (length_of_run(part.trial()) > 2 * kLongRun) smaller_scenario(part, sampling);
@@ -54,7 +59,11 @@ Scenario CoarseStage::cut(const Scenario& scenario, bool keep_rules,
   const ExplicitRun start =
       explicit_run(scenario, registry_, provisional_, found,
                    keep_rules || timing == Timing::deadline || wanted_.is_late);
-  if (start.trial.ending != Ending::same) return scenario;
+  if (start.trial.ending != Ending::same) {
+    // The property may wait for something else at its bound than after the grace period.
+    const bool skipped_grace = std::exchange(provisional_.skips_grace, false);
+    return skipped_grace ? cut(scenario, keep_rules, passes) : scenario;
+  }
   ShrinkOptions share = options_;
   share.time = search_.time_left() / kShareOfCut;
   Search part(guarded_judge(failing_, start.tree, registry_, provisional_, timing), start.tree,

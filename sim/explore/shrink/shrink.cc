@@ -196,7 +196,7 @@ bool run_program_passes(const Scenario& failing, const Registry& registry, const
 std::optional<StepStage::Result> shrink_native(CoarseStage coarse, StepStage& stage,
                                                shrinking::Search& search, ShrinkOutcome& out) {
   constexpr uint64_t kLongResult = 100;
-  constexpr uint64_t kWorthAnotherRun[] = {30, 40, 60};  // steps, after each attempt
+  constexpr uint64_t kWorthAnotherRun[] = {30, 36, 40, 40, 60};  // steps, after each attempt
   std::optional<StepStage::Result> best;
   const auto steps = [&] { return best ? best->trial.size.steps : ~uint64_t{0}; };
   const auto shrink_steps_of = [&](const Value& tree) {
@@ -208,8 +208,11 @@ std::optional<StepStage::Result> shrink_native(CoarseStage coarse, StepStage& st
   for (const uint64_t enough : kWorthAnotherRun) {
     if (!stage.applies() || steps() <= enough) break;
     const std::optional<Value> tree = coarse.next_run();
-    if (!tree) break;
-    shrink_steps_of(*tree);
+    if (tree) {
+      shrink_steps_of(*tree);
+    } else if (best && !best->in_budget) {
+      shrink_steps_of(Value(best->tree));
+    }
   }
   if (steps() <= kLongResult) return best;
   const uint64_t before = search.improvements();

@@ -35,13 +35,26 @@ void cut_servers(Draft& draft) {
   if (servers < 3 || servers > number_at(before, "/nodes", 1)) draft.tree = std::move(before);
 }
 
+// Clients add operations in the liveness phase, so they may need more without it.
+void cut_healing(Draft& draft) {
+  const Trial& trial = draft.search.trial();
+  draft.tree = ending_after(std::move(draft.tree), trial.violation.time);
+  // Each client gets an equal share, and one of them may have invoked all operations.
+  const uint64_t enough = trial.size.operations * number_at(draft.tree, "/clients/count", 1);
+  if (number_at(draft.tree, "/clients/operations", enough) < enough) {
+    draft.tree.find("clients")->set("operations", count_value(enough));
+  }
+}
+
+enum class RunSought : uint8_t { shorter, other_seed, without_healing };
+
 class ScenarioSampler {
  public:
   ScenarioSampler(Search& search, const Sampling& sampling)
       : search_(search), sampling_(sampling), samples_(search.replays() << 32) {}
 
   // Returns whether it found a run of at most this length before its budget ran out.
-  bool find_run(uint64_t longest, bool needs_other_seed) {
+  bool find_run(uint64_t longest, RunSought sought) {
     constexpr size_t kBatch = 4;
     settings_.clear();
     for (stepwise::SmallerSetting& setting : sampling_.settings(search_.best())) {
@@ -54,7 +67,7 @@ class ScenarioSampler {
     for (uint64_t tried = 0; tried < kMostMisses && search_.work() < last && !search_.over();
          tried += kBatch) {
       std::vector<Value> candidates;
-      while (candidates.size() < kBatch) candidates.push_back(sample(needs_other_seed));
+      while (candidates.size() < kBatch) candidates.push_back(sample(sought));
       if (search_.first_where(is_short, candidates)) return true;
     }
     return false;
@@ -63,25 +76,28 @@ class ScenarioSampler {
  private:
   static constexpr uint64_t kMostMisses = 1000, kLengthPerEffort = 600, kMostEffort = 12;
 
-  Value sample(bool needs_other_seed) {
+  Value sample(RunSought sought) {
     constexpr uint64_t kSampledSeeds = 100'000;
     constexpr int64_t kEighths[] = {1, 2, 2, 4, 4, 6, 8, 12};
     const struct {
       void (*apply)(Draft&);
       uint64_t one_in;
-    } cuts[] = {{cut_operations, 2},
-
-                {cut_servers, 4},    {fewer_keys, 3},     {fewer_faults, 4},
-                {less_noise, 5},     {fewer_overrides, 2}};
+    } cuts[] = {{cut_operations, 2}, {cut_servers, 4}, {fewer_keys, 3},
+                {fewer_faults, 4},   {less_noise, 5},  {fewer_overrides, 2}};
     Draft draft{search_.best(), Draws(++samples_), search_};
     Value& tree = draft.tree;
     Draws& draws = draft.draws;
-    if (needs_other_seed || !draws.one_in(4)) set_seed(tree, 1 + draws(kSampledSeeds));
+    if (sought == RunSought::other_seed || !draws.one_in(4))
+      set_seed(tree, 1 + draws(kSampledSeeds));
     cut_occurrences(draft);
+    if (sought == RunSought::without_healing) cut_healing(draft);
     const Duration duration = duration_of(tree.find("duration")).value_or(sampling_.longest);
     if (draws.one_in(2)) only_the_end(draft);
     if (duration_of(tree.find("duration")).value_or(duration) == duration) {
-      const Duration part = milliseconds(duration.ns / ms * draws.of(kEighths) / 8 + 1);
+      // Few other runs fail as early as a short one.
+      const bool is_short = length_of_run(search_.trial()) <= 2 * kLengthPerEffort;
+      const int64_t stretch = sought != RunSought::shorter && is_short ? 3 : 1;
+      const Duration part = milliseconds(duration.ns / ms * stretch * draws.of(kEighths) / 8 + 1);
       tree.set("duration", duration_value(std::min(part, sampling_.longest)));
     }
     for (const auto& [pointer, trees] : settings_) {
@@ -110,11 +126,20 @@ void smaller_scenario(Search& search, const Sampling& sampling) {
   search.begin_pass("smaller scenario", 3);
   fewer_groups(search);
   ScenarioSampler sampler(search, sampling);
+  const auto length = [&] { return length_of_run(search.trial()); };
+  const auto find_other = [&](RunSought sought) {
+    return sampler.find_run(2 * length() + kShortRun, sought);
+  };
+  // A safety violation seldom needs healing, after which the step stage can remove little.
+  if (search.trial().in_liveness && search.trial().violation.kind != ViolationKind::liveness) {
+    find_other(RunSought::without_healing);
+  }
   for (bool any = sampling.needs_other_seed;; any = false) {
     if (!search.trial().in_liveness) truncate(search);
-    const uint64_t length = length_of_run(search.trial());
-    if (!any && length <= kShortRun) return;
-    if (!sampler.find_run(any ? 2 * length : length / 8 * 7, any)) return;
+    const bool found =
+        any ? find_other(RunSought::other_seed)
+            : length() > kShortRun && sampler.find_run(length() / 8 * 7, RunSought::shorter);
+    if (!found) return;
   }
 }
 
