@@ -101,6 +101,8 @@ Severity severity_of(const Screening& found, bool others_fit) {
       return found.advice.empty() ? Severity::none : Severity::warning;
     case Fit::skipped:
       return others_fit ? Severity::warning : Severity::error;
+    case Fit::dropped:
+      return Severity::warning;
     case Fit::barren:
       return others_fit ? Severity::none : Severity::error;
     case Fit::wrong:
@@ -145,6 +147,19 @@ Problem problem_of(const Program& program, const mapreduce::JobFiles& read, uint
   } else if (found.text.find(',') != std::string::npos &&
              out.allowed.find("\"separator\"") == std::string::npos) {
     out.suggestion = R"(the line is split at spaces; set "separator" to "comma" if it is CSV)";
+  }
+  return out;
+}
+
+std::string dropped_rows_text(std::set<std::string> texts, const std::string& first) {
+  constexpr size_t kMostListed = 10;
+  texts.erase(first);
+  std::string out = ", so rows with it are dropped";
+  size_t listed = 0;
+  for (const std::string& text : texts) {
+    if (listed == kMostListed)
+      return out + " and " + std::to_string(texts.size() - listed) + " more";
+    out += (listed++ == 0 ? ", as are those with " : ", ") + quoted_field(text);
   }
   return out;
 }
@@ -200,12 +215,15 @@ std::vector<Problem> report_findings(const Findings& findings, const Program& pr
       const Severity severity = severity_of(found, at_site.first.count(Fit::fits) > 0);
       if (severity == Severity::error)
         throw InputError("program", problem_of(program, read, site, at_site.call, found));
-      if (severity == Severity::none || warnings.size() == kMostDataWarnings) continue;
+      if (severity == Severity::none) continue;
+      const bool loses_data = fit == Fit::skipped || fit == Fit::dropped;
+      if (warnings.size() >= kMostDataWarnings && !loses_data) continue;
       if (!reported.insert(at_site.call + found.message).second) continue;
       Problem& warning =
           warnings.emplace_back(problem_of(program, read, site, at_site.call, found));
       warning.place = "/program";
       if (fit == Fit::skipped) warning.message += "; such elements are skipped";
+      if (fit == Fit::dropped) warning.message += dropped_rows_text(at_site.dropped, found.text);
     }
   }
   return warnings;

@@ -15,7 +15,7 @@ void add_function_usage(Functions& to) {
                    {"swap", {}},
                    {"key", {}},
                    {"value", {}},
-                   {"has_number", {Takes::field, nullptr, kByFields}},
+                   {"has_number", {Takes::field, check_optional_number, kByFields}},
                    {"average", {Takes::nothing, check_point, kByFields}},
                    {"numbers", {Takes::nothing, check_point, kByFields}},
                    {"decimals", {Takes::nothing, check_scaled_key}},

@@ -32,6 +32,7 @@ enum class Fit : uint8_t {
   text,     // it is read; a warning if other elements fit
   suspect,  // it is read; an error if other elements fit, or else a warning if it has advice
   skipped,  // it is left out, with a warning; an error if no element fits
+  dropped,  // it is read, and a filter drops it, perhaps by mistake; always a warning
   wrong,    // an error
   barren,   // it is read, and gives nothing; an error if no element fits
 };

@@ -32,6 +32,16 @@ std::string advice_for(std::string_view text) {
   return "";
 }
 
+// Also knows the Arabic, Persian, Devanagari and full-width digits.
+bool has_any_digit(std::string_view text) {
+  for (std::string digit : {"0", "\u0660", "\u06f0", "\u0966", "\uff10"}) {
+    for (int value = 0; value < 10; ++value, ++digit.back()) {
+      if (text.find(digit) != text.npos) return true;
+    }
+  }
+  return false;
+}
+
 bool has_content(std::string_view elements, ElementPart part) {
   while (!elements.empty()) {
     const Element element = mapreduce::take_pair(elements);
@@ -47,6 +57,7 @@ void add_findings(const Findings& more, Findings& to) {
   for (const auto& [site, found] : more) {
     to[site].call = found.call;
     to[site].first.insert(found.first.begin(), found.first.end());
+    to[site].dropped.insert(found.dropped.begin(), found.dropped.end());
   }
 }
 
@@ -67,11 +78,12 @@ Bytes screened(const Bytes& elements, const Call& call, const Arguments& argumen
     if (mapreduce::trim_blanks(element.key).empty() && element.value.empty()) return;
     const Screening result = call.check(of_value ? Element{element.value, ""} : element, arguments);
     found.first.try_emplace(result.fit, result);
+    if (result.fit == Fit::dropped) found.dropped.insert(result.text);
     if (result.fit == Fit::wrong || result.fit == Fit::skipped) return;
     if (!result.shortest.empty()) (of_value ? element.value : element.key) = result.shortest;
     out.emit(element);
   });
-  return out.take();
+  return call.check == check_optional_number ? elements : out.take();
 }
 
 void screen_output(const Program& program, uint32_t dataset, std::string_view input,
@@ -113,6 +125,17 @@ Screening check_summand(const Element& element, const Arguments&) {
 Screening check_sort_key(const Element& element, const Arguments& arguments) {
   Screening out = check_summand(element, arguments);
   out.shortest.clear();
+  return out;
+}
+
+Screening check_optional_number(const Element& element, const Arguments& arguments) {
+  Screening out;
+  uint64_t left = number_of(arguments.text);
+  mapreduce::for_each_word(element.key, [&](std::string_view word) {
+    if (left > 0 && --left == 0 && !mapreduce::Number::parse(word) && has_any_digit(word)) {
+      out = not_a_number(Fit::dropped, word);
+    }
+  });
   return out;
 }
 

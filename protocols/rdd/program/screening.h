@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,7 @@ namespace ordain::rdd {
 struct SiteFindings {
   std::string call;  // "field 3"
   std::map<Fit, Screening> first;
+  std::set<std::string> dropped{};  // the texts with Fit::dropped
 };
 // By site: the number of a dataset or its output_site(), or action_site() of an action.
 using Findings = std::map<uint32_t, SiteFindings>;
@@ -36,6 +38,9 @@ void screen_output(const Program& program, uint32_t dataset, std::string_view in
 // Checks that an element's key is a number. The first also gives its shortest spelling.
 Screening check_summand(const Element& element, const Arguments& arguments);
 Screening check_sort_key(const Element& element, const Arguments& arguments);
+// Checks that the numbered field is a number or has no digits. screened() leaves out nothing for
+// it.
+Screening check_optional_number(const Element& element, const Arguments& arguments);
 // Whether the dataset is a filter with its argument in quotes, which count as part of the text.
 bool is_quoted_filter(const Dataset& dataset);
 // Describes a text that is not a number.
