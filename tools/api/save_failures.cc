@@ -17,6 +17,8 @@
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/scenario/json_reader.h"
+#include "tools/files/file_kinds.h"
+#include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
@@ -70,12 +72,13 @@ class Saver {
     const std::string path = options_.shrink ? taken : plain_name(taken);
     const bool is_new = !path_exists(taken);
     try {
-      if (path != taken || !path_exists(path)) {
+      if (!path_exists(path) || (path != taken && !holds_same_run(path, found))) {
+        if (peek_json(path).keys.empty()) vacate_path(path);
         OutputFile file("--out", path);
         save_repro_as_found(file, found, scenario.path, registry_);
+        stamp_as_own(path);
       }
-      std::error_code none;
-      if (path != taken) fs::remove(taken, none);  // `path` now has the same run
+      if (path != taken) remove_if_own(taken);  // `path` now has the same run
       set_repro(saved, saved.original_repro = path);
     } catch (const InputError& error) {
       saved.trouble = error.what();
@@ -201,7 +204,7 @@ class Saver {
     try {
       OutputFile file("--out", saved.repro);
       std::string why = write_repro(file, found, scenario.path, registry_);
-      file.close();
+      close_own_file(file);
       if (!why.empty()) saved.trouble = "the repro does not replay: " + why;
       return why;
     } catch (const InputError& error) {
@@ -222,9 +225,10 @@ class Saver {
         } else {
           OutputFile original("--out", original_of(path));
           save_repro_as_found(original, found, scenario.path, registry_);
+          stamp_as_own(original.path());
         }
         saved.original_repro = original_of(path);
-        file.close();
+        close_own_file(file);
         set_repro(saved, path);
         return true;
       }
@@ -290,8 +294,7 @@ void EarlyRepros::remove_uncited(const CampaignOutcome& outcome) const {
              cited.violation.fingerprint == saved.failure.violation.fingerprint;
     };
     const auto& failures = outcome.scenarios[saved.scenario].failures;
-    std::error_code none;
-    if (std::none_of(failures.begin(), failures.end(), is_same)) fs::remove(saved.repro, none);
+    if (std::none_of(failures.begin(), failures.end(), is_same)) remove_if_own(saved.repro);
   }
 }
 

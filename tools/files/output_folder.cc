@@ -11,6 +11,7 @@
 #include "sim/core/job_result.h"
 #include "tools/files/input_files.h"
 #include "tools/files/output_file.h"
+#include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
@@ -161,18 +162,9 @@ void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
   }
   for (const auto& [name, contents] : files) {
     make_folder((root / name).parent_path());
-    OutputFile file(kOption, (root / name).string());
-    file.write(contents.view());
-    file.close();
+    write_own_file(kOption, root / name, contents.view(), Backup::hidden);
   }
-  for (const fs::path& file : stale) {
-    std::error_code error;
-    if (fs::remove(file, error) || !error) continue;
-    throw InputError(kOption, {"",
-                               "\"" + file.string() +
-                                   "\", from an earlier job, cannot be removed: " + error.message(),
-                               "", ""});
-  }
+  for (const fs::path& file : stale) vacate_path(file, Backup::hidden);
 }
 
 }  // namespace ordain

@@ -14,6 +14,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
 #include "tools/files/file_kinds.h"
+#include "tools/files/own_files.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
@@ -160,16 +161,7 @@ bool holds_same_run(const std::string& path, const Value& tree) {
 
 void back_up_other_repro(const std::string& path, const Value& tree) {
   if (peek_json(path).keys.empty() || holds_same_run(path, tree)) return;
-  std::error_code error;
-  std::string copy;
-  for (uint64_t n = 1; copy.empty() || fs::exists(fs::symlink_status(copy, error)); ++n) {
-    copy = path + ".~" + std::to_string(n) + "~";
-  }
-  if (!fs::copy_file(path, copy, error)) {
-    throw InputError(path, Problem{"", "the earlier repro cannot be kept: " + error.message(), "",
-                                   "choose another path"});
-  }
-  report_warning(path + " held another run, which is kept as " + copy);
+  report_warning(path + " held another run, which is kept as " + back_up_file(path));
 }
 
 }  // namespace ordain

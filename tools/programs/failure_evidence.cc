@@ -4,9 +4,11 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/measure.h"
+#include "tools/files/own_files.h"
 #include "tools/files/program_folder.h"
 #include "tools/programs/crash_evidence.h"
 #include "tools/programs/last_states.h"
@@ -17,18 +19,25 @@
 namespace ordain::programs {
 namespace {
 
-// An earlier command may have saved the same failure. Other files in its folder are the user's.
+std::vector<std::filesystem::path> evidence_in(const std::filesystem::path& folder) {
+  std::vector<std::filesystem::path> out;
+  std::error_code missing;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, missing)) {
+    const std::string name = entry.path().filename();
+    if (is_listed(name, {"history.edn", "node-logs", "node-files"}) || is_crash_evidence(name)) {
+      out.push_back(entry.path());
+    }
+  }
+  return out;
+}
+
+// An earlier command may have saved the same failure.
 void clear_evidence_folder(const std::filesystem::path& folder) {
   std::error_code error;
   if (std::filesystem::is_symlink(folder, error)) {
     throw InputError("", Problem{"", "\"" + folder.string() + "\" is a link", "", ""});
   }
-  for (const char* name : {"history.edn", "node-logs", "node-files"}) {
-    std::filesystem::remove_all(folder / name, error);
-  }
-  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
-    if (is_crash_evidence(entry.path().filename())) std::filesystem::remove(entry, error);
-  }
+  for (const std::filesystem::path& path : evidence_in(folder)) vacate_path(path);
 }
 
 // Collects the evidence from the events of one run.
@@ -51,6 +60,7 @@ class EvidenceRecorder {
     for (const auto& [node, text] : logs_.texts()) folder.append_log(node, text);
     keep_node_files(run, folder);
     crashes_.write(registry, run, folder);
+    for (const std::filesystem::path& each : evidence_in(path)) stamp_as_own(each);
     folder.require_complete();
   }
 

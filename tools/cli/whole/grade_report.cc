@@ -291,6 +291,7 @@ std::string class_text(const grader::ClassTable& table, const Palette& palette) 
   return wrapped(palette, summary) + review + gradebook_text(table, palette) +
          labelled_command(palette, "table", table.path) +
          (table.earlier.empty() ? "" : labelled_command(palette, "earlier", table.earlier)) +
+         (table.kept.empty() ? "" : labelled(palette, "kept", grader::listed_files(table.kept))) +
          labelled_command(palette, "feedback", folder + "/NAME/" + grader::kFeedbackFile) +
          (table.blank.practice ? wrapped(palette, practice_note(table.blank)) : "");
 }
@@ -308,6 +309,7 @@ std::string class_json(const grader::Lab& lab, const grader::ClassTable& table) 
                          .with("practice", Value::boolean(table.blank.practice))
                          .with("table", Value::string(table.path))
                          .with("submissions", std::move(rows))
+                         .with("kept", Value::strings(table.kept))
                          .with("system", Value::string(table.system))
                          .with("gradebook", std::move(gradebook)));
 }

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <fstream>
+#include <map>
 
 #include "sim/base/error.h"
 #include "tools/explorer/server/course.h"
 #include "tools/explorer/server/shelf.h"
+#include "tools/files/own_files.h"
 
 namespace ordain::explorer {
 namespace {
@@ -24,10 +26,7 @@ constexpr const char* kFromDiskScript =
 
 void write(const fs::path& path, const std::string& text) {
   if (path.has_parent_path()) fs::create_directories(path.parent_path());
-  std::ofstream file(path, std::ios::binary);
-  file << text;
-  file.close();
-  if (!file) throw InputError("--write", Problem{"", path.string() + " cannot be written", "", ""});
+  write_own_file("--write", path, text);
 }
 
 std::string contents_of(const fs::path& path) {
@@ -37,11 +36,13 @@ std::string contents_of(const fs::path& path) {
 }
 
 // Leaves the permissions behind, because the installed page may be read-only.
-void copy_contents(const fs::path& from, const fs::path& to) {
+std::map<fs::path, std::string> contents_below(const fs::path& from) {
+  std::map<fs::path, std::string> out;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from)) {
     if (!entry.is_regular_file()) continue;
-    write(to / entry.path().lexically_relative(from), contents_of(entry.path()));
+    out[entry.path().lexically_relative(from)] = contents_of(entry.path());
   }
+  return out;
 }
 
 bool names_one_file(const fs::path& target) {
@@ -67,13 +68,15 @@ void write_folder(const fs::path& page, const Course& course, const fs::path& ta
     throw InputError("--write", Problem{"", target.string() + " contains other files",
                                         "a new or empty folder", ""});
   }
-  copy_contents(page, target);
-  for (const auto& [file, text] : course.files) write(target / "scenarios" / file, text);
-  write(target / "scenarios" / "index.json", course.index);
-  if (!fs::exists(page / kEmptyPage)) return;
-  write(target / "course.html", course_page(contents_of(page / kEmptyPage), course));
-  write(target / "from_disk.js", kFromDiskScript);
-  write(target / "index.html", with_in_head(contents_of(page / "index.html"), kFromDiskElement));
+  std::map<fs::path, std::string> files = contents_below(page);
+  for (const auto& [file, text] : course.files) files[fs::path("scenarios") / file] = text;
+  files["scenarios/index.json"] = course.index;
+  if (files.contains(kEmptyPage)) {
+    files["course.html"] = course_page(files[kEmptyPage], course);
+    files["from_disk.js"] = kFromDiskScript;
+    files["index.html"] = with_in_head(files["index.html"], kFromDiskElement);
+  }
+  for (const auto& [file, text] : files) write(target / file, text);
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include "sim/platform/libraries.h"
 #include "sim/platform/platform.h"
 #include "tools/files/file_kinds.h"
-#include "tools/files/output_file.h"
+#include "tools/files/own_files.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/grader/bundled_labs.h"
@@ -132,7 +132,7 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   make_private(file.flush());
   make_private(options.archive);  // a replaced file passes on its permissions
   file.write(zip_archive(entries));
-  file.close();
+  close_own_file(file);
 }
 
 }  // namespace ordain::grader

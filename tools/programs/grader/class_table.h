@@ -41,6 +41,7 @@ struct ClassTable {
   std::string system{}, place{};  // as in ClassDownload
   std::string earlier{};          // the path of the previous table, if it had other marks
   std::optional<FilledGradebook> gradebook{};
+  std::vector<std::string> kept{};  // the backups of files that the teacher has changed
 
   bool needs_review() const;
   std::string csv() const;

@@ -3,8 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <set>
+#include <sstream>
 
 #include "tools/files/file_kinds.h"
+#include "tools/files/own_files.h"
+#include "tools/files/warnings.h"
+#include "tools/process/file_hash.h"
 
 namespace ordain::grader {
 namespace {
@@ -67,27 +72,67 @@ void require_no_lesser_grading(const Lab& lab, const Marks& blank, const std::st
   }
 }
 
-std::string set_table_aside(const std::string& path) {
-  std::error_code error;
-  if (!fs::is_regular_file(path, error)) return "";
-  fs::path aside = path;
-  for (int i = 1; fs::exists(aside, error); ++i) {
-    aside.replace_filename("earlier-" + std::to_string(i) + ".csv");
+void start_table(ClassTable& table) {
+  OutputFile file("--out", table.path);
+  file.write(table.csv());
+  file.flush();
+  if (std::error_code error, ignored; fs::is_regular_file(table.path, ignored)) {
+    fs::path copy = table.path;
+    for (int i = 1; fs::exists(fs::symlink_status(copy, ignored)); ++i) {
+      copy.replace_filename("earlier-" + std::to_string(i) + ".csv");
+    }
+    if (!fs::copy_file(table.path, copy, error)) {
+      fs::remove(copy, ignored);
+      throw InputError(
+          table.path,
+          Problem{"", "it is unchanged, because no backup can be made: " + error.message(), "",
+                  "choose another --out"});
+    }
+    if (is_own_file(table.path)) stamp_as_own(copy);
+    table.earlier = copy;
   }
-  fs::rename(path, aside, error);
-  if (error) throw InputError(path, Problem{"", error.message(), "", "choose another --out"});
-  return aside;
+  file.close();
+  stamp_as_own(table.path);
 }
 
 void drop_redundant_table(ClassTable& table) {
-  const std::string now = "\n" + table.csv();
-  std::ifstream earlier(table.earlier);
-  if (!earlier) return;
-  for (std::string line; std::getline(earlier, line);) {
-    if (has_score(line) && now.find("\n" + line + "\n") == now.npos) return;
+  if (table.earlier.empty()) return;
+  if (hash_of_file(table.earlier) == hash_of_file(table.path)) stamp_as_own(table.earlier);
+  if (!is_own_file(table.earlier)) {
+    return report_warning(table.path + " may have your changes, so it is kept as " + table.earlier);
   }
+  std::set<std::string> lines;
+  std::istringstream now(table.csv());
+  for (std::string line; std::getline(now, line);) lines.insert(line);
+  std::ifstream earlier(table.earlier);
+  for (std::string line; std::getline(earlier, line);) {
+    if (has_score(line) && !lines.contains(line)) return;
+  }
+  if (remove_if_own(table.earlier)) table.earlier.clear();
+}
+
+void write_feedback_text(const std::string& path, const std::string& text) {
   std::error_code ignored;
-  fs::remove(std::exchange(table.earlier, ""), ignored);
+  bool is_annotated = fs::is_regular_file(path, ignored) && !is_own_file(path);
+  std::ifstream saved(is_annotated ? path : "");
+  std::istringstream lines(text);
+  for (std::string line, old; is_annotated && std::getline(lines, line);) {
+    is_annotated = false;
+    while (!is_annotated && std::getline(saved, old)) is_annotated = old.starts_with(line);
+  }
+  if (!is_annotated || fs::file_size(path, ignored) == text.size())
+    write_own_file("--out", path, text);
+}
+
+std::vector<std::string> backups_in(const std::string& folder) {
+  std::vector<std::string> out;
+  std::error_code error;
+  for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end;
+       at.increment(error)) {
+    if (is_backup_name(at->path())) out.push_back(at->path());
+  }
+  std::sort(out.begin(), out.end());
+  return out;
 }
 
 }  // namespace ordain::grader

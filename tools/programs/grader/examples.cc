@@ -13,7 +13,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/repro.h"
 #include "sim/world/driver_node.h"
-#include "tools/files/output_file.h"
+#include "tools/files/own_files.h"
 #include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
@@ -234,9 +234,7 @@ bool Examples::write(const std::string& path, const std::string& text) const {
     std::filesystem::create_directories(options_.folder, ignored);
     // The folder may be a student's, and a link in it must not redirect root's write.
     if (std::filesystem::is_symlink(path, ignored)) std::filesystem::remove(path, ignored);
-    OutputFile file("--out", path);
-    file.write(text);
-    file.close();
+    write_own_file("--out", path, text);
     return true;
   } catch (const InputError& error) {
     report_warning(error.what());

@@ -95,9 +95,10 @@ FeedbackContext feedback_context(const Lab& lab, const GradeOptions& options,
 }
 
 // The workspace is temporary, so the feedback's commands need a copy of the program.
-void save_for_replay(const Lab& lab, const std::string& folder, const Submission& submission,
+void save_for_replay(const Lab& lab, const std::string& folder, const Prepared& prepared,
                      const Marks& marks) {
   if (folder == lab.file("")) return;
+  const Submission& submission = *prepared.built;
   Files files;
   bool is_needed = false;
   for (const GradedTest& graded : marks.tests) {
@@ -106,7 +107,7 @@ void save_for_replay(const Lab& lab, const std::string& folder, const Submission
     if (!graded.test->cluster.empty()) files.merge(cluster_files(lab, *graded.test));
   }
   if (is_needed) files.insert(submission.files.begin(), submission.files.end());
-  replace_program_copy(std::filesystem::path(folder).parent_path(), files);
+  replace_program_copy(std::filesystem::path(folder).parent_path(), files, prepared.products);
 }
 
 }  // namespace
@@ -119,8 +120,7 @@ void give_feedback(const Grading& grading, const GradeOptions& options, const Pr
   context.has_course_secret = has_course_secret;
   add_feedback(grading, context, options, marks);
   if (options.examples.folder.empty() || options.for_student) return;
-  if (prepared.built != nullptr)
-    save_for_replay(lab, context.replay_folder, *prepared.built, marks);
+  if (prepared.built != nullptr) save_for_replay(lab, context.replay_folder, prepared, marks);
   std::string owner = options.submission;
   if (owner.empty()) owner = program ? program->file() : prepared.answers;
   remove_stale_feedback(options.examples.folder, lab.name, resolved_path(owner).string(),

@@ -12,7 +12,8 @@ namespace ordain::grader {
 struct Prepared {
   std::string answers;  // their folder
   std::optional<Finding> instead_of_run{};
-  const Submission* built = nullptr;  // if the grader has built it, in the folder `answers`
+  const Submission* built = nullptr;    // if the grader has built it, in the folder `answers`
+  std::vector<std::string> products{};  // the entries that the build has added to `answers`
 };
 
 // A lab with its own commands needs no --bin: its folder is the default submission.

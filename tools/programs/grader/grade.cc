@@ -262,7 +262,10 @@ Marks grade_submission(const Registry& registry, const Lab& lab, GradeOptions op
   Prepared prepared{workspace.folder(), submission.instead_of_run};
   if (const Language* language = submission.language;
       language != nullptr && !prepared.instead_of_run) {
+    const std::vector<std::string> sources = workspace.entries();
     prepared.instead_of_run = build_submission(submission, workspace);
+    prepared.products = workspace.entries();
+    std::erase_if(prepared.products, [&](const auto& name) { return is_listed(name, sources); });
     programs::ProgramCommand& command = options.program;
     prepared.built = &submission;
     if (const std::vector<std::string>& run = language->run; !run.empty()) {

@@ -12,6 +12,7 @@
 #include "sim/platform/platform.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/output_file.h"
+#include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
@@ -21,6 +22,7 @@
 #include "tools/programs/grader/earlier_marks.h"
 #include "tools/programs/grader/gradebook.h"
 #include "tools/programs/grader/review.h"
+#include "tools/programs/grader/saved_feedback.h"
 
 namespace ordain::grader {
 namespace {
@@ -31,6 +33,7 @@ constexpr const char* kTableFile = "grades.csv";
 constexpr const char* kStateFolder = ".ordain";
 constexpr Duration kSubmissionTime = seconds(1'800), kWorkerTime = seconds(86'400);
 
+// For the files of the state folder, which no teacher edits.
 void replace_file(const fs::path& path, const std::string& text) {
   OutputFile file("--out", path);
   file.write(text);
@@ -117,20 +120,21 @@ class ClassGrader {
     if (has_gradebook) fill_gradebook(lab_, options_, table_);  // reports its errors early
     const auto lock = claim_grades_folder(lab_, options_);
     require_no_lesser_grading(lab_, table_.blank, options_.out);
-    table_.earlier = set_table_aside(table_.path);
-    replace_file(table_.path, table_.csv());
+    start_table(table_);
     grade_rows();
+    write_own_file("--out", table_.path, table_.csv());
     drop_redundant_table(table_);
     if (has_gradebook && !options_.each.control.stopped()) {
       const FilledGradebook& filled =
           table_.gradebook.emplace(fill_gradebook(lab_, options_, table_));
-      replace_file(filled.path, filled.bytes);
+      write_own_file("--out", filled.path, filled.bytes);
       if (const size_t selected = table_.blank.tests.size(); selected < lab_.tests.size()) {
         report_warning("the gradebook's marks count only " + std::to_string(selected) +
                        " of the lab's " + std::to_string(lab_.tests.size()) +
                        " tests; for the whole lab, leave out --test and --part");
       }
     }
+    table_.kept = backups_in(options_.out);
     return table_;
   }
 
@@ -169,7 +173,10 @@ class ClassGrader {
     ClassRow& row = table_.rows[number];
     row.read(read_json(answer_of(row, result), "a worker's result"));
     if (!row.warning.empty() && !std::exchange(has_warned_, true)) report_warning(row.warning);
-    replace_file(table_.path, table_.csv());
+    constexpr size_t kMostUpdates = 50;  // each takes time for all rows
+    if (number % (1 + table_.rows.size() / kMostUpdates) == 0) {
+      write_own_file("--out", table_.path, table_.csv());
+    }
     if (options_.on_row) options_.on_row(table_, number);
   }
 
@@ -181,15 +188,18 @@ class ClassGrader {
   void forget(const ClassRow& row) const {
     std::error_code ignored;
     fs::remove(state_of(row), ignored);
-    fs::remove_all(folder_of(row), ignored);
+    remove_own_files(folder_of(row));
+    if (!fs::is_directory(fs::symlink_status(folder_of(row), ignored))) vacate_path(folder_of(row));
+    fs::create_directory(folder_of(row), ignored);
   }
 
   std::string give_up(ClassRow row, const std::string& why) const {
-    forget(row);
     row.status = RowStatus::not_graded;
     row.notes = why;
     try {
-      write_files(folder_of(row), {{kFeedbackFile, "NOT GRADED: " + why + "\n"}});
+      forget(row);
+      vacate_path(folder_of(row) / kMarksFile);
+      write_feedback_text(folder_of(row) / kFeedbackFile, "NOT GRADED: " + why + "\n");
     } catch (const InputError&) {
       row.notes += "; no feedback could be saved";
     }
@@ -240,8 +250,7 @@ class ClassGrader {
       return row;
     }
     forget(row);
-    write_files(folder, without_test_files(lab_, submission.files));
-    fs::create_directories(folder);
+    add_own_files(folder, without_test_files(lab_, submission.files));
     each.examples.folder = folder / kFeedbackFolder;
     std::vector<std::string>& hidden = each.program.hidden_paths;
     hidden.insert(hidden.end(), {options_.folder, options_.out});
@@ -254,8 +263,8 @@ class ClassGrader {
         each.time_limit.value_or(std::min(kSubmissionTime * lab_.budget_factor, kWorkerTime));
     Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
     hold_unearned_zero(lab_, submission, marks);
-    replace_file(folder / kMarksFile, options_.marks_json(marks));
-    replace_file(folder / kFeedbackFile, options_.feedback_text(marks));
+    write_own_file("--out", folder / kMarksFile, options_.marks_json(marks));
+    write_feedback_text(folder / kFeedbackFile, options_.feedback_text(marks));
     row.set_marks(marks);
     if (submission.language != nullptr) row.language = submission.language->name;
     // A failed build is tried again, since the teacher may have installed a library.

@@ -7,7 +7,10 @@
 #include "sim/base/hash.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/output_file.h"
+#include "tools/files/own_files.h"
 #include "tools/files/warnings.h"
+#include "tools/library/new/project.h"
+#include "tools/process/file_text.h"
 
 namespace ordain::grader {
 namespace {
@@ -35,11 +38,33 @@ std::string program_copy(const std::string& folder, const std::string& lab,
          ("." + hex64(hash_of(owner_of(folder, lab, submission))).substr(0, 8));
 }
 
-void replace_program_copy(const std::string& path, const Files& files) {
+void add_own_files(const std::string& folder, const Files& files) {
+  namespace fs = std::filesystem;
   std::error_code ignored;
-  std::filesystem::remove_all(path, ignored);
+  for (const auto& [name, text] : files) {
+    fs::path path = folder;
+    for (const fs::path& part : fs::path(name)) {
+      if (!fs::is_directory(fs::symlink_status(path, ignored))) vacate_path(path);
+      path /= part;
+    }
+    if (fs::is_symlink(path, ignored) || fs::file_size(path, ignored) != text.size() ||
+        read_bytes(path, text.size() + 1) != text) {
+      vacate_path(path);
+      write_new_file({path, text});
+    }
+    stamp_as_own(path);
+  }
+}
+
+void replace_program_copy(const std::string& path, const Files& files,
+                          const std::vector<std::string>& built) {
+  std::error_code ignored;
+  if (!std::filesystem::is_symlink(path, ignored)) {
+    for (const std::string& name : built) std::filesystem::remove_all(path + "/" + name, ignored);
+  }
+  remove_own_files(path);
   try {
-    if (!files.empty()) write_files(path, files);
+    add_own_files(path, files);
   } catch (const InputError& error) {
     report_warning(error.what());
   }
@@ -62,19 +87,14 @@ void remove_stale_feedback(const std::string& folder, const std::string& lab,
       if (!path.empty()) users[path.filename()].insert(user);
     }
     if (graded.finding.status != TestStatus::passed) continue;
-    // Release 0.8 recorded the absolute path.
-    const std::string old_user = hex64(hash_of(std::vector{lab + submission, graded.test->name}));
-    for (auto& [name, each] : users) {
-      each.erase(user);
-      each.erase(old_user);
-    }
+    for (auto& [name, each] : users) each.erase(user);
   }
   if (users.empty()) return;
   Value after = Value::object();
   for (const auto& [name, each] : users) {
     const std::string path = folder + "/" + name;
-    if (each.empty()) std::filesystem::remove(path, ignored);
-    if (!std::filesystem::exists(path, ignored)) continue;
+    if (each.empty()) remove_if_own(path);
+    if (each.empty() || !std::filesystem::exists(path, ignored)) continue;
     after.set(name, Value::strings({each.begin(), each.end()}));
   }
   std::filesystem::remove(index, ignored);  // it may be a link

@@ -17,7 +17,12 @@ void remove_stale_feedback(const std::string& folder, const std::string& lab,
 // never counts as a part of a submission.
 std::string program_copy(const std::string& folder, const std::string& lab,
                          const std::string& submission);
-// Without files, this only removes the copy. An error is only a warning.
-void replace_program_copy(const std::string& path, const Files& files);
+// Without files, this only removes the copy. `built` names the entries that the feedback's build
+// command creates in it. An error is only a warning.
+void replace_program_copy(const std::string& path, const Files& files,
+                          const std::vector<std::string>& built);
+
+// Writes the files as Ordain's own (own_files.h), and follows no link. Throws InputError.
+void add_own_files(const std::string& folder, const Files& files);
 
 }  // namespace ordain::grader

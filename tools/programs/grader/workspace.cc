@@ -74,10 +74,22 @@ void Workspace::give_to_user(const std::string& path) const {
 }
 
 void Workspace::write(const Files& files) const {
-  write_files(folder_, files);
+  std::vector<ProjectFile> list;
+  list.reserve(files.size());
+  for (const auto& [path, text] : files) list.push_back({path, text});
+  write_new_folder(folder_, list);
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_)) {
     give_to_user(entry.path());
   }
+}
+
+std::vector<std::string> Workspace::entries() const {
+  std::vector<std::string> out;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(folder_, ignored)) {
+    out.push_back(entry.path().filename());
+  }
+  return out;
 }
 
 std::string Workspace::find_tool(const std::string& name) const {
@@ -157,13 +169,6 @@ ToolResult::End Workspace::wait_for(int child) const {
   }
   if (!WIFEXITED(status) || WEXITSTATUS(status) == kToolNotStarted) return ToolResult::End::stopped;
   return WEXITSTATUS(status) == 0 ? ToolResult::End::succeeded : ToolResult::End::failed;
-}
-
-void write_files(const std::string& folder, const Files& files) {
-  std::vector<ProjectFile> list;
-  list.reserve(files.size());
-  for (const auto& [path, text] : files) list.push_back({path, text});
-  write_new_folder(folder, list);
 }
 
 }  // namespace ordain::grader

@@ -41,6 +41,7 @@ class Workspace {
   // Runs a Python file of the folder `scripts`.
   ToolResult run_script(const std::string& name, std::vector<std::string> arguments,
                         const std::string& input = "/dev/null") const;
+  std::vector<std::string> entries() const;
   bool has_room() const;  // for a few more files
   void lock_out_user() const;
 
@@ -54,8 +55,5 @@ class Workspace {
   std::optional<programs::Account> user_;
   std::function<bool()> stop_;
 };
-
-// Writes the files into a folder that is missing or empty. Throws InputError.
-void write_files(const std::string& folder, const Files& files);
 
 }  // namespace ordain::grader

@@ -7,7 +7,7 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/run_steps.h"
-#include "tools/files/output_file.h"
+#include "tools/files/own_files.h"
 #include "tools/files/warnings.h"
 #include "tools/report/pages/protocol_summary.h"
 #include "tools/report/pages/state_samples.h"
@@ -114,9 +114,7 @@ bool save_result_page(const std::string& path, const std::string& text) {
     return false;
   }
   try {
-    OutputFile file("--out", path);
-    file.write(text);
-    file.close();
+    write_own_file("--out", path, text);
     return true;
   } catch (const InputError& error) {
     report_warning(error.what());
