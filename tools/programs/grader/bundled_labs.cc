@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
+#include "tools/programs/grader/language_versions.h"
 #include "tools/programs/grader/languages.h"
 
 namespace ordain::grader {
@@ -23,6 +24,9 @@ std::string with_language_and_engine(const std::string& text, const std::string&
     out.set(tree.keys[i].name, tree.items[i]);
     if (tree.keys[i].name != "name" || language.empty()) continue;
     out.set("language", Value::string(language));
+    Value versions = Value::object();
+    for (const auto& [name, each] : bundled_versions()) versions.set(name, Value::string(each));
+    out.set("versions", std::move(versions));
   }
   out.set("engine", Value::string(std::string(kEngineVersion)));
   return write_value(out);
@@ -86,6 +90,7 @@ NewLab write_lab(const std::string& name, const std::string& language, const std
   }
   for (ProjectFile& file : files) {
     if (file.path == "lab.json") file.text = with_language_and_engine(file.text, out.language);
+    if (file.path == "README.md" && !languages.empty()) file.text += handout_version_text(language);
     out.files.push_back(file.path);
   }
   write_new_folder(folder, files);

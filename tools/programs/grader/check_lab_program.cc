@@ -3,6 +3,7 @@
 #include "tools/process/lies_in.h"
 #include "tools/programs/clusters/codecs.h"
 #include "tools/programs/grader/lab_checks.h"
+#include "tools/programs/grader/language_versions.h"
 #include "tools/programs/grader/languages.h"
 
 namespace ordain::grader {
@@ -15,6 +16,7 @@ class LabProgramChecker : LabChecker {
   void check() {
     lab_.own_language = define_language(lab_);
     check_commands();
+    check_versions();
     check_source_files();
     check_started_files();
   }
@@ -44,6 +46,24 @@ class LabProgramChecker : LabChecker {
       problem("", "the lab does not say how the program starts", "", R"(add "run")");
     } else if (!lab_.run.empty() && !lab_.needs_run_command()) {
       problem("/run", R"(only a test with a "scenario" uses this command)", "", "remove this key");
+    }
+  }
+
+  void check_versions() {
+    std::vector<std::string> names = language_names();
+    if (lab_.own_language && !is_listed(lab_.own_language->name, names)) {
+      names.push_back(lab_.own_language->name);
+    }
+    for (const auto& [name, version] : lab_.versions) {
+      const std::string at = "/versions" + pointer_step(name);
+      if (!is_listed(name, names)) {
+        problem(at, "the lab has no such language", "one of: " + join(names, ", "),
+                did_you_mean(name, names));
+      } else if (name == "cpp") {
+        problem(at, "the build command selects the version of C++", "", "remove this key");
+      } else if (has(at, Value::Kind::string) && !is_version(version)) {
+        problem(at, R"(expected a version such as "3.11")");
+      }
     }
   }
 

@@ -17,6 +17,7 @@
 #include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/give_feedback.h"
 #include "tools/programs/grader/grading_order.h"
+#include "tools/programs/grader/language_versions.h"
 #include "tools/programs/grader/review.h"
 #include "tools/programs/grader/student_program.h"
 
@@ -155,6 +156,7 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
   std::optional<Registry> with_program;
   if (runs_program && !prepared.instead_of_run) {
     program = start_program(lab, options);
+    if (prepared.built == nullptr) warn_of_version(lab, *program);
     const auto driver =
         lab.driver ? metered(driver_launcher(lab.file(lab.driver->program)), meter) : nullptr;
     with_program.emplace(registry).replace(
@@ -241,6 +243,7 @@ Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& option
     timed.control = with_time_limit(options);  // the limit includes the build
     const Workspace workspace(options.user, timed.control.stop);
     const Submission submission = arrange_submission(lab, read_upload(lab, {{path}}, workspace));
+    if (submission.language != nullptr) warn_of_version(lab, *submission.language, workspace);
     return grade_submission(registry, lab, timed, submission, workspace);
   }
   if (!path.empty() && !std::filesystem::is_directory(path, ignored)) {
@@ -280,7 +283,7 @@ Marks grade_submission(const Registry& registry, const Lab& lab, GradeOptions op
       command.hidden_paths.push_back(lab.file(name));
   }
   Marks marks = grade_prepared(registry, lab, options, prepared);
-  explain_losses(submission, workspace, marks);
+  explain_losses(lab, submission, workspace, marks);
   return marks;
 }
 

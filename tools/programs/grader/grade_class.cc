@@ -21,6 +21,7 @@
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/earlier_marks.h"
 #include "tools/programs/grader/gradebook.h"
+#include "tools/programs/grader/language_versions.h"
 #include "tools/programs/grader/review.h"
 #include "tools/programs/grader/saved_feedback.h"
 
@@ -124,6 +125,10 @@ class ClassGrader {
     grade_rows();
     write_own_file("--out", table_.path, table_.csv());
     drop_redundant_table(table_);
+    for (const Language& each : languages_of(lab_)) {
+      const auto uses_it = [&](const ClassRow& row) { return row.language == each.name; };
+      if (std::ranges::any_of(table_.rows, uses_it)) warn_of_version(lab_, each, shared_);
+    }
     if (has_gradebook && !options_.each.control.stopped()) {
       const FilledGradebook& filled =
           table_.gradebook.emplace(fill_gradebook(lab_, options_, table_));

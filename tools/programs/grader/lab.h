@@ -131,6 +131,7 @@ struct Lab {
   std::vector<std::string> build{}, run{}, packages{};
   std::shared_ptr<const Language> own_language{};  // null: the lab takes the built-in ones
   std::optional<LabDriver> driver{};
+  std::map<std::string, std::string> versions{};  // by language
 
   // Returns the path of a file that the lab names.
   std::string file(const std::string& relative) const;

@@ -191,6 +191,8 @@ void read_lab_keys(const At& root, Lab& lab, Reading& reading) {
       .field("given_files", &Lab::given_files, "further files that the grader supplies")
       .field("engine", &Lab::engine, "the engine version for which the lab was made")
       .field("language", &Lab::language, "the students' language")
+      .field(decoded_field("versions", &Lab::versions, read_by_name<std::string>,
+                           R"(the languages' versions, such as {"python": "3.11"})"))
       .field("build", &Lab::build, R"(a command, such as ["javac", "*.java"])")
       .field("run", &Lab::run, R"(a command, such as ["java", "-cp", ".", "Node"])")
       .field("packages", &Lab::packages, "the packages that Gradescope installs with apt")

@@ -1,9 +1,11 @@
 #include "tools/programs/grader/review.h"
 
+#include <set>
 #include <sstream>
 
 #include "sim/base/strings.h"
 #include "sim/run/export/event_text.h"
+#include "tools/programs/grader/language_versions.h"
 
 namespace ordain::grader {
 namespace {
@@ -43,7 +45,8 @@ std::string start_failure(const std::vector<GradedTest*>& failed) {
 
 }  // namespace
 
-void explain_losses(const Submission& submission, const Workspace& workspace, Marks& marks) {
+void explain_losses(const Lab& lab, const Submission& submission, const Workspace& workspace,
+                    Marks& marks) {
   marks.notes.insert(marks.notes.begin(), submission.notes.begin(), submission.notes.end());
   std::vector<GradedTest*> failed;
   for (GradedTest& graded : marks.tests) {
@@ -53,7 +56,16 @@ void explain_losses(const Submission& submission, const Workspace& workspace, Ma
   if (!submission.unread.empty()) {
     marks.notes.push_back("not read: " + listed_files(submission.unread));
   }
-  if (!workspace.has_room()) withhold_scores(failed, kWorkspaceIsFull, marks);
+  if (!workspace.has_room()) return withhold_scores(failed, kWorkspaceIsFull, marks);
+  if (submission.language == nullptr || submission.instead_of_run) return;
+  std::set<std::string> seen;
+  for (const GradedTest* graded : failed) {
+    const Finding& finding = graded->finding;
+    if (!seen.insert(finding.reason).second) continue;
+    const std::string why = version_doubt(lab, *submission.language, workspace, finding.reason,
+                                          finding.rule == "build");
+    if (!why.empty()) return withhold_scores(failed, why, marks);
+  }
 }
 
 void hold_unearned_zero(const Lab& lab, const Submission& submission, Marks& marks) {

@@ -6,8 +6,10 @@
 namespace ordain::grader {
 
 // Adds the submission's notes. If points are lost, names the files that were not read; if the
-// workspace is also full, the failed tests become "not graded".
-void explain_losses(const Submission& submission, const Workspace& workspace, Marks& marks);
+// workspace is also full, or the program may need a newer version of its language, the failed tests
+// become "not graded".
+void explain_losses(const Lab& lab, const Submission& submission, const Workspace& workspace,
+                    Marks& marks);
 
 // For a class, whose teacher does not read each feedback: turns a 0 into "not graded" if the
 // program never started, or if the graded files may not be the student's work.

@@ -99,13 +99,13 @@ std::string Workspace::find_tool(const std::string& name) const {
 }
 
 ToolResult Workspace::run(std::vector<std::string> command, const std::string& input) const {
-  command.front() = find_tool(command.front());
+  if (!command.front().starts_with('/')) command.front() = find_tool(command.front());
   if (command.front().empty()) return {};
   std::vector<std::string> variables{
       "HOME=" + home_, "TMPDIR=" + home_,   "GOCACHE=" + cache_ + "/go",
       "GOPROXY=off",   "GOTOOLCHAIN=local", "GOWORK=off",
       "CGO_ENABLED=0"};
-  for (const char* name : {"PATH", "GOROOT", "CPATH", "CPLUS_INCLUDE_PATH"}) {
+  for (const char* name : {"PATH", "GOROOT", "PYENV_VERSION", "CPATH", "CPLUS_INCLUDE_PATH"}) {
     if (const char* value = std::getenv(name)) variables.push_back(std::string(name) + "=" + value);
   }
   const std::vector<char*> words = word_pointers(command), environment = word_pointers(variables);
