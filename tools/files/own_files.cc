@@ -7,6 +7,7 @@
 #include <fstream>
 #include <set>
 
+#include "sim/base/encode.h"
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"

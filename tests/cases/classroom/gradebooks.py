@@ -1,4 +1,4 @@
-"""Tests the script that fills in a gradebook. Usage: gradebooks.py SCRIPT
+"""Tests the scripts that match a class and fill in a gradebook. Usage: gradebooks.py SCRIPT
 
 In an export, <TEXT> marks what the script must insert. Nothing else may change.
 """
@@ -12,21 +12,41 @@ from pathlib import Path
 
 
 def row(student, number, score, name=None):
-    return {"name": name or f"{student}_{number}", "student": student, "id": str(number),
-            "score": score, "final": score is not None}
+    """Returns an entry with its mark. One without a name has the form of the export's system."""
+    reading = {"student": student, "id": str(number), "upload": "9001", "likely": True}
+    return {"stem": name or f"{student}_{number}", "login": number if name else "", "is_work": True,
+            "readings": [] if name else [reading], "score": "" if score is None else str(score)}
+
+
+def run(script):
+    with contextlib.redirect_stdout(io.StringIO()) as out:
+        runpy.run_path(str(Path(sys.argv[1]).with_name(script)))
+    return json.loads(out.getvalue() or "0")
+
+
+def match_and_fill(rows):
+    Path("rows.json").unlink(missing_ok=True)
+    run("gradebook.py")
+    for each in rows:
+        for reading in each["readings"]:
+            reading["system"] = json.loads(Path("roster.json").read_text())["system"]
+    Path("entries.json").write_text(json.dumps(rows))
+    Path("rows.json").write_text(json.dumps([
+        {"name": each["stem"], "score": each["score"], "owners": match[0], "doubt": match[2]}
+        for each, match in zip(rows, run("match.py"))]))
+    return run("gradebook.py")
 
 
 def fills(export, rows, encoding="utf-8", column="", error=None, **expected):
-    Path("export").write_bytes(re.sub("<.*?>", "", export).encode(encoding))
+    Path("export").write_bytes(re.sub("<[^>]*>", "", export).encode(encoding))
     Path("request.json").write_text(json.dumps(
-        {"names": ["raft", "Replicated log"], "column": column, "most": "6", "rows": rows}))
+        {"names": ["raft", "Replicated log"], "column": column, "most": "6", "files": ["node.py"]}))
     try:
-        with contextlib.redirect_stdout(io.StringIO()) as out:
-            runpy.run_path(sys.argv[1])
+        report = match_and_fill(rows)
     except SystemExit as refusal:
         assert error and error in str(refusal), (export, refusal)
         return
-    filled, report = Path("filled").read_bytes(), json.loads(out.getvalue())
+    filled = Path("filled").read_bytes()
     assert not error and filled == re.sub("[<>]", "", export).encode(encoding), filled
     assert expected.items() <= report.items(), report
 
@@ -75,3 +95,25 @@ for login in ("mary-ann", ""):
     fills(ROSTER, [row("", login, 6, "lab-mary-ann")], missing=["s1", "s3"])
 fills("identifier,github_username,group_name<,raft>\ns1,a,Team 1<,3.00>\ns2,b,Team 1<,3.00>\n",
       [row("", "team-1", 3, "lab-team-1")])
+
+ONE = "Student,ID,{} (7)\nPoints Possible,,6\nA,101,<4.00>\n"
+for title in ("Lab 2", "HW3", "Raft", "Project 1: replicated log"):
+    fills(ONE.format(title), ROWS)
+for title in ("Midterm exam", "Reading quiz: Raft paper", "Lab 3: KV Raft"):
+    fills(ONE.format(title), ROWS, error="--gradebook-column")
+    fills(ONE.format(title), ROWS, column=title)
+fills(CANVAS.replace(": Raft", "").replace("Quiz", "Raft quiz"), ROWS, error='"Lab 2 (12)"')
+fills("ID;Name;Status;Bewertung;Bestwertung;Geändert\nTeilnehmer/in1;One;;<12.00>;24;-\n",
+      [row("One", 1, 3)])
+fills("username<,raft>\nann<,>\nbob<,6.00>\ncy<,6.00>\ndi<,>\n", [
+    row("", "", 6, f"hw-{name}") for name in ("bob", "cy", "mary-ann", "ann_di")], review=[
+    'hw-mary-ann may belong to "ann", or to a longer login; rename it',
+    "hw-ann_di may belong to ann or di; rename it"])
+
+# The teacher's spreadsheet has sorted the rows, and changed the separator and the numbers.
+Path("earlier-computed").write_text("id,raft\n007,6.00\nb,3.00\nc,\n")
+Path("earlier-filled").write_text('id;raft;Why\nc;2;\nb;3;\n7;5;"late\nagain"\n')
+fills('id,raft<,Why>\n007,<5,"late\nagain">\nb,<4.00,>\nc,1<,>\n',
+      [row("", "", 6, "007"), row("", "", 4, "b")], review=[
+          '007 keeps "5" in the gradebook, but scored 6.00',
+          'c has "1" in the export, but you typed "2"'])

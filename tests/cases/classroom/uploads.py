@@ -81,6 +81,17 @@ def canvas():
     })}
 
 
+def damaged():
+    archive = io.BytesIO()
+    with zipfile.ZipFile(archive, "w") as out:
+        for name, text in [("a/node.py", GOOD), ("a/" + "é" * 200 + ".txt", ""),
+                           ("b/node.py", GOOD), ("b/util.py", "flipped bit"),
+                           ("c.py", GOOD), ("./c.py", FAULTY),
+                           ("d/x", ""), ("d/x/node.py", GOOD), ("e" * 300 + ".py", GOOD)]:
+            out.writestr(name, text)
+    return {"all.zip": archive.getvalue().replace(b"flipped bit", b"flipped bat")}
+
+
 def moodle():
     return {
         "all/.._assignsubmission_onlinetext/onlinetext.html": b"",

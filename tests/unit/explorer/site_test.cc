@@ -349,7 +349,9 @@ TEST_F(SiteTest, CanBeWrittenAsFilesWithTheSameAddresses) {
               get("/" + std::string(file)).body);
   }
   EXPECT_FALSE(fs::exists(folder_.path("out/scenarios/.git")));
+  folder_.file("out/index.html", "mine");
   publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"));  // again
+  EXPECT_EQ(test::read_text(folder_.path("out/index.html.~1~")), "mine");
   EXPECT_THROW(publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("scenarios")),
                InputError);
 }

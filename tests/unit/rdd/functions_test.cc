@@ -86,6 +86,13 @@ TEST(RddFunctions, ReportInputToWhichTheyCannotApply) {
   }
 }
 
+TEST(RddFunctions, NameTheDroppedFieldsThatHaveDigits) {
+  EXPECT_EQ(
+      outcome_of({"text().filter(has_number 2).collect()"}, "a 1\nb n/a\nc (4.25)\nd 4.25-\n"),
+      "a 1; warning in.txt, line 3: has_number 2: \"(4.25)\" is not a number, so rows with it "
+      "are dropped, as are those with \"4.25-\"");
+}
+
 TEST(RddFields, AreChosenByNumber) {
   EXPECT_EQ(outcome_of({"text().map(pair 2).collect()"}, "a b c\n"), "b=a c");
   EXPECT_EQ(outcome_of({"text().map(pair 3 1).collect()"}, "a b c\n"), "c=a");

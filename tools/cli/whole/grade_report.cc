@@ -281,6 +281,9 @@ std::string class_text(const grader::ClassTable& table, const Palette& palette) 
     review += labelled(palette, row.is_final() ? "build" : "review",
                        single_line(row.name + ": " + row.notes));
   }
+  for (const std::string& name : table.hidden) {
+    review += labelled(palette, "review", single_line(name) + " is hidden; rename or remove it");
+  }
   std::string summary =
       "Graded " + std::to_string(marked) + " of " + count(table.rows.size(), "submission");
   if (!table.system.empty()) summary += " from " + table.system;
@@ -309,6 +312,7 @@ std::string class_json(const grader::Lab& lab, const grader::ClassTable& table) 
                          .with("practice", Value::boolean(table.blank.practice))
                          .with("table", Value::string(table.path))
                          .with("submissions", std::move(rows))
+                         .with("hidden", Value::strings(table.hidden))
                          .with("kept", Value::strings(table.kept))
                          .with("system", Value::string(table.system))
                          .with("gradebook", std::move(gradebook)));

@@ -57,7 +57,7 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
       "grade a folder or archive of submissions, as from Canvas or Moodle")
       ->excludes("--bin", "--submission");
   add("--gradebook", arguments.gradebook, "FILE",
-      "fill the class's marks into a copy of this CSV export of the course system")
+      "match the class to this CSV export or roster, and fill the marks into a copy")
       ->needs("--class");
   add("--gradebook-column", arguments.gradebook_column, "NAME",
       "the column for the marks; default: the one that names the lab")

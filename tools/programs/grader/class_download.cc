@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/strings.h"
+#include "sim/base/utf8.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
@@ -16,50 +17,26 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_folder_entry(const fs::path& path) {
-  std::error_code ignored;
-  return fs::is_directory(path, ignored);
-}
-
-// Returns "alice" for the folder alice, and for the files alice.py and alice.tar.gz.
-std::string student_name(const fs::path& entry) {
-  if (is_folder_entry(entry)) return entry.filename();
-  return entry.stem().extension() == ".tar" ? entry.stem().stem() : entry.stem();
-}
-
-// GitHub Classroom clones into SLUG-submissions/SLUG-LOGIN. Returns "" for another path.
-std::string github_login(const fs::path& entry) {
-  constexpr std::string_view kEnd = "-submissions";
-  const std::string folder = entry.parent_path().filename(), name = student_name(entry);
-  if (!folder.ends_with(kEnd)) return "";
-  const std::string prefix = folder.substr(0, folder.size() - kEnd.size() + 1);
-  return name.starts_with(prefix) ? name.substr(prefix.size()) : "";
-}
-
 struct FolderListing {
   fs::path folder;
-  std::set<fs::path> entries{};
-  std::map<fs::path, CourseName> named{};  // by a course system
-  std::vector<std::string> left_out{};
+  std::vector<ClassEntry> entries{}, left_out{};
   std::error_code error{};
 
   bool is_download() const {
-    size_t known = named.size();
-    for (const fs::path& entry : entries) known += github_login(entry).empty() ? 0 : 1;
-    return 2 * known > entries.size();
+    const auto is_known = [](const ClassEntry& entry) {
+      return entry.reading() != nullptr || !entry.login().empty();
+    };
+    return 2 * std::ranges::count_if(entries, is_known) > std::ssize(entries);
+  }
+
+  // Canvas names only files.
+  bool may_wrap_class() const {
+    if (entries.size() != 1) return false;
+    const CourseName* name = entries.front().reading();
+    return !is_download() || (name != nullptr && name->is_of_canvas() &&
+                              entries.front().kind == ClassEntry::Kind::folder);
   }
 };
-
-// "lab_1_2025_ann.py" and "lab_1_2025_bob.py" are not from Canvas, which numbers each file.
-bool repeats_file_id(const FolderListing& listing) {
-  std::map<std::string, std::string> stems;  // equal for an archive and its unpacked folder
-  for (const auto& [entry, name] : listing.named) {
-    if (name.system != "Canvas" || name.upload == 0) continue;
-    const std::string id = name.row_name() + "_" + std::to_string(name.upload);
-    if (stems.emplace(id, student_name(entry)).first->second != student_name(entry)) return true;
-  }
-  return false;
-}
 
 class DownloadReader {
  public:
@@ -81,25 +58,25 @@ class DownloadReader {
     const bool is_archive = fs::is_regular_file(path, ignored);
     if (const std::string why = is_archive ? unpack(path) : ""; !why.empty()) refuse(why);
     out_.place = path;
-    const FolderListing listing =
+    FolderListing listing =
         find_class(list(resolved_path(is_archive ? out_.unpacked->folder() : path)));
     if (listing.error) refuse(listing.error.message());
     if (listing.entries.empty()) refuse("the folder has no submissions");
-    if (!listing.left_out.empty()) {
-      report_warning("hidden entries and tables are not graded: " + listed_files(listing.left_out));
-    }
-    add_members(listing);
+    note_left_out(listing);
+    note_problems(listing);
+    out_.entries = std::move(listing.entries);
     return std::move(out_);
   }
 
  private:
   std::string unpack(const fs::path& archive) {
     out_.unpacked = std::make_unique<Workspace>(options_.user, options_.control.stop);
-    return unpack_archive(archive, *out_.unpacked);
+    return unpack_archive(archive, *out_.unpacked, damaged_);
   }
 
   FolderListing list(const fs::path& folder) const {
     FolderListing out{folder};
+    std::vector<std::string> names;
     for (fs::directory_iterator each(folder, out.error), end; !out.error && each != end;
          each.increment(out.error)) {
       const std::string name = each->path().filename();
@@ -108,15 +85,18 @@ class DownloadReader {
           is_clutter(name)) {
         continue;
       }
-      if (const std::optional<CourseName> parsed = parse_course_name(name)) {
-        out.named.emplace(*each, *parsed);
-      } else if (name.starts_with('.') || lower_case(name).ends_with(".csv")) {
-        out.left_out.push_back(name);
-        continue;
-      }
-      out.entries.insert(*each);
+      names.push_back(name);
     }
-    if (repeats_file_id(out)) out.named.clear();
+    std::sort(names.begin(), names.end());
+    std::vector<Readings> readings = read_course_names(names);
+    for (size_t i = 0; i < names.size(); ++i) {
+      const fs::path path = folder / names[i];
+      const ClassEntry::Kind kind = kind_of(path);
+      const bool is_table =
+          kind != ClassEntry::Kind::folder && lower_case(path.extension()) == ".csv";
+      const bool is_left_out = readings[i].empty() && (names[i].starts_with('.') || is_table);
+      (is_left_out ? out.left_out : out.entries).push_back({path, kind, std::move(readings[i])});
+    }
     return out;
   }
 
@@ -125,93 +105,97 @@ class DownloadReader {
     constexpr int kMostWrappers = 8;
     FolderListing inner = outer;
     fs::path place = out_.place;
-    for (int i = 0; i < kMostWrappers && inner.entries.size() == 1 && !inner.is_download(); ++i) {
-      fs::path only = *inner.entries.begin();
+    for (int i = 0; i < kMostWrappers && inner.may_wrap_class(); ++i) {
+      fs::path only = inner.entries.front().path;
       place /= only.filename();
       if (!out_.unpacked && is_archive_name(only) && fs::is_regular_file(only, inner.error) &&
           unpack(only).empty()) {
         only = out_.unpacked->folder();
       }
       inner = list(only);
-      if (!inner.is_download() && !has_several_students(inner)) continue;
+      if (inner.may_wrap_class() || (!inner.is_download() && !has_several_students(inner)))
+        continue;
       out_.place = place;
       return inner;
     }
     return outer;
   }
 
-  bool is_source(const std::string& name) const {
-    return std::any_of(languages_.begin(), languages_.end(), [&](const LabFiles& each) {
+  ClassEntry::Kind kind_of(const fs::path& path) const {
+    if (std::error_code ignored; fs::is_directory(path, ignored)) return ClassEntry::Kind::folder;
+    if (is_archive_name(path)) return ClassEntry::Kind::archive;
+    const std::string name = lower_case(path.filename());
+    const auto has_it = [&](const LabFiles& each) {
       return each.language->is_source_or_header(name);
-    });
+    };
+    const bool is_source =
+        lab_.runs_program() ? std::ranges::any_of(languages_, has_it) : name.ends_with(".json");
+    return is_source ? ClassEntry::Kind::source : ClassEntry::Kind::other;
   }
 
   // Tells the folder of a class from that of one student, whose entries have a project's names.
+  // A few such names, as of a test student or the skeleton, may be in a class too.
   bool has_several_students(const FolderListing& listing) const {
     std::vector<std::string> projects{"lab",  "hw",  "part",   "src",     "main",
                                       "test", "old", "backup", "answers", "tests"};
     projects.push_back(lab_.name);
     for (const BundledLab& each : bundled_labs()) projects.push_back(each.name);
     for (const fs::path file : student_files(lab_)) projects.push_back(lower_case(file.stem()));
-    size_t students = 0;
-    for (const fs::path& entry : listing.entries) {
-      const std::string name = lower_case(student_name(entry));
-      if (is_listed(without_blanks(name, "0123456789 ()-_"), projects)) return false;
-      students += is_folder_entry(entry) || is_archive_name(entry) || is_source(entry) ? 1 : 0;
-    }
+    const std::vector<std::string> files = student_files(lab_);
     std::error_code ignored;
-    return students > 1 && !fs::exists(listing.folder / ".git", ignored);
+    const auto has_work = [&](const fs::path& folder) {
+      return std::ranges::any_of(
+          files, [&](const auto& file) { return fs::exists(folder / file, ignored); });
+    };
+    constexpr size_t kLongestNumber = 4, kStudentsPerPart = 3;
+    const bool has_own_work = has_work(listing.folder);
+    size_t students = 0, parts = 0;
+    for (const ClassEntry& entry : listing.entries) {
+      const std::string name = lower_case(entry.stem());
+      const std::string_view word = without_blanks(name, "0123456789 ()-_");
+      if (is_listed(word, projects) && name.size() <= word.size() + kLongestNumber) {
+        ++parts;
+      } else if (entry.kind != ClassEntry::Kind::other && !entry.name().ends_with(".json") &&
+                 (!has_own_work || entry.kind == ClassEntry::Kind::archive ||
+                  has_work(entry.path))) {
+        ++students;
+      }
+    }
+    return students > 1 && students >= kStudentsPerPart * parts &&
+           !has_work(listing.folder / "src") && !fs::exists(listing.folder / ".git", ignored);
   }
 
-  void add_part(ClassMember& member, const fs::path& entry, const CourseName& name) const {
-    member.row.student = name.student;
-    member.row.id = name.id;
-    member.row.is_late |= name.is_late;
-    const bool may_be_renamed = name.system == "Canvas" && lab_.runs_program() &&
-                                !is_archive_name(name.file) &&
-                                !is_listed(name.file, student_files(lab_));
-    const std::string restored = may_be_renamed ? without_upload_count(name.file) : name.file;
-    member.parts.push_back({entry, restored});
-    // The program may open a data file under either name.
-    if (restored != name.file && !is_source(restored)) member.parts.push_back({entry, name.file});
+  void note_left_out(const FolderListing& listing) {
+    std::vector<std::string> names;
+    for (const ClassEntry& entry : listing.left_out) {
+      names.push_back(entry.name());
+      if (entry.kind == ClassEntry::Kind::source || entry.kind == ClassEntry::Kind::archive) {
+        out_.hidden.push_back(to_valid_utf8(entry.name()));
+      }
+    }
+    if (names.empty()) return;
+    report_warning("hidden entries and tables are not graded: " + listed_files(names));
   }
 
-  void add_members(const FolderListing& listing) {
-    std::multimap<uint64_t, fs::path> by_time;
-    for (const auto& [entry, name] : listing.named) by_time.emplace(name.upload, entry);
-    std::map<std::string, ClassMember> grouped;
-    for (const auto& [time, entry] : by_time) {
-      const CourseName& name = listing.named.at(entry);
-      const ClassMember first{{name.row_name(), entry.filename()}};
-      add_part(grouped.emplace(first.row.name, first).first->second, entry, name);
-      out_.system = name.system;
+  void note_problems(FolderListing& listing) const {
+    std::map<fs::path, std::string> by_entry;
+    for (const auto& [path, why] : damaged_) {
+      const fs::path inner = fs::path(path).lexically_relative(listing.folder);
+      by_entry[*inner.begin()] = listed_files({inner.string()}) + " was not read: " + why;
     }
-    for (auto& [name, member] : grouped) out_.members.push_back(std::move(member));
-    std::multiset<std::string> names;
-    for (const fs::path& entry : listing.entries) {
-      names.merge(std::set<std::string>{student_name(entry), entry.filename()});
-    }
-    for (const fs::path& entry : listing.entries) {
-      if (listing.named.contains(entry)) continue;
-      const std::string name = student_name(entry), whole = entry.filename();
-      ClassMember member{{names.count(name) == 1 ? name : whole, whole}, {{entry}}};
-      member.row.id = github_login(entry);
-      if (!member.row.id.empty()) out_.system = "GitHub Classroom";
-      if (has_several_ids(list(entry))) member.problem = "it is a whole class; name it in --class";
-      out_.members.push_back(std::move(member));
-    }
-    std::set<std::string> taken;  // each name is also a folder beside the tables
-    for (ClassMember& member : out_.members) {
-      std::string& name = member.row.name;
-      if (name.empty() || name.starts_with('.')) name.insert(0, "_");
-      while (name.ends_with(".csv") || !taken.insert(name).second) name += '_';
+    for (ClassEntry& entry : listing.entries) {
+      entry.problem = by_entry[entry.name()];
+      const bool is_of_moodle = entry.reading() != nullptr && !entry.reading()->is_of_canvas();
+      if (!is_of_moodle && has_several_ids(list(entry.path)))
+        entry.problem = "it is a whole class; name it in --class";
     }
   }
 
   static bool has_several_ids(const FolderListing& listing) {
     std::set<std::string> ids;
-    for (const fs::path& entry : listing.entries) ids.insert(github_login(entry));
-    for (const auto& [entry, name] : listing.named) ids.insert(name.student);
+    for (const ClassEntry& entry : listing.entries) {
+      ids.insert(entry.reading() != nullptr ? entry.reading()->student : entry.login());
+    }
     ids.erase("");
     return ids.size() > 1 && listing.is_download();
   }
@@ -220,10 +204,19 @@ class DownloadReader {
   std::vector<LabFiles> languages_;
   const GradeOptions& options_;
   std::vector<fs::path> own_;
+  std::map<std::string, std::string> damaged_;
   ClassDownload out_;
 };
 
 }  // namespace
+
+std::string ClassDownload::system() const {
+  for (const ClassEntry& entry : entries) {
+    if (entry.reading() != nullptr) return entry.reading()->system;
+    if (!entry.login().empty()) return "GitHub Classroom";
+  }
+  return "";
+}
 
 ClassDownload read_class_download(const Lab& lab, const std::string& path,
                                   const std::vector<std::string>& own,

@@ -1,25 +1,21 @@
-// Finds the submissions in a class's folder or archive, and groups their files by student.
+// Finds the folder of a class's download that has the submissions, and lists its entries.
 #pragma once
 
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "tools/programs/grader/class_table.h"
+#include "tools/programs/grader/class_members.h"
 
 namespace ordain::grader {
 
-struct ClassMember {
-  ClassRow row;                     // without marks
-  std::vector<UploadPart> parts{};  // from the earliest upload to the latest
-  std::string problem{};            // why it cannot be graded, if that is known already
-};
-
 struct ClassDownload {
-  std::vector<ClassMember> members{};
-  std::string system{};                   // such as "Canvas"; empty if each entry is one submission
+  std::vector<ClassEntry> entries{};
+  std::vector<std::string> hidden{};      // the sources and archives whose names begin with a dot
   std::string place{};                    // the folder that has the entries, for people
   std::unique_ptr<Workspace> unpacked{};  // holds the files of an archive
+
+  std::string system() const;  // such as "Canvas"; empty if no name has a known form
 };
 
 // Leaves out the entries that contain one of the paths in `own`. Throws InputError.

@@ -77,6 +77,8 @@ void ClassRow::set_marks(const Marks& marks) {
 Value ClassRow::to_value() const {
   Value tests = Value::array();
   for (const std::string& each : test_scores) tests.items.push_back(points_value(each));
+  Value names = Value::array();
+  for (const std::string& each : entries) names.items.push_back(Value::string(to_valid_utf8(each)));
   return Value::object()
       .with("name", Value::string(to_valid_utf8(name)))
       .with("submission", Value::string(to_valid_utf8(submission)))
@@ -90,7 +92,8 @@ Value ClassRow::to_value() const {
       .with("reused", Value::boolean(is_reused))
       .with("student", Value::string(to_valid_utf8(student)))
       .with("id", Value::string(to_valid_utf8(id)))
-      .with("late", Value::boolean(is_late));
+      .with("late", Value::boolean(is_late))
+      .with("entries", std::move(names));
 }
 
 bool ClassRow::read(const Value& value) {
@@ -111,7 +114,7 @@ bool ClassRow::read(const Value& value) {
 }
 
 bool ClassTable::needs_review() const {
-  return (gradebook && !gradebook->report.find("review")->items.empty()) ||
+  return !hidden.empty() || (gradebook && !gradebook->report.find("review")->items.empty()) ||
          !std::all_of(rows.begin(), rows.end(), [](const ClassRow& row) { return row.is_final(); });
 }
 
@@ -122,7 +125,10 @@ std::string ClassTable::csv() const {
     heading.push_back(std::to_string(each.test->number) + ". " + each.test->name);
   }
   const size_t end_of_tests = heading.size();
-  if (!system.empty()) heading.insert(heading.end(), {"id", "late"});
+  const bool has_ids = !system.empty() || std::ranges::any_of(rows, [](const ClassRow& row) {
+    return !row.id.empty();
+  });
+  if (has_ids) heading.insert(heading.end(), {"id", "late"});
   std::string out = spreadsheet_line(heading);
   const std::string most = hundredths_text(blank.max_score());
   for (const ClassRow& row : rows) {
@@ -137,7 +143,7 @@ std::string ClassTable::csv() const {
     if (blank.practice) cells.back() += row.notes.empty() ? "practice secret" : "; practice secret";
     cells.insert(cells.end(), row.test_scores.begin(), row.test_scores.end());
     cells.resize(end_of_tests);
-    if (!system.empty()) cells.insert(cells.end(), {row.id, row.is_late ? "yes" : ""});
+    if (has_ids) cells.insert(cells.end(), {row.id, row.is_late ? "yes" : ""});
     out += spreadsheet_line(std::move(cells));
   }
   return out;

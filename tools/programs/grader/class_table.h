@@ -21,6 +21,7 @@ struct ClassRow {
   bool is_reused = false;       // from an earlier grading
   std::string student{}, id{};  // in the course system
   bool is_late = false;
+  std::vector<std::string> entries{};  // of the class's folder
 
   bool is_final() const { return status <= RowStatus::build_failed; }
   void set_marks(const Marks& marks);
@@ -31,7 +32,8 @@ struct ClassRow {
 
 struct FilledGradebook {
   std::string path, bytes;
-  Value report;  // column, max_score, filled, and the lists missing and review
+  std::string computed;  // the same, without the cells that the teacher has typed
+  Value report;          // column, max_score, filled, and the lists missing and review
 };
 
 struct ClassTable {
@@ -41,7 +43,8 @@ struct ClassTable {
   std::string system{}, place{};  // as in ClassDownload
   std::string earlier{};          // the path of the previous table, if it had other marks
   std::optional<FilledGradebook> gradebook{};
-  std::vector<std::string> kept{};  // the backups of files that the teacher has changed
+  std::vector<std::string> hidden{};  // as in ClassDownload
+  std::vector<std::string> kept{};    // the backups of files that the teacher has changed
 
   bool needs_review() const;
   std::string csv() const;

@@ -1,5 +1,9 @@
 #include "tools/programs/grader/course_names.h"
 
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
 #include <sstream>
 #include <vector>
 
@@ -46,12 +50,80 @@ std::optional<CourseName> canvas_name(const NameParts& parts, size_t i) {
   const std::string file = parts.range(is_text ? i + 1 : i + 2);
   if ((!is_text && upload == 0) || file.empty()) return std::nullopt;
   if (is_anonymous) return CourseName{"Canvas", "", "anon_" + parts.at(i), file, upload, i > 1};
-  // In "team_1_101_9001_node.py", the first number belongs to the name.
-  const bool is_in_name = parts.at(i).size() <= 2 && parts.number(i + 2).value_or(0) > upload;
-  if (!parts.number(i) || is_in_name) return std::nullopt;
+  if (!parts.number(i)) return std::nullopt;
   const bool is_late = i > 1 && lower_case(parts.at(i - 1)) == "late";
   return CourseName{"Canvas", parts.range(0, is_late ? i - 1 : i), parts.at(i), file, upload,
                     is_late};
+}
+
+bool starts_date(const NameParts& parts, size_t i) {
+  const auto is_up_to = [&](size_t at, uint64_t most) {
+    return parts.at(at).size() == 2 && parts.number(at).value_or(most + 1) <= most;
+  };
+  return parts.number(i).value_or(0) / 100 == 20 && is_up_to(i + 1, 12) &&
+         parse_u64(parts.at(i + 2).substr(0, 2)).value_or(32) <= 31;
+}
+
+// Only the first numbers count, because a student's own file name may contain anything.
+Readings readings_of(const std::string& entry) {
+  const NameParts parts(entry);
+  bool has_date = false;
+  for (size_t i = 1; i < parts.size(); ++i) {
+    if (std::optional<CourseName> name = moodle_name(parts, i)) return {*name};
+    if (moodle_name(parts, i + 2)) continue;
+    has_date |= starts_date(parts, i - 1) || starts_date(parts, i) || starts_date(parts, i + 1);
+    if (has_date) continue;
+    Readings out;
+    while (std::optional<CourseName> name = canvas_name(parts, i + out.size())) {
+      out.push_back(*name);
+      if (name->student.empty()) break;
+    }
+    if (!out.empty()) return out;
+  }
+  return {};
+}
+
+// Canvas numbers all files in one sequence, so those of an assignment have similar numbers. A tie
+// goes to the first reading, unless its user's number looks like that of a team.
+void rank_readings(std::vector<Readings>& all) {
+  std::vector<uint64_t> uploads;
+  std::map<std::string, std::set<std::string>> ids;  // by name
+  for (const Readings& each : all) {
+    if (each.size() == 1 && each[0].upload > 0) uploads.push_back(each[0].upload);
+    if (each.size() > 1) ids[each[0].student].insert(each[0].id);
+  }
+  std::sort(uploads.begin(), uploads.end());
+  const auto distance = [&](const CourseName& name) -> uint64_t {
+    if (uploads.empty() || name.upload == 0) return 1;
+    const auto [low, high] = std::minmax(name.upload, uploads[uploads.size() / 2]);
+    return high / low;
+  };
+  for (Readings& each : all) {
+    if (each.size() < 2) continue;
+    const bool is_team = each[1].upload > each[0].upload &&
+                         (each[0].id.size() <= 2 || ids[each[0].student].size() > 1);
+    if (is_team) std::swap(each[0], each[1]);
+    std::ranges::stable_sort(each, {}, distance);
+    for (CourseName& name : each) name.is_likely = !is_team && distance(name) == distance(each[0]);
+    each[0].is_likely = true;
+  }
+}
+
+// Canvas gives each file its own number, unlike lab_1_2025_ann.py and lab_1_2025_bob.py. A class is
+// not one student who repeats a file, as lab_3_1001_node.py and lab_3_1002_node.py would be.
+bool contradicts_canvas(const std::vector<Readings>& all) {
+  std::map<std::pair<std::string, uint64_t>, std::string> uploads;
+  std::set<std::pair<std::string, std::string>> files;
+  std::vector<const CourseName*> names;
+  for (const Readings& each : all) {
+    if (each.empty() || !each[0].is_of_canvas() || each[0].upload == 0) continue;
+    const CourseName& name = *names.emplace_back(each.data());
+    const std::string& first =
+        uploads.try_emplace({name.row_name(), name.upload}, name.file).first->second;
+    if (!(name.file + ".").starts_with(first + ".")) return true;  // an archive may be unpacked too
+    files.emplace(name.row_name(), name.file);
+  }
+  return files.size() < names.size() && !names_several_students(names);
 }
 
 }  // namespace
@@ -60,15 +132,24 @@ std::string CourseName::row_name() const {
   return student + (student.empty() || id.empty() ? "" : "_") + id;
 }
 
-std::optional<CourseName> parse_course_name(const std::string& entry) {
-  const NameParts parts(entry);
-  // The first match counts, because a student's own file name may contain anything.
-  for (size_t i = 1; i < parts.size(); ++i) {
-    if (std::optional<CourseName> name = moodle_name(parts, i)) return name;
-    if (moodle_name(parts, i + 2)) continue;
-    if (std::optional<CourseName> name = canvas_name(parts, i)) return name;
+std::vector<Readings> read_course_names(const std::vector<std::string>& entries) {
+  std::vector<Readings> out(entries.size());
+  std::ranges::transform(entries, out.begin(), readings_of);
+  rank_readings(out);
+  if (!contradicts_canvas(out)) return out;
+  for (Readings& each : out) {
+    for (CourseName& name : each) name.is_likely = !name.is_of_canvas();
   }
-  return std::nullopt;
+  return out;
+}
+
+bool names_several_students(const std::vector<const CourseName*>& names) {
+  std::set<std::string> students, ids;
+  for (const CourseName* name : names) {
+    students.insert(name->student.empty() ? name->id : lower_case(name->student));
+    ids.insert(name->id);
+  }
+  return students.size() > 1 && ids.size() > 1;
 }
 
 std::string without_upload_count(const std::string& file) {

@@ -7,8 +7,8 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
+#include <vector>
 
 namespace ordain::grader {
 
@@ -18,11 +18,20 @@ struct CourseName {
   std::string file;     // the path within the submission; empty for the folder that has its files
   uint64_t upload = 0;  // greater for a later upload; 0 if unknown
   bool is_late = false;
+  bool is_likely = true;  // false if the other names of the class contradict this reading
 
+  bool is_of_canvas() const { return system == "Canvas"; }
   std::string row_name() const;
 };
 
-std::optional<CourseName> parse_course_name(const std::string& entry);
+// The ways to read one name, with the best first: the user in team_104_501_9001_node.py may be 104
+// or 501.
+using Readings = std::vector<CourseName>;
+// `entries` are sorted.
+std::vector<Readings> read_course_names(const std::vector<std::string>& entries);
+
+// Returns whether there are several names, and several ids.
+bool names_several_students(const std::vector<const CourseName*>& names);
 
 // Returns "node.py" for "node-2.py", as Canvas calls a file that a student uploads again.
 std::string without_upload_count(const std::string& file);

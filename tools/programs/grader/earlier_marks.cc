@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "sim/base/utf8.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/own_files.h"
 #include "tools/files/warnings.h"
@@ -129,7 +130,7 @@ std::vector<std::string> backups_in(const std::string& folder) {
   std::error_code error;
   for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end;
        at.increment(error)) {
-    if (is_backup_name(at->path())) out.push_back(at->path());
+    if (is_backup_name(at->path())) out.push_back(to_valid_utf8(at->path().string()));
   }
   std::sort(out.begin(), out.end());
   return out;

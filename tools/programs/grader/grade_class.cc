@@ -117,8 +117,7 @@ class ClassGrader {
       throw InputError("--class", Problem{"", kWorkspaceIsFull, "", "free space, or set TMPDIR"});
     }
     list_class();
-    const bool has_gradebook = !options_.gradebook.empty();
-    if (has_gradebook) fill_gradebook(lab_, options_, table_);  // reports its errors early
+    if (gradebook_) gradebook_->fill(table_, members_, "");  // reports its errors early
     const auto lock = claim_grades_folder(lab_, options_);
     require_no_lesser_grading(lab_, table_.blank, options_.out);
     start_table(table_);
@@ -129,10 +128,12 @@ class ClassGrader {
       const auto uses_it = [&](const ClassRow& row) { return row.language == each.name; };
       if (std::ranges::any_of(table_.rows, uses_it)) warn_of_version(lab_, each, shared_);
     }
-    if (has_gradebook && !options_.each.control.stopped()) {
+    if (gradebook_ && !options_.each.control.stopped()) {
+      const fs::path computed = fs::path(options_.out) / kStateFolder / "gradebook";
       const FilledGradebook& filled =
-          table_.gradebook.emplace(fill_gradebook(lab_, options_, table_));
+          table_.gradebook.emplace(gradebook_->fill(table_, members_, computed));
       write_own_file("--out", filled.path, filled.bytes);
+      replace_file(computed, filled.computed);
       if (const size_t selected = table_.blank.tests.size(); selected < lab_.tests.size()) {
         report_warning("the gradebook's marks count only " + std::to_string(selected) +
                        " of the lab's " + std::to_string(lab_.tests.size()) +
@@ -147,15 +148,20 @@ class ClassGrader {
   void list_class() {
     download_ = read_class_download(
         lab_, options_.folder, {lab_.path, options_.out, options_.each.secret_file}, options_.each);
-    for (const ClassMember& member : download_.members) table_.rows.push_back(member.row);
-    table_.system = download_.system;
+    if (!options_.gradebook.empty()) {
+      gradebook_.emplace(lab_, options_, table_.blank.max_score()).match(download_.entries);
+    }
+    members_ = group_entries(lab_, download_.entries);
+    for (const ClassMember& member : members_) table_.rows.push_back(member.row);
+    table_.system = download_.system();
+    table_.hidden = download_.hidden;
     table_.place = download_.place;
   }
 
   void grade_rows() {
     PoolTasks tasks;
     tasks.count = static_cast<uint32_t>(table_.rows.size());
-    tasks.work = [&](uint32_t i) { return grade_in_new_process(download_.members[i]); };
+    tasks.work = [&](uint32_t i) { return grade_in_new_process(members_[i]); };
     tasks.stop = options_.each.control.stop;
     tasks.progress = [&](uint32_t done) {
       options_.each.control.report({"submissions", done, table_.rows.size()});
@@ -283,6 +289,8 @@ class ClassGrader {
   const ClassOptions& options_;
   ClassTable table_;
   ClassDownload download_;
+  std::optional<Gradebook> gradebook_;
+  std::vector<ClassMember> members_;
   Workspace shared_;
   std::vector<std::string> inputs_;  // of every submission's mark
   bool has_warned_ = false;

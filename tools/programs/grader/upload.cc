@@ -177,13 +177,21 @@ Upload read_upload(const Lab& lab, const std::vector<UploadPart>& parts,
   return UploadReader(lab, workspace).read(parts);
 }
 
-std::string unpack_archive(const std::string& path, const Workspace& workspace) {
+std::string unpack_archive(const std::string& path, const Workspace& workspace,
+                           std::map<std::string, std::string>& damaged) {
   std::vector<std::string> arguments = unpacker_arguments("");
   arguments.emplace_back("extract");
   const ToolResult result = workspace.run_script("unpack.py", std::move(arguments), path);
   workspace.lock_out_user();
-  if (result.end == ToolResult::End::succeeded) return "";
-  return "the archive was not read: " + single_line(script_error(result));
+  if (result.end != ToolResult::End::succeeded) {
+    return "the archive was not read: " + single_line(script_error(result));
+  }
+  std::istringstream records(result.output);
+  for (std::string file, why;
+       std::getline(records, file, '\0') && std::getline(records, why, '\0');) {
+    damaged[workspace.folder() + "/" + file] = why;
+  }
+  return "";
 }
 
 bool is_archive_name(const std::string& name) {

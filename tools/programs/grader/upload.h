@@ -28,8 +28,10 @@ Upload read_upload(const Lab& lab, const std::vector<UploadPart>& parts,
                    const Workspace& workspace);
 
 // Extracts a class's archive into the workspace, which the programs' user then cannot enter.
-// Returns the reason for a failure, or "".
-std::string unpack_archive(const std::string& path, const Workspace& workspace);
+// Returns the reason for a failure, or "". `damaged` gets the reason for each unusable file, by its
+// absolute path.
+std::string unpack_archive(const std::string& path, const Workspace& workspace,
+                           std::map<std::string, std::string>& damaged);
 
 bool is_archive_name(const std::string& name);
 

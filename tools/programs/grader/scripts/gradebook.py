@@ -1,8 +1,10 @@
-"""Copies the file `export` to `filled` with the marks of `request.json`, and prints a JSON report.
+"""Reads the file `export`: Canvas's gradebook, Moodle's grading worksheet, or another roster.
 
-The export is Canvas's gradebook, Moodle's grading worksheet, or GitHub Classroom's roster or
-grades. Only empty cells of one column change, and every other byte stays. The csv module cannot
-promise that, since it forgets each cell's quotes and each line's end.
+Without `rows.json`, it writes the students to `roster.json` for match.py. With it, it copies the
+export to `computed` with those marks, and to `filled` also with the cells that the teacher typed
+into `earlier-filled`, and prints a JSON report. Marks go only into empty cells of one column, and
+every other byte stays. The csv module cannot promise that, since it forgets each cell's quotes and
+each line's end.
 """
 from __future__ import annotations
 
@@ -11,15 +13,21 @@ import json
 import re
 import sys
 import unicodedata
-from collections import Counter
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from pathlib import Path
 from typing import Any
 
-REQUEST = json.loads(Path("request.json").read_bytes(), parse_float=str, parse_int=str)
-SUBMISSIONS: list[dict[str, Any]] = REQUEST["rows"]
+REQUEST = json.loads(Path("request.json").read_bytes())
 MOST_TITLE_LINES = 10
+EMPTY = ("", "-")
+# The headings of a roster's columns, without spaces and punctuation.
+IDS = r"(sis|student|user|sisuser|orgdefined)?(id|idnumber)|student(number|no)|sid|identifier"
+LOGINS = r"(sis|github)?(login|loginid|username)|user|netid|email(address)?"
+TEAMS = r"groupname|team(name)?|studentrepositoryname"
+# The words that the title of any lab's column may have.
+TITLE_WORDS = (r"(lab|assignment|homework|hw|pa|mp|project|exercise|programming|week|code|coding"
+               r"|implementation|submission|autograded|the|a)?\d*")
 
 
 def legible(text: str) -> str:
@@ -60,7 +68,7 @@ class Row:
 
     def put(self, column: int, text: str, separator: str) -> None:
         self.cells += [""] * (column + 1 - len(self.cells))
-        needs_quotes = separator in text or '"' in text + self.cells[column]
+        needs_quotes = re.search(f'[{separator}"\r\n]', text) or '"' in self.cells[column]
         self.cells[column] = '"' + text.replace('"', '""') + '"' if needs_quotes else text
 
     def texts(self) -> list[str]:
@@ -69,6 +77,10 @@ class Row:
     def find(self, *names: str) -> int | None:
         wanted = [plain(name) for name in names]
         return next((at for at, text in enumerate(self.texts()) if plain(text) in wanted), None)
+
+    def matching(self, *patterns: str) -> list[int]:
+        return [at for at, text in enumerate(self.texts())
+                if re.fullmatch("|".join(patterns), "".join(words(text)))]
 
 
 def split_rows(text: str, separator: str) -> list[Row]:
@@ -90,26 +102,33 @@ class Student:
     row: Row
     name: str
     most: str  # the points that the system allows
-    submissions: list[dict[str, Any]]
+    id: str
 
 
 @dataclass
 class Sheet:
+    system: str
     heading: Row
     column: int
     students: list[Student]
+    teams: list[int]  # the columns that name a student's group
 
 
 def chosen_column(heading: Row, columns: list[int]) -> int:
-    """Returns the column that the option names, or else the only one, or the one for the lab."""
-    if len(columns) == 1 and not REQUEST["column"]:
-        return columns[0]
+    """Returns the column that the option names, or else the only one that can be the lab's."""
     given = [REQUEST["column"]] if REQUEST["column"] else REQUEST["names"]
     names = [" ".join(words(name)) for name in given if name]
-    found = [at for at in columns
-             if " ".join(words(re.sub(r"\(\d+\)$", "", heading.get(at)))) in names]
+    titles = {at: words(re.sub(r"\(\d+\)$", "", heading.get(at))) for at in columns}
+    found = [at for at in columns if " ".join(titles[at]) in names]
     found = found or [at for at in columns if any(
         f" {name} " in f" {' '.join(words(heading.get(at)))} " for name in names)]
+    if not REQUEST["column"] and len(found or columns) == 1:
+        own = " ".join(names).split()
+        numbers = set(re.findall(r"\d+", " ".join(names)))
+        found = [at for at in found or columns
+                 if all(word in own or re.fullmatch(TITLE_WORDS, word) for word in titles[at])
+                 and (found or not numbers  # "Lab 2" is not the column of the lab "lab3"
+                      or set(re.findall(r"\d+", " ".join(titles[at]))) <= numbers)]
     if len(found) != 1:
         sys.exit("choose the column for the marks with --gradebook-column; the export has: "
                  + (", ".join(f'"{heading.get(at)}"' for at in found or columns) or "none"))
@@ -122,84 +141,112 @@ def canvas(heading: Row, rows: list[Row]) -> Sheet | None:
         return None
     columns = [at for at, text in enumerate(heading.texts()) if re.search(r"\(\d+\)$", text)]
     points = next((row for row in rows if plain(row.get(name)) == "points possible"), None)
+    if points is None and not columns and heading.find("SIS Login ID") is None:
+        return None
     if points is None:
         sys.exit('the row "Points Possible" is missing; export the gradebook again')
     column = chosen_column(heading, columns or [
         at for at, text in enumerate(points.texts()) if number(text) is not None])
     first = heading.find("FirstName")
-    return Sheet(heading, column, [
-        Student(row, f"{row.get(first)} {row.get(name)}".strip(), points.get(column),
-                [each for each in SUBMISSIONS if each["id"] == row.get(user)])
-        for row in rows if row.get(user) not in ("", heading.get(user))])
+    return Sheet("Canvas", heading, column, [
+        Student(row, f"{row.get(first)} {row.get(name)}".strip(), points.get(column), row.get(user))
+        for row in rows if row.get(user) not in ("", heading.get(user))], [])
+
+
+def moodle_maximum(heading: Row, rows: list[Row]) -> int | None:
+    """Finds the last column with one number for all. A spreadsheet may have cut "24,00" to "24"."""
+    labels = {re.sub(r"\d", "", row.get(0)) for row in rows}  # "Teilnehmer/in"
+    if (len(heading.cells) <= 5 or re.search(r"\d", heading.get(0)) or len(labels) != 1
+            or 0 in heading.matching(LOGINS) or re.fullmatch(r"[a-z]+|[ -~]{,2}", min(labels))):
+        return None
+    return max((at for at in range(3, len(heading.cells))
+                if len({row.get(at) for row in rows}) == 1 and all(heading.texts()[:at + 1])
+                and (re.fullmatch(r"\d+[.,]\d+", rows[0].get(at)) or number(rows[0].get(at))
+                     and at + 1 < len(heading.cells)
+                     and all(re.fullmatch(r"[\d.,]*", row.get(at - 1)) for row in rows))),
+               default=None)
 
 
 def moodle(heading: Row, rows: list[Row]) -> Sheet | None:
     """The headings are in the teacher's language, but their order is fixed."""
     user = heading.find("Identifier") or 0
     rows = [row for row in rows if re.fullmatch(r"\D+\d+", row.get(user))]
-    column, most = heading.find("Grade"), heading.find("Maximum grade", "Scale")
-    if most is None and len(heading.cells) > 5 and not re.search(r"\d", heading.get(user)):
-        most = max((at for at in range(3, len(heading.cells))
-                    if len({row.get(at) for row in rows}) == 1 and all(heading.texts()[:at + 1])
-                    and re.fullmatch(r"\d+[.,]\d+", rows[0].get(at))), default=None)
-    if most is None or not rows:
+    column = heading.find("Grade")
+    most = heading.find("Maximum grade", "Scale") or moodle_maximum(heading, rows)
+    if most is None or not rows or heading.find("github_username") is not None:
         return None
-    column = chosen_column(heading, [most - 1 if column is None else column])
-    name, group = heading.find("Full name"), heading.find("Group")
-    groups = [group]
+    column = most - 1 if column is None else column
+    if REQUEST["column"]:
+        chosen_column(heading, [column])
+    name, groups = heading.find("Full name"), heading.matching("group")
     if heading.find("Identifier") is None:
         name, groups = 1, [*range(2, column)]
-    by_name: dict[str, list[dict[str, Any]]] = {}
-    for each in SUBMISSIONS:
-        by_name.setdefault(plain(each["student"]), []).append(each)
-    students = []
-    for row in rows:
-        # Groups and other assignments number their participants too, so the name must also agree.
-        names = [set(words(text)) for text in (row.get(name), re.sub(r"\d", "", row.get(user)))]
-        participant = re.sub(r"\D", "", row.get(user))
-        own = [each for each in SUBMISSIONS if each["id"] == participant
-               and any(one and one <= set(words(each["student"])) for one in names)]
-        shared = [each for at in groups if plain(row.get(at))
-                  for each in by_name.get(plain(row.get(at)), [])]
-        students.append(Student(row, row.get(name) or row.get(user), row.get(most), shared or own))
-    return Sheet(heading, column, students)
+    return Sheet("Moodle", heading, column, [
+        Student(row, row.get(name) or row.get(user), row.get(most), row.get(user))
+        for row in rows], groups)
 
 
-def github(heading: Row, rows: list[Row]) -> Sheet | None:
-    """Nothing imports these tables, so the marks get a column of their own."""
-    login, group = heading.find("github_username"), heading.find("group_name")
-    if login is None:
+def roster(heading: Row, rows: list[Row]) -> Sheet | None:
+    """Any table with ids or logins. The marks get a column of their own."""
+    keys = heading.matching("(roster)?identifier") + heading.matching(IDS, LOGINS)
+    if not keys:
         return None
-    name = heading.find("identifier", "roster_identifier")
-    repository = heading.find("student_repository_name")
-    rows = [row for row in rows if row.get(name) or row.get(login)]
-    owners = [{"-".join(words(row.get(at))) for at in (login, group, repository)} - {""}
-              for row in rows]
-    folders = ["-".join(words(each["id"] or each["name"])) for each in SUBMISSIONS]
-    # Without the assignment's prefix, "lab-mary-ann" might be the work of "ann".
-    prefixes = Counter(folder[:-len(owner)] for folder, each in zip(folders, SUBMISSIONS)
-                       if not each["id"] for own in owners for owner in own
-                       if f"-{folder}".endswith(f"-{owner}"))
-    prefix = max(sorted(prefixes, key=len), key=lambda each: prefixes[each], default="")
     column = heading.find(REQUEST["column"] or REQUEST["names"][0])
-    students = []
-    for row, own in zip(rows, owners):
-        wanted, exact = {prefix + owner for owner in own}, row.get(repository)
-        students.append(Student(row, row.get(name) or row.get(login), REQUEST["most"], [
-            each for folder, each in zip(folders, SUBMISSIONS)
-            if each["name"] == exact or folder in wanted]))
-    return Sheet(heading, len(heading.cells) if column is None else column, students)
+    named = [(row, next(filter(None, map(row.get, keys)), "")) for row in rows]
+    return Sheet("", heading, len(heading.cells) if column is None else column,
+                 [Student(row, name, REQUEST["most"], name) for row, name in named if name],
+                 heading.matching(TEAMS))
+
+
+class Export:
+    def __init__(self, path: str) -> None:
+        data = Path(path).read_bytes()
+        marks = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be",
+                 codecs.BOM_UTF8: "utf-8", b"": "utf-8"}
+        self.start = next(mark for mark in marks if data.startswith(mark))
+        codec = marks[self.start]
+        self.encoding = codec, "surrogateescape" if codec == "utf-8" else "strict"
+        try:
+            text = data[len(self.start):].decode(*self.encoding)
+        except UnicodeDecodeError:
+            sys.exit("its UTF-16 text is damaged; export it again")
+        self.separator, self.rows, self.sheet = read_sheet(text)
+        check(self.sheet, self.rows)
+        if self.sheet.column == len(self.sheet.heading.cells):
+            self.add_column(REQUEST["column"] or REQUEST["names"][0])
+
+    def add_column(self, title: str) -> int:
+        column = len(self.sheet.heading.cells)
+        self.sheet.heading.put(column, title, self.separator)
+        for student in self.sheet.students:
+            student.row.put(column, "", self.separator)
+        return column
+
+    def cells(self) -> dict[str, dict[str, str]]:
+        """Returns the cells by the student's id and the column's title, where both are unique."""
+        titles = self.sheet.heading.texts()
+        columns = [at for at, title in enumerate(titles) if titles.count(title) == 1]
+        out: dict[str, dict[str, str]] = {}
+        for each in self.sheet.students:
+            key = each.id.lstrip("0")  # as a spreadsheet saves it
+            out[key] = {} if key in out else {titles[at]: each.row.get(at) for at in columns}
+        return out
+
+    def save(self, path: str) -> None:
+        text = "".join(self.separator.join(row.cells) + row.end for row in self.rows)
+        Path(path).write_bytes(self.start + text.encode(*self.encoding))
 
 
 def read_sheet(text: str) -> tuple[str, list[Row], Sheet]:
     for separator in ",;\t":
         rows = split_rows(text, separator)
-        for system in (canvas, github, moodle):
+        for system in (canvas, moodle, roster):
             for at, heading in enumerate(rows[:MOST_TITLE_LINES]):
                 if sheet := system(heading, rows[at + 1:]):
                     return separator, rows, sheet
     sys.exit("it is not a CSV file of Canvas's gradebook or Moodle's grading worksheet (enable "
-             '"Offline grading worksheet" in the assignment)')
+             '"Offline grading worksheet" in the assignment), and has no column "id", "login", '
+             '"username" or "email"')
 
 
 def check(sheet: Sheet, rows: list[Row]) -> None:
@@ -212,56 +259,103 @@ def check(sheet: Sheet, rows: list[Row]) -> None:
         if not number(student.most) or not Decimal(REQUEST["most"]):
             sys.exit(f'the marks cannot be scaled from {REQUEST["most"]} to "{student.most[:40]}" '
                      "points; give the assignment a maximum such as 100, and export it again")
-    if not any(student.submissions for student in sheet.students):
+
+
+def describe_roster(sheet: Sheet) -> dict[str, Any]:
+    keys = sheet.heading.matching(IDS, LOGINS, "emailadresse")
+    names = sheet.heading.matching("(first|last|full|student)?name|student")
+    return {"system": sheet.system, "students": [
+        {"name": each.name, "id": each.id, "keys": [each.row.get(at) for at in keys],
+         "full_name": each.name if sheet.system else " ".join(map(each.row.get, names)),
+         "teams": [each.row.get(at) for at in sheet.teams]} for each in sheet.students]}
+
+
+def is_same_cell(one: str, other: str) -> bool:
+    return one == other or number(one) is not None and number(one) == number(other)
+
+
+def copy_typed_cells(export: Export) -> list[str]:
+    """Copies the marks that the teacher changed, and the text in cells that were empty.
+
+    Other differences may be a spreadsheet's. Returns the lines for review.
+    """
+    earlier, computed = Path("earlier-filled"), Path("earlier-computed")
+    if not earlier.exists() or earlier.read_bytes() == computed.read_bytes():
+        return []
+    try:
+        typed, untyped = Export(earlier.name).cells(), Export(computed.name).cells()
+    except SystemExit:
+        return ["the earlier gradebook.csv has another form now, so your changes were not copied"]
+    sheet, review = export.sheet, []
+    columns = {title: at for at, title in enumerate(sheet.heading.texts())}
+    students = {each.id.lstrip("0"): each for each in sheet.students}
+    for key, cells in typed.items():
+        for title, text in cells.items():
+            old, column = untyped.get(key, {}).get(title, ""), columns.get(title)
+            if not text or is_same_cell(text, old) or old not in EMPTY and column != sheet.column:
+                continue
+            if key not in students:
+                review.append(f'the export has no student {key}, for whom you typed "{text}"')
+                continue
+            if column is None:
+                column = columns[title] = export.add_column(title)
+            now = students[key].row.get(column)
+            if now in EMPTY or is_same_cell(now, old):
+                students[key].row.put(column, text, export.separator)
+            elif not is_same_cell(now, text):
+                review.append(f'{students[key].name} has "{now}" in the export, but you typed '
+                              f'"{text}"')
+    return review
+
+
+def fill(export: Export, submissions: list[dict[str, str]]) -> dict[str, Any]:
+    sheet, filled, review = export.sheet, 0, []
+    if not any(each["owners"] or each["doubt"] for each in submissions):
         sys.exit("none of its students has a submission; download both for the same assignment. "
-                 "Canvas's names must not be anonymous, and Moodle's must agree in both")
-
-
-def fill(sheet: Sheet, separator: str) -> dict[str, Any]:
-    if sheet.column == len(sheet.heading.cells):
-        sheet.heading.put(sheet.column, REQUEST["column"] or REQUEST["names"][0], separator)
-        for student in sheet.students:
-            student.row.put(sheet.column, "", separator)
-    filled, review = 0, []
-    for student in sheet.students:
-        found, before = student.submissions, student.row.get(sheet.column)
+                 "Canvas's names must not be anonymous, Moodle's must agree in both, and other "
+                 "names must contain an id or a login")
+    owned: list[list[dict[str, str]]] = [[] for _ in sheet.students]
+    for each in submissions:
+        for owner in each["owners"].split():
+            owned[int(owner)].append(each)
+    for student, found in zip(sheet.students, owned):
+        before = student.row.get(sheet.column)
         if len(found) > 1:
             review.append(f"{student.name} has several submissions: "
                           + ", ".join(each["name"] for each in found))
-        if len(found) != 1 or not found[0]["final"]:
+        if len(found) != 1 or not found[0]["score"]:
             continue
         mark = Decimal(found[0]["score"]) * (number(student.most) or 0) / Decimal(REQUEST["most"])
         mark = mark.quantize(Decimal("0.01"), ROUND_HALF_UP)
         text = str(mark).replace(".", "," if re.search(r",\d+$", student.most) else ".")
-        if before in ("", "-"):
-            student.row.put(sheet.column, text, separator)
+        if before in EMPTY:
+            student.row.put(sheet.column, text, export.separator)
         elif number(before) != mark:
             review.append(f'{student.name} keeps "{before}" in the gradebook, but scored {text}')
             continue
         filled += 1
-    known = {each["name"] for student in sheet.students for each in student.submissions}
-    review += [f"{each['name']} is not in the gradebook"
-               for each in SUBMISSIONS if each["name"] not in known]
+    review += [f"{each['name']} {each['doubt'] or 'is not in the gradebook'}"
+               for each in submissions if not each["owners"]]
     most = number(sheet.students[0].most) or 0
     return {"column": sheet.heading.get(sheet.column), "filled": filled,
             "max_score": int(most) if most % 1 == 0 else float(most), "review": review,
-            "missing": [student.name for student in sheet.students if not student.submissions]}
+            "missing": [student.name for student, found in zip(sheet.students, owned) if not found]}
 
 
 def main() -> None:
-    data = Path("export").read_bytes()
-    marks = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be",
-             codecs.BOM_UTF8: "utf-8", b"": "utf-8"}
-    start = next(mark for mark in marks if data.startswith(mark))
-    errors = "surrogateescape" if marks[start] == "utf-8" else "strict"
-    try:
-        separator, rows, sheet = read_sheet(data[len(start):].decode(marks[start], errors))
-    except UnicodeDecodeError:
-        sys.exit("its UTF-16 text is damaged; export it again")
-    check(sheet, rows)
-    print(json.dumps(fill(sheet, separator)))
-    text = "".join(separator.join(row.cells) + row.end for row in rows)
-    Path("filled").write_bytes(start + text.encode(marks[start], errors))
+    export = Export("export")
+    if not Path("rows.json").exists():
+        Path("roster.json").write_text(json.dumps(describe_roster(export.sheet)))
+        return
+    submissions = json.loads(Path("rows.json").read_bytes())
+    fill(export, submissions)
+    export.save("computed")
+    export = Export("export")
+    conflicts = copy_typed_cells(export)
+    report = fill(export, submissions)
+    report["review"] += conflicts
+    export.save("filled")
+    print(json.dumps(report))
 
 
 main()

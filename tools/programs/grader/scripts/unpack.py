@@ -5,18 +5,22 @@ Usage: unpack.py EXTENSIONS ARCHIVE_EXTENSIONS IGNORED_FOLDERS MOST_FILE_BYTES M
 Each record is a path, a size and a reason for skipping the file, each ended by a zero byte, and
 then the contents. Files of other kinds have no contents. No path or link in an archive has any
 effect. With `extract`, the script instead creates all files, and no links, in the current folder.
+Its records are then the path of each unusable file and the reason.
 """
 from __future__ import annotations
 
 import contextlib
+import errno
+import functools
 import io
 import os
 import stat
 import sys
 import tarfile
 import zipfile
+import zlib
 from pathlib import Path
-from typing import IO, Iterator
+from typing import IO, Callable, Iterator
 
 MOST_ENTRIES = 200_000
 MOST_SCANNED_BYTES = 2 << 30  # even the skipped files of a tar archive are decompressed
@@ -31,6 +35,14 @@ def parts_of(name: str) -> list[str]:
     return [part for part in name.replace("\\", "/").split("/") if part not in ("", ".", "..")]
 
 
+def fitting_name(name: str) -> str:
+    """Shortens the middle of a name that is too long for a file system."""
+    raw = os.fsencode(name)
+    if len(raw) <= 255:
+        return name
+    return (raw[:160] + b"~x%08x~" % zlib.crc32(raw) + raw[-60:]).decode(errors="ignore")
+
+
 def is_wanted(name: str) -> bool:
     return bool(parts_of(name)) and "\0" not in name and not any(
         part.startswith(("._", ".git")) or part in IGNORED for part in parts_of(name))
@@ -42,6 +54,10 @@ def zip_name(entry: zipfile.ZipInfo) -> str:
         if not entry.flag_bits & 0x800:
             return entry.filename.encode("cp437").decode()
     return entry.filename
+
+
+def no_file() -> None:
+    return None
 
 
 class WholeTarInfo(tarfile.TarInfo):
@@ -59,7 +75,7 @@ class WholeTarInfo(tarfile.TarInfo):
 
 class Unpacker:
     def __init__(self) -> None:
-        self.entries = self.scanned = 0
+        self.entries = self.scanned = self.extracted = 0
         self.records = bytearray()
 
     def count(self, size: int) -> None:
@@ -69,8 +85,11 @@ class Unpacker:
                 or len(self.records) > MOST_BYTES):
             sys.exit("it is too large when unpacked")
 
-    def members(self, file: IO[bytes]) -> Iterator[tuple[str, IO[bytes] | None]]:
-        """Yields the wanted entries. Only regular files have contents. Folders end with "/"."""
+    def members(self, file: IO[bytes]) -> Iterator[tuple[str, Callable[[], IO[bytes] | None]]]:
+        """Yields the wanted names, each with a function that opens it if it is a regular file.
+
+        Folders end with "/".
+        """
         is_zip = file.read(4) in (b"PK\3\4", b"PK\5\6")
         file.seek(0)
         if is_zip:
@@ -80,14 +99,15 @@ class Unpacker:
                 if is_wanted(entry.filename):
                     is_link = stat.S_ISLNK(entry.external_attr >> 16)
                     name = zip_name(entry).replace("\\", "/")
-                    yield name, None if is_link else archive.open(entry)
+                    yield name, no_file if is_link else functools.partial(archive.open, entry)
             return
         tar = tarfile.open(fileobj=file, tarinfo=WholeTarInfo)
         for member in tar:
             self.count(member.size)
             if is_wanted(member.name):
                 name = member.name + ("/" if member.isdir() else "")
-                yield name, tar.extractfile(member) if member.isfile() else None
+                open_it = functools.partial(tar.extractfile, member)
+                yield name, open_it if member.isfile() else no_file
 
     def add(self, path: str, contents: bytes = b"", why: str = "") -> None:
         self.records += f"{path}\0{len(contents)}\0{why}\0".encode(errors="replace") + contents
@@ -95,9 +115,9 @@ class Unpacker:
     def unpack(self, file: IO[bytes], folder: str, depth: int) -> None:
         start = len(self.records)
         try:
-            for name, member in self.members(file):
+            for name, open_it in self.members(file):
                 if not name.endswith("/"):
-                    self.take("/".join([folder, *parts_of(name)]), member, depth)
+                    self.take("/".join([folder, *parts_of(name)]), open_it(), depth)
         except Exception:  # each decompressor has its own kinds
             del self.records[start:]
             self.add(folder, why=DAMAGED)
@@ -121,21 +141,48 @@ class Unpacker:
         else:
             self.add(path, why="it is inside too many archives")
 
-    def extract(self, file: IO[bytes]) -> None:
-        """A link becomes a pipe and a huge file a sparse one, which the grader then reports."""
-        for name, member in self.members(file):
-            path = Path(*parts_of(name))
-            (path if name.endswith("/") else path.parent).mkdir(parents=True, exist_ok=True)
-            if name.endswith("/"):
-                continue
-            path.unlink(missing_ok=True)
-            if not member:
-                os.mkfifo(path)
-                continue
-            contents = member.read(MOST_EXTRACTED_BYTES + 1)
-            self.count(len(contents))
+    def create(self, path: Path, open_it: Callable[[], IO[bytes] | None]) -> str:
+        """A link becomes a pipe and a huge file a sparse one, which the grader then reports.
+
+        Returns why the file is unusable, or "".
+        """
+        try:
+            member = open_it()
+            contents = member.read(MOST_EXTRACTED_BYTES + 1) if member else b""
+        except Exception:  # each decompressor has its own kinds
+            path.touch()
+            return "it is damaged or encrypted; download it again"
+        self.count(len(contents))
+        self.extracted += 1
+        if path.exists():
+            is_same = path.is_file() and path.read_bytes() == contents
+            return "" if is_same else "the archive has two entries of this name"
+        if member:
             path.write_bytes(contents if len(contents) <= MOST_EXTRACTED_BYTES else b"")
             os.truncate(path, len(contents))
+        else:
+            os.mkfifo(path)
+        return ""
+
+    def extract(self, file: IO[bytes]) -> None:
+        for name, open_it in self.members(file):
+            path = Path()
+            try:
+                for part in parts_of(name):
+                    path.mkdir(exist_ok=True)
+                    path /= fitting_name(part)
+                if name.endswith("/"):
+                    path.mkdir(exist_ok=True)
+                    continue
+                why = self.create(path, open_it)
+            except OSError as error:
+                if error.errno not in (errno.ENAMETOOLONG, errno.EEXIST):
+                    raise
+                why = os.strerror(error.errno)
+            if why:
+                self.records += os.fsencode(f"{path}\0{why}\0")
+        if self.records and not self.extracted:
+            sys.exit(DAMAGED)
 
 
 unpacker = Unpacker()
@@ -147,4 +194,4 @@ if sys.argv[6:]:
         sys.exit(f"it cannot be unpacked: {failure}" if is_ours else DAMAGED)
 else:
     unpacker.unpack(sys.stdin.buffer, "", 1)
-    sys.stdout.buffer.write(unpacker.records)
+sys.stdout.buffer.write(unpacker.records)
