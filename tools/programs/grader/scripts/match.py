@@ -18,6 +18,7 @@ REQUEST, ROSTER, ENTRIES = (json.loads(Path(f"{name}.json").read_bytes())
                             for name in ("request", "roster", "entries"))
 STUDENTS: list[dict[str, Any]] = ROSTER["students"]
 WORD = r"[^\W_]+"
+NUMBER = r"\d{4,}"
 DATE = r"(?<!\d)20\d\d([-_.])(0\d|1[012])\1[0-3]\d([-_. T]+\d\d([-_.:]\d\d){1,2})?(?!\d)"
 
 
@@ -82,8 +83,8 @@ class Roster:
                 self.teams[words(team)][tuple(rows)] = team
         self.keys.pop((), None)
         self.sizes = sorted({len(key) for key in self.keys})
-        self.joiners = {"-"} | {sign for found in self.keys.values() for key in found.values()
-                                for sign in "._" if sign in key.split("@")[0]}
+        self.joiners = {"-", "."} | {"_" for found in self.keys.values()
+                                     for key in found.values() if "_" in key}
 
     def hits(self, name: Words) -> list[Hit]:
         return [Hit(at, at + size, owners, key)
@@ -145,6 +146,12 @@ class Pattern:
         self.after, ends = self.usual([
             [(name.words[hit.end:], hit.owners) for hit in name.hits] for name in work])
         self.is_regular = bool(self.students and ends)
+        numbers = {hit.key for name in work for hit in name.hits if re.fullmatch(NUMBER, hit.key)}
+        self.has_numbers = len(numbers) > 1 and len(work) < 2 * sum(
+            any(hit.key in numbers for hit in name.hits) for name in work)
+        gap, _ = self.usual([[((name.gaps[hit.end],), hit.owners) for hit in name.hits
+                              if name.words[:hit.start] == self.before] for name in work])
+        self.gap = "".join(gap)  # the usual text after the id
         self.is_alone = len(work) == 1
 
     @staticmethod
@@ -170,6 +177,11 @@ class Pattern:
                 or has_name(hit.owners, " ".join(name.words[:hit.start] + name.words[hit.end:]))
                 or name.entry["readings"] and self.is_alone
                 and name.entry["readings"][0]["id"] == hit.key and len(hits) == 1]
+        # Beside a student number, "Lee" may be a name instead of a login.
+        if self.has_numbers and any(re.fullmatch(NUMBER, word) for word in name.words):
+            numbered = [hit for hit in hits if hit.key.isdigit()]
+            hits = numbered and [hit for hit in hits if hit in numbered or not set(words(hit.key))
+                                 <= set(words(STUDENTS[numbered[0].owners[0]]["full_name"]))]
         found = {hit.owners: hit.key for hit in hits}
         if len(found) != 1:
             return decide(found)
@@ -177,11 +189,14 @@ class Pattern:
         # Among lab-bob and lab-cy, lab-mary-ann may be from a student whom the roster lacks.
         own = words(" ".join([*REQUEST["names"], *REQUEST["files"],
                               STUDENTS[hit.owners[0]]["full_name"]]))
-        is_joined = any(
-            start <= at < end and name.gaps[gap] in roster.joiners and name.words[at] not in own
+        left, right = (
+            start <= at < (end if has_end else len(name.words))
+            and name.gaps[gap] in roster.joiners and name.words[at] not in own
             for at, gap in ((hit.start - 1, hit.start), (hit.end, hit.end)))
-        if (is_joined and self.is_regular and has_start and has_end and len(hits) == 1
-                and name.entry["is_work"] and not hit.key.isdigit()):
+        is_usual = self.is_regular and has_end and name.entry["is_work"]
+        is_longer = (left and (is_usual or self.students > 1)
+                     or right and (is_usual or self.gap not in ("", name.gaps[hit.end])))
+        if is_longer and has_start and len(hits) == 1 and not hit.key.isdigit():
             return Match(doubt=f'may belong to "{hit.key}", or to a longer login; rename it')
         return decide(found, next((at for at, each in enumerate(name.entry["readings"])
                                    if each["likely"] and (each["id"] == hit.key or hit.end
