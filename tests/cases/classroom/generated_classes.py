@@ -79,6 +79,8 @@ def write_download(rng, layout, authors):
             if layout == "receipts":
                 files[path.rsplit("_", 1)[0] + ".txt"] = s
     wrapper = rng.choice(["", "all/", "ds_submissions_2026_11_02_T_10_11_12/", "ds_1_2_x/"])
+    if sum(path.rstrip("0123456789.py") == "lab" for path in files) > 1:
+        wrapper = ""  # a folder with lab.py and lab6.py counts as one student's, and needs review
     with zipfile.ZipFile("class.zip", "w") as archive:
         for path, s in files.items():
             archive.writestr(wrapper + path, s.id)
