@@ -74,10 +74,22 @@ void Workspace::give_to_user(const std::string& path) const {
 }
 
 void Workspace::write(const Files& files) const {
-  write_files(folder_, files);
+  std::vector<ProjectFile> list;
+  list.reserve(files.size());
+  for (const auto& [path, text] : files) list.push_back({path, text});
+  write_new_folder(folder_, list);
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_)) {
     give_to_user(entry.path());
   }
+}
+
+std::vector<std::string> Workspace::entries() const {
+  std::vector<std::string> out;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(folder_, ignored)) {
+    out.push_back(entry.path().filename());
+  }
+  return out;
 }
 
 std::string Workspace::find_tool(const std::string& name) const {
@@ -87,13 +99,13 @@ std::string Workspace::find_tool(const std::string& name) const {
 }
 
 ToolResult Workspace::run(std::vector<std::string> command, const std::string& input) const {
-  command.front() = find_tool(command.front());
+  if (!command.front().starts_with('/')) command.front() = find_tool(command.front());
   if (command.front().empty()) return {};
   std::vector<std::string> variables{
       "HOME=" + home_, "TMPDIR=" + home_,   "GOCACHE=" + cache_ + "/go",
       "GOPROXY=off",   "GOTOOLCHAIN=local", "GOWORK=off",
       "CGO_ENABLED=0"};
-  for (const char* name : {"PATH", "GOROOT", "CPATH", "CPLUS_INCLUDE_PATH"}) {
+  for (const char* name : {"PATH", "GOROOT", "PYENV_VERSION", "CPATH", "CPLUS_INCLUDE_PATH"}) {
     if (const char* value = std::getenv(name)) variables.push_back(std::string(name) + "=" + value);
   }
   const std::vector<char*> words = word_pointers(command), environment = word_pointers(variables);
@@ -157,13 +169,6 @@ ToolResult::End Workspace::wait_for(int child) const {
   }
   if (!WIFEXITED(status) || WEXITSTATUS(status) == kToolNotStarted) return ToolResult::End::stopped;
   return WEXITSTATUS(status) == 0 ? ToolResult::End::succeeded : ToolResult::End::failed;
-}
-
-void write_files(const std::string& folder, const Files& files) {
-  std::vector<ProjectFile> list;
-  list.reserve(files.size());
-  for (const auto& [path, text] : files) list.push_back({path, text});
-  write_new_folder(folder, list);
 }
 
 }  // namespace ordain::grader
