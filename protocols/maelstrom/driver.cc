@@ -11,8 +11,8 @@ Driver::Driver(const Config& config, NodeId self) {
   auto own = std::make_shared<hosting::Declarations>(*config.declarations);
   std::erase_if(own->facts, [&](const auto* fact) { return !own->is_from_driver(fact->own_name); });
   const DriverSignals signals(own->driver.value_or(hosting::DeclaredDriver{}));
-  own->facts.insert(own->facts.end(),
-                    {signals.rejects, signals.waits, signals.heals, signals.finished});
+  own->facts.insert(own->facts.end(), {signals.rejects, signals.waits, signals.heals,
+                                       signals.finished, signals.subject});
   facts_ = {config.roster, self, false, std::move(own)};
 }
 

@@ -71,12 +71,16 @@ DriverSignals::DriverSignals(const hosting::DeclaredDriver& driver) {
   waits = declare_fact("driver_waits", {text});
   heals = declare_fact("driver_heals", {});
   finished = declare_fact("driver_finished", {});
+  subject = declare_fact("driver_subject", {{"field", DeclaredField::Type::json},
+                                            {"value", DeclaredField::Type::json}});
 }
 
 std::string tell_signal(const Fact& fact) {
   const std::string_view name = fact.type->name;
   if (name == "driver_rejects") return "finds that " + signal_field(fact, "text");
   if (name == "driver_waits") return "waits for " + signal_field(fact, "text");
+  if (name == "driver_subject")
+    return "checks " + signal_field(fact, "field") + " " + signal_field(fact, "value");
   if (name == "driver_heals") return "asks for the faults to end";
   return name == "driver_finished" ? "has finished" : "";
 }

@@ -11,6 +11,7 @@ struct DriverSignals {
   explicit DriverSignals(const hosting::DeclaredDriver& driver);
 
   const hosting::DeclaredFact *rejects, *waits, *heals, *finished;
+  const hosting::DeclaredFact* subject;  // of the `rejects` or `waits` that directly follows it
 };
 
 // Returns the predicate of a sentence about a signal, or "" for another fact.

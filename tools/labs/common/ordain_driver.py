@@ -15,6 +15,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from typing import Any
 
+    Subject = tuple[str, str | int]  # a field's name and value, such as ("key", "k7")
+
 _ORDAIN = "c0"
 
 
@@ -70,12 +72,15 @@ class Driver(Node):
     def healed(self) -> None:
         """Runs once, when the faults have ended."""
 
-    def fail(self, rule: str, text: str) -> None:
-        """Violates one of the driver's rules. The run ends after the handler has returned."""
+    def fail(self, rule: str, text: str, subject: Subject | None = None) -> None:
+        """Violates one of the driver's rules. The run ends after the handler has returned.
+        The feedback shows the facts and messages that contain the subject."""
+        self._name_subject(subject)
         self.report("driver_rejects", {"rule": rule, "text": text})
 
-    def waiting_for(self, text: str) -> None:
+    def waiting_for(self, text: str, subject: Subject | None = None) -> None:
         """Names what is missing, in case the driver never finishes."""
+        self._name_subject(subject)
         self.report("driver_waits", {"text": text})
 
     def heal(self) -> None:
@@ -107,6 +112,10 @@ class Driver(Node):
                 return super().run()
             except Malformed as error:
                 self.fail("well_formed", str(error))
+
+    def _name_subject(self, subject: Subject | None) -> None:
+        if subject:
+            self.report("driver_subject", {"field": subject[0], "value": subject[1]})
 
     def _dispatch(self, message: Message) -> None:
         if message.src != _ORDAIN:

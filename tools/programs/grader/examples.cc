@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <map>
 
+#include "protocols/maelstrom/config.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/program/host_resources.h"
@@ -19,6 +20,7 @@
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/programs/grader/feedback.h"
+#include "tools/programs/grader/subject_excerpt.h"
 #include "tools/report/pages/failure_page.h"
 
 namespace ordain::grader {
@@ -55,10 +57,11 @@ void end_at(const Violation& violation, NumberedSteps& run) {
 }
 
 // The student's program has neither the runner's timers nor its facts. `timers` has the servers'
-// timers, by event.
+// timers, by event. Of the driver's steps, only those with facts matter.
 void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, NumberedSteps& run) {
   const auto is_internal = [](const StepReport& report) { return !is_reported_fact(report.fact); };
   for (NumberedStep& step : run.steps) {
+    if (step.node == kDriverName && step.key_reports.empty()) step.relevance = Relevance::idle;
     if (step.kind != EventKind::timer) continue;
     if (!step.key_reports.empty() && std::ranges::all_of(step.key_reports, is_internal)) {
       step.relevance = Relevance::idle;
@@ -68,6 +71,16 @@ void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, Number
     if (timer->second == hosting::HostTimer::synced) step.summary = step.node + "'s fsync returns";
     if (timer->second == hosting::HostTimer::wake) step.summary = step.node + " wakes up";
   }
+}
+
+// Requires a run with a driver. Leaves the example as it is if the failure has no subject.
+void narrow_to_subject(const PreparedRun& run, const Violation& violation,
+                       const std::vector<TraceEvent>& events, Example& example) {
+  const auto& config = run.scenario.group().plan.config_as<maelstrom::Config>();
+  const std::optional<Subject> subject = subject_of(violation, events, *config.declarations);
+  if (!subject) return;
+  example.subject = single_line(subject->text());
+  example.lines = subject_excerpt(*subject, violation, events, Names(run.scenario.nodes, {}));
 }
 
 // Uses only the example's run and the feedback's texts, so the page reveals no hidden run.
@@ -171,7 +184,11 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   std::optional<uint64_t> first_crash;
   std::map<uint64_t, std::string> facts;  // their names, by event
   std::map<uint64_t, hosting::HostTimer> timers;
+  const PreparedRun prepared = api::prepare(registry, scenario);
+  const bool has_driver = grading_.lab.driver && driver_node(prepared.scenario.nodes).valid();
+  std::vector<TraceEvent> events;
   options.on_event = [&](const TraceEvent& event) {
+    if (has_driver && may_concern_subject(event, prepared.scenario.nodes)) events.push_back(event);
     if (event.kind == EventKind::timer &&
         (scenario.nodes.is_server(event.node) || event.node == driver_node(scenario.nodes))) {
       timers.emplace(event.number, static_cast<hosting::HostTimer>(event.detail));
@@ -179,7 +196,6 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
     if (event.kind == EventKind::fact) facts.emplace(event.number, event.fact.type->name);
     if (event.kind == EventKind::crash && !first_crash) first_crash = event.number;
   };
-  const PreparedRun prepared = api::prepare(registry, scenario);
   options.keep_record = options.record_messages = !options_.folder.empty();
   const api::RunOutcome run = api::run(registry, prepared, options);
   const Violation* violation = run.violation();
@@ -202,6 +218,7 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
   example.lines = excerpt_of(steps, key_facts, kExcerptLines);
+  if (has_driver) narrow_to_subject(prepared, shown, events, example);
   if (options_.folder.empty()) return;
   Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
   repro.erase("$schema");

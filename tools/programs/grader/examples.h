@@ -22,6 +22,7 @@ struct Example {
   std::string repro{}, page{};      // paths; empty if they are not saved
   bool may_shrink_further = false;  // the run is still long
   std::string repro_text{}, page_text{};
+  std::string subject{};  // "key k7", if `lines` has only the events of that
 };
 
 struct ExampleOptions {

@@ -168,7 +168,9 @@ void append_trace(Lines& out, const Example& example, size_t room) {
   if (example.lines.empty()) return;
   std::string source = "seed " + std::to_string(example.seed);
   const char* shrunk = example.may_shrink_further ? ", partly shrunk to " : ", shrunk to ";
-  source += example.size.empty() ? ", key events:" : shrunk + example.size + ":";
+  if (!example.size.empty()) source += shrunk + example.size;
+  if (!example.subject.empty()) source += ", events of " + example.subject;
+  source += example.size.empty() && example.subject.empty() ? ", key events:" : ":";
   append_labelled(out, "trace", {clipped(source, kTextWidth)});
   std::vector<ExcerptLine> lines = example.lines;
   while (lines.size() >= room && !lines.back().is_key) lines.pop_back();
