@@ -9,6 +9,8 @@ line 'each reference solution gets full marks' labs references --secrets "$(shar
 line 'each solution of another design gets full marks' labs designs
 line 'each skeleton scores 0' labs skeletons
 line 'each typical bug loses points, and its hint names the rule' labs bugs --share "$part"
+line 'a lazy solution gets at most 40 points, and a small mistake keeps most' \
+  labs points --share "$part"
 line 'at least 95% of the faulty mutants lose points' \
   tests/labs/mutate.py "$ordain" --share "$part"
 line 'the output is the same across repeats, under load and with more jobs' labs repeats

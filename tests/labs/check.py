@@ -12,10 +12,11 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 from gradescope_results import checked_results  # noqa: E402
-from submissions import HERE, Submission, bugs_of, run, scratch, secret_file  # noqa: E402
+from submissions import HERE, Submission, bugs_of, listed, run, scratch, secret_file  # noqa: E402
 
 MOST_CPU_SECONDS = 180
 MOST_MEDIAN_STEPS = 30
+MOST_LAZY_POINTS = 40
 # The test of each lab that `samples` grades.
 SAMPLES = {
     "at-most-once": "the server restarts",
@@ -99,8 +100,7 @@ def bugs():
     for lab, bug in planted:
         submission = with_bug(lab, bug)
         marks = submission.grade("--part", bug["part"], "--secret-file", secret_file(0))
-        rules = [bug["rule"]] if isinstance(bug["rule"], str) else bug["rule"]
-        named = [test for test in marks["tests"] if test["rule"] in rules]
+        named = [test for test in marks["tests"] if test["rule"] in listed(bug["rule"])]
         assert named and marks["score"] < marks["max_score"], (lab, bug["name"], marks)
         feedback = named[0]["feedback"]
         assert named[0]["rule"] in feedback and "\nhint " in feedback, (bug["name"], feedback)
@@ -117,6 +117,24 @@ def bugs():
     print(f"each of {len(planted)} bugs loses points, with a hint on its rule")
     print("steps of the counterexamples:", *sorted(steps))
     assert len(steps) < 10 or statistics.median(steps) <= MOST_MEDIAN_STEPS
+
+
+def points():
+    """Grades the whole lab for each lazy solution, and for each bug that must keep most points."""
+    for each in submissions():
+        if each.language != "python":
+            continue
+        chosen = [bug for bug in bugs_of(each.lab) if "lazy" in bug or "keeps" in bug]
+        assert any("lazy" in bug for bug in chosen), f"{each.lab} has no lazy solution"
+        for bug in chosen[::options.share]:
+            submission = with_bug(each.lab, bug).hide_tests()
+            marks = submission.grade("--secret-file", secret_file(0))
+            print(f"{submission}: {bug['name']}: {marks['score']} points;"
+                  f" {submission.cpu_seconds:.0f} CPU s", flush=True)
+            assert marks["max_score"] == 100
+            assert any(test["rule"] in listed(bug["rule"]) for test in marks["tests"]), marks
+            most = MOST_LAZY_POINTS if "lazy" in bug else 99
+            assert bug.get("keeps", 0) <= marks["score"] <= most, marks
 
 
 def repeats():
@@ -207,7 +225,7 @@ def gradescope():
 
 if __name__ == "__main__":
     checks = {each.__name__: each for each in (references, samples, skeletons, bugs, repeats, cpu,
-                                               no_solutions, gradescope, designs)}
+                                               no_solutions, gradescope, designs, points)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ordain", type=os.path.abspath)
     parser.add_argument("checks", nargs="+", choices=checks)

@@ -37,6 +37,10 @@ def cpu_of_children():
     return usage.ru_utime + usage.ru_stime
 
 
+def listed(value):
+    return value if isinstance(value, list) else [value]
+
+
 def bugs_of(lab):
     path = HERE / lab / "bugs.json"
     return json.loads(path.read_text()) if path.exists() else []
@@ -86,8 +90,19 @@ class Submission:
     def plant(self, bug):
         path = self.folder / bug["file"]
         text = path.read_text()
-        assert text.count(bug["old"]) == 1, f"{bug['name']}: \"old\" must occur once"
-        path.write_text(text.replace(bug["old"], bug["new"]))
+        for old, new in zip(listed(bug["old"]), listed(bug["new"]), strict=True):
+            assert text.count(old) == 1, f"{bug['name']}: {old!r} must occur once"
+            text = text.replace(old, new)
+        path.write_text(text)
+        return self
+
+    def hide_tests(self):
+        """Saves the cost of feedback: a hidden test's run is neither traced nor shrunk."""
+        path = self.folder / "lab.json"
+        lab = json.loads(path.read_text())
+        for test in lab["tests"]:
+            test["visibility"] = "hidden"
+        path.write_text(json.dumps(lab))
         return self
 
     def driver(self):

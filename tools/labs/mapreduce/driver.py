@@ -26,6 +26,7 @@ COORDINATOR = "n0"
 OUTPUT_FOLDER = "out/"
 RENAME_SECONDS = 0.1
 OVERDUE_SECONDS = 2.0
+JOB_SECONDS = 20.0
 STRAGGLER_SECONDS = (1.0, 4.0)
 PARALLEL_SECONDS = 0.9  # so long that no worker takes a second task before each has had its turn
 SECONDS_BETWEEN_JOBS = 0.6
@@ -59,6 +60,32 @@ class Cluster(Driver):
         self.waiting_for(f"the end of job {job['id']}")
         self.send(COORDINATOR, "lab_submit", {"job": job})
         self.offer(self.jobs.datasets[0])
+        self.set_timer("deadline", JOB_SECONDS, self.miss_deadline)
+
+    def miss_deadline(self) -> None:
+        """Searches turn the rule off, and keep waiting."""
+        task, state = self.waiting_task()
+        self.waiting_for(f"the end of job {self.jobs.count}; {JOB_SECONDS:g} s after its"
+                         f" submission, {state}", ("task", task))
+        self.reject("job_finishes", task, f"job {self.jobs.count} is not finished after"
+                    f" {JOB_SECONDS:g} s: {state}")
+
+    def waiting_task(self) -> tuple[str, str]:
+        """Returns a task that the job still needs and whose inputs exist, and its state."""
+        outputs = self.jobs.current_outputs()
+        missing = [task for task in outputs if OUTPUT_FOLDER + task not in self.files]
+        if not missing:
+            return outputs[-1], "all output files exist, but `finish` has not been called"
+        while missing:
+            task = missing[0]
+            if self.has_result(task):
+                return task, f"{task} has succeeded, but its file is not renamed"
+            missing = [name for name in self.jobs.inputs[task] if not self.has_result(name)]
+        if task not in self.attempts:
+            return task, f"{task} is ready, but has not started"
+        last = self.attempts[task][-1]
+        state = "has failed" if last.failed else "is lost" if last.lost else "is still running"
+        return task, f"attempt {last.number} of {task} on {last.worker} {state}"
 
     def offer(self, dataset: dict[str, Any]) -> None:
         """Starts the deadline of rule 8, for a dataset whose inputs exist."""
@@ -76,9 +103,10 @@ class Cluster(Driver):
             return
         for task in self.jobs.current_outputs():
             if OUTPUT_FOLDER + task not in self.files:
-                return self.fail("output_complete", f"{message.src} finishes job {job}, but"
-                                 f" {OUTPUT_FOLDER}{task} does not exist")
+                return self.reject("output_complete", task, f"{message.src} finishes job {job},"
+                                   f" but {OUTPUT_FOLDER}{task} does not exist")
         self.finished_jobs = job
+        self.cancel_timer("deadline")
         self.report("finished", {"job": job})
         if job < len(self.plans):
             self.set_timer("job", SECONDS_BETWEEN_JOBS, lambda: self.submit(self.plans[job]))
@@ -127,7 +155,7 @@ class Cluster(Driver):
             return
         if error := self.invalid_call(worker, task, sources, file):
             rule, reason = error
-            return self.fail(rule, f"{worker} starts {task}, but {reason}")
+            return self.reject(rule, task, f"{worker} starts {task}, but {reason}")
         earlier = self.attempts.setdefault(task, [])
         self.check_economy(worker, task, earlier)
 
@@ -168,11 +196,11 @@ class Cluster(Driver):
         if not may_repeat(earlier):
             last = earlier[-1]
             state = "has succeeded and is not lost" if last.succeeded else "is not overdue"
-            self.fail("no_repeated_work", f"{worker} starts {task} again, but attempt"
-                      f" {last.number} on {last.worker} {state}")
+            self.reject("no_repeated_work", task, f"{worker} starts {task} again, but attempt"
+                        f" {last.number} on {last.worker} {state}")
         elif not self.may_be_needed(task):
-            self.fail("only_needed_tasks", f"{worker} starts {task}, but job {self.jobs.count}"
-                      " can be finished without another result of it")
+            self.reject("only_needed_tasks", task, f"{worker} starts {task}, but job"
+                        f" {self.jobs.count} can be finished without another result of it")
 
     def may_be_needed(self, task: str) -> bool:
         if has_known_result(self.attempts.get(task, [])):
@@ -242,18 +270,24 @@ class Cluster(Driver):
         if old not in self.files:
             return
         writer = self.files[new] = self.files.pop(old)
-        action = f"{node} renames {old} to {new}"
+        task, action = writer.task, f"{node} renames {old} to {new}"
         if old.startswith(OUTPUT_FOLDER) and old != new:
-            self.fail("atomic_output", f"{action}, which removes an output file")
-        elif new.startswith(OUTPUT_FOLDER) and new != OUTPUT_FOLDER + writer.task:
-            self.fail("atomic_output", f"{action}, but it has the output of {writer.task}")
+            self.reject("atomic_output", task, f"{action}, which removes an output file")
+        elif new.startswith(OUTPUT_FOLDER) and new != OUTPUT_FOLDER + task:
+            self.reject("atomic_output", task, f"{action}, but it has the output of {task}")
         elif new.startswith(OUTPUT_FOLDER) and not writer.succeeded:
-            self.fail("atomic_output", f"{action}, but it is incomplete: attempt {writer.number}"
-                      f" on {writer.worker} has not succeeded")
+            self.reject("atomic_output", task, f"{action}, but it is incomplete: attempt"
+                        f" {writer.number} on {writer.worker} has not succeeded")
         else:
             self.report("renamed", {"worker": writer.worker, "file": new, "job": self.jobs.count})
 
     # Helpers
+
+    def reject(self, rule: str, task: str, text: str) -> None:
+        self.fail(rule, text, ("task", task))
+
+    def has_result(self, task: str) -> bool:
+        return any(each.succeeded and not each.lost for each in self.attempts.get(task, []))
 
     def all_attempts(self) -> list[Attempt]:
         return [each for attempts in self.attempts.values() for each in attempts]

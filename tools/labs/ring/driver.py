@@ -9,6 +9,10 @@ view      the members; the servers in `late` get the view `by` so many milliseco
 put, get  the number of requests, `every` so many milliseconds, `via` some servers, `on` a few keys
 crash     the servers to crash, through the fact `crash_due` and the scenario's fault for it
 restart   if true, the crashed servers restart before the round, through `restart_due`
+
+With `outage`, the run ends with a "put", or with a put and a "handoff", that cannot reach one
+replica for longer than any round may take. A server that waits instead of counting confirmations
+then breaks rule 2. No audit follows, so a mistake in retransmission does not cost every test.
 """
 from __future__ import annotations
 
@@ -20,21 +24,23 @@ from placement import Placement, differences, imbalances, invalid_lists
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Iterator
+    from collections.abc import Callable, Generator
     from typing import Any, TypeVar
+
+    from placement import Violations
 
     T = TypeVar("T")
     # A task yields a request, or seconds to wait, and is resumed with the reply.
     Task = Generator[tuple[str, str, dict[str, Any]] | float, Any, T]
 
-BUSY, SETTLING, NEVER = 2.0, 3.0, 3600.0  # seconds
+MOMENT, BUSY, SETTLING, NEVER = 0.05, 2.0, 3.0, 3600.0  # seconds
 BALANCE_KEYS = 3000
 
 
 class Cluster(Driver):
     parameter_names = """placement sizes named copies keys rounds.at rounds.view rounds.late
         rounds.by rounds.put rounds.get rounds.every rounds.via rounds.on rounds.crash
-        rounds.restart"""
+        rounds.restart outage"""
 
     def start(self) -> None:
         self.down: set[str] = set()
@@ -62,9 +68,12 @@ class Cluster(Driver):
         else:
             self.set_timer("task", wanted, partial(self.resume, task))
 
-    def check(self, rule: str, violations: Iterator[str]) -> None:
+    def check(self, rule: str, violations: Violations) -> None:
         if violation := next(violations, None):
-            self.fail(rule, violation)
+            self.reject(rule, *violation)
+
+    def reject(self, rule: str, key: str, text: str) -> None:
+        self.fail(rule, text, ("key", key))
 
     def running(self) -> list[str]:
         return [server for server in self.node_ids if server not in self.down]
@@ -124,7 +133,23 @@ class Cluster(Driver):
                     self.set_timer(f"step {index} {repeat}", delay / 1000, action)
             yield max([BUSY, *(step.get("at", 0) / 1000 for step in steps)]) + SETTLING
             yield from self.audit()
+        if outage := self.parameters.get("outage"):
+            yield from self.run_outage(with_handoff=outage == "handoff")
         self.report("checked", {})
+
+    def run_outage(self, with_handoff: bool) -> Task[None]:
+        key, members = self.keys[0], self.views[-1]
+        replicas = (yield from self.locate(members, [key], self.copies)).lists[key]
+        if with_handoff:
+            replicas[0] = random.choice([each for each in self.running() if each not in replicas])
+        self.report("outage_due", {"server": replicas[0]})
+        yield MOMENT
+        if with_handoff:
+            self.announce(replicas, [], 0)
+            yield MOMENT
+        self.new_request("put", self.keys[-1] if with_handoff else key,
+                         [each for each in self.running() if each != replicas[0]])
+        yield BUSY + SETTLING + MOMENT
 
     def await_start(self, server: str) -> Task[None]:
         yield server, "inspect", {}
@@ -132,7 +157,10 @@ class Cluster(Driver):
         self.stores[server] = {}
 
     def random_steps(self, with_crashes: bool) -> list[dict[str, Any]]:
-        steps: list[dict[str, Any]] = [{"restart": True, "at": 20, "put": 8, "every": 120}]
+        steps: list[dict[str, Any]] = [
+            {"restart": True, "at": 20, "put": 5, "every": 200},
+            {"at": random.randrange(20, 900), "put": 4, "every": random.choice((0, 5, 100)),
+             "on": random.randint(1, 2), "via": random.sample(self.node_ids, 2)}]
         victims = random.sample(self.views[-1], self.copies - 1) if with_crashes else []
         times = sorted(random.sample(range(20, 1000, 10), 3))
         steps.append({"at": random.choice(times[:2]) + random.randrange(9), "crash": victims})
@@ -155,6 +183,8 @@ class Cluster(Driver):
     def announce(self, members: list[str], late: list[str], by: int) -> None:
         self.epoch += 1
         self.views.append(members)
+        self.log(f"view {self.epoch} has {', '.join(members)}"
+                 + (f", and reaches {', '.join(late)} after {by} ms" if late else ""))
         for server in self.running():
             self.unsent_views[server].append({"epoch": self.epoch, "copies": self.copies,
                                               "members": random.sample(members, len(members))})
@@ -193,6 +223,7 @@ class Cluster(Driver):
         self.request_count += 1
         self.unanswered[self.request_count] = (server, kind, body)
         self.asked.setdefault(body["key"], set()).add(server)
+        self.report("requested", {"server": server, "type": kind, "key": body["key"]})
         least = self.acknowledged.get(body["key"], 0)
         self.request(server, kind, body, partial(self.answered, self.request_count, least), NEVER)
 
@@ -202,30 +233,34 @@ class Cluster(Driver):
         server, kind, body = self.unanswered.pop(number)
         key = body["key"]
         if reply.type != kind + "_ok":
-            self.fail("requests_answered", f"{server} answers a {kind} of {key} with {reply.type}")
+            self.reject("requests_answered", key,
+                        f"{server} answers a {kind} of {key} with {reply.type}")
         elif kind == "put":
             self.acknowledged[key] = max(self.acknowledged.get(key, 0), body["version"])
             self.check_copies(key, body["version"], f"{server} replies put_ok for {key}")
         elif (value := reply["value"]) is not None and (key, str(value)) not in self.versions:
-            self.fail("fresh_reads", f"{server} returns {value!r} for {key}, which no put wrote")
+            self.reject("fresh_reads", key,
+                        f"{server} returns {value!r} for {key}, which no put wrote")
         elif (version := self.versions.get((key, value), 0)) < least:
-            self.fail("fresh_reads", f"{server} returns {version_text(version)} of {key}, but"
-                      f" version {least} was acknowledged before the get began")
+            self.reject("fresh_reads", key, f"{server} returns {version_text(version)} of {key},"
+                        f" but version {least} was acknowledged before the get began")
 
     # Stores.
 
     def on_store_put(self, message: ServerMessage) -> None:
         key, version = message.field("key", str), message.field("version", int)
         store, event = self.stores[message.src], f"{message.src} stores version {version} of {key}"
+        self.report("stored", {"server": message.src, "key": key, "version": version})
         if self.versions.get((key, message.field("value", str))) != version:
-            self.fail("no_rollback", f"{event} as {message['value']!r}, which no put wrote")
+            self.reject("no_rollback", key, f"{event} as {message['value']!r}, which no put wrote")
         elif version < store.get(key, 0):
-            self.fail("no_rollback", f"{event} over version {store[key]}")
+            self.reject("no_rollback", key, f"{event} over version {store[key]}")
         store[key] = version
 
     def on_store_delete(self, message: ServerMessage) -> None:
         key = message.field("key", str)
         self.stores[message.src].pop(key, None)
+        self.report("deleted", {"server": message.src, "key": key})
         if key in self.acknowledged:
             self.check_copies(key, self.acknowledged[key], f"{message.src} deletes {key}")
 
@@ -233,12 +268,13 @@ class Cluster(Driver):
         holders = [each for each in self.running() if self.stores[each].get(key, 0) >= version]
         holders += ["a crashed server" for each in self.lost_stores if each.get(key, 0) >= version]
         if len(holders) < self.copies:
-            self.fail("enough_copies", f"{event}, and version {version} or higher then has"
-                      f" {len(holders)} of {self.copies} copies ({', '.join(holders) or 'none'})")
+            self.reject("enough_copies", key, f"{event}, and version {version} or higher then has"
+                        f" {len(holders)} of {self.copies} copies ({', '.join(holders) or 'none'})")
 
     def audit(self) -> Task[None]:
-        self.check("requests_answered", (f"{server} has not answered a {kind} of {body['key']}"
-                                         for server, kind, body in self.unanswered.values()))
+        self.check("requests_answered", (
+            (body["key"], f"{server} has not answered a {kind} of {body['key']}")
+            for server, kind, body in self.unanswered.values()))
         placements = []
         for members in self.views:
             placements.append((yield from self.locate(members, self.keys, self.copies)))
@@ -250,17 +286,17 @@ class Cluster(Driver):
         if self.down.isdisjoint(self.views[-1]):
             self.lost_stores.clear()
 
-    def misplaced_keys(self, placement: Placement) -> Iterator[str]:
+    def misplaced_keys(self, placement: Placement) -> Violations:
         for key, replicas in placement.lists.items():
             for server in self.running():
                 expected = self.acknowledged.get(key, 0) if server in replicas else 0
                 if (stored := self.stores[server].get(key, 0)) != expected:
-                    yield (f"the replicas of {key} in epoch {self.epoch} are {', '.join(replicas)},"
-                           f" so {server} must store {version_text(expected)}, but it stores"
-                           f" {version_text(stored)}")
+                    yield key, (f"the replicas of {key} in epoch {self.epoch} are"
+                                f" {', '.join(replicas)}, so {server} must store"
+                                f" {version_text(expected)}, but it stores {version_text(stored)}")
 
     def needless_transfers(self, reply: ServerMessage,
-                           placements: list[Placement]) -> Iterator[str]:
+                           placements: list[Placement]) -> Violations:
         keys = {value: key for key, value in self.versions}
         for transfer in reply.field("transfers", list):
             receiver, _, value = str(transfer).partition(" ")
@@ -268,9 +304,9 @@ class Cluster(Driver):
                 replica_sets = {frozenset(placement.lists[key]) for placement in placements}
                 event = f"{reply.src} has sent a value of {key} to {receiver}"
                 if key not in self.asked and len(replica_sets) == 1:
-                    yield f"{event}, but the key had no request, and its replicas did not change"
+                    yield key, f"{event}, but the key had no request, and kept its replicas"
                 elif receiver not in self.asked.get(key, set()).union(*replica_sets):
-                    yield f"{event}, which was no replica of the key, and got no request for it"
+                    yield key, f"{event}, which was not its replica, and got no request for it"
 
 
 def new_keys(count: int) -> list[str]:

@@ -2,9 +2,13 @@
 
 The invariants in lab.json check the other rules. A scenario's parameters are:
 
-transactions  Their ids count from 1. Each may have a `coordinator` (n0, or "any"), the sites that
-              vote `no` (or "any"), `with_next` to overlap the next one, and the sites that the
-              scenario must take `down` before any decision.
+transactions  Their ids count from 1. Each may have:
+  coordinator   a site (n0), or "any"
+  no            the sites that vote no, or "any"
+  with_next     whether the next transaction begins at the same time
+  down          the sites that the scenario must crash, each with the message that triggers that
+companions    Lets a random transaction overlap each single one. It begins after one of these
+              delays in milliseconds, unless a site is down. Its id is higher by COMPANION.
 recovery      Whether restarted sites must decide.
 """
 from __future__ import annotations
@@ -15,13 +19,19 @@ from functools import partial
 
 from ordain_driver import Driver, ServerMessage
 
+TYPE_CHECKING = False  # importing `typing` would slow down every run
+if TYPE_CHECKING:
+    from typing import Any
+
+COMPANION = 100
 PAUSE = 0.3  # seconds between transactions
 LEAST_TIMEOUT = 0.1
 RECOVERY_DEADLINE = 2.0
 
 
 class Transaction:
-    def __init__(self, txn: int, coordinator: str, votes: dict[str, str], down: list[str]) -> None:
+    def __init__(self, txn: int, coordinator: str, votes: dict[str, str],
+                 down: dict[str, str]) -> None:
         self.id, self.coordinator, self.votes, self.down = txn, coordinator, votes, down
         self.began = time.monotonic()
         self.operational = set(votes)
@@ -34,37 +44,53 @@ class Transaction:
 
 class Commit(Driver):
     parameter_names = """recovery transactions.coordinator transactions.no transactions.with_next
-        transactions.down"""
+        transactions.down companions"""
 
     def start(self) -> None:
         self.running: set[str] = set()
         self.transactions: dict[int, Transaction] = {}
+        self.planned = 0  # the number of transactions so far, without companions
         self.recent: list[Transaction] = []  # those that a restarted site must recover
         self.deadlines: set[str] = set()  # the names of the timers for rule 5
 
-    def begin(self) -> None:
-        plans = self.parameters["transactions"][len(self.transactions):]
+    def begin_next(self) -> None:
+        self.cancel_timer("companion")
+        for txn in self.recent:
+            self.check_crashes(txn, txn.down, f"transaction {txn.id} is decided")
+        plans = self.parameters["transactions"][self.planned:]
         if not plans:
             self.report("checked", {})
             return self.finish()
         self.recent = self.recent[-1:]
-        for plan in plans:
-            coordinator, no = plan.get("coordinator", "n0"), plan.get("no", [])
-            if coordinator == "any":
-                coordinator = random.choice(self.node_ids)
-            if no == "any":
-                no = [site for site in self.node_ids if random.random() < 0.1]
-            votes = {site: "no" if site in no else "yes" for site in self.node_ids}
-            txn = Transaction(len(self.transactions) + 1, coordinator, votes, plan.get("down", []))
-            self.transactions[txn.id] = txn
-            self.recent.append(txn)
-            for site, vote in votes.items():
-                self.send(site, "begin", {"txn": txn.id, "coordinator": coordinator, "vote": vote})
-            if not plan.get("with_next"):
-                break
+        for plan in plans[:2 if plans[0].get("with_next") else 1]:
+            self.planned += 1
+            self.begin(self.planned, plan)
+        if "companions" in self.parameters and not plans[0].get("with_next"):
+            delay = random.choice(self.parameters["companions"]) / 1000
+            self.set_timer("companion", delay, self.begin_companion)
+
+    def begin_companion(self) -> None:
+        if len(self.running) == len(self.node_ids):
+            self.cancel_timer("begin")
+            coordinator = random.choice((self.recent[-1].coordinator, "any"))
+            self.begin(COMPANION + self.planned, {"coordinator": coordinator, "no": "any"})
+
+    def begin(self, number: int, plan: dict[str, Any]) -> None:
+        coordinator, no = plan.get("coordinator", "n0"), plan.get("no", [])
+        if coordinator == "any":
+            coordinator = random.choice(self.node_ids)
+        if no == "any":
+            no = [site for site in self.node_ids if random.random() < 0.05]
+        votes = {site: "no" if site in no else "yes" for site in self.node_ids}
+        self.transactions[number] = Transaction(number, coordinator, votes, plan.get("down", {}))
+        self.recent.append(self.transactions[number])
+        for site, vote in votes.items():
+            self.send(site, "begin", {"txn": number, "coordinator": coordinator, "vote": vote})
+
+    def reject(self, rule: str, txn: Transaction, text: str) -> None:
+        self.fail(rule, text, ("txn", txn.id))
 
     def crashed(self, server: str) -> None:
-        self.report("site_crashed", {"site": server})
         self.running.discard(server)
         for txn in self.transactions.values():
             txn.operational.discard(server)
@@ -118,17 +144,26 @@ class Commit(Driver):
 
     def check_first_decision(self, txn: Transaction, site: str, outcome: str) -> None:
         event = f"{site} decides to {outcome} transaction {txn.id}"
-        if survivors := txn.operational.intersection(txn.down):
-            self.fail("protocol_followed", f"{event}, but {min(survivors)} has not sent the message"
-                      " at which this test crashes it")
-        elif outcome == "commit":
+        is_unanimous = "no" not in txn.votes.values()
+        if outcome == "commit":
             if others := (txn.operational & txn.uncertain) - {site}:
-                self.fail("three_phases", f"{event} while {min(others)} is operational and has"
-                          " received no precommit")
+                self.reject("three_phases", txn, f"{event} while {min(others)} is operational and"
+                            " has received no precommit")
         elif others := txn.operational & txn.committable:
-            self.fail("three_phases", f"{event} while {min(others)} is operational and committable")
-        elif txn.operational == set(txn.votes) and "no" not in txn.votes.values():
-            self.fail("no_needless_abort", f"{event}, but all votes are yes and no site crashed")
+            self.reject("three_phases", txn,
+                        f"{event} while {min(others)} is operational and committable")
+        elif txn.operational == set(txn.votes) and is_unanimous:
+            self.reject("no_needless_abort", txn,
+                        f"{event}, but all votes are yes and no site crashed")
+        if is_unanimous:
+            self.check_crashes(txn, {each: message for each, message in txn.down.items()
+                                     if not message.startswith("decision")}, event)
+
+    def check_crashes(self, txn: Transaction, down: dict[str, str], event: str) -> None:
+        for site, message in down.items():
+            if site in txn.operational:
+                return self.reject("protocol_followed", txn, f"{event}, but there was no {message}."
+                                   f" This test crashes {site} at that message")
 
     def review(self) -> None:
         """Starts the deadlines of rule 5, and the next transaction if all others are decided."""
@@ -141,10 +176,10 @@ class Commit(Driver):
                 if name not in self.deadlines and (reason := self.why_unblocked(txn, site)):
                     self.deadlines.add(name)
                     self.set_timer(name, RECOVERY_DEADLINE, partial(
-                        self.fail, "recovers", f"the restarted {site} has not decided transaction"
-                        f" {txn.id} within {RECOVERY_DEADLINE:g} s, although {reason}"))
+                        self.reject, "recovers", txn, f"the restarted {site} has not decided"
+                        f" transaction {txn.id} within {RECOVERY_DEADLINE:g} s, although {reason}"))
         if finished:
-            self.set_timer("begin", PAUSE, self.begin)
+            self.set_timer("begin", PAUSE, self.begin_next)
 
     def why_unblocked(self, txn: Transaction, site: str) -> str | None:
         """Returns the reason why rule 5 applies to an undecided site, if it does."""
