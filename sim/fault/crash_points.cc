@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/strings.h"
+#include "sim/core/volatile_paths.h"
 
 namespace ordain {
 namespace {
@@ -97,7 +98,7 @@ std::vector<StrikeId> CrashPoints::on_call(NodeId node, const CrashPoint& point,
   std::vector<StrikeId> due;
   for (Wait& wait : waits_) {
     if (point.starts_recovery) wait.restarted.push_back(node);
-    if (wait.skips_shared_memory && point.file.starts_with(".ordain-shm")) continue;
+    if (wait.skips_shared_memory && is_shared_memory_path(point.file)) continue;
     if (awaits_rare_call(wait)) {
       if (!is_rare) continue;
       wait.pattern.node = node;

@@ -7,6 +7,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/rng.h"
 #include "sim/base/text.h"
+#include "sim/core/volatile_paths.h"
 
 namespace ordain::hosting {
 namespace {
@@ -91,7 +92,7 @@ PlannedDamage plan_damage(const FileDamage& damage, const FileImage& files,
   for (const auto& [path, inode] : files.names) {
     const FileContents& contents = files.inodes.at(inode).contents;
     if (contents.pages.empty() || !matches_file_pattern(damage.file, path)) continue;
-    if (path.starts_with(".ordain-shm/") || (damage.file == "*" && given.contains(path))) continue;
+    if (is_shared_memory_path(path) || (damage.file == "*" && given.contains(path))) continue;
     const uint64_t key = derive_key(damage.seed.value_or(0), hash_bytes(path.data(), path.size()));
     if (!chosen || key < chosen->key)
       chosen.emplace(DamagedFile{shortened(path, 80), inode, contents, key});

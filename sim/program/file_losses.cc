@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/core/volatile_paths.h"
 
 namespace ordain::hosting {
 namespace {
@@ -112,10 +113,7 @@ FileLoss compare_file(const std::string& path, const FileImage& before, const Fi
 }  // namespace
 
 FileImage without_volatile_files(FileImage files) {
-  std::erase_if(files.names, [](const auto& name) {
-    return name.first.starts_with(".ordain-shm") ||
-           name.first.find(".ordain-unnamed-") != std::string::npos;
-  });
+  std::erase_if(files.names, [](const auto& name) { return is_volatile_path(name.first); });
   return files;
 }
 

@@ -100,7 +100,7 @@ std::optional<std::string> folder_archive(const FoldersByNode& folders, uint64_t
       const FileImage::Inode& inode = folder->inodes.at(number);
       const std::string path = node + "/" + name;
       const bool is_stored = S_ISREG(inode.mode) || S_ISDIR(inode.mode) || S_ISLNK(inode.mode);
-      if (!is_stored || name.starts_with(".ordain-sockets") || !is_path_inside(path)) continue;
+      if (!is_stored || !is_path_inside(path)) continue;
       if (out.size() + inode.contents.pages.size() * FileContents::kPage > most_bytes)
         return std::nullopt;
       append_tar_file(path, inode, first_paths.emplace(number, path).first->second,

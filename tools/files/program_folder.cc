@@ -11,6 +11,7 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "sim/core/volatile_paths.h"
 #include "sim/run/export/event_text.h"
 #include "tools/files/input_files.h"
 #include "tools/files/warnings.h"
@@ -20,9 +21,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Shared memory is no part of a disk, and pipes and sockets have no contents.
+// Pipes and sockets have no contents.
 bool is_stored_entry(const std::string& path, const FileImage::Inode& inode) {
-  return !path.starts_with(".ordain-shm") && !path.starts_with(".ordain-sockets") &&
+  return !is_volatile_path(path) &&
          (S_ISREG(inode.mode) || S_ISDIR(inode.mode) || S_ISLNK(inode.mode));
 }
 

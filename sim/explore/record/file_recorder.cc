@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/core/output.h"
+#include "sim/core/volatile_paths.h"
 #include "sim/explore/record/dropped_calls.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -47,12 +48,6 @@ std::string file_call_text(const FileChange& call, const std::string& file) {
                                                   : ", " + count(call.end - call.offset, "byte") +
                                                         " at " + std::to_string(call.offset);
   return (call.mode == FileChange::kDataOnly ? "fdatasync " : "fsync ") + file + part;
-}
-
-// Returns whether the path is in /dev/shm, or stands for a socket or a file without a name.
-bool is_volatile_path(const std::string& path) {
-  return path.starts_with(".ordain-shm") || path.starts_with(".ordain-sockets") ||
-         path.find(".ordain-unnamed-") != std::string::npos;
 }
 
 void add_lost_ranges(const PowerLoss& loss, std::vector<FileEvent>& events) {

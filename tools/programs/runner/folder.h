@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "sim/core/program.h"
+#include "sim/core/volatile_paths.h"
 #include "tools/programs/runner/change_log.h"
 #include "tools/programs/runner/janitor.h"
 
@@ -24,8 +25,7 @@ namespace ordain::runner {
 
 // Directories in the folder that the program sees elsewhere or not at all. Each is created on first
 // use, which is not a change.
-inline constexpr char kInnerTmp[] = "/.ordain-tmp", kInnerShm[] = "/.ordain-shm";
-inline constexpr char kInnerSockets[] = "/.ordain-sockets";
+inline constexpr char kInnerTmp[] = "/.ordain-tmp", kInnerSockets[] = "/.ordain-sockets";
 inline constexpr const char* kReservedDirectories[] = {kInnerTmp, kInnerShm, kInnerSockets};
 bool is_reserved(std::string_view inner);
 

@@ -7,11 +7,10 @@
 
 #include <string_view>
 
+#include "sim/core/volatile_paths.h"
 #include "tools/programs/runner/call.h"
 
 namespace ordain::runner {
-
-inline constexpr char kUnnamedPrefix[] = "/.ordain-unnamed-";
 
 inline bool is_unnamed(std::string_view path) { return path.find(kUnnamedPrefix) != path.npos; }
 

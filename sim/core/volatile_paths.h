@@ -1,0 +1,21 @@
+// The files in a node's folder that are not on its disk.
+#pragma once
+
+#include <string_view>
+
+namespace ordain {
+
+// The runner's names for /dev/shm, and for the files of O_TMPFILE and memfd_create.
+inline constexpr char kInnerShm[] = "/.ordain-shm", kUnnamedPrefix[] = "/.ordain-unnamed-";
+
+// Both functions take a path of a FileImage, which has no leading slash.
+inline bool is_shared_memory_path(std::string_view path) {
+  return path.starts_with(std::string_view(kInnerShm).substr(1));
+}
+
+inline bool is_volatile_path(std::string_view path) {
+  return is_shared_memory_path(path) ||
+         path.find(std::string_view(kUnnamedPrefix).substr(1)) != std::string_view::npos;
+}
+
+}  // namespace ordain
