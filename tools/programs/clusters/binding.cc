@@ -220,8 +220,7 @@ ProgramFiles files_of_node(const ClusterFile& file, const std::string& name) {
 std::vector<HostEntry> names_of_roles(const ClusterFile& file) {
   std::vector<HostEntry> out;
   for (const Role& role : file.servers) {
-    if (role.count == 1 && role.name != "localhost" && !find_node(file, role.name))
-      out.push_back({role.name, role.first_address});
+    if (is_role_a_host_name(file, role)) out.push_back({role.name, role.first_address});
   }
   return out;
 }

@@ -24,6 +24,11 @@ struct Node {
 // Returns the server or client of this name; there may be more clients than the file says.
 std::optional<Node> find_node(const ClusterFile& file, const std::string& name);
 
+// Returns whether the role's name also resolves to its server, as "db" does to db1.
+inline bool is_role_a_host_name(const ClusterFile& file, const Role& role) {
+  return role.count == 1 && role.name != "localhost" && !find_node(file, role.name);
+}
+
 // Both throw InputError, with the template's place.
 std::string expand(const Template& text, const ClusterFile& file, Node node);
 std::vector<std::string> expand(const CommandTemplate& command, const ClusterFile& file, Node node);

@@ -87,7 +87,7 @@ std::string start_script(const ClusterFile& file, const std::vector<std::string>
     const Role& role = *node.role;
     const uint32_t address = role.first_address + node.index - 1;
     const std::string host = " 10.0.0." + std::to_string(address % 256);
-    if (role.count == 1 && role.name != "localhost" && !find_node(fixed, role.name))
+    if (is_role_a_host_name(fixed, role))
       links.insert("  add_name " + shell_quoted(role.name) + host);
     std::string line = "  start " + shell_quoted(name) + host + " " +
                        std::to_string(role.ready_port) + " " +
