@@ -18,12 +18,14 @@ void report_files(FileReport report, Ctx& ctx) {
 void report_file_calls(const std::vector<FileChange>& changes, Ctx& ctx) {
   if (changes.empty()) return;
   FileReport report;
-  report.calls = changes;
-  for (FileChange& call : report.calls) {
-    if (call.kind != FileChangeKind::write && call.kind != FileChangeKind::adopt) continue;
-    call.size = call.data.size();
-    call.data.resize(std::min(call.data.size(), FileReport::kShownBytes));
-    call.data.shrink_to_fit();
+  report.calls.reserve(changes.size());
+  for (const FileChange& call : changes) {
+    if (call.kind == FileChangeKind::write || call.kind == FileChangeKind::adopt) {
+      report.calls.push_back({call.kind, call.mode, call.inode, call.offset, call.data.size(),
+                              call.path, call.data.substr(0, FileReport::kShownBytes), call.time});
+    } else {
+      report.calls.push_back(call);
+    }
   }
   report_files(std::move(report), ctx);
 }
