@@ -45,8 +45,15 @@ std::string describe_file_loss(PageCache::Loss loss, const FileImage& before) {
     }
   }
   if (others > 0) parts.push_back("writes to " + count(others, "more file"));
+  if (!loss.renames.empty()) {
+    const FileChange& first = loss.renames.front();
+    parts.insert(parts.begin(),
+                 "the rename of " + shortened(first.path, 80) + " to " + shortened(first.data, 80));
+    --loss.metadata;
+  }
   if (loss.metadata > 0) {
-    parts.push_back(count(loss.metadata, "change") + " of names, modes or sizes");
+    parts.push_back(count(loss.metadata, loss.renames.empty() ? "change" : "more change") +
+                    " of names, modes or sizes");
   }
   return join(parts, ", ");
 }
@@ -132,12 +139,16 @@ std::vector<FileLoss> compare_files(const FileImage& before, const FileImage& af
 
 std::string describe_loss(PageCache::Loss loss, const FileImage& before, const FileImage& after,
                           EngineRules rules) {
+  std::erase_if(loss.renames, [&](const FileChange& rename) {
+    return rules.has(quirk::syncs_commit_everything) || is_volatile_path(rename.data);
+  });
   if (rules.has(quirk::unnamed_metadata_loss)) return describe_file_loss(std::move(loss), before);
   const FileImage on_disk = without_volatile_files(before);
   std::string effects;
   if (loss.metadata > 0) {
     effects = describe_metadata_loss(on_disk, without_volatile_files(after));
-    if (effects.empty() && !describe_metadata_loss(before, after).empty()) loss.metadata = 0;
+    if (effects.empty() && !describe_metadata_loss(before, after).empty())
+      loss.metadata = loss.renames.size();
   }
   return describe_file_loss(std::move(loss), on_disk) + effects;
 }

@@ -342,8 +342,10 @@ PageCache::Loss PageCache::drop_unsynced() {
 
 PageCache::Loss PageCache::forget_pending() {
   Loss loss;
-  for (const Entry& entry : journal_)
+  for (const Entry& entry : journal_) {
     loss.metadata += entry.change.kind == FileChangeKind::touch ? 0 : 1;
+    if (entry.change.kind == FileChangeKind::rename) loss.renames.push_back(entry.change);
+  }
   for (const auto& [inode, writes] : dirty_) {
     for (const Entry& entry : writes) loss.bytes[inode] += entry.change.data.size();
   }

@@ -34,6 +34,7 @@ class PageCache {
   struct Loss {
     uint64_t metadata = 0;                 // changes of names, modes and sizes
     std::map<uint64_t, uint64_t> bytes{};  // by inode
+    std::vector<FileChange> renames{};     // these are among the `metadata`
   };
 
   PageCache() = default;

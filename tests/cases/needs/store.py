@@ -21,8 +21,11 @@ def sync(path):
 def replace_log(text):
     with open("new", "w") as file:
         file.write(text)
+    if BUG == "folder":
+        sync("new")
     os.rename("new", LOG)
-    sync("data")
+    if BUG != "folder":
+        sync("data")
 
 
 def serve():
@@ -60,7 +63,7 @@ def serve():
                     if RECORD:
                         os.pwrite(log, text.ljust(RECORD // 2).encode() * 2, 0)
                         os.fdatasync(log)
-                    elif BUG == "rename":
+                    elif BUG in ("rename", "folder"):
                         replace_log(text)
                     else:
                         buffered.append(int(request))
