@@ -161,20 +161,52 @@ class MilderFaults {
     std::vector<Value> others = faults_of(search_.best());
     const size_t stops = std::erase_if(others, is_stop_rule);
     if (stops == 0 || (!is_minimal && adopt(with_faults(search_.best(), others)))) return;
-    if (may_stop_cleanly_) {
-      std::optional<Recurrence> clean = recurrence(with_stops_as("terminate", search_.best()));
-      if (clean && !needs_of(clean->tree, clean->trial).faults.contains(NeededFault::forced_stop)) {
-        adopt(std::move(clean));
-        return;
-      }
+    if (stop_cleanly(kEveryStop)) return;
+    adopt(with_stops_as("kill", search_.best()));
+    if (stops > kMostSingleTrials) return;
+    for (size_t i = 0; stops > 1 && i < faults_of(search_.best()).size(); ++i) {
+      if (!stop_cleanly(i)) adopt(with_stops_as("kill", search_.best(), i));
     }
     const Value killed = with_stops_as("kill", search_.best());
-    if (!is_new(killed) || adopt(killed) || (stops == 1 && kill_after_early_response(killed)))
-      return;
-    if (stops == 1 || stops > kMostSingleTrials) return;
-    for (size_t i = 0; i < faults_of(search_.best()).size(); ++i) {
-      adopt(with_stops_as("kill", search_.best(), i));
+    if (!is_new(killed) || (stops == 1 && kill_after_early_response(killed))) return;
+    kill_at_later_call();
+  }
+
+  bool stop_cleanly(size_t place) {
+    const Value tree = with_stops_as("terminate", search_.best(), place);
+    if (!may_stop_cleanly_ || !is_new(tree)) return false;
+    std::optional<Recurrence> clean = recurrence(tree);
+    return clean &&
+           !needs_of(clean->tree, clean->trial).faults.contains(NeededFault::forced_stop) &&
+           adopt(std::move(clean));
+  }
+
+  // A power loss may only have undone the last calls of an update. A kill inside the next update
+  // then leaves the same state. This tries its first long write, and then each of its calls.
+  void kill_at_later_call() {
+    constexpr Duration kLongestWait = milliseconds(500);
+    constexpr uint64_t kMostCalls = 8;
+    const auto is_power_loss = [](const Value& fault) { return fault.find("crash") != nullptr; };
+    std::vector<Value> faults = faults_of(search_.best());
+    if (std::count_if(faults.begin(), faults.end(), is_power_loss) != 1) return;
+    const auto place = std::find_if(faults.begin(), faults.end(), is_power_loss) - faults.begin();
+    const Value killed = with_stops_as("kill", search_.best());
+    const Duration end = time_at(killed, "duration") + kLongestWait;
+    faults = faults_of(killed);
+    for (uint64_t nth = 0; nth < affordable_trials(kMostCalls + 1); ++nth) {
+      Value point = Value::object().with("within", duration_value(kLongestWait));
+      if (nth == 0) point.set("tearable", Value::boolean(true));
+      if (nth == 0) point.set("kept_pages", Value::number(int64_t{1}));
+      point.set("nth", Value::number(std::max<int64_t>(static_cast<int64_t>(nth), 1)));
+      faults.at(place).set("crash_point", std::move(point));
+      if (adopt(with_faults_until(with_faults(killed, faults), end))) return;
     }
+  }
+
+  uint64_t affordable_trials(uint64_t most) const {
+    constexpr uint64_t kFewest = 4, kSearches = 6;
+    return std::clamp<uint64_t>(kProgramWork / kSearches / (search_.trial().work + 1), kFewest,
+                                most);
   }
 
   // A power loss may have hit between a write and its sync, although the server sometimes responds
@@ -213,9 +245,7 @@ class MilderFaults {
   std::optional<Recurrence> with_some_loss_seed(const Value& tree) {
     constexpr std::array<int64_t, 16> kSeeds{1,  3,  4,  5,  9,  10, 11, 15,
                                              16, 17, 21, 22, 23, 27, 28, 29};
-    constexpr uint64_t kFewestSeeds = 4, kSearches = 6;
-    const uint64_t seeds = std::clamp<uint64_t>(
-        kProgramWork / kSearches / (search_.trial().work + 1), kFewestSeeds, kSeeds.size());
+    const uint64_t seeds = affordable_trials(kSeeds.size());
     std::optional<Recurrence> found = recurrence(tree);
     for (uint64_t i = 0; i < seeds && !found; ++i) {
       std::vector<Value> faults = faults_of(tree);

@@ -38,6 +38,10 @@ def serve():
         if BUG != "page" or len(data[:4096].split()) < len(data[4096:].split()):
             sys.exit("the copies differ")  # "page" only expects that pages are written in order
     numbers = sorted({int(word) for word in data.replace(b"\0", b" ").split()})
+    if BUG == "marker":  # the recovery from a kill empties the log
+        if os.path.exists("running"):
+            os.ftruncate(log, 0)
+        os.makedirs("running", exist_ok=True)
     for path in (LOG, "data", "."):
         sync(path)
     buffered = []
@@ -48,7 +52,9 @@ def serve():
             if BUG not in ("unsynced", "early") and (BUG != "two" or len(numbers) < 6):
                 os.fdatasync(log)
 
-    if BUG != "memory":
+    if BUG == "marker":
+        signal.signal(signal.SIGTERM, lambda *_: (os.rmdir("running"), os._exit(0)))
+    elif BUG != "memory":
         signal.signal(signal.SIGTERM, lambda *_: (flush(), os._exit(0)))
     listener = socket.create_server(("", 7000))
     while True:
@@ -65,6 +71,10 @@ def serve():
                         os.fdatasync(log)
                     elif BUG in ("rename", "folder"):
                         replace_log(text)
+                    elif BUG == "rewrite":
+                        os.ftruncate(log, 0)
+                        os.fsync(log)
+                        os.pwrite(log, text.encode(), 0)
                     else:
                         buffered.append(int(request))
                         if BUG not in ("memory", "buffered") and (BUG, request) not in LATE:
