@@ -70,6 +70,7 @@ void FailureStreaks::add(FailureStreak& streak, const check::Operation& op,
   ++streak.failures;
   if (!call.is_answered && op.complete_time - op.invoke_time >= kShortestTimeout.ns)
     ++streak.timeouts;
+  has_timeout_ |= streak.timeouts > 0;
   if (healed_at_ && op.invoke_time >= healed_at_->ns && ++streak.late_failures <= kExampleFailure)
     streak.example = record;
   streak.last = record;

@@ -41,6 +41,7 @@ class FailureStreaks {
   bool has_trouble_since(Time since, Time now) const;  // a failure, or an operation that hangs
   bool has_failed_since(const std::string& server, Time since) const;
   bool has_revived_since(Time since) const { return revived_at_ > since; }
+  bool has_timeout() const { return has_timeout_; }
 
  private:
   void add(FailureStreak& streak, const check::Operation& op, const OpRecord& record);
@@ -54,7 +55,7 @@ class FailureStreaks {
   Time last_event_{}, last_failure_{};
   Time revived_at_{};  // when a long streak last ended
   uint64_t attempts_ = 0;
-  bool has_success_ = false;
+  bool has_success_ = false, has_timeout_ = false;
 };
 
 }  // namespace ordain::cluster

@@ -77,6 +77,7 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
            (due_at_ && streaks_.has_trouble_since(*due_at_, now));
   }
   std::optional<StuckSymptom> symptom(Time now) const override;
+  bool has_seen_timeout() const override { return streaks_.has_timeout(); }
 
  private:
   enum class Gate : uint8_t { not_reached, closed, open };  // before the final reads
@@ -161,7 +162,8 @@ StuckSymptom Recovers::describe(const FailureStreak& streak, Time until) const {
                              " after the faults ended; the last error was " + call.text + server;
   return {{std::string(kName), reason, at.event, at.time, at.client},
           call.is_answered ? streak.function : "no_response",
-          doubt_about_client(streak, until)};
+          doubt_about_client(streak, until),
+          !call.is_answered && streak.timeouts * 2 > streak.failures};
 }
 
 std::optional<StuckSymptom> Recovers::symptom(Time now) const {

@@ -9,11 +9,16 @@
 
 namespace ordain {
 
+// The name of the kill with which --nemesis disk-full ends. A run that has needed it to end a hang
+// is undecided.
+inline constexpr char kRestartWithSpace[] = "restart with free space";
+
 // What still does not work.
 struct StuckSymptom {
   Violation violation{};  // at an early operation that shows it
   std::string signature{};
-  Undecided excuse{};  // a clause, if the history has an explanation other than a bug
+  Undecided excuse{};    // a clause, if the history has an explanation other than a bug
+  bool is_hang = false;  // the operations time out, and get no error from a server
 };
 
 class RecoveryProperty : public Property {
@@ -25,6 +30,7 @@ class RecoveryProperty : public Property {
   // Returns whether the clients wait for the cluster, and are not just slow to exit.
   virtual bool needs_more_time(Time now) const = 0;
   virtual std::optional<StuckSymptom> symptom(Time now) const = 0;
+  virtual bool has_seen_timeout() const = 0;
 };
 
 }  // namespace ordain

@@ -1,5 +1,6 @@
 // The grace period of a cluster, and the verdict on one that does not recover in it.
 #include <algorithm>
+#include <utility>
 
 #include "sim/check/recovery_property.h"
 #include "sim/disk/disk_effect.h"
@@ -10,6 +11,7 @@ namespace {
 
 // Job queues and lease holders notice a dead peer only after some minutes.
 constexpr Duration kClusterGrace = seconds(300);
+constexpr char kHangAfterDiskError[] = "disk hang";  // a signature
 
 Duration cluster_grace(const RunSpec& spec) {
   return spec.liveness.grace > Duration{} ? spec.liveness.grace : kClusterGrace;
@@ -55,17 +57,36 @@ Undecided stuck_because(std::string signature, std::string clause) {
 }
 
 // After these events, a correct server may refuse to work until an operator repairs it.
-Undecided reason_to_stay_down(const World& world, const Report& report) {
+Undecided reason_to_stay_down(const World& world, const Report& report, bool is_hang) {
   const auto& servers = world.groups().servers();
   if (!world.damage_counts().empty() ||
       std::any_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_damaged(id); }))
     return stuck_because("damage", "a fault has damaged files, so the cluster may refuse to work");
+  if (world.fault_counts().contains(kDiskError) && is_hang)
+    return stuck_because(kHangAfterDiskError, "a server may have deadlocked after a disk error");
   if (world.fault_counts().contains(kDiskError))
     return stuck_because("disk", "a disk has reported errors, so the cluster may refuse to work");
   for (const auto& [text, times] : report.known_failures()) {
     if (times > 0) return stuck_because("known", "a known failure has occurred");
   }
   return {};
+}
+
+// A server may refuse writes until it is restarted with free space, but that restart also ends a
+// deadlock. This repeats the run without it.
+Undecided hang_without_restart(RunSpec spec, uint64_t seed) {
+  const auto restart =
+      std::find_if(spec.faults.begin(), spec.faults.end(),
+                   [](const FaultRule& rule) { return rule.name == kRestartWithSpace; });
+  if (restart == spec.faults.end()) return {};
+  restart->name.clear();
+  restart->share_of_runs = {0, 1};  // the other rules keep their positions, and so their choices
+  GroupSpec& group = spec.group();
+  group.properties.resize(group.properties.size() - std::exchange(group.listeners, 0));
+  Undecided cause = run(spec, seed).undecided_cause;
+  if (cause.signature != kHangAfterDiskError) return {};
+  cause.reason = "without the restart that follows the full disk, " + cause.reason;
+  return cause;
 }
 
 }  // namespace
@@ -107,11 +128,15 @@ void Run::reach_cluster_deadline() {
 void Run::judge_recovery() {
   const RecoveryProperty* property = recovery_property(monitor_);
   const bool has_waited = grace_periods_ > 0 || !stuck_excuse_.reason.empty();
-  if (!has_waited || !report().violations().empty() || !result_.undecided.empty()) return;
-  std::optional<StuckSymptom> symptom =
-      property != nullptr ? property->symptom(world_.now()) : std::nullopt;
-  if (!symptom) return;
-  const Undecided by_design = reason_to_stay_down(world_, report());
+  if (property == nullptr || !report().violations().empty() || !result_.undecided.empty()) return;
+  std::optional<StuckSymptom> symptom = has_waited ? property->symptom(world_.now()) : std::nullopt;
+  if (!symptom) {
+    if (!property->has_seen_timeout() || !world_.fault_counts().contains(kDiskError)) return;
+    Undecided hang = hang_without_restart(*cluster_, result_.seed);
+    if (!hang.reason.empty()) result_.set_undecided(std::move(hang));
+    return;
+  }
+  const Undecided by_design = reason_to_stay_down(world_, report(), symptom->is_hang);
   for (Undecided excuse : {stuck_excuse_, by_design, symptom->excuse}) {
     if (excuse.reason.empty()) continue;
     excuse.reason = symptom->violation.reason + "; " + excuse.reason;

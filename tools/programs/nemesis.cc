@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/recovery_property.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/settings.h"
@@ -132,6 +133,7 @@ class NemesisRules {
     add_until(with_room("all", counts_bytes_ ? 1001 : 0), 9, 32, end - 7);
     add_once(stop("kill", "all", tenths(1, 1)), end - 3, end - 2);
     if (counts_bytes_) return;
+    rules_.items.back().set("name", Value::string(kRestartWithSpace));
     add_until(with_room("all", 4096).with("share_of_runs", Value::string("50%")), 5, 32, end - 7);
   }
 

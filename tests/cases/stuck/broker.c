@@ -6,13 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
 enum { kLease = 95, kMostJobs = 100000 };
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static const char* mode;
-static int file, has_restarted, jobs;
+static int file, has_restarted, is_full, jobs;
 static char states[kMostJobs];  // q: queued, t: taken, d: done
 static time_t started, taken_at[kMostJobs];
 
@@ -31,6 +32,11 @@ static int store(int job, char state) {
 
 // Returns a job or a count, -1 for none, or -2 for a refusal.
 static int answer(const char* request) {
+  if (strstr(mode, "_when_full")) {
+    is_full |= mkdir("draft", 0700) != 0;
+    rmdir("draft");
+    if (is_full) return is("hangs_when_full") ? pause() : -2;
+  }
   if (has_restarted && is("slow") && now() - started < kLease) return -2;
   if (request[0] == 's') return has_restarted && is("read_only") ? -2 : store(jobs++, 'q');
   if (request[0] == 'd') return store(atoi(request + 1), 'd');
