@@ -112,6 +112,14 @@ class Resp:
         self._stream.flush()
         return self._receive(is_element=False)
 
+    def wait(self, replicas: int) -> None:
+        """Raises Indeterminate unless this many replicas get the connection's writes in 500 ms."""
+        try:
+            if replicas > 0 and self.call(f"WAIT {replicas} 500") < replicas:
+                raise Indeterminate("too few replicas have acknowledged the write")
+        except Rejected as error:  # it does not undo the writes
+            raise Indeterminate(error) from error
+
     def close(self) -> None:
         self._stream.close()
 

@@ -7,15 +7,15 @@ import sys
 from contextlib import closing
 
 import ordain_client
-from resp import Connection
+from ordain_common import Resp
 
 
 class Redis(ordain_client.Set):
-    def connect(self, server: str) -> Connection:
-        return Connection(server)
+    def connect(self, server: str) -> Resp:
+        return Resp(server)
 
-    def primary(self) -> Connection:
-        return Connection(":".join(self.connection.call("SENTINEL get-master-addr-by-name main")))
+    def primary(self) -> Resp:
+        return Resp(":".join(self.connection.call("SENTINEL get-master-addr-by-name main")))
 
     def add(self, value: int) -> None:
         with closing(self.primary()) as primary:

@@ -1,31 +1,20 @@
 """Places orders, and audits the shop once the faults have ended."""
-import http.client
-import json
-from typing import Any
-
-import resp
 from ordain_client import Indeterminate, Lines, Workload, always, sometimes
+from ordain_common import Resp, http
 
 attempted: set[int] = set()
 confirmed: set[int] = set()
 
 
 class Shopper(Workload):
-    def connect(self, server: str) -> http.client.HTTPConnection:
-        return http.client.HTTPConnection(server, 8000)
-
-    def request(self, method: str, path: str) -> Any:
-        self.connection.request(method, path)
-        return json.load(self.connection.getresponse())
-
     def order(self, number: int) -> None:
         attempted.add(number)
-        self.request("PUT", f"/orders/{number}")
+        http(self.server, f"PUT /orders/{number}")
         confirmed.add(number)
 
     def audit(self) -> None:
-        books = self.request("GET", "/books")
-        if books["outbox"] or resp.Connection("queue1:6379").call("LLEN orders") != "0":
+        books = http(self.server, "GET /books")
+        if books["outbox"] or Resp("queue1:6379").call("LLEN orders") > 0:
             raise Indeterminate("some orders are still in progress")
         orders = set(books["orders"])
         charged = [int(order) for order in Lines("payments1", 7000).call("list").split()]
@@ -46,4 +35,4 @@ class Shopper(Workload):
         self.perform("audit", self.audit, read_only=True)
 
 
-Shopper(["web1"], pause=0.05).run()
+Shopper(["web1:8000"], pause=0.05).run()

@@ -9,8 +9,8 @@ import sys
 import threading
 import time
 
-import resp
-from ordain_client import Rejected
+from ordain_client import Indeterminate, Rejected
+from ordain_common import Resp
 
 BUG = sys.argv[1]
 FIRST_STOCK = 1_000_000
@@ -29,7 +29,7 @@ def column(query: str) -> list[int]:
 
 
 def publish(orders: list[int]) -> None:
-    with contextlib.closing(resp.Connection("queue1:6379")) as queue:
+    with contextlib.closing(Resp("queue1:6379")) as queue:
         queue.call("RPUSH orders " + " ".join(map(str, orders)))
 
 
@@ -56,7 +56,7 @@ def relay_outbox() -> None:
             orders = column("SELECT id FROM orders WHERE in_outbox")
         if not orders:
             continue
-        with contextlib.suppress(OSError, Rejected):
+        with contextlib.suppress(OSError, Indeterminate, Rejected):
             publish(orders)
             with lock, database:
                 database.executemany("UPDATE orders SET in_outbox = 0 WHERE id = ?", zip(orders))

@@ -4,13 +4,13 @@ import socket
 import sys
 import time
 
-import resp
-from ordain_client import Lines, Rejected
+from ordain_client import Indeterminate, Lines, Rejected
+from ordain_common import Resp
 
 BUG = sys.argv[1]
 
 
-def charge_next(queue: resp.Connection, payments: Lines) -> None:
+def charge_next(queue: Resp, payments: Lines) -> None:
     order = queue.call("BLMOVE orders orders LEFT LEFT 1")  # waits for one, and leaves it in place
     if not order:
         return
@@ -25,10 +25,10 @@ def charge_next(queue: resp.Connection, payments: Lines) -> None:
 socket.setdefaulttimeout(2)
 while True:
     try:
-        with (contextlib.closing(resp.Connection("queue1:6379")) as to_queue,
+        with (contextlib.closing(Resp("queue1:6379")) as to_queue,
               contextlib.closing(Lines("payments1", 7000)) as to_payments):
             while True:
                 charge_next(to_queue, to_payments)
-    except (OSError, Rejected) as error:
+    except (OSError, Indeterminate, Rejected) as error:
         print("reconnecting:", error)
         time.sleep(0.2)

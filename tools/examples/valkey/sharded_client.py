@@ -8,7 +8,7 @@ from contextlib import closing
 from typing import Any
 
 import ordain_client
-from resp import Connection
+from ordain_common import Resp
 
 KEYS = "abcdef"  # their slots are spread over the shards
 owners: dict[str, str] = {}
@@ -20,7 +20,7 @@ class Sharded(ordain_client.Set):
         address = owners.pop(key, None) or self.random.choice(self.servers)
         for _ in range(4):
             try:
-                with closing(Connection(address)) as server:
+                with closing(Resp(address)) as server:
                     response = server.call(command)
                     server.wait(replicas)
                 owners[key] = address

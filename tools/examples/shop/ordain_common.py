@@ -1,0 +1,1 @@
+../ordain_common.py
