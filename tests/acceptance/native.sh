@@ -14,8 +14,8 @@ ends_with() {
 reproduces() { ends_with 1 reproduced "$1" && ends_with 0 'not reproduced' "$1" --control; }
 
 for script in tools/examples/*/native_*.sh; do
-  if ! grep -qF "(../${script#tools/})" tools/docs/bugs-found.md; then
-    line "bugs-found.md links to $script" false
+  if ! grep -qF "${script#tools/examples/})" tools/{docs/bugs-found,examples/published-bugs}.md; then
+    line "a list of bugs links to $script" false
   elif grep -q '^make_disk' "$script"; then
     root_line "$script" reproduces "$script"
   else

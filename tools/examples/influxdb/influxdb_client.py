@@ -18,7 +18,9 @@ class Client(ordain_client.Set):
         self.query("CREATE DATABASE test")
 
     def add(self, value: int) -> None:
-        http(self.server, f"POST /write?db=test numbers value={value}i {value}")
+        # Only a record that crosses a block can be cut, and the log is compressed.
+        padding = self.random.randbytes(500).hex()
+        http(self.server, f'POST /write?db=test numbers value={value}i,pad="{padding}" {value}')
 
     def read(self) -> list[int]:
         return [value for _, value in self.query("SELECT value FROM numbers")]
