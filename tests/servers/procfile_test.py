@@ -263,6 +263,36 @@ class Building(Project):
         self.assertEqual(self.log("a"), ["zwei"])
         self.assertEqual(contents(self.project), before)
 
+    def test_only_files_that_the_build_uses_renew_it(self):
+        def outputs():
+            self.run_lines("build: (date +%N; cat src/*; test ! -e flag || echo flag) >out\n"
+                           "a: cat out notes/*; sleep 99")
+            return self.log("a")
+
+        self.write("src/1", "one\n")
+        self.write("notes/1", "removed\n")
+        self.write("notes/2", "old\n")
+        date = outputs()[0]
+        os.remove(self.project / "notes/1")
+        self.write("notes/2", "edited\n")
+        self.write("notes/3", "added\n")
+        self.assertEqual(outputs(), [date, "one", "edited", "added"])
+        self.write("src/2", "two\n")
+        self.assertIn("two", outputs())
+        self.write("flag", "")
+        self.assertIn("flag", outputs())
+        os.remove(self.project / "src/1")
+        self.assertNotIn("one", outputs())
+
+    def test_a_source_that_is_edited_during_the_build_renews_the_next_one(self):
+        self.write("source", "old\n")
+        self.write("make", "#!/bin/sh\nif mkdir ~/once; then echo newer >~/edit; fi\n"
+                           "cp source out\n")
+        os.link(self.project / "source", self.home / "edit")
+        for word in "old", "newer":
+            self.run_lines("build: ./make\na: cat out; sleep 99")
+            self.assertEqual(self.log("a"), [word])
+
     def test_an_edit_that_keeps_the_size_and_the_time_is_noticed(self):
         for word in "one", "ten":
             time.sleep(1)  # the time of a change of status counts in seconds

@@ -8,6 +8,7 @@
 #include <istream>
 #include <ostream>
 #include <set>
+#include <utility>
 
 #include "sim/base/hash.h"
 #include "tools/process/file_hash.h"
@@ -62,14 +63,32 @@ bool is_kernel_path(std::string_view path) {
 
 }  // namespace
 
-BuildInputs::BuildInputs(const std::string& build_folder) : environment_(hash_of_environment()) {
+BuildInputs::BuildInputs(const std::string& build_folder, std::string project)
+    : project_(std::move(project)), environment_(hash_of_environment()) {
   std::error_code ignored;
   build_folder_ = fs::weakly_canonical(build_folder, ignored).string();
 }
 
-// A source is hashed at once, because the user may edit it before the build ends.
 void BuildInputs::add(const std::string& path, FileUse use) {
   if (is_kernel_path(path)) return;
+  record(path, use);
+  if (project_.empty()) return;
+  // Both a link and its target count. A write changes only the copy, which a later build may read.
+  std::error_code ignored;
+  for (const fs::path& each :
+       {fs::path(path).lexically_normal(), fs::weakly_canonical(path, ignored)}) {
+    if (!lies_in(build_folder_, each)) continue;
+    record((project_ / each.lexically_relative(build_folder_)).string(),
+           use == FileUse::lookup ? use : FileUse::read);
+  }
+}
+
+void BuildInputs::note_late_edit(const std::string& source) {
+  if (files_.contains((fs::path(project_) / source).string())) mark_incomplete();
+}
+
+// A source is hashed at once, because the user may edit it before the build ends.
+void BuildInputs::record(const std::string& path, FileUse use) {
   File& file = files_[path];
   if (file.use == FileUse::read || file.use == FileUse::write || use == FileUse::lookup) return;
   std::error_code ignored;
@@ -94,7 +113,6 @@ void BuildInputs::finish() {
 
 bool BuildInputs::are_same_as(const BuildInputs& earlier, bool has_new_results) const {
   if (!is_complete_ || !earlier.is_complete_ || environment_ != earlier.environment_) return false;
-  if (copied_sources_ != earlier.copied_sources_) return false;
   for (const auto& [path, file] : files_) {
     const auto found = earlier.files_.find(path);
     const bool is_new = found == earlier.files_.end();
@@ -112,8 +130,7 @@ bool BuildInputs::are_same_as(const BuildInputs& earlier, bool has_new_results) 
 }
 
 std::ostream& operator<<(std::ostream& out, const BuildInputs& inputs) {
-  out << inputs.is_complete_ << ' ' << inputs.environment_ << ' ' << inputs.copied_sources_ << ' '
-      << inputs.files_.size() << '\n';
+  out << inputs.is_complete_ << ' ' << inputs.environment_ << ' ' << inputs.files_.size() << '\n';
   for (const auto& [path, file] : inputs.files_) {
     out << int(file.use) << ' ' << std::quoted(path) << ' ' << std::quoted(file.state) << '\n';
   }
@@ -122,7 +139,7 @@ std::ostream& operator<<(std::ostream& out, const BuildInputs& inputs) {
 
 std::istream& operator>>(std::istream& in, BuildInputs& inputs) {
   size_t left = 0;
-  in >> inputs.is_complete_ >> inputs.environment_ >> inputs.copied_sources_ >> left;
+  in >> inputs.is_complete_ >> inputs.environment_ >> left;
   int use = 0;
   for (std::string path, state; left > 0 && in >> use >> std::quoted(path) >> std::quoted(state);
        --left) {

@@ -12,13 +12,15 @@ namespace ordain::clusters {
 
 class BuildInputs {
  public:
-  // The files in the build's own folder are no inputs.
-  explicit BuildInputs(const std::string& build_folder);
+  // The files in the build's own folder are no inputs. If that folder has a copy of a `project`,
+  // each path in it stands for the same path in the project.
+  BuildInputs(const std::string& build_folder, std::string project);
 
   // The first read or write decides whether a file is a source or a result.
   void add(const std::string& path, FileUse use);
-  // Takes the hash of the sources that were copied into the build's folder.
-  void set_copied_sources(uint64_t hash) { copied_sources_ = hash; }
+  // Takes a relative path that has changed since it was copied. The build may have seen old
+  // contents.
+  void note_late_edit(const std::string& source);
   void mark_incomplete() { is_complete_ = false; }
   // Must be called after the build, and before the functions below.
   void finish();
@@ -37,8 +39,10 @@ class BuildInputs {
     std::string state{};
   };
 
-  std::string build_folder_;
-  uint64_t environment_ = 0, copied_sources_ = 0;  // hashes
+  void record(const std::string& path, FileUse use);
+
+  std::string build_folder_, project_;
+  uint64_t environment_ = 0;  // a hash
   bool is_complete_ = true;
   std::map<std::string, File> files_;
 };

@@ -98,9 +98,11 @@ uint64_t stamp_of_mirror(const std::string& mirror) {
   return hash_of(files);
 }
 
-void update_mirror(const std::string& source, const std::string& mirror) {
+void update_mirror(const std::string& source, const std::string& mirror,
+                   const std::set<std::string>* only) {
   fs::create_directory(mirror);
   for (const fs::path& name : outdated_paths(source, mirror)) {
+    if (only != nullptr && !only->contains(name.string())) continue;
     fs::remove_all(mirror / name);
     copy_to_mirror(source, source / name, mirror / name);
   }

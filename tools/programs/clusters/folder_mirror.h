@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 
 namespace ordain::clusters {
@@ -14,6 +15,8 @@ bool has_unmirrored_names(const std::string& source, const std::string& mirror);
 uint64_t stamp_of_mirror(const std::string& mirror);
 
 // Copies only the files that have changed. It also completes an update that was interrupted.
-void update_mirror(const std::string& source, const std::string& mirror);
+// With `only`, it leaves all other relative paths as they are.
+void update_mirror(const std::string& source, const std::string& mirror,
+                   const std::set<std::string>* only = nullptr);
 
 }  // namespace ordain::clusters

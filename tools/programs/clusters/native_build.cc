@@ -99,8 +99,7 @@ void run_build(ClusterFile file, const CacheEntry& entry, uint64_t hash,
       "the build failed" + (packages.empty() ? "" : " (it may need the packages " + packages + ")");
   std::fputs(("building the programs of " + file.path + "\n").c_str(), stderr);
   const auto copy_sources = [&] {
-    if (file.has_procfile_rules)
-      inputs.set_copied_sources(update_project_copy(file.folder, entry.folder()));
+    if (file.has_procfile_rules) update_project_copy(file.folder, entry.folder());
   };
   if (last && last->hash == hash) copy_sources();
   if (last && last->hash == hash && last->is_incremental) {
@@ -140,13 +139,21 @@ std::string build_natively(ClusterFile& file) {
   file.cache_leases.push_back(work.lease());
   const uint64_t hash = hash_of_build(file);
   try {
-    BuildCopy earlier{BuildInputs(work.folder())}, made = earlier;
+    BuildCopy earlier{BuildInputs(work.folder(), file.has_procfile_rules ? file.folder : "")},
+        made = earlier;
     const std::optional<BuildState> last = take_build_state(work, earlier);
     if (last && last->hash != hash) {
       CacheEntry(file, place, "clusters/" + name, last->hash).remove_unless_leased();
     }
+    const SourceStamps before = stamps_of_copies(work.folder());
     run_build(file, work, hash, last, made.inputs);
     made.inputs.finish();
+    const SourceStamps copied = stamps_of_copies(work.folder());
+    const std::set<std::string> edited = changed_sources(before, copied);
+    if (file.has_procfile_rules) {
+      for (const std::string& source : changed_sources(copied, stamps_of_sources(file.folder)))
+        made.inputs.note_late_edit(source);
+    }
     const auto use = [&](const CacheEntry& copy, const BuildCopy& record) {
       save_build_copy(work, record);
       file.cache_leases.push_back(copy.lease());
@@ -155,9 +162,14 @@ std::string build_natively(ClusterFile& file) {
     if (last && last->hash == hash && earlier.stamp != 0) {
       const CacheEntry copy(file, place, "clusters/" + name, earlier.slot);
       if (stamp_of_mirror(copy.folder()) == earlier.stamp &&
-          made.inputs.are_same_as(earlier.inputs,
-                                  has_unmirrored_names(work.folder(), copy.folder()))) {
-        return use(copy, earlier);
+          (edited.empty() || !copy.is_leased())) {
+        // The nodes also need the files that the build does not use, such as the client's script.
+        if (!edited.empty()) {
+          update_mirror(work.folder(), copy.folder(), &edited);
+          earlier.stamp = stamp_of_mirror(copy.folder());
+        }
+        const bool has_new_results = has_unmirrored_names(work.folder(), copy.folder());
+        if (made.inputs.are_same_as(earlier.inputs, has_new_results)) return use(copy, earlier);
       }
     }
     // The first copy has the path on which the repros of engines up to 0.9 depend.

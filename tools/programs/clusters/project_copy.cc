@@ -7,7 +7,6 @@
 #include <iomanip>
 #include <map>
 
-#include "sim/base/hash.h"
 #include "sim/base/interrupted.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/clusters/cache_entry.h"
@@ -18,8 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// By relative path, a text that changes with the file. A folder precedes its entries.
-using SourceStamps = std::map<std::string, std::string>;
+constexpr const char* kListOfSources = ".ordain-sources";
 
 // CMake's folder names the original project, into which a build would then write.
 bool is_left_out_of_copy(const fs::path& path) {
@@ -44,6 +42,19 @@ std::string stamp_of_source(const fs::path& path) {
          std::to_string(fs::last_write_time(path).time_since_epoch().count()) + ' ' +
          std::to_string(status.st_ctime);
 }
+
+void copy_source(const fs::path& from, const fs::path& to, const fs::path& project) {
+  const fs::file_status status = fs::symlink_status(from);
+  if (fs::is_directory(status) && fs::is_directory(fs::symlink_status(to))) return;
+  fs::remove_all(to);
+  if (fs::is_symlink(status)) return fs::create_symlink(target_in_copy(from, project), to);
+  if (fs::is_directory(status)) return static_cast<void>(fs::create_directory(to));
+  fs::copy_file(from, to);
+  fs::permissions(to, fs::perms::owner_write, fs::perm_options::add);
+  fs::last_write_time(to, fs::last_write_time(from));
+}
+
+}  // namespace
 
 SourceStamps stamps_of_sources(const fs::path& project) {
   constexpr size_t kMostSources = 500'000;
@@ -70,27 +81,28 @@ SourceStamps stamps_of_sources(const fs::path& project) {
   return out;
 }
 
-void copy_source(const fs::path& from, const fs::path& to, const fs::path& project) {
-  const fs::file_status status = fs::symlink_status(from);
-  if (fs::is_directory(status) && fs::is_directory(fs::symlink_status(to))) return;
-  fs::remove_all(to);
-  if (fs::is_symlink(status)) return fs::create_symlink(target_in_copy(from, project), to);
-  if (fs::is_directory(status)) return static_cast<void>(fs::create_directory(to));
-  fs::copy_file(from, to);
-  fs::permissions(to, fs::perms::owner_write, fs::perm_options::add);
-  fs::last_write_time(to, fs::last_write_time(from));
+SourceStamps stamps_of_copies(const fs::path& copy) {
+  SourceStamps out;
+  std::ifstream in(copy / kListOfSources);
+  for (std::string name, stamp; in >> std::quoted(name) >> std::quoted(stamp);) out[name] = stamp;
+  return out;
 }
 
-}  // namespace
+std::set<std::string> changed_sources(SourceStamps before, const SourceStamps& after) {
+  std::set<std::string> out;
+  for (const auto& [name, stamp] : after) {
+    if (before[name] != stamp) out.insert(name);
+    before.erase(name);
+  }
+  for (const auto& removed : before) out.insert(removed.first);
+  return out;
+}
 
-uint64_t update_project_copy(const std::string& project, const std::string& copy) {
-  const fs::path folder(copy), list = folder / ".ordain-sources";
+void update_project_copy(const std::string& project, const std::string& copy) {
+  const fs::path folder(copy);
   const SourceStamps sources = stamps_of_sources(project);
-  SourceStamps copied;
+  SourceStamps copied = stamps_of_copies(folder);
   std::multimap<fs::file_time_type, fs::path> changed;  // by their originals' times
-  std::ifstream in(list);
-  for (std::string name, stamp; in >> std::quoted(name) >> std::quoted(stamp);)
-    copied[name] = stamp;
   const bool has_results = !copied.empty();
   for (auto old = copied.rbegin(); old != copied.rend(); ++old) {
     // The build may have put a link in place of a folder.
@@ -112,11 +124,10 @@ uint64_t update_project_copy(const std::string& project, const std::string& copy
   // A source that was edited during the last build is older than the results of its earlier copy.
   for (const auto& each : changed)
     fs::last_write_time(each.second, fs::file_time_type::clock::now());
-  std::ofstream out(list);
+  std::ofstream out(folder / kListOfSources);
   for (const auto& [name, stamp] : sources) {
     out << std::quoted(name) << ' ' << std::quoted(stamp) << '\n';
   }
-  return hash_of(sources);
 }
 
 }  // namespace ordain::clusters
