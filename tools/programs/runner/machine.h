@@ -103,6 +103,13 @@ struct QueryLoop {
   bool is_nap_due = false, reads_cpu_time = false;
 };
 
+// A thread's latest reads from one socket, all of which have found the end of its stream.
+struct EndOfStreamLoop {
+  uint64_t socket = 0;
+  int64_t reads = 0;
+  bool is_nap_due = false;
+};
+
 struct Thread {
   Tracee tracee;
   int id = 0, process = 0;
@@ -118,6 +125,7 @@ struct Thread {
   // The address and value of a timeout into which the kernel is about to write real time.
   std::optional<std::pair<uint64_t, timespec>> kept_timeout{};
   QueryLoop loop{};
+  EndOfStreamLoop end_of_stream{};
   int64_t cpu_time = 0;  // virtual
   bool has_spun = false;
   long last_call = processor::kNoCall;  // at which it has stopped

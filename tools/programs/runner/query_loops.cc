@@ -1,6 +1,7 @@
 #include "tools/programs/runner/query_loops.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "tools/programs/runner/timers.h"
 
@@ -8,7 +9,7 @@ namespace ordain::runner {
 namespace {
 
 constexpr size_t kRepeatsPerNap = 100, kMostQueriesInLoop = 256;
-constexpr int64_t kLongestQueryNap = 5 * kMillisecond;
+constexpr int64_t kLongestQueryNap = 5 * kMillisecond, kLongestEndOfStreamNap = 20 * kMillisecond;
 
 }  // namespace
 
@@ -34,7 +35,25 @@ void note_cpu_reading(Call& call) {
   charge_cpu_time(call.machine, call.thread, clock_tick(call.machine));
 }
 
+void note_socket_read(Call& call, uint64_t socket, bool is_end_of_stream) {
+  EndOfStreamLoop& loop = call.thread.end_of_stream;
+  if (!is_end_of_stream || loop.socket != socket) loop = {socket};
+  // A lone thread keeps no other from its work, and the limit on calls reports its loop sooner.
+  if (!is_end_of_stream || call.machine.threads.size() == 1) return;
+  if (call.machine.has(quirk::spinner_keeps_lock)) return;  // those engines had no such naps either
+  loop.is_nap_due = std::cmp_greater(++loop.reads, kRepeatsPerNap);
+}
+
 bool nap_in_query_loop(Machine& machine, Thread& thread) {
+  const auto nap_for = [&](int64_t nap) {
+    charge_cpu_time(machine, thread, nap);
+    thread.wait.deadline = {machine.clock.now + nap};
+    return true;
+  };
+  if (std::exchange(thread.end_of_stream.is_nap_due, false)) {
+    const int64_t naps = thread.end_of_stream.reads - int64_t{kRepeatsPerNap};
+    return nap_for(std::min(naps * vdso::kLead, kLongestEndOfStreamNap));
+  }
   QueryLoop& loop = thread.loop;
   if (!std::exchange(loop.is_nap_due, false)) return false;
   // Nothing can change the answers for a lone thread, so it runs into the limit on calls.
@@ -43,9 +62,7 @@ bool nap_in_query_loop(Machine& machine, Thread& thread) {
     return false;
   const int64_t nap = std::clamp(loop.napped / 32, vdso::kLead, kLongestQueryNap);
   loop.napped += nap;
-  charge_cpu_time(machine, thread, nap);
-  thread.wait.deadline = {machine.clock.now + nap};
-  return true;
+  return nap_for(nap);
 }
 
 }  // namespace ordain::runner

@@ -14,6 +14,7 @@
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/name_server.h"
 #include "tools/programs/runner/network/socket_call.h"
+#include "tools/programs/runner/query_loops.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/transfer.h"
 
@@ -206,6 +207,7 @@ Outcome receive_bytes(const SocketCall& socket) {
       return conclude(socket, POLLIN, flags, done, 0);
     }
     const long received = receive_some(socket, transfer, flags, done);
+    note_socket_read(call, socket.id, received == 0 && transfer.size > 0 && state.is_stream());
     if (received <= 0) return conclude(socket, POLLIN, flags, done, received);
     done += received;
     if (!waits_for_all || done >= transfer.size) return conclude(socket, POLLIN, flags, done, 0);
