@@ -351,7 +351,11 @@ class Jobs(Workload):
 
     def final(self) -> None:
         self.perform("submit", self._submit)  # the system must still take work
-        self.perform("await-jobs", self._await_jobs, read_only=True)
+        # Each operation has its own fingerprint, so a lost job does not hide a stuck worker.
+        newest = self._unfinished[-1]
+        self.perform("await-new-job", lambda: self._await_jobs([newest]), read_only=True)
+        if self._unfinished:
+            self.perform("await-jobs", lambda: self._await_jobs(self._unfinished), read_only=True)
 
     def _submit(self) -> int | str:
         job = self.submit()
@@ -373,8 +377,10 @@ class Jobs(Workload):
         self._unfinished.remove(job)
         return True
 
-    def _await_jobs(self) -> None:
+    def _await_jobs(self, needed: Collection[int | str]) -> None:
+        """Also checks the other jobs, whose results may expire."""
         self._not_found = ""
-        if jobs := [job for job in list(self._unfinished) if not self._check(job)]:
+        jobs = [job for job in list(self._unfinished) if not self._check(job)]
+        if any(job in needed for job in jobs):
             raise Indeterminate(f"{len(jobs)} of {self._submitted} jobs did not finish "
                                 f"({_some(jobs)}){self._not_found}")
