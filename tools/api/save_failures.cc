@@ -89,10 +89,14 @@ class Saver {
   void confirm(const CampaignScenario& scenario, SavedFailure& saved, ScenarioOutcome& tally) {
     const RunSummary& run = saved.failure.first;
     if (is_unfinished(run) || control_.stopped()) return;
+    // How far a program gets before a limit of the runner depends on real time.
+    const bool runs_programs = registry_.find(scenario.scenario.protocol)->runs_programs;
+    if (runs_programs && saved.failure.is_undecided() && run.undecided_by == VerdictRule::limits &&
+        !run.can_shrink_undecided)
+      return;
     const Value found = found_tree(scenario, saved);
     std::string difference = replay(scenario, found, saved);
-    if (run.verified || !run.divergence.empty() || is_lost(run) ||
-        !registry_.find(scenario.scenario.protocol)->runs_programs ||
+    if (run.verified || !run.divergence.empty() || is_lost(run) || !runs_programs ||
         !verified_.emplace(saved.scenario, run.index()).second) {
       return;
     }
