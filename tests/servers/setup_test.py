@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Tests the reports on clusters with a wrong set-up. Usage: setup_test.py ORDAIN"""
 import json
+import os
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 # Its argument is a statement that it executes for each request, before it responds.
@@ -97,7 +99,7 @@ class SetUp(unittest.TestCase):
         self.assertEqual(result["setup"][0]["first_exception"], "java.io.IOException: full")
 
     def test_a_harmless_exception_hides_no_other(self):
-        stack = "Traceback (most recent call last):\\n  File x\\n12:00:01 a new connection\\n"
+        stack = "Traceback (most recent call last):\\n  File x\\n12:00:01 new\\nself.run()\\n"
         log = f"{stack}OSError: a\\n{stack}OSError: b\\n{stack}NameError: c"
         text, result = self.report(4, {"db": server(f"print('{log}', file=sys.stderr); 1 / 0")})
         self.assertEqual(result["setup"][0]["first_exception"], "OSError: a")
@@ -115,6 +117,40 @@ class SetUp(unittest.TestCase):
     def test_a_missing_module_gets_the_name_of_the_folder(self):
         role = {"ports": {"api": 7000}, "command": ["/usr/bin/python3", "-Sm", "server"]}
         self.assertRegex(self.report(1, {"db": role})[0], "did not start.*{{dir}}")
+
+    def test_a_crash_of_a_client_is_no_failed_start(self):
+        for flags in ((), ("--runs", "2")):
+            text, _ = self.report(1, {"db": server()}, *flags,
+                                  clients={"count": 1, "command": ["false"]})
+            self.assertIn("The servers have started, but the client c1 has failed", text)
+            self.assertNotIn("did not start", text)
+
+    def test_errors_are_grouped_by_server(self):
+        client = "n=0" + CLIENT.replace("db1", "db$((++n % 3 + 1))").replace(
+            "no response", "code '$((n % 3 > 0))'")
+        text, result = self.report(4, {"db": server("1 / 0", count=3)},
+                                   clients={"count": 1, "command": ["bash", "-c", client]})
+        self.assertIn("errors db1: submit: code 0 db2, db3: submit: code 1", text)
+        self.assertEqual(result["setup"][0]["client_errors"], ["submit: code 0"])
+
+    def test_a_thread_that_keeps_reading_a_closed_connection_does_not_stop_the_run(self):
+        self.report(0, {"db": server(
+            "import _thread\n"
+            "def read(own):\n while True: own.recv(9)\n"
+            "_thread.start_new_thread(read, (connection.dup(),))")},
+            "--set", "/limits/events=2500")
+
+    def test_a_stall_in_python_has_its_line(self):
+        role = server("import os, time; start = time.time(); os.getcwd()\n"
+                      "time.time() < start + 0.1 or sys.exit(5)")
+        stall = {"at": "700ms", "stall": {"target": "db1", "call": "getcwd"}, "for": "200ms"}
+        with tempfile.TemporaryDirectory() as folder:
+            spy = Path(folder, "py-spy")  # it serves only if the real one is not installed
+            spy.write_text("#!/bin/sh\necho 'Thread 1 (idle)\n    <module> (server.py:8)'\n")
+            spy.chmod(0o755)
+            with mock.patch.dict(os.environ, PATH=f"{os.environ['PATH']}:{folder}"):
+                text, _ = self.report(1, {"db": role}, "--set", f"/faults=[{json.dumps(stall)}]")
+        self.assertRegex(text, r"in Python step \d+ stalls db1 in .*<module> at server.py:8")
 
     def test_a_crash_after_a_success_is_no_failed_start(self):
         crash = "n = globals().get('n', 0) + 1; n < 3 or sys.exit(5)"

@@ -69,9 +69,11 @@ std::string violated_rows(const Violation& found, const std::string& where,
 }
 
 std::string last_state_lines(const api::SavedFailure& saved, const Palette& palette) {
-  std::string out;
+  std::string out, last_label;
   for (const api::NodeExcerpt& each : saved.last_states) {
-    out += labelled(palette, out.empty() ? "at the end" : "", each.title);
+    const std::string label = each.kind == "stall" ? "in Python" : "at the end";
+    out += labelled(palette, label == last_label ? "" : label, each.title);
+    last_label = label;
     for (const std::string& line : each.lines) {
       out += hanging(palette, std::string(kLabel + 2, ' '), line, kLabel + 4);
     }

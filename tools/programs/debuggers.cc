@@ -6,6 +6,7 @@
 #include <fstream>
 #include <set>
 #include <sstream>
+#include <stdexcept>
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
@@ -60,12 +61,13 @@ Frames delve_frames(std::istream& output, const ReleasedProcess& /*process*/) {
 // ids, so the first thread is the default.
 Frames py_spy_frames(std::istream& output, const ReleasedProcess& process) {
   Frames out;
-  bool is_wanted = false;
+  bool is_wanted = false, is_named = false;
   for (std::string line; std::getline(output, line);) {
     if (line.starts_with("Thread ")) {
-      is_wanted = out.empty() || line.find("+gil)") != line.npos ||
-                  line.starts_with("Thread " + std::to_string(process.virtual_thread) + " ") ||
-                  line.starts_with("Thread " + std::to_string(process.thread) + " ");
+      if (is_named) break;
+      is_named = line.starts_with("Thread " + std::to_string(process.virtual_thread) + " ") ||
+                 line.starts_with("Thread " + std::to_string(process.thread) + " ");
+      is_wanted = is_named || out.empty() || line.find("+gil)") != line.npos;
       if (is_wanted) out.clear();
     }
     const size_t place = line.find(" (");
@@ -210,18 +212,22 @@ std::string session_command(const std::string& typed, const ReleasedProcess& pro
   return typed + " " + std::to_string(process.id);
 }
 
-std::optional<NodeStack> read_stack(const runner::Stop& stop) {
+Frames frames_of_last_thread(const Debugger& debugger, const ReleasedProcess& process) {
+  if (!is_installed(&debugger)) return {};
   const TemporaryFolder folder("stack");
+  std::istringstream output(run_unattended(
+      debugger.name + arguments_for(debugger.stack, process, folder), folder.path()));
+  return debugger.read_frames(output, process);
+}
+
+std::optional<NodeStack> read_stack(const runner::Stop& stop) {
   const ReleasedProcess process = stop.release();
   std::vector<const Debugger*> candidates{debugger_for(process)};
   // The interpreter's own frames may explain a signal, but not a loop in Python code.
   const bool is_python_loop = candidates[0] == &kPySpy && stop.kind == runner::Stop::Kind::limit;
   if (candidates[0] != &kGdb && !is_python_loop) candidates.push_back(&kGdb);
   for (const Debugger* debugger : candidates) {
-    if (!is_installed(debugger)) continue;
-    std::istringstream output(run_unattended(
-        debugger->name + arguments_for(debugger->stack, process, folder), folder.path()));
-    Frames frames = debugger->read_frames(output, process);
+    Frames frames = frames_of_last_thread(*debugger, process);
     if (frames.size() > kMostFrames) {
       frames.resize(kMostFrames);
       frames.emplace_back("...");
@@ -261,8 +267,11 @@ std::vector<Frames> stacks_of_all_threads(const runner::Stop& stop) {
   const TemporaryFolder folder("stack");
   const ReleasedProcess process = stop.release();
   const Debugger* debugger = debugger_for(process);
-  if (is_listed(program_name(process), {"sh", "dash", "bash"}) || !is_installed(debugger))
-    return {};
+  if (is_listed(program_name(process), {"sh", "dash", "bash"})) return {};
+  if (!is_installed(debugger)) {
+    throw std::runtime_error(std::string(debugger->name) + " is not installed; run `" +
+                             debugger->installation + "`");
+  }
   std::istringstream output(run_unattended(
       debugger->name + arguments_for(debugger->all_stacks, process, folder), folder.path()));
   std::vector<std::string> threads;
@@ -274,10 +283,17 @@ std::vector<Frames> stacks_of_all_threads(const runner::Stop& stop) {
   for (const std::string& text : threads) {
     std::istringstream lines(text);
     Frames frames = without_runtime(debugger->read_frames(lines, process));
+    std::erase_if(frames, [](const std::string& frame) { return frame.starts_with("??"); });
     if (!frames.empty()) out.push_back(std::move(frames));
   }
   return out;
 }
+
+Frames python_stack(const ReleasedProcess& process) {
+  return debugger_for(process) == &kPySpy ? frames_of_last_thread(kPySpy, process) : Frames{};
+}
+
+bool has_python_debugger() { return is_installed(&kPySpy); }
 
 bool has_any_debugger() {
   return std::any_of(std::begin(kDebuggers), std::end(kDebuggers), is_installed);

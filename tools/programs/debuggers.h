@@ -11,6 +11,7 @@
 namespace ordain::programs {
 
 bool has_any_debugger();
+bool has_python_debugger();
 
 // Throws InputError if the program of --debugger is missing or, for "", if no debugger is
 // installed.
@@ -28,8 +29,11 @@ struct NodeStack {
 };
 
 // Releases the process, and returns the frames of each thread, from the call in which it waits.
-// Returns nothing for a shell, or if the debugger for the process's language is not installed.
+// Returns nothing for a shell. Throws if the debugger for the process's language is not installed.
 std::vector<std::vector<std::string>> stacks_of_all_threads(const runner::Stop& stop);
+
+// Returns the frames of the thread that ran last, or nothing if the process is not Python.
+std::vector<std::string> python_stack(const runner::ReleasedProcess& process);
 
 // Calls `run`, and returns the stack of its first program that a signal or a limit ends. Returns
 // nothing if there is no such program, or if no installed debugger can read the stack.

@@ -11,6 +11,7 @@
 #include "tools/programs/crash_evidence.h"
 #include "tools/programs/last_states.h"
 #include "tools/programs/node_logs.h"
+#include "tools/programs/stalled_scripts.h"
 #include "tools/programs/store_files.h"
 #include "tools/report/pages/failure_page.h"
 
@@ -68,7 +69,9 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
   if (saved.repro.empty() || is_lost(saved.failure.first)) return stack;
   try {
     PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));
-    saved.last_states = last_states(prepared, saved, options.control);
+    saved.last_states = stalled_scripts(prepared, saved.steps);
+    for (api::NodeExcerpt& each : last_states(prepared, saved, options.control))
+      saved.last_states.push_back(std::move(each));
     if (options.seeks_stack && saved.failure.violation.property == "no_crash" &&
         has_any_debugger()) {
       prepared.spec.group().build = prepared.spec.group().build_cold;

@@ -4,6 +4,7 @@
 #include <deque>
 #include <exception>
 #include <map>
+#include <set>
 
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
@@ -13,6 +14,7 @@
 #include "sim/run/signature.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/debuggers.h"
+#include "tools/programs/server_errors.h"
 
 namespace ordain::programs {
 namespace {
@@ -101,6 +103,7 @@ std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::Saved
 
   std::map<std::string, std::vector<std::vector<std::string>>> stacks;
   std::map<std::string, size_t> processes;
+  std::set<std::string> troubles;
   bool has_ended = false;
   runner::Inspection inspection([&](const runner::Stop& stop) {
     if (!has_ended || !logs.contains(stop.node) || control.stopped()) return;
@@ -110,11 +113,14 @@ std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::Saved
     } catch (const Interrupted&) {
       has_ended = false;  // a destructor calls this listener
     } catch (const std::exception& error) {
+      if (!troubles.insert(error.what()).second) return;
       report_warning("the stacks of " + stop.node + " cannot be read: " + error.what());
     }
   });
+  ServerErrors errors;
   RunWatch watch{.stop = control.stop};
   watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+    if (event.kind == EventKind::operation) errors.take(event.op);
     if (event.kind != EventKind::log) return;
     const auto log = logs.find(nodes.name(event.node));
     const auto& line = event.payload.as<LogLine>();
@@ -128,6 +134,8 @@ std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::Saved
 
   std::vector<api::NodeExcerpt> out;
   for (const auto& [node, log] : logs) {
+    if (std::vector<std::string> texts = errors.texts(node); !texts.empty())
+      out.push_back({node, "errors", "the last requests to " + node + " failed", std::move(texts)});
     for (auto& group : group_threads(node, stacks[node])) out.push_back(std::move(group));
     out.push_back(log.excerpt(node));
   }

@@ -10,8 +10,8 @@
 namespace ordain::programs {
 
 // Repeats the run with new processes, if its failure is a cluster that has stopped working. Returns
-// the stacks of each server's threads, and its last and most frequent log lines. Throws
-// Interrupted.
+// each server's last errors, the stacks of its threads, and its last and most frequent log lines.
+// Throws Interrupted.
 std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::SavedFailure& saved,
                                           const api::Control& control);
 

@@ -33,15 +33,17 @@ struct NodeSetup {
   bool isolated = false;  // it is one of several servers, and exchanged no data with the others
   std::string first_exception{};
   std::vector<std::string> other_exceptions{};
+  std::vector<std::string> client_errors{};  // of the operations that ended at this server
 };
 BOOST_DESCRIBE_STRUCT(NodeSetup, (),
                       (node, is_server, listening, refused, unresolved, isolated, first_exception,
-                       other_exceptions))
+                       other_exceptions, client_errors))
 
 struct SetupFindings {
   std::vector<NodeSetup> nodes{};  // that have run a program
   bool has_procfile_rules = false;
   bool has_early_exit = false;  // of a program, before any operation had succeeded
+  std::string failed_client{};  // that has crashed or printed a wrong line
 };
 
 }  // namespace ordain::programs

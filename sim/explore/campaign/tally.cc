@@ -33,8 +33,10 @@ bool has_uncounted_faults(const Scenario& scenario) {
          swarm.drift_ppm || !scenario.overrides.empty();
 }
 
-// An assertion or an invariant of the user can find a real bug before the first operation.
-bool may_prevent_start(const DistinctFailure& failure) {
+// An assertion or an invariant of the user can find a real bug before the first operation. The
+// clients run only once the cluster has started.
+bool may_prevent_start(const DistinctFailure& failure, const std::vector<NodeId>& clients) {
+  if (std::count(clients.begin(), clients.end(), failure.violation.node) > 0) return false;
   const std::string& property = failure.violation.property;
   return !failure.expected && failure.first.evidence.runs > 0 && !had_faults(failure.first) &&
          (property == "no_crash" || property == "becomes_ready" || property == "well_formed" ||
@@ -73,6 +75,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       input_{scenario.nodes.subject(), scenario.rules()},
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
+  if (input_.subject == TestSubject::cluster) cluster_clients_ = scenario.nodes.clients();
   input_.is_search = kind == Kind::search;
   input_.is_single_run = kind == Kind::single || kind == Kind::shrunk;
   for (const ScenarioGroup& group : scenario.groups) {
@@ -183,7 +186,8 @@ ScenarioOutcome Tally::finish() {
       failure.expected |= expect_.tolerates(failure.violation.property);
   }
   if (input_.subject == TestSubject::cluster && outcome_.evidence.ok == 0) {
-    for (auto& failure : failures) failure.prevents_start = may_prevent_start(failure);
+    for (auto& failure : failures)
+      failure.prevents_start = may_prevent_start(failure, cluster_clients_);
   }
   const bool wants_violation = expect_.verdict == Verdict::violation;
   const bool found_none =

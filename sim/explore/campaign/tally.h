@@ -33,6 +33,7 @@ class Tally {
   Expectation expect_;
   std::vector<std::string> reach_;
   bool draws_settings_;
+  std::vector<NodeId> cluster_clients_;
   ScenarioOutcome outcome_;
 };
 

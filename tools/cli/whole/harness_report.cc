@@ -166,7 +166,13 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
     const bool is_stored = !results.empty() && stack.seed == test.run.result.seed;
     out += stack_lines(stack, is_stored ? replay : "", palette) + "\n";
   }
-  return out;
+  const bool is_at_limit = test.run.result.undecided_cause.kind == UndecidedKind::size_limit &&
+                           test.run.names.groups().is_cluster_file();
+  if (!out.empty() || !is_at_limit || programs::has_python_debugger()) return out;
+  return labelled(palette, "stack",
+                  "to see where the program was, install py-spy for Python, or gdb for other "
+                  "languages") +
+         "\n";
 }
 
 std::string untried_line(const std::vector<std::string>& faults, const Palette& palette) {

@@ -86,7 +86,7 @@ std::string setup_hint(const programs::SetupFindings& setup) {
 }  // namespace
 
 std::string setup_section(const programs::SetupFindings& setup, const Palette& palette) {
-  SetupRows listening, refused, unresolved, isolated, exceptions;
+  SetupRows listening, refused, unresolved, isolated, errors, exceptions;
   for (const NodeSetup& node : setup.nodes) {
     if (node.is_server || !node.listening.empty())
       listening.add(node.node, ": " + listening_ports_text(node));
@@ -95,14 +95,19 @@ std::string setup_section(const programs::SetupFindings& setup, const Palette& p
     for (const std::string& name : node.unresolved)
       unresolved.add(node.node, ": no host has the name " + to_json(shortened(name, 60)));
     if (node.isolated) isolated.add(node.node, ": no data to or from another server");
+    for (const std::string& text : node.client_errors) errors.add(node.node, ": " + text);
     if (!node.first_exception.empty()) exceptions.add(node.node, ": " + node.first_exception);
     for (const std::string& text : node.other_exceptions) exceptions.add(node.node, ": " + text);
   }
-  const std::string hint = setup_hint(setup);
+  std::string hint = setup_hint(setup);
+  if (!setup.failed_client.empty()) {
+    hint = "The servers have started, but the client " + setup.failed_client +
+           " has failed. Check its command and its code first." + (hint.empty() ? "" : " " + hint);
+  }
   return palette.paint(Colour::bold, "Check the set-up:") + "\n" +
          listening.text("listening", palette) + refused.text("refused", palette) +
          unresolved.text("unresolved", palette) + isolated.text("isolated", palette) +
-         exceptions.text("exception", palette) +
+         errors.text("errors", palette) + exceptions.text("exception", palette) +
          (hint.empty() ? "" : labelled(palette, "hint", hint));
 }
 

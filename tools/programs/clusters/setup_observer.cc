@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "protocols/cluster/layout.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
@@ -46,7 +47,7 @@ std::string exception_type(const std::string& text) { return text.substr(0, text
 bool is_qualified_name(const std::string& text) {
   const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   return !text.empty() && (is_letter(text.front()) || text.front() == '_') &&
-         text.find_first_of(" :") == text.npos;
+         text.find_first_of(" :()^~") == text.npos;
 }
 
 }  // namespace
@@ -92,6 +93,7 @@ std::vector<std::string> LoggedExceptions::texts() const {
 void SetupObserver::take(const TraceEvent& event, const Names& names) {
   if (!names.groups().is_cluster_file()) return;
   has_fault_ = has_fault_ || (event.note != nullptr && !event.note->is_exit);
+  if (event.kind == EventKind::operation) errors_.take(event.op);
   if (event.kind == EventKind::operation && event.op.phase == OpPhase::ok) {
     has_success_ = has_success_ || !check::named_call(event.op)->is_final;
   } else if (event.kind == EventKind::log && !(has_fault_ && has_success_)) {
@@ -123,6 +125,7 @@ SetupFindings SetupObserver::finish(const api::RunOutcome& run,
   }
   for (auto& [node, setup] : nodes) {
     setup.isolated = setup.is_server && servers.size() > 1 && !with_peers.contains(node);
+    setup.client_errors = errors_.texts(setup.node);
     if (exceptions_.contains(node)) setup.other_exceptions = exceptions_.at(node).texts();
     if (std::vector<std::string>& all = setup.other_exceptions; !all.empty()) {
       setup.first_exception = all.front();
@@ -130,8 +133,13 @@ SetupFindings SetupObserver::finish(const api::RunOutcome& run,
     }
     out.nodes.push_back(std::move(setup));
   }
-  out.has_early_exit =
-      !has_success_ && run.violation() != nullptr && run.violation()->property == "no_crash";
+  const Violation* violation = run.violation();
+  if (violation == nullptr) return out;
+  out.has_early_exit = !has_success_ && violation->property == "no_crash";
+  const std::vector<NodeId> clients = run.names.groups().clients();
+  if (is_listed(violation->property, {"no_crash", "well_formed"}) &&
+      std::count(clients.begin(), clients.end(), violation->node) > 0)
+    out.failed_client = run.names.node(violation->node);
   return out;
 }
 

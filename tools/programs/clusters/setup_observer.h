@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "tools/programs/server_errors.h"
 #include "tools/programs/setup_findings.h"
 
 namespace ordain::programs {
@@ -40,6 +41,7 @@ class SetupObserver {
  private:
   std::map<NodeId, LoggedExceptions> exceptions_;
   std::set<std::pair<NodeId, NodeId>> data_links_;
+  ServerErrors errors_;
   bool has_success_ = false;  // before the final reads
   bool has_fault_ = false;
 };

@@ -168,7 +168,8 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
   if (!software.empty()) page.notes.push_back("Programs: " + software);
   page.stacks = std::move(stacks);
   for (const api::NodeExcerpt& each : saved.last_states) {
-    page.stacks.push_back({each.node, each.lines, "At the end, " + each.title});
+    const char* start = each.kind == "stall" ? "In Python, " : "At the end, ";
+    page.stacks.push_back({each.node, each.lines, start + each.title});
   }
   if (!saved.evidence.empty()) {
     const std::string folder = std::filesystem::path(saved.evidence).filename();

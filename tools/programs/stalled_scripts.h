@@ -1,0 +1,16 @@
+// Finds the Python lines at which threads stall, because a step names only the interpreter's code.
+#pragma once
+
+#include <ordain/fuzz.h>
+
+#include <vector>
+
+#include "sim/scenario/prepared_run.h"
+
+namespace ordain::programs {
+
+// Repeats the shrunk run up to each of its last few stalls, and returns the Python stacks there.
+// Returns nothing if py-spy is not installed. Throws Interrupted.
+std::vector<api::NodeExcerpt> stalled_scripts(PreparedRun prepared, const NumberedSteps& steps);
+
+}  // namespace ordain::programs
