@@ -109,11 +109,15 @@ fills("username<,raft>\nann<,>\nbob<,6.00>\ncy<,6.00>\ndi<,>\n", [
     row("", "", 6, f"hw-{name}") for name in ("bob", "cy", "mary-ann", "ann_di")], review=[
     'hw-mary-ann may belong to "ann", or to a longer login; rename it',
     "hw-ann_di may belong to ann or di; rename it"])
+fills("username<,raft>\nann<,6.00>\nbob<,6.00>\ncy<,>\ndi<,6.00>\n",
+      [row("", "", 6, f"hw_{name}") for name in ("ann", "bob", "zed_with_cy", "late_di")],
+      review=['hw_zed_with_cy may belong to "cy", or to "zed"; rename it'])
 
 # The teacher's spreadsheet has sorted the rows, and changed the separator and the numbers.
 Path("earlier-computed").write_text("id,raft\n007,6.00\nb,3.00\nc,\n")
-Path("earlier-filled").write_text('id;raft;Why\nc;2;\nb;3;\n7;5;"late\nagain"\n')
+Path("earlier-filled").write_text('id;raft;Why\nc;2;\nb;3;\n7;5;"late\nagain"\nd;1;\n')
 fills('id,raft<,Why>\n007,<5,"late\nagain">\nb,<4.00,>\nc,1<,>\n',
       [row("", "", 6, "007"), row("", "", 4, "b")], review=[
           '007 keeps "5" in the gradebook, but scored 6.00',
-          'c has "1" in the export, but you typed "2"'])
+          'c has "1" in the export, but you typed "2"',
+          'the export has no student d, for whom you typed "1"'])

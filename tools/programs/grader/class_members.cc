@@ -65,7 +65,12 @@ class MemberList {
     for (auto& [name, group] : named) add_named(std::move(group), has_several);
     for (const auto& [name, group] : groups_by_receipt(owned[""])) merge(group);
     owned.erase("");
-    for (const auto& [owners, group] : owned) merge(group);
+    for (const auto& [owners, group] : owned) {
+      const std::map<std::string, EntryGroup> attempts = groups_by_receipt(group);
+      merge(group);
+      if (placed_.contains(group.front())) continue;
+      for (const auto& [name, attempt] : attempts) merge(attempt);
+    }
     for (const ClassEntry& entry : entries) {
       if (placed_.contains(&entry)) continue;
       add({&entry}, uses_[entry.stem()] == 1 ? entry.stem() : entry.name()).parts = {{entry.path}};

@@ -273,7 +273,7 @@ class ClassGrader {
     each.time_limit =
         each.time_limit.value_or(std::min(kSubmissionTime * lab_.budget_factor, kWorkerTime));
     Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
-    hold_unearned_zero(lab_, submission, marks);
+    hold_doubtful_losses(lab_, submission, marks);
     write_own_file("--out", folder / kMarksFile, options_.marks_json(marks));
     write_feedback_text(folder / kFeedbackFile, options_.feedback_text(marks));
     row.set_marks(marks);

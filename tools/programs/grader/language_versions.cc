@@ -29,15 +29,19 @@ const std::vector<NewerFeatures>& newer_features() {
        "3.12",
        {"SyntaxError: f-string", "[!a-z][fF]\"*{*\"*}", "[!a-z][fF]'*{*'*}", "[!a-z][fF][\"']*{\n",
         "  type [A-Za-z_]*=", " def \\[", " class \\["},
-       {"batched", "override", "sumprod", "binomialvariate", "is_integer", "TypeAliasType"}},
+       {"batched", "override", "sumprod", "binomialvariate", "is_integer", "TypeAliasType",
+        "Buffer", "walk"}},
       {"python",
        "3.13",
-       {"'copy' has no attribute 'replace'", "'replace' from 'copy'"},
-       {"ReadOnly", "TypeIs", "deprecated", "fma", "ShutDown"}},
+       {"'copy' has no attribute 'replace'", "'replace' from 'copy'", "replace() takes no keyword",
+        "Queue' object has no attribute 'shutdown'"},
+       {"ReadOnly", "TypeIs", "deprecated", "fma", "ShutDown", "PatternError",
+        "process_cpu_count"}},
       {"python",
        "3.14",
-       {"exception types must be parenthesized", "[ (=]t[\"']*{"},
-       {"heapify_max", "heappush_max", "heappop_max", "uuid7", "Placeholder", "annotationlib"}},
+       {"exception types must be parenthesized", "[ (=]t[\"']*{", "map() takes no keyword"},
+       {"heapify_max", "heappush_max", "heappop_max", "uuid7", "Placeholder", "annotationlib",
+        "heapreplace_max", "heappushpop_max", "uuid6", "uuid8", "compression"}},
       {"go",
        "1.21",
        {"undefined: min\n", "undefined: max\n", "undefined: clear\n", "package slices is not",
@@ -45,7 +49,10 @@ const std::vector<NewerFeatures>& newer_features() {
        {}},
       {"go", "1.22", {"cannot range over *int*)", "package math/rand/v2 is not"}, {}},
       {"go", "1.23", {"cannot range over *func(", "package iter is not"}, {}},
-      {"go", "", {"requires go1.", "undefined: [a-z]*.[A-Z]"}, {}},
+      {"go",
+       "",
+       {"requires go1.", "undefined: [a-z]*.[A-Z]", "(type *.[A-Z]* has no field or method [A-Z]"},
+       {}},
       {"cpp", "", {"-std=c++2", "from C++2", "no member named 'contains'"}, {}}};
   return all;
 }
@@ -61,6 +68,12 @@ std::string without_defined_name(std::string line) {
   return line;
 }
 
+// Ends the line at a brace that stays open, as in an f-string whose field has several lines.
+std::string up_to_open_brace(const std::string& line) {
+  const size_t at = line.find_last_of("{}");
+  return at != line.npos && line[at] == '{' ? line.substr(0, at + 1) : line;
+}
+
 // A crash's traceback quotes valid source, so only its lines with an error count.
 bool shows_features(const NewerFeatures& features, const std::string& error, bool is_of_build) {
   std::vector<std::string> patterns = features.errors;
@@ -72,6 +85,7 @@ bool shows_features(const NewerFeatures& features, const std::string& error, boo
   std::istringstream lines(error);
   for (std::string line; std::getline(lines, line);) {
     if (!is_of_build && line.find("Error: ") == line.npos) continue;
+    if (is_of_build && features.language == "python") line = up_to_open_brace(line);
     line = without_defined_name(line) + "\n";
     for (const std::string& pattern : patterns) {
       if (fnmatch(("*" + pattern + "*").c_str(), line.c_str(), 0) == 0) return true;

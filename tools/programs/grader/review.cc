@@ -68,14 +68,15 @@ void explain_losses(const Lab& lab, const Submission& submission, const Workspac
   }
 }
 
-void hold_unearned_zero(const Lab& lab, const Submission& submission, Marks& marks) {
+void hold_doubtful_losses(const Lab& lab, const Submission& submission, Marks& marks) {
   std::vector<GradedTest*> failed;
   for (GradedTest& graded : marks.tests) {
     if (graded.test->runs_program() != lab.runs_program()) continue;
-    if (graded.finding.score > 0) return;
+    if (graded.finding.score > 0 && !submission.may_have_later_version) return;
     if (graded.finding.status == TestStatus::failed) failed.push_back(&graded);
   }
   if (failed.empty()) return;
+  if (submission.may_have_later_version) return withhold_scores(failed, submission.doubt, marks);
   for (const std::string& why : {submission.doubt, start_failure(failed)}) {
     if (!why.empty()) withhold_scores(failed, why, marks);
   }

@@ -12,7 +12,8 @@ void explain_losses(const Lab& lab, const Submission& submission, const Workspac
                     Marks& marks);
 
 // For a class, whose teacher does not read each feedback: turns a 0 into "not graded" if the
-// program never started, or if the graded files may not be the student's work.
-void hold_unearned_zero(const Lab& lab, const Submission& submission, Marks& marks);
+// program never started, or if the graded files may not be the student's work. Does the same
+// with any failed test if the student may have handed in a later version.
+void hold_doubtful_losses(const Lab& lab, const Submission& submission, Marks& marks);
 
 }  // namespace ordain::grader

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <filesystem>
 #include <set>
+#include <sstream>
 
 #include "sim/base/strings.h"
 #include "sim/base/utf8.h"
@@ -45,6 +46,27 @@ bool is_copy_of(const std::string& path, const std::string& name) {
   const std::string stem = lowercase_stem(path), wanted = lowercase_stem(name);
   return std::filesystem::path(path).extension() == std::filesystem::path(name).extension() &&
          stem.starts_with(wanted) && stem.find_first_of(" (", wanted.size()) == wanted.size();
+}
+
+// Tells another version of a program from a module or a test, whatever its name.
+bool has_most_lines_of(const std::string& text, const std::string& program) {
+  const auto distinct_lines = [](const std::string& source) {
+    std::set<std::string> out;
+    std::istringstream lines(source);
+    for (std::string line; std::getline(lines >> std::ws, line);) out.insert(line);
+    return out;
+  };
+  const std::set<std::string> found = distinct_lines(text), wanted = distinct_lines(program);
+  return 2 * std::ranges::count_if(wanted, [&](const auto& line) { return found.contains(line); }) >
+         std::ssize(wanted);
+}
+
+// Recognises "old/raft.py" and "raft_backup2.py", but not "arnold/raft.py".
+bool is_named_as_old(const std::string& path) {
+  std::string parts = "/" + lower_case(path) + "/";
+  std::ranges::replace_if(
+      parts, [](char c) { return c < 'a' || c > 'z'; }, '/');
+  return parts.find("/old/") != parts.npos || parts.find("/backup/") != parts.npos;
 }
 
 // Returns the lab for which a folder is meant, by its lab.json or else by its name, or "".
@@ -133,6 +155,14 @@ class Arranger {
     if (out_.doubt.empty()) out_.doubt = single_line(note);
   }
 
+  void note_other_version(const std::string& graded, const std::string& other, bool is_candidate) {
+    if (is_candidate && !is_named_as_old(other)) {
+      out_.may_have_later_version = true;
+      out_.doubt.clear();
+    }
+    note_doubt(graded + " was graded, and not " + other);
+  }
+
   void note_unused_files() {
     for (const std::string& note : upload_.skipped) note_doubt(note);
     for (const std::string& path : upload_.replaced) {
@@ -200,7 +230,8 @@ class Arranger {
                                        " and " + other.label() + "; remove one");
         return nullptr;
       }
-      note_doubt(best.label() + " was graded, and not " + other.label());
+      const bool is_as_complete = best.lab_files != nullptr && other.rank[1] == best.rank[1];
+      note_other_version(best.label(), other.label(), is_as_complete);
     }
     if (best.is_of_other_lab) note_doubt(best.label() + " seems to belong to another lab");
     for (const auto& [path, source] : best.paths) {
@@ -307,8 +338,13 @@ class Arranger {
       const std::string top = path.substr(0, path.find('/'));
       if (is_grader_name(top) || top == "lab.json" || top == "scenarios" || top == "node") continue;
       if (version.paths.contains(path)) continue;  // a skeleton that its copy has replaced
-      for (const std::string& name : lab.students) {
-        if (is_copy_of(path, name)) note_doubt(name + " was graded, and not " + path);
+      for (const auto& [name, source] : version.paths) {
+        const std::string& graded = upload_.files.at(source);
+        const bool is_similar = language.is_source(path) && name_part(path) != name &&
+                                !lab.given.contains(name_part(path)) &&
+                                has_most_lines_of(text, graded);
+        if (text == graded || (!is_similar && !is_copy_of(path, name))) continue;
+        note_other_version(name, path, !is_skeleton(lab, name, version.folder + path));
       }
       out_.files[path] = std::move(text);
     }

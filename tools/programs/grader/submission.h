@@ -26,6 +26,7 @@ struct Submission {
   std::optional<Finding> instead_of_run{};  // the result of every test that needs the files
   std::vector<std::string> unread{};        // the student's own files of other kinds
   std::string doubt{};                      // why a 0 may be due to the choice of files
+  bool may_have_later_version = false;      // if so, the doubt applies to any lost point
 };
 
 Submission arrange_submission(const Lab& lab, const Upload& upload);

@@ -295,7 +295,8 @@ def copy_typed_cells(export: Export) -> list[str]:
             if not text or is_same_cell(text, old) or old not in EMPTY and column != sheet.column:
                 continue
             if key not in students:
-                review.append(f'the export has no student {key}, for whom you typed "{text}"')
+                if text.lstrip("0") != key:
+                    review.append(f'the export has no student {key}, for whom you typed "{text}"')
                 continue
             if column is None:
                 column = columns[title] = export.add_column(title)

@@ -19,6 +19,7 @@ REQUEST, ROSTER, ENTRIES = (json.loads(Path(f"{name}.json").read_bytes())
 STUDENTS: list[dict[str, Any]] = ROSTER["students"]
 WORD = r"[^\W_]+"
 NUMBER = r"\d{4,}"
+LABEL = r"(lab|hw|homework|assignment|project|late|final|v)?\d*"  # a word that is no login
 DATE = r"(?<!\d)20\d\d([-_.])(0\d|1[012])\1[0-3]\d([-_. T]+\d\d([-_.:]\d\d){1,2})?(?!\d)"
 
 
@@ -198,6 +199,11 @@ class Pattern:
                      or right and (is_usual or self.gap not in ("", name.gaps[hit.end])))
         if is_longer and has_start and len(hits) == 1 and not hit.key.isdigit():
             return Match(doubt=f'may belong to "{hit.key}", or to a longer login; rename it')
+        # Among hw_ann and hw_bob, hw_zed_with_cy has an unknown login in the usual place.
+        first = name.words[start] if has_start and hit.start > start else ""
+        if (self.students > 1 and not hit.key.isdigit() and first not in own
+                and not re.fullmatch(LABEL, first)):
+            return Match(doubt=f'may belong to "{hit.key}", or to "{first}"; rename it')
         return decide(found, next((at for at, each in enumerate(name.entry["readings"])
                                    if each["likely"] and (each["id"] == hit.key or hit.end
                                                           <= len(words(each["student"])))), None))
