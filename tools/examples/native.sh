@@ -101,10 +101,16 @@ stop() { kill -s "$1" "$server" && { wait "$server" || true; }; } 2>/dev/null
 # request LINE: sends the line to the server, and prints one line of its response.
 request() { { echo "$1" >&3 && timeout 30 head -n 1 <&3; } 3<>"/dev/tcp/127.0.0.1/$port"; }
 
-# Mounts a new ext4 image of 32 MiB, with the default options, on the folder `disk`.
+# make_disk [xfs]: mounts a new image, by default ext4 with 32 MiB, on the folder `disk`.
+# shellcheck disable=SC2120
 make_disk() {
-  truncate -s 32M image
-  mkfs.ext4 -q -b 4096 -m 0 -E lazy_itable_init=0,lazy_journal_init=0 image
+  if [ "${1:-}" = xfs ]; then
+    truncate -s 300M image
+    mkfs.xfs -q image
+  else
+    truncate -s 32M image
+    mkfs.ext4 -q -b 4096 -m 0 -E lazy_itable_init=0,lazy_journal_init=0 image
+  fi
   mkdir disk
   mount -o loop image disk || fail "a loop device needs root"
 }

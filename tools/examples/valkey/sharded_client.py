@@ -29,6 +29,8 @@ class Sharded(ordain_client.Set):
                 if not str(error).startswith("MOVED "):
                     raise
                 address = str(error).split()[2]
+                if address.startswith(":"):  # the server no longer knows the owner's address
+                    raise
         raise ordain_client.Rejected("too many redirections")
 
     def add(self, value: int) -> None:
