@@ -1,6 +1,6 @@
 """Reads and writes keys over HTTP. Usage: workload.py HOST:PORT...
 
-Ordain's manual has the clients for other protocols and for job queues in testing-servers.md.
+Ordain's manual has the clients for other protocols and for job queues in workloads.md.
 """
 import sys
 
