@@ -227,7 +227,7 @@ def main() -> None:
             matches.append(roster.by_name_and_id(readings)
                            or (roster.by_canvas(readings, is_certain) if is_download else None))
         elif login:
-            matches.append(decide(roster.keys.get(words(login))
+            matches.append(decide(roster.keys.get(words(login), {})
                                   or roster.keys.get(words(entry["stem"]), {})))
         else:
             matches.append(None)

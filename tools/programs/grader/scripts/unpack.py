@@ -90,6 +90,7 @@ class Unpacker:
 
         Folders end with "/".
         """
+        open_it: Callable[[], IO[bytes] | None]
         is_zip = file.read(4) in (b"PK\3\4", b"PK\5\6")
         file.seek(0)
         if is_zip:
@@ -99,7 +100,8 @@ class Unpacker:
                 if is_wanted(entry.filename):
                     is_link = stat.S_ISLNK(entry.external_attr >> 16)
                     name = zip_name(entry).replace("\\", "/")
-                    yield name, no_file if is_link else functools.partial(archive.open, entry)
+                    open_it = functools.partial(archive.open, entry)
+                    yield name, no_file if is_link else open_it
             return
         tar = tarfile.open(fileobj=file, tarinfo=WholeTarInfo)
         for member in tar:
