@@ -1,4 +1,4 @@
-// The job of tools/docs/experiments.md: it finds what it should, whoever crashes, and the guide
+// The job of protocols/mapreduce/README.md: it finds what it should, whoever crashes, and the guide
 // quotes it as it is.
 #include <gtest/gtest.h>
 
@@ -42,7 +42,7 @@ TEST(MapReduceGuide, AJobOfOnesOwnIsSummedUpAsTheShippedOnesAre) {
 
 TEST(MapReduceGuide, QuotesWhatRuns) {
   const std::string code = text_of("tests/guide/anagrams/anagrams.h");
-  const std::string guide = text_of("tools/docs/experiments.md");
+  const std::string guide = text_of("protocols/mapreduce/README.md");
   const std::string fence = "```cpp\n";
   int quotes = 0;
   for (size_t at = guide.find(fence); at != std::string::npos; at = guide.find(fence, at)) {
