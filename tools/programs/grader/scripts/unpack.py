@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import functools
 import io
 import os
 import stat
@@ -56,10 +55,6 @@ def zip_name(entry: zipfile.ZipInfo) -> str:
     return entry.filename
 
 
-def no_file() -> None:
-    return None
-
-
 class WholeTarInfo(tarfile.TarInfo):
     """Refuses a cut or damaged header, which tarfile would take for the archive's end."""
 
@@ -88,9 +83,8 @@ class Unpacker:
     def members(self, file: IO[bytes]) -> Iterator[tuple[str, Callable[[], IO[bytes] | None]]]:
         """Yields the wanted names, each with a function that opens it if it is a regular file.
 
-        Folders end with "/".
+        That function works only until the next name. Folders end with "/".
         """
-        open_it: Callable[[], IO[bytes] | None]
         is_zip = file.read(4) in (b"PK\3\4", b"PK\5\6")
         file.seek(0)
         if is_zip:
@@ -100,16 +94,14 @@ class Unpacker:
                 if is_wanted(entry.filename):
                     is_link = stat.S_ISLNK(entry.external_attr >> 16)
                     name = zip_name(entry).replace("\\", "/")
-                    open_it = functools.partial(archive.open, entry)
-                    yield name, no_file if is_link else open_it
+                    yield name, lambda: None if is_link else archive.open(entry)
             return
         tar = tarfile.open(fileobj=file, tarinfo=WholeTarInfo)
         for member in tar:
             self.count(member.size)
             if is_wanted(member.name):
                 name = member.name + ("/" if member.isdir() else "")
-                open_it = functools.partial(tar.extractfile, member)
-                yield name, open_it if member.isfile() else no_file
+                yield name, lambda: tar.extractfile(member) if member.isfile() else None
 
     def add(self, path: str, contents: bytes = b"", why: str = "") -> None:
         self.records += f"{path}\0{len(contents)}\0{why}\0".encode(errors="replace") + contents
