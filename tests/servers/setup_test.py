@@ -123,6 +123,7 @@ class SetUp(unittest.TestCase):
             text, _ = self.report(1, {"db": server()}, *flags,
                                   clients={"count": 1, "command": ["false"]})
             self.assertIn("The servers have started, but the client c1 has failed", text)
+            self.assertNotIn("Counterexample", text)
             self.assertNotIn("did not start", text)
 
     def test_errors_are_grouped_by_server(self):
