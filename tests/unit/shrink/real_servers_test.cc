@@ -66,6 +66,51 @@ Duration time_in(const Value& tree, const char* pointer) {
   return duration_of(tree.at_pointer(pointer)).value_or(Duration{});
 }
 
+TEST(ServerPasses, StartTheClientsShortlyBeforeTheOnlyFault) {
+  const auto try_out = [](const Value& tree, uint64_t) {
+    const Duration clients = time_in(tree, "/clients/start");
+    const bool has_warm_cache = time_in(tree, "/faults/0/at") - clients > milliseconds(600);
+    Trial out;
+    out.ending = has_warm_cache ? Ending::same : Ending::none;
+    out.violation.time = Time{seconds(5).ns};
+    out.size.operations = 30 * (time_in(tree, "/duration") - clients).ns / seconds(1).ns;
+    return out;
+  };
+  const Value start = read_json(
+      R"({"duration": "8s", "faults": [{"at": "4.75s", "isolate": "n2", "for": "1s"}]})", "toy");
+  const ShrinkOptions options;
+  Search search({try_out, nullptr}, start, try_out(start, 0), options);
+  run_server_passes(search);
+  EXPECT_EQ(search.trial().size.operations, 30U);
+}
+
+// No subset of the original faults fails. Two kills must each hit a retry after the previous kill.
+TEST(ServerPasses, RepeatAFaultUntilItInterruptsTheRecovery) {
+  const Value start = read_json(R"({"duration": "20s", "faults": [
+      {"at": "1s", "kill": "n1", "for": "300ms"}, {"at": "5s", "kill": "n1", "for": "300ms"},
+      {"at": "9s", "kill": "n1", "for": "300ms"}, {"at": "13s", "kill": "n2", "for": "1s"},
+      {"at": "17s", "pause": "n2", "for": "1s"}]})",
+                                "toy");
+  const auto try_out = [](const Value& tree, uint64_t) {
+    const std::vector<Value>& faults = faults_of(tree);
+    int hits = 0;
+    for (size_t i = 1; i < faults.size(); ++i) {
+      const Duration gap = time_in(faults[i], "/at") - time_in(faults[i - 1], "/at");
+      if (gap > seconds(2) && gap < seconds(3)) ++hits;
+    }
+    Trial out;
+    out.ending = hits >= 2 || faults.size() == 5 ? Ending::same : Ending::none;
+    out.violation.property = "recovers";
+    out.violation.time = Time{seconds(30).ns};
+    out.struck = faults.size();
+    return out;
+  };
+  const ShrinkOptions options;
+  Search search({try_out, nullptr}, start, try_out(start, 0), options);
+  run_server_passes(search);
+  EXPECT_EQ(search.trial().struck, 3U);
+}
+
 Value stall_at(int64_t millisecond, const char* call, int64_t length) {
   return Value::object()
       .with("at", duration_value(milliseconds(millisecond)))

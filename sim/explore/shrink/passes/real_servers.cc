@@ -1,7 +1,8 @@
 // The passes for real servers, whose replays take seconds. Any change alters the rest of such a
 // run, and the clients choose their own operations. So these passes only remove faults and clients,
-// move faults to the start, try other seeds, and end the run early.
+// move or repeat faults, try other seeds, start the clients late, and end the run early.
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "sim/explore/shrink/noise.h"
@@ -62,6 +63,78 @@ void try_short_runs(Search& search, Duration start) {
                                       std::min(end, search.trial().violation.time)));
   }
   if (search.first_of(candidates)) end_after_violation(search, {});
+}
+
+// Returns the last fault of each action and target, with the most frequent ones first. It omits
+// stalls, which have their own series (fewer_stalls.cc).
+std::vector<Value> most_frequent_faults(const Value& tree) {
+  const auto site_of = [](Value fault) {
+    for (const char* key : {"at", "for", "loss_seed"}) fault.erase(key);
+    return write_value_inline(fault);
+  };
+  const std::vector<Value>& all = faults_of(tree);
+  std::map<std::string, int> counts;
+  std::vector<Value> out;
+  for (size_t i = all.size(); i-- > 0;) {
+    Value fault = all[i];
+    if (time_at(fault, "at").ns == 0 || time_at(fault, "for").ns == 0 ||
+        fault.find("stall") != nullptr) {
+      continue;
+    }
+    for (const char* key : {"crash_point", "name", "id"}) fault.erase(key);
+    if (++counts[site_of(fault)] == 1) out.push_back(std::move(fault));
+  }
+  std::stable_sort(out.begin(), out.end(), [&](const Value& a, const Value& b) {
+    return counts.at(site_of(a)) > counts.at(site_of(b));
+  });
+  return out;
+}
+
+// A system often gets stuck when a fault interrupts its recovery from an earlier one. Removing any
+// fault moves that window, so this pass tries new, short runs: one fault alone, and then repeated
+// after the usual delays of a retry.
+void try_fault_bursts(Search& search, Duration start) {
+  constexpr size_t kBurstLength = 3, kMostSuspects = 2;
+  if (search.trial().violation.property != "recovers" ||
+      faults_of(search.best()).size() <= kBurstLength) {
+    return;
+  }
+  std::vector<Value> candidates;
+  const auto add_burst = [&](const Value& fault, size_t count, Duration gap) {
+    std::vector<Value> burst(count, fault);
+    Duration next = start;
+    for (Value& copy : burst) {
+      copy.set("at", duration_value(next));
+      next = next + time_at(fault, "for") + gap;
+    }
+    const Duration end = milliseconds((next - gap).ns / ms + 1);
+    if (end <= time_at(search.best(), "duration"))
+      candidates.push_back(healing_at(with_faults(search.best(), std::move(burst)), end));
+  };
+  const std::vector<Value> suspects = most_frequent_faults(search.best());
+  for (size_t i = 0; i < std::min(suspects.size(), kMostSuspects); ++i) {
+    add_burst(suspects[i], 1, {});
+    for (const Duration gap : {milliseconds(500), seconds(1), seconds(2), seconds(4)}) {
+      add_burst(suspects[i], kBurstLength, gap);
+    }
+  }
+  search.first_of(candidates);
+}
+
+// No fault may move before the original run's first one, but the clients may start closer to it.
+void start_clients_later(Search& search) {
+  if (faults_of(search.best()).empty() || !is_long_before_healing(search)) return;
+  const int64_t fault_ms = time_at(faults_of(search.best()).front(), "at").ns / ms;
+  const Duration old = duration_of(search.best().at_pointer("/clients/start")).value_or(Duration{});
+  const auto is_shorter = [&](const Trial& trial) {
+    return trial.size.operations < search.trial().size.operations;
+  };
+  for (const int64_t lead_ms : {250, 500, 750, 1000, 1500, 2000}) {
+    const Duration start = milliseconds(fault_ms - lead_ms);
+    if (start <= old) return;
+    Value tree = with_member(search.best(), "clients", "start", duration_value(start));
+    if (search.attempt_if(std::move(tree), is_shorter)) return;
+  }
 }
 
 // A race occurs at a random moment, which is earlier with some other seed.
@@ -140,6 +213,8 @@ bool run_server_passes(Search& search, const OtherFailure& other_failure) {
   const Duration first_fault = faults.empty() ? Duration{} : time_at(faults.front(), "at");
   search.begin_pass("truncate", 1);
   end_after_violation(search, seconds(2));  // with other faults, it may come a little later
+  search.begin_pass("drop faults", 1);
+  try_fault_bursts(search, first_fault);
   search.begin_pass("fewer stalls", 1);
   fewer_stalls(search, other_failure);
   search.keep_seed(true);
@@ -158,6 +233,7 @@ bool run_server_passes(Search& search, const OtherFailure& other_failure) {
   fewer_clients(search);
   search.begin_pass("earlier", 1);
   try_other_moments(search, first_fault);
+  start_clients_later(search);
   search.begin_pass("truncate", 1);
   end_after_violation(search, {});
   search.begin_pass("earlier", 1);
