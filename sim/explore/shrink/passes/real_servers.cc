@@ -94,12 +94,13 @@ std::vector<Value> most_frequent_faults(const Value& tree) {
 // fault moves that window, so this pass tries new, short runs: one fault alone, and then repeated
 // after the usual delays of a retry.
 void try_fault_bursts(Search& search, Duration start) {
-  constexpr size_t kBurstLength = 3, kMostSuspects = 2;
+  constexpr size_t kBurstLength = 3, kMostSuspects = 2, kBurstSeeds = 4;
   if (search.trial().violation.property != "recovers" ||
       faults_of(search.best()).size() <= kBurstLength) {
     return;
   }
   std::vector<Value> candidates;
+  Value base = search.best();
   const auto add_burst = [&](const Value& fault, size_t count, Duration gap) {
     std::vector<Value> burst(count, fault);
     Duration next = start;
@@ -108,15 +109,23 @@ void try_fault_bursts(Search& search, Duration start) {
       next = next + time_at(fault, "for") + gap;
     }
     const Duration end = milliseconds((next - gap).ns / ms + 1);
-    if (end <= time_at(search.best(), "duration"))
-      candidates.push_back(healing_at(with_faults(search.best(), std::move(burst)), end));
+    if (end <= time_at(base, "duration"))
+      candidates.push_back(healing_at(with_faults(base, std::move(burst)), end));
   };
-  const std::vector<Value> suspects = most_frequent_faults(search.best());
+  const auto add_bursts = [&](const Value& fault) {
+    for (const Duration gap : {milliseconds(500), seconds(1), seconds(2), seconds(4)}) {
+      add_burst(fault, kBurstLength, gap);
+    }
+  };
+  const std::vector<Value> suspects = most_frequent_faults(base);
   for (size_t i = 0; i < std::min(suspects.size(), kMostSuspects); ++i) {
     add_burst(suspects[i], 1, {});
-    for (const Duration gap : {milliseconds(500), seconds(1), seconds(2), seconds(4)}) {
-      add_burst(suspects[i], kBurstLength, gap);
-    }
+    add_bursts(suspects[i]);
+  }
+  // The right burst fails only in some schedules.
+  for (uint64_t seed = 1; seed <= kBurstSeeds && !suspects.empty(); ++seed) {
+    set_seed(base, seed);
+    add_bursts(suspects.front());
   }
   search.first_of(candidates);
 }
