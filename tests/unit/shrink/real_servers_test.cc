@@ -86,7 +86,8 @@ TEST(ServerPasses, StartTheClientsShortlyBeforeTheOnlyFault) {
 
 // No subset of the original faults fails. Two kills must each hit a retry after the previous kill.
 TEST(ServerPasses, RepeatAFaultUntilItInterruptsTheRecovery) {
-  const Value start = read_json(R"({"duration": "20s", "faults": [
+  const Value start = read_json(R"({"duration": "20s", "config": {"seeds_per_boot": 10},
+      "faults": [
       {"at": "1s", "kill": "n1", "for": "300ms"}, {"at": "5s", "kill": "n1", "for": "300ms"},
       {"at": "9s", "kill": "n1", "for": "300ms"}, {"at": "13s", "kill": "n2", "for": "1s"},
       {"at": "17s", "pause": "n2", "for": "1s"}]})",
@@ -96,7 +97,7 @@ TEST(ServerPasses, RepeatAFaultUntilItInterruptsTheRecovery) {
     int hits = 0;
     for (size_t i = 1; i < faults.size(); ++i) {
       const Duration gap = time_in(faults[i], "/at") - time_in(faults[i - 1], "/at");
-      if (gap > seconds(2) && gap < seconds(3) && seed_of(tree) == 3) ++hits;
+      if (gap > seconds(2) && gap < seconds(3) && seed_of(tree) > 10) ++hits;
     }
     Trial out;
     out.ending = hits >= 2 || faults.size() == 5 ? Ending::same : Ending::none;

@@ -122,9 +122,10 @@ void try_fault_bursts(Search& search, Duration start) {
     add_burst(suspects[i], 1, {});
     add_bursts(suspects[i]);
   }
-  // The right burst fails only in some schedules.
-  for (uint64_t seed = 1; seed <= kBurstSeeds && !suspects.empty(); ++seed) {
-    set_seed(base, seed);
+  // The right burst fails only in some schedules, and seeds that share a boot tend to agree.
+  const uint64_t stride = number_at(base, "/config/seeds_per_boot", 1);
+  for (size_t i = 0; i < kBurstSeeds && !suspects.empty(); ++i) {
+    set_seed(base, seed_of(base) + stride);
     add_bursts(suspects.front());
   }
   search.first_of(candidates);
