@@ -6,6 +6,7 @@ transactions  Their ids count from 1. Each may have:
   coordinator   a site (n0), or "any"
   no            the sites that vote no, or "any"
   with_next     whether the next transaction begins at the same time
+  next_after    the milliseconds after which the next one begins, unless a site is down
   down          the sites that the scenario must crash, each with the message that triggers that
 companions    Lets a random transaction overlap each single one. It begins after one of these
               delays in milliseconds, unless a site is down. Its id is higher by COMPANION.
@@ -44,7 +45,7 @@ class Transaction:
 
 class Commit(Driver):
     parameter_names = """recovery transactions.coordinator transactions.no transactions.with_next
-        transactions.down companions"""
+        transactions.next_after transactions.down companions"""
 
     def start(self) -> None:
         self.running: set[str] = set()
@@ -65,9 +66,17 @@ class Commit(Driver):
         for plan in plans[:2 if plans[0].get("with_next") else 1]:
             self.planned += 1
             self.begin(self.planned, plan)
-        if "companions" in self.parameters and not plans[0].get("with_next"):
+        if "next_after" in plans[0]:
+            self.set_timer("companion", plans[0]["next_after"] / 1000, self.begin_early)
+        elif "companions" in self.parameters and not plans[0].get("with_next"):
             delay = random.choice(self.parameters["companions"]) / 1000
             self.set_timer("companion", delay, self.begin_companion)
+
+    def begin_early(self) -> None:
+        if len(self.running) == len(self.node_ids):
+            self.cancel_timer("begin")
+            self.planned += 1
+            self.begin(self.planned, self.parameters["transactions"][self.planned - 1])
 
     def begin_companion(self) -> None:
         if len(self.running) == len(self.node_ids):
