@@ -87,6 +87,10 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
     recording_.add(record);
     if (checks_prefixes() && prefixes_.is_due_after(record.op)) apply(TestRule::prefix, report);
   }
+  void on_lifecycle(NodeId /*node*/, Lifecycle change, const FactEvent& /*place*/,
+                    Report& /*report*/) override {
+    if (change == Lifecycle::crashed) recording_.add_fault();
+  }
   bool measures_time() const override { return applies_ && row_->rule == TestRule::availability; }
 
   std::string pending() const override {

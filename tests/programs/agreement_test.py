@@ -71,6 +71,11 @@ BEHAVIOURS = {
     "skipped ids": Behaviour(1, {"bin": "properties"}, "skips", IDS),
     "read-only": Behaviour(4, {"bin": "updates_recover", "cluster": "recovery"}, "read_only",
                            [KILL, *UNJUDGED], 8, COSTS_POINTS),
+    "ignores updates": Behaviour(4, {"bin": "updates_recover"}, "drops_adds", [KILL], 8,
+                                 COSTS_POINTS),
+    "killed in each update": Behaviour(0, {"bin": ""}, seconds=8, settings=[
+        '/faults=[{"from": "2s", "every": "50ms", "kill": "all", "for": "1ms",'
+        ' "crash_point": {"call": "write", "within": "9s"}}]']),
     "never recovers": Behaviour(1, {"cluster": "properties"}, "read_only", [KILL], 3,
                                 BEYOND_HISTORY),
     "down until healing": Behaviour(0, {"bin": ""}, seconds=8, settings=[

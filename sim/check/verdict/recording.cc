@@ -42,6 +42,10 @@ void Recording::add(const OpRecord& record) {
   records_.push_back(record);
 }
 
+void Recording::add_fault() {
+  for (const auto& [id, span] : open_) records_[spans_[span].first].is_between_faults = false;
+}
+
 History Recording::history(const TestPlan& plan) const {
   Record all;
   all.test = plan.as_map();

@@ -17,6 +17,9 @@ class Recording {
   // Requires that a completion follows its invocation.
   void add(const OpRecord& record);
 
+  // Records that the open operations have met a fault, even if it ends before they do.
+  void add_fault();
+
   // Returns the history that `ordain check` reads from the saved file. Requires NamedCall bodies.
   History history(const TestPlan& plan = {}) const;
 

@@ -43,6 +43,7 @@ static const char* answer(const char* request) {
   if (is("hangs") && restarted) return NULL;
   if (strstr(request, "\"add\"")) {
     if (is("read_only") && restarted) return "\"type\":\"error\",\"code\":11";
+    if (is("drops_adds") && restarted) return NULL;
     if (!is("forgets") || total == 0) total += number_after(request, "\"delta\":");
     pwrite(file, &total, sizeof total, 0);
     misbehave();
