@@ -89,6 +89,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   }
   void on_lifecycle(NodeId /*node*/, Lifecycle change, const FactEvent& /*place*/,
                     Report& /*report*/) override {
+    if (settings_.host.rules.has(quirk::short_crashes_overlooked)) return;
     if (change == Lifecycle::crashed) recording_.add_fault();
   }
   bool measures_time() const override { return applies_ && row_->rule == TestRule::availability; }

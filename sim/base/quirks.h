@@ -149,6 +149,8 @@ inline constexpr Quirk fixed_recovery_time = ended_by("0.8");
 // A cluster that stops working is undecided at its bound, and failing operations delay the final
 // reads by at most 20 s.
 inline constexpr Quirk stuck_clusters_undecided = ended_by("0.11");
+// An update counts as free of faults if a server both crashes and restarts during it.
+inline constexpr Quirk short_crashes_overlooked = ended_by("0.11");
 // A restarted server need not log its ready line again.
 inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
 // Patterns are not matched against the unfinished last line of a server's log.
