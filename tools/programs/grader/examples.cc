@@ -38,6 +38,14 @@ bool has_crash_rule(const Scenario& scenario) {
                      [](const Value& fault) { return fault.find("crash") != nullptr; });
 }
 
+// Such faults are part of the driver's script. Without one of them, or with it at a fixed time, the
+// driver may reject a correct program too.
+bool has_scripted_faults(const Scenario& scenario) {
+  return driver_node(scenario.nodes).valid() &&
+         std::ranges::any_of(scenario.faults,
+                             [](const FaultRule& rule) { return rule.trigger.message != nullptr; });
+}
+
 // The saved run violates no property, so only its description can say what is wrong with it.
 void describe_lost_points(const Grading& grading, const LabTest& test, const Finding& finding,
                           Scenario& scenario) {
@@ -62,7 +70,7 @@ void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, Number
   const auto is_internal = [](const StepReport& report) { return !is_reported_fact(report.fact); };
   for (NumberedStep& step : run.steps) {
     if (step.node == kDriverName && step.key_reports.empty()) step.relevance = Relevance::idle;
-    if (step.kind != EventKind::timer) continue;
+    if (step.kind != EventKind::timer || step.node.empty()) continue;
     if (!step.key_reports.empty() && std::ranges::all_of(step.key_reports, is_internal)) {
       step.relevance = Relevance::idle;
     }
@@ -73,11 +81,14 @@ void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, Number
   }
 }
 
-// Requires a run with a driver. Leaves the example as it is if the failure has no subject.
+// Requires Maelstrom nodes. Leaves the example as it is if the failure has no subject.
 void narrow_to_subject(const PreparedRun& run, const Violation& violation,
                        const std::vector<TraceEvent>& events, Example& example) {
   const auto& config = run.scenario.group().plan.config_as<maelstrom::Config>();
-  const std::optional<Subject> subject = subject_of(violation, events, *config.declarations);
+  const std::optional<Subject> subject =
+      driver_node(run.scenario.nodes).valid()
+          ? subject_of(violation, events, *config.declarations)
+          : undecided_transaction(events, run.scenario.group().plan.servers);
   if (!subject) return;
   example.subject = single_line(subject->text());
   example.lines = subject_excerpt(*subject, violation, events, Names(run.scenario.nodes, {}));
@@ -132,13 +143,13 @@ Example Examples::make(const LabTest& test, const Finding& finding) {
   Example out{scenario.seed};
   if (finding.status == TestStatus::not_graded) return out;
   if (finding.only_grader_checks()) describe_lost_points(grading_, test, finding, scenario);
-  out.may_shrink_further = finding.worth_shrinking;
+  out.may_shrink_further = finding.worth_shrinking && !has_scripted_faults(test.scenario);
   until_stopped(grading_, [&] { replay(test, scenario, finding, out); });
   return out;
 }
 
 void Examples::shrink(const LabTest& test, const Finding& finding, Example& example) {
-  if (options_.no_shrink || !finding.worth_shrinking) return;
+  if (options_.no_shrink || !example.may_shrink_further) return;
   const bool is_first = shrunk_rules_.insert(finding.rule).second;
   if (shrink_work_ >= (is_first ? kAllShrinkWork : kShrinkWork)) return;
   until_stopped(grading_, [&] {
@@ -185,10 +196,11 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   std::map<uint64_t, std::string> facts;  // their names, by event
   std::map<uint64_t, hosting::HostTimer> timers;
   const PreparedRun prepared = api::prepare(registry, scenario);
-  const bool has_driver = grading_.lab.driver && driver_node(prepared.scenario.nodes).valid();
+  const bool has_subject = (grading_.lab.driver && driver_node(prepared.scenario.nodes).valid()) ||
+                           (scenario.protocol == "maelstrom" && finding.rule == "ac5_termination");
   std::vector<TraceEvent> events;
   options.on_event = [&](const TraceEvent& event) {
-    if (has_driver && may_concern_subject(event, prepared.scenario.nodes)) events.push_back(event);
+    if (has_subject && may_concern_subject(event, prepared.scenario.nodes)) events.push_back(event);
     if (event.kind == EventKind::timer &&
         (scenario.nodes.is_server(event.node) || event.node == driver_node(scenario.nodes))) {
       timers.emplace(event.number, static_cast<hosting::HostTimer>(event.detail));
@@ -218,7 +230,7 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
   example.lines = excerpt_of(steps, key_facts, kExcerptLines);
-  if (has_driver) narrow_to_subject(prepared, shown, events, example);
+  if (has_subject) narrow_to_subject(prepared, shown, events, example);
   if (options_.folder.empty()) return;
   Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
   repro.erase("$schema");

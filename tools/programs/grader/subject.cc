@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "protocols/maelstrom/commit_ledger.h"
 #include "protocols/maelstrom/driver_rules.h"
 #include "protocols/maelstrom/message.h"
 #include "sim/base/error.h"
@@ -85,6 +86,18 @@ std::optional<Subject> subject_of(const Violation& violation, const std::vector<
     }
   }
   return std::nullopt;
+}
+
+std::optional<Subject> undecided_transaction(const std::vector<TraceEvent>& events,
+                                             uint32_t servers) {
+  maelstrom::CommitLedger ledger({servers});
+  const std::vector<const FactType*> types = maelstrom::CommitLedger::facts();
+  for (const TraceEvent& event : events) {
+    if (event.kind == EventKind::crash) ledger.crash(event.node);
+    if (std::ranges::count(types, event.fact.type) > 0) ledger.hear(event.fact, event.node);
+  }
+  if (ledger.uncertain().empty()) return std::nullopt;
+  return Subject{"txn", Value::string(ledger.uncertain().begin()->second.text())};
 }
 
 }  // namespace ordain::grader

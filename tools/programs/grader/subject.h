@@ -1,4 +1,4 @@
-// Finds the key, task or transaction that a failure in a lab with a driver is about.
+// Finds the key, task or transaction that a failure in a lab is about.
 #pragma once
 
 #include <optional>
@@ -28,5 +28,9 @@ Value fields_of_event(const TraceEvent& event);
 // invariant relates its facts. `events` must have all facts of the run.
 std::optional<Subject> subject_of(const Violation& violation, const std::vector<TraceEvent>& events,
                                   const hosting::Declarations& declarations);
+
+// Returns the transaction that a violation of ac5_termination names.
+std::optional<Subject> undecided_transaction(const std::vector<TraceEvent>& events,
+                                             uint32_t servers);
 
 }  // namespace ordain::grader

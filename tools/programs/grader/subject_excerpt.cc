@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "protocols/maelstrom/driver_rules.h"
+#include "protocols/maelstrom/facts.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/core/vector_clock.h"
@@ -39,6 +40,9 @@ std::string subject_message_text(const Subject& subject, const TraceEvent& event
 }
 
 std::string subject_fact_text(const TraceEvent& event, const Names& names) {
+  if (const std::string told = maelstrom::tell_reported(event.fact); !told.empty()) {
+    return names.node(event.node) + " " + told;
+  }
   const GroupNames inside = names.inside(event.channel);
   return (names.groups().is_server(event.node) ? names.node(event.node) + " reports " : "") +
          std::string(event.fact.type->name) + ": " +
