@@ -16,6 +16,7 @@ from submissions import HERE, Submission, bugs_of, listed, run, scratch, secret_
 
 MOST_CPU_SECONDS = 180
 MOST_MEDIAN_STEPS = 30
+LEAST_SHARE_WITH_SUBJECT = 0.8
 MOST_LAZY_POINTS = 40
 # The test of each lab that `samples` grades.
 SAMPLES = {
@@ -93,30 +94,49 @@ def with_bug(lab, bug):
     return Submission(options.ordain, lab, bug["language"]).solve(bug.get("design")).plant(bug)
 
 
+def check_feedback(submission, bug):
+    """Returns the first test that the bug loses by its rule."""
+    marks = submission.grade("--part", bug["part"], "--secret-file", secret_file(0))
+    named = [test for test in marks["tests"] if test["rule"] in listed(bug["rule"])]
+    assert named and marks["score"] < marks["max_score"], [test["rule"] for test in marks["tests"]]
+    feedback = named[0]["feedback"]
+    assert named[0]["rule"] in feedback and "\nhint " in feedback, feedback
+    assert bug.get("shows", "") in feedback and "s   wakes up" not in feedback, feedback
+    return named[0]
+
+
 def bugs():
+    """The shrinker keeps a driver's workload, so such feedback must instead select a subject."""
     planted = [(each.lab, bug) for each in submissions() for bug in bugs_of(each.lab)
                if bug["language"] == each.language][::options.share]
-    steps = []
+    steps, has_subject, missed = [], [], []
     for lab, bug in planted:
         submission = with_bug(lab, bug)
-        marks = submission.grade("--part", bug["part"], "--secret-file", secret_file(0))
-        named = [test for test in marks["tests"] if test["rule"] in listed(bug["rule"])]
-        assert named and marks["score"] < marks["max_score"], (lab, bug["name"], marks)
-        feedback = named[0]["feedback"]
-        assert named[0]["rule"] in feedback and "\nhint " in feedback, (bug["name"], feedback)
-        assert bug.get("shows", "") in feedback, (bug["name"], feedback)
-        if named[0]["repro"]:
-            report = json.loads(run([options.ordain, "replay", named[0]["repro"], "--format",
+        try:
+            test = check_feedback(submission, bug)
+        except AssertionError as error:
+            missed.append(f"{submission}: {bug['name']}")
+            print(f"{missed[-1]}: FAILED: {error}", flush=True)
+            continue
+        if test["repro"]:
+            report = json.loads(run([options.ordain, "replay", test["repro"], "--format",
                                      "json", *submission.driver(), *submission.program()],
                                     submission.folder))
-            if report["violations"]:  # a run that only lacks progress has no counterexample
-                steps.append((report.get("counterexample") or {}).get("count", report["events"]))
-        print(f"{submission}: {bug['name']}: {named[0]['rule']};"
+            count = (report.get("counterexample") or {}).get("count", report["events"])
+            if not submission.driver():
+                if report["violations"]:  # a run that only lacks progress has no counterexample
+                    steps.append(count)
+            elif count > MOST_MEDIAN_STEPS and "\ntrace " in test["feedback"]:
+                has_subject.append(", events of " in test["feedback"])
+        print(f"{submission}: {bug['name']}: {test['rule']};"
               f" {submission.cpu_seconds:.0f} CPU s", flush=True)
     assert planted, "no bug was selected"
+    print("steps of the counterexamples without a driver:", *sorted(steps))
+    print(f"{sum(has_subject)} of {len(has_subject)} long traces with a driver have a subject")
+    assert not missed, missed
     print(f"each of {len(planted)} bugs loses points, with a hint on its rule")
-    print("steps of the counterexamples:", *sorted(steps))
     assert len(steps) < 10 or statistics.median(steps) <= MOST_MEDIAN_STEPS
+    assert len(has_subject) < 10 or statistics.mean(has_subject) >= LEAST_SHARE_WITH_SUBJECT
 
 
 def points():
