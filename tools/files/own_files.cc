@@ -88,10 +88,6 @@ std::pair<fs::path, fs::path> backups_of(const fs::path& path, Backup kind) {
                     "choose another path"});
 }
 
-void report_backup(const std::string& path, const std::string& backup) {
-  report_warning(path + " may have your changes, so it is kept as " + backup);
-}
-
 }  // namespace
 
 void stamp_as_own(const fs::path& path) { put_stamp(path, path); }
@@ -126,15 +122,24 @@ bool is_backup_name(const fs::path& path) {
   return end.starts_with(".~") && end.ends_with('~');
 }
 
+bool copy_as_backup(const fs::path& path, const fs::path& backup) {
+  if (fs::exists(entry_status(backup))) return false;
+  std::error_code error, ignored;
+  if (fs::copy_file(path, backup, error)) return true;
+  if (error == std::errc::file_exists) return false;  // another command has just made it
+  fs::remove(backup, ignored);
+  refuse_without_backup(path, error);
+}
+
 std::string back_up_file(const fs::path& path, Backup kind) {
   const auto [last, next] = backups_of(path, kind);
   const std::string hash = hash_of_file(path);
   if (!hash.empty() && hash == hash_of_file(last)) return last;
-  std::error_code error, ignored;
-  if (fs::copy_file(path, next, error)) return next;
-  if (error == std::errc::file_exists) return back_up_file(path, kind);  // by another command
-  fs::remove(next, ignored);
-  refuse_without_backup(path, error);
+  return copy_as_backup(path, next) ? next.string() : back_up_file(path, kind);
+}
+
+void report_backup(const std::string& path, const std::string& backup) {
+  report_warning(path + " may have your changes, so it is kept as " + backup);
 }
 
 void vacate_path(const fs::path& path, Backup kind) {

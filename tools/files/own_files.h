@@ -28,6 +28,9 @@ enum class Backup : uint8_t { visible, hidden };
 bool is_backup_name(const std::filesystem::path& path);
 // Copies a file, unless its last backup is equal, and returns the backup's path. Throws InputError.
 std::string back_up_file(const std::filesystem::path& path, Backup kind = Backup::visible);
+// Returns false if the name `backup` is taken. Throws InputError.
+bool copy_as_backup(const std::filesystem::path& path, const std::filesystem::path& backup);
+void report_backup(const std::string& path, const std::string& backup);
 
 // These three keep a file of the user's as a backup, with a warning. They throw InputError.
 void vacate_path(const std::filesystem::path& path, Backup kind = Backup::visible);

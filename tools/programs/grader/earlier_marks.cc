@@ -9,7 +9,6 @@
 #include "sim/base/utf8.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/own_files.h"
-#include "tools/files/warnings.h"
 #include "tools/process/file_hash.h"
 
 namespace ordain::grader {
@@ -77,17 +76,10 @@ void start_table(ClassTable& table) {
   OutputFile file("--out", table.path);
   file.write(table.csv());
   file.flush();
-  if (std::error_code error, ignored; fs::is_regular_file(table.path, ignored)) {
+  if (std::error_code ignored; fs::is_regular_file(table.path, ignored)) {
     fs::path copy = table.path;
-    for (int i = 1; fs::exists(fs::symlink_status(copy, ignored)); ++i) {
+    for (int i = 1; !copy_as_backup(table.path, copy); ++i) {
       copy.replace_filename("earlier-" + std::to_string(i) + ".csv");
-    }
-    if (!fs::copy_file(table.path, copy, error)) {
-      fs::remove(copy, ignored);
-      throw InputError(
-          table.path,
-          Problem{"", "it is unchanged, because no backup can be made: " + error.message(), "",
-                  "choose another --out"});
     }
     if (is_own_file(table.path)) stamp_as_own(copy);
     table.earlier = copy;
@@ -99,9 +91,7 @@ void start_table(ClassTable& table) {
 void drop_redundant_table(ClassTable& table) {
   if (table.earlier.empty()) return;
   if (hash_of_file(table.earlier) == hash_of_file(table.path)) stamp_as_own(table.earlier);
-  if (!is_own_file(table.earlier)) {
-    return report_warning(table.path + " may have your changes, so it is kept as " + table.earlier);
-  }
+  if (!is_own_file(table.earlier)) return report_backup(table.path, table.earlier);
   std::set<std::string> lines;
   std::istringstream now(table.csv());
   for (std::string line; std::getline(now, line);) lines.insert(line);

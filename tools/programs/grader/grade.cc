@@ -13,6 +13,7 @@
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/executable.h"
+#include "tools/programs/grader/build_submission.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/give_feedback.h"

@@ -1,7 +1,5 @@
-// Finds the student's files in an upload, adds the lab's given files, and builds the program.
-//
-// A missing file or a compiler's error loses the points. If the upload is unreadable or ambiguous,
-// or if this machine cannot build it, the tests are not graded.
+// Finds the student's files in an upload, and adds the lab's given files. A missing file loses the
+// points. If the upload is unreadable or ambiguous, the tests are not graded.
 #pragma once
 
 #include <optional>
@@ -30,11 +28,5 @@ struct Submission {
 };
 
 Submission arrange_submission(const Lab& lab, const Upload& upload);
-
-// Requires a language, and that the workspace has the files. Returns nothing on success.
-std::optional<Finding> build_submission(const Submission& submission, const Workspace& workspace);
-
-// Returns the finding for a compiler's errors.
-Finding build_failure(const std::string& log);
 
 }  // namespace ordain::grader
