@@ -244,6 +244,8 @@ inline constexpr Quirk roles_have_no_address = ended_by("0.11");
 inline constexpr Quirk short_clock_ticks = ended_by("0.10");
 // Go's monitor thread wakes even if it has nothing to do.
 inline constexpr Quirk eager_go_monitor = ended_by("0.10");
+// A thread that keeps reading at the end of a stream never sleeps; the limit on calls ends its run.
+inline constexpr Quirk no_naps_at_end_of_stream = ended_by("0.11");
 // A spinning thread takes its lock again before the waiter that it has woken can run.
 inline constexpr Quirk spinner_keeps_lock = ended_by("0.10");
 // Two brief spins count as one endless loop, even if the thread sleeps between them.

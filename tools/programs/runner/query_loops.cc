@@ -40,7 +40,7 @@ void note_socket_read(Call& call, uint64_t socket, bool is_end_of_stream) {
   if (!is_end_of_stream || loop.socket != socket) loop = {socket};
   // A lone thread keeps no other from its work, and the limit on calls reports its loop sooner.
   if (!is_end_of_stream || call.machine.threads.size() == 1) return;
-  if (call.machine.has(quirk::stuck_clusters_undecided)) return;  // the limit ends such a run
+  if (call.machine.has(quirk::no_naps_at_end_of_stream)) return;
   loop.is_nap_due = std::cmp_greater(++loop.reads, kRepeatsPerNap);
 }
 
