@@ -82,7 +82,7 @@ std::string page_folder(const std::string& option) {
   }
   throw InputError(
       option, Problem{"", "the explorer has not been built", "run `./dev page` in the source tree",
-                      "or set ORDAIN_PAGE to its folder"});
+                      "or set ORDAIN_PAGE to the folder with its index.html"});
 }
 
 PageContent page_content(const Scenario& scenario, const Registry& registry) {

@@ -58,10 +58,13 @@ Claim loss_claim(const History& history, const Operation& read, std::vector<uint
   witnesses.insert(witnesses.end(), {first, last});
   const std::string from = format_seconds(all[first].complete_time);
   const std::string to = format_seconds(all[last].complete_time);
+  const std::string elements = lost.size() == 1 ? "the element " + listed.front() + ", which was"
+                                                : std::to_string(lost.size()) + " of " +
+                                                      std::to_string(acknowledged.size()) +
+                                                      " elements (" + join(listed, ", ") + "),";
   return {claimed_call(history, read),
-          " lacks " + std::to_string(lost.size()) + " of " + std::to_string(acknowledged.size()) +
-              (acknowledged.size() == 1 ? " element (" : " elements (") + join(listed, ", ") +
-              "), acknowledged " + (from == to ? "at " : "between " + from + " and ") + to,
+          " lacks " + elements + " acknowledged " +
+              (from == to ? "at " : "between " + from + " and ") + to,
           Time{all[last].complete_time}, lost.size()};
 }
 

@@ -140,10 +140,12 @@ Value tree_as_written(const Scenario& scenario, EngineRules rules = {}) {
 Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,
                            const SeedToken& token) {
   if (!belongs_to(token, scenario)) {
-    throw InputError("--seed", Problem{"", "the seed token belongs to another scenario", "",
-                                       "use the campaign's scenario, inputs and options, with the "
-                                       "keys in their order; to vary the "
-                                       "run, save it with --save-repro and change that file"});
+    const std::string spelling =
+        token.rules.has(quirk::tokens_hash_spelling) ? ", without reordering any keys" : "";
+    throw InputError(
+        "--seed", Problem{"", "the seed token belongs to another scenario", "",
+                          "use the campaign's scenario, inputs and options" + spelling +
+                              "; to vary the run, save it with --save-repro and change that file"});
   }
   if (!token.rules.are_old()) return scenario;
   Value tree = tree_as_written(scenario, token.rules);

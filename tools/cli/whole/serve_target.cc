@@ -70,6 +70,10 @@ std::string lesson_called(const Registry& registry, const std::string& word) {
 }  // namespace
 
 ServeTarget serve_target(const Registry& registry, const std::string& word) {
+  if (word.empty() && scenarios_folder().empty()) {
+    throw InputError("serve", Problem{"", "the bundled scenarios were not found", "",
+                                      "name a folder of scenarios"});
+  }
   if (word.empty()) return {scenarios_folder()};
   std::error_code error;
   if (fs::is_directory(word, error)) return folder_target(word);

@@ -52,7 +52,7 @@ struct FuzzOptions {
 // A part of a server's state at the end of a run in which its cluster was stuck.
 struct NodeExcerpt {
   std::string node{};
-  std::string kind{};   // "stack" or "log"
+  std::string kind{};   // "stack", "log", "errors" or "stall"
   std::string title{};  // "db1 has 2 threads in"
   std::vector<std::string> lines{};
 };
