@@ -2,4 +2,3 @@
 # Each case starts with this file, and works in a copy of the release's files.
 engine=0.10
 . "$SCENARIOS/../tests/cases/engine_0_8/setup.sh"
-bin=(--bin /usr/bin/python3 programs/node.py)

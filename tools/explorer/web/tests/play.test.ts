@@ -67,6 +67,15 @@ it.each(kSystems)('plays $title: an action, a fault, undo, the link and the down
   expect(await download()).toEqual(after);
 });
 
+it('opens a link of engine 0.11 with its story and at its time', async () => {
+  const saved = (name: string) => readFileSync(join(kRoot, 'tests/released/0.11', name), 'utf8').trim();
+  const {events, duration} = JSON.parse(saved('stories/playground.json'));
+  await page.goto(new URL(saved('playground_link.txt'), page.url()).href);
+  await entries(events.length);
+  await expect.poll(clock, soon).toBeCloseTo(parseFloat(duration), 2);
+  expect((await download()).events).toEqual(events);
+});
+
 it('chooses nothing in a minute with two of three Paxos servers down, and chooses once one is back', async () => {
   await play('Paxos');
   for (const server of [/^n2, /, /^n3, /]) await press(server, 'Crash');

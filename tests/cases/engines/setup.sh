@@ -1,0 +1,18 @@
+# shellcheck shell=bash disable=SC2034,SC1091
+# These cases open the files that have the same names and results in several releases.
+bin=(--bin /usr/bin/python3 programs/node.py)
+fail() { echo "engine $engine: $*" >&2 && exit 1; }
+
+# in_each_release FUNCTION: calls the function in a subshell, in a copy of each release's files.
+in_each_release() {
+  trap - ERR # the subshell's message must be the last line
+  for engine in 0.10 0.11; do
+    mkdir "$engine"
+    (
+      trap 'fail "failed: $BASH_COMMAND"' ERR
+      cd "$engine" || exit
+      . "$SCENARIOS/../tests/cases/engine_0_8/setup.sh"
+      "$1"
+    )
+  done
+}
