@@ -11,11 +11,18 @@ static void put_record(int file, int number) {
   put(file, &(struct Record){number, ~number, number}, sizeof(struct Record));
 }
 
+// Returns the number on which two fields agree, or 0 if a power loss has torn or zeroed the record.
+static int verified(struct Record record) {
+  if (record.number == ~record.checksum || record.number == record.copy) return record.number;
+  return record.copy == ~record.checksum ? record.copy : 0;
+}
+
 // Rewrites the log, so that damage does not accumulate.
 void recover(void) {
   const int old = open_file("log", 0);
-  for (struct Record record; read(old, &record, sizeof record) > 0;) {
-    remember(fixed && record.checksum != ~record.number ? record.copy : record.number);
+  for (struct Record record; read(old, &record, sizeof record) == sizeof record;) {
+    const int number = fixed ? verified(record) : record.number;
+    if (number != 0) remember(number);
   }
   close(old);
   log_file = open_file("draft", O_TRUNC);
