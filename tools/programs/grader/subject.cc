@@ -46,7 +46,9 @@ std::optional<Subject> invariant_subject(const hosting::Invariant& rule, const T
 
 bool Subject::occurs_in(const Value& tree) const {
   const auto has_word = [&](const std::string& text) {
-    return value.is(Value::Kind::string) && has_whole_word(text, value.text);
+    // Facts abbreviate a transaction's long name, and messages do not.
+    return value.is(Value::Kind::string) &&
+           (has_whole_word(text, value.text) || maelstrom::Txn::named(text).text() == value.text);
   };
   return has_word(tree.text) || maelstrom::member(tree, field).text == value.text ||
          std::ranges::any_of(tree.keys, [&](const Key& key) { return has_word(key.name); }) ||
