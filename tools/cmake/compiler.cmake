@@ -33,7 +33,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
 endif()
 set(CMAKE_CXX_FLAGS_QUICK ${ordain_quick})
 set(CMAKE_CXX_FLAGS_FIRST ${ordain_quick})  # another name for Quick
-set(CMAKE_CXX_FLAGS_PAGE "-O2")
+set(CMAKE_CXX_FLAGS_PAGE "-Os")
 set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -fno-omit-frame-pointer")
 
 # "auto": the level v3 of x86-64 (AVX2, BMI2, popcnt), if this machine has it: a twentieth fewer
