@@ -34,7 +34,9 @@ want_libdw() {
 # Installs a compiler and the libraries. The quick build does without Clang if apt has none.
 need_toolchain() {
   if [[ $preset =~ ^(quick|first)$ && -z ${CXX:-} ]] && { available clang || may_install; }; then
-    ! (need clang "${library_needs[@]}") || return 0
+    local compiler=(clang)
+    available clang || compiler+=(lld) # it links faster, but is no reason to ask for root
+    ! (need "${compiler[@]}" "${library_needs[@]}") || return 0
     say "trying GCC instead of Clang"
   fi
   need g++ "${library_needs[@]}"
