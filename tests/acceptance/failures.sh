@@ -44,5 +44,6 @@ full_line 'nine in ten failures shrink to at most 40 steps' \
   ./dev bench mutants --hidden all --jobs "$(nproc)"
 line 'a median of at most 35 lines, and nine in ten liveness failures within 60' \
   tests/acceptance/counterexamples.py "$ordain" --part "$part"
+# A smaller sample may have no failure that needs a token.
 line 'the printed command reproduces each mutant that the default strategy finds' \
-  tests/acceptance/seed_tokens.py "$ordain" --part "$part" --jobs "$(nproc)"
+  tests/acceptance/seed_tokens.py "$ordain" --part $((part < 13 ? part : 13)) --jobs "$(nproc)"
