@@ -10,7 +10,7 @@ list(APPEND ordain_set_apart tools/explorer/lesson/lesson_file.cc)
 set_target_properties(sim_scenario PROPERTIES LINK_LIBRARIES sim_run INTERFACE_LINK_LIBRARIES sim_run)
 set_target_properties(tools_api PROPERTIES LINK_LIBRARIES sim_explore INTERFACE_LINK_LIBRARIES sim_explore)
 
-# -Oz compiles in two thirds of the time. The layers that every event passes keep -Os.
+# Every saved page contains the module, so only the event loop and Raft keep the faster -Os.
 ordain_own_options(-Oz sim_check sim_scenario sim_explore tools_api tools_explorer protocols_ping
   protocols_paxos protocols_commit protocols_sharding protocols_mapreduce protocols_rdd)
 
