@@ -8,6 +8,7 @@
 #include "protocols/cluster/config.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/check/verdict/prefix_checks.h"
 #include "sim/program/declared_rule.h"
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "protocols/cluster/host_resources.h"
+#include "sim/base/quirks/program_tests.h"
 
 namespace ordain::cluster {
 

@@ -4,6 +4,8 @@
 #include <memory>
 
 #include "protocols/cluster/known_failures.h"
+#include "sim/base/quirks/program_tests.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/verdict/no_model.h"

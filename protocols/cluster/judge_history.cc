@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/check/model/model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/check_isolation.h"

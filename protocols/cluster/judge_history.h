@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "protocols/cluster/layout.h"
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 

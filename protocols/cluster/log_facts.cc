@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/cluster/known_failures.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/check/probe.h"

@@ -7,6 +7,7 @@
 
 #include "protocols/cluster/failure_streaks.h"
 #include "protocols/cluster/messages.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/check/named_call.h"
 #include "sim/check/recovery_property.h"

@@ -7,6 +7,7 @@
 #include "protocols/cluster/properties.h"
 #include "protocols/cluster/server.h"
 #include "protocols/cluster/setup.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/core/shared_boot.h"
 #include "sim/program/declared_invariant.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/core/node_undecided.h"
 #include "sim/core/socket_use.h"

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/core/shared_boot.h"
 
 namespace ordain::cluster {

@@ -7,7 +7,7 @@
 #include "protocols/commit/mutants.h"
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/base/time.h"
 
 namespace ordain::commit {

@@ -7,6 +7,8 @@
 #include "protocols/kv/fencing.h"
 #include "protocols/kv/linearizable.h"
 #include "protocols/kv/operations_complete.h"
+#include "sim/base/quirks/protocols.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/properties.h"
 

@@ -9,6 +9,7 @@
 #include "protocols/maelstrom/raft_evidence.h"
 #include "protocols/maelstrom/raft_ledger.h"
 #include "sim/base/error.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/check/lin/run_property.h"
 #include "sim/check/verdict/prefix_checks.h"

@@ -1,5 +1,7 @@
 #include "protocols/maelstrom/raft_ledger.h"
 
+#include "sim/base/quirks/program_tests.h"
+
 namespace ordain::maelstrom {
 
 using std::to_string;

@@ -15,7 +15,7 @@
 #include "protocols/maelstrom/facts.h"
 #include "protocols/maelstrom/message.h"
 #include "protocols/maelstrom/reported_log.h"
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/check/hears.h"
 
 namespace ordain::maelstrom {

@@ -10,6 +10,8 @@
 #include "protocols/maelstrom/service.h"
 #include "protocols/maelstrom/topology.h"
 #include "sim/base/decimal.h"
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/check/verdict/check_isolation.h"
 #include "sim/program/declared_invariant.h"
 #include "sim/program/limits_table.h"

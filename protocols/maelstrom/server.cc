@@ -4,6 +4,7 @@
 
 #include "protocols/maelstrom/requests.h"
 #include "sim/base/over_budget.h"
+#include "sim/base/quirks/program_host.h"
 #include "sim/base/text.h"
 #include "sim/core/causal_step.h"
 #include "sim/core/node_undecided.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/maelstrom/requests.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 

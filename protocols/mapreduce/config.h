@@ -15,7 +15,7 @@
 #include "protocols/mapreduce/jobs/all.h"
 #include "protocols/mapreduce/mutants.h"
 #include "sim/base/id.h"
-#include "sim/base/quirks.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/throughput.h"
 #include "sim/core/durable.h"
 

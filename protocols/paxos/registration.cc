@@ -4,6 +4,7 @@
 
 #include "protocols/paxos/properties/all.h"
 #include "protocols/paxos/vote.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/raft/quorum.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
 

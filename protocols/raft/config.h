@@ -8,7 +8,7 @@
 #include "protocols/raft/admin.h"
 #include "protocols/raft/configuration.h"
 #include "protocols/raft/mutants.h"
-#include "sim/base/quirks.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/time.h"
 #include "sim/core/context.h"
 

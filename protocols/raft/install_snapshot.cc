@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "protocols/raft/server.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "protocols/raft/actions.h"
 #include "protocols/raft/facts.h"
+#include "sim/base/quirks/simulator.h"
 
 namespace ordain::raft {
 namespace {

@@ -24,6 +24,7 @@
 #include <limits>
 
 #include "protocols/raft/quorum.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::raft {
 

@@ -12,6 +12,8 @@
 #include "protocols/raft/server.h"
 #include "protocols/raft/submitter.h"
 #include "protocols/raft/tell.h"
+#include "sim/base/quirks/protocols.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/base/quirks/protocols.h"
+
 namespace ordain::raft {
 
 Server::Server(const Config& config, NodeId id) : self(id) {

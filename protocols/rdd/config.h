@@ -14,7 +14,7 @@
 #include "protocols/rdd/mutants.h"
 #include "protocols/rdd/program/serial.h"
 #include "sim/base/id.h"
-#include "sim/base/quirks.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/throughput.h"
 #include "sim/core/durable.h"
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocols/replicated/server.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/protocol.h"
 

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/core/crash_point.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/packet.h"

@@ -9,7 +9,7 @@
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/core/crash_point.h"
 #include "sim/core/fact.h"
 #include "sim/fault/action.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/quirks/program_host.h"
 #include "sim/base/text.h"
 #include "sim/core/volatile_paths.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/over_budget.h"
+#include "sim/base/quirks/program_host.h"
 #include "sim/base/text.h"
 #include "sim/core/node_undecided.h"
 #include "sim/disk/disk_effect.h"

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/quirks/program_host.h"
 #include "sim/program/assertions.h"
 #include "sim/program/host_resources.h"
 #include "sim/program/node_files.h"

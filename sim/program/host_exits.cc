@@ -1,6 +1,7 @@
 // Applies the restart policy to a program that has ended by itself.
 #include <algorithm>
 
+#include "sim/base/quirks/program_host.h"
 #include "sim/base/text.h"
 #include "sim/program/host.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "sim/base/describe.h"
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/disk/power_loss.h"
 
 namespace ordain {

@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/base/rng.h"
 #include "sim/base/text.h"
 #include "sim/core/machine_assert.h"

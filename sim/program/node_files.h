@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/quirks/program_host.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 #include "sim/core/file_changes.h"

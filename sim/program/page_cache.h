@@ -21,6 +21,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/quirks/program_host.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/machine_assert.h"
 #include "sim/program/file_systems.h"

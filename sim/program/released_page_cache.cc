@@ -6,6 +6,8 @@
 #include <optional>
 #include <set>
 
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/program/page_cache.h"
 #include "sim/program/tear_draws.h"
 

@@ -4,6 +4,9 @@
 #include <utility>
 
 #include "sim/base/over_budget.h"
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/program_tests.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/check/timed_property.h"

@@ -1,5 +1,7 @@
 #include "sim/scenario/common_tolerance.h"
 
+#include "sim/base/quirks/simulator.h"
+
 namespace ordain::default_swarm {
 namespace {
 

@@ -1,5 +1,6 @@
 #include "sim/scenario/default_ranges.h"
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/loader.h"

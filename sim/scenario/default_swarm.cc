@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/quirks.h"
+#include "sim/base/quirks/scenarios.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/default_faults.h"

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/disk/file_pattern.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/fact_pattern.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/always_checked.h"

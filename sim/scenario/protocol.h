@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
 #include "sim/check/summary.h"
 #include "sim/core/node_table.h"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/pinned_settings.h"

@@ -1,5 +1,6 @@
 #include "sim/scenario/requested_faults.h"
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/default_swarm.h"
 
 namespace ordain {

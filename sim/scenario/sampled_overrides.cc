@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/swarm_ranges.h"
 

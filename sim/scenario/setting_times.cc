@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/typed_number.h"
 #include "sim/base/utf8.h"

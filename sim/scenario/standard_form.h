@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/scenario/setting.h"
 
 namespace ordain {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
 #include "sim/run/grace_period.h"
 #include "sim/scenario/sampled_overrides.h"

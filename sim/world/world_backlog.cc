@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 

@@ -1,4 +1,5 @@
 // What a strike of a fault rule does, and how it is undone.
+#include "sim/base/quirks/simulator.h"
 #include "sim/fault/effect_phrase.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"

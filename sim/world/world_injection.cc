@@ -1,6 +1,9 @@
 // Decides when a fault rule fires and which nodes it hits. world_faults.cc applies the fault.
 #include <algorithm>
 
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/runner.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/fault/maintenance.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/base/over_budget.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/file_report.h"
 #include "sim/core/node_error.h"

@@ -2,6 +2,7 @@
 // exits.
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/base/strings.h"
 #include "sim/core/frame.h"
 #include "sim/world/killed_node.h"

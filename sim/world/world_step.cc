@@ -1,6 +1,7 @@
 // How a world moves: the queue's next event, and its delivery to a node.
 #include <algorithm>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"

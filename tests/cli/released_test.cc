@@ -6,6 +6,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/run/engine_version.h"
 #include "tests/support/paths.h"

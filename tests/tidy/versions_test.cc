@@ -64,17 +64,18 @@ TEST(Versions, ComparisonsAreFound) {
 }
 
 TEST(Versions, CodeUsesEveryQuirkAndComparesNoVersions) {
-  std::string product;
+  std::string product, tables;
   for (const SourceFile& file : read_cpp(test::source_dir())) {
-    if (starts_with_any(file.path, {"tests/", "sim/base/engine_rules.h", "sim/base/quirks.h"}))
+    if (file.path.starts_with("sim/base/quirks/")) tables += file.text;
+    if (starts_with_any(file.path, {"tests/", "sim/base/engine_rules.h", "sim/base/rule_versions.h",
+                                    "sim/base/quirks"}))
       continue;
     EXPECT_EQ(report(check_versions(file)), "");
     product += file.text;
   }
   constexpr std::string_view kRow = "inline constexpr Quirk ";
-  const SourceFile table = read_file(test::source_dir(), "sim/base/quirks.h");
-  ASSERT_NE(table.text.find(kRow), std::string::npos);
-  for (std::string_view line : lines_of(table.text)) {
+  ASSERT_NE(tables.find(kRow), std::string::npos);
+  for (std::string_view line : lines_of(tables)) {
     if (!line.starts_with(kRow)) continue;
     line.remove_prefix(kRow.size());
     const std::string use = "has(quirk::" + std::string(line.substr(0, line.find(' '))) + ")";

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/same_campaign.h"

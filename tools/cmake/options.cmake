@@ -7,6 +7,7 @@ option(ORDAIN_INSTALL "install the program, and the library for other projects" 
 option(ORDAIN_FUZZ "build the fuzz targets with libFuzzer, instead of a driver that replays their corpus" OFF)
 option(ORDAIN_POSIX_ONLY "use the POSIX fallbacks of sim/platform, even on Linux" OFF)
 set(ORDAIN_SANITIZE "" CACHE STRING "the value of -fsanitize=, such as address,undefined")
+set(ORDAIN_EDITING "" CACHE STRING "folders or files to leave out of the unity build, such as protocols/raft")
 option(ORDAIN_RUN_ONLY "has no effect; the simulator is the smallest build" OFF)
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)

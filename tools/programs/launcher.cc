@@ -11,6 +11,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"
 #include "sim/explore/repeated_runs.h"
 #include "tools/files/program_files.h"

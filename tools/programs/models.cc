@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/program/program_driver.h"
 #include "tools/programs/copy_pool.h"
 #include "tools/programs/reuse.h"

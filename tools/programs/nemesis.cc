@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"
 #include "sim/check/recovery_property.h"
 #include "sim/explore/campaign/fault_rule_label.h"

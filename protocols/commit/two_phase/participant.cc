@@ -1,6 +1,7 @@
 // BHG Figure 7-3, the participant's algorithm, and the cooperative termination protocol, Figure
 // 7-4.
 #include "protocols/commit/two_phase/server.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::two_phase {
 

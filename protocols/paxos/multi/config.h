@@ -8,7 +8,7 @@
 #include "protocols/kv/mutants.h"
 #include "protocols/paxos/multi/mutants.h"
 #include "sim/base/id.h"
-#include "sim/base/quirks.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/time.h"
 #include "sim/core/context.h"
 

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "protocols/paxos/multi/server.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::multi_paxos {
 // Somebody leads in `leader`, at least what was promised. A scout or leader of a lower ballot gives

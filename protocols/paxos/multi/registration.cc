@@ -9,6 +9,7 @@
 #include "protocols/paxos/multi/properties/probes.h"
 #include "protocols/paxos/multi/server.h"
 #include "protocols/paxos/multi/tell.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"

@@ -4,6 +4,7 @@
 
 #include "protocols/raft/facts.h"
 #include "protocols/raft/properties/setting.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/check/by_node.h"
 #include "sim/check/hears.h"
 

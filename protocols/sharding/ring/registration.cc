@@ -12,6 +12,7 @@
 #include "protocols/sharding/ring/properties/replicas.h"
 #include "protocols/sharding/ring/server.h"
 #include "protocols/sharding/ring/tell.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"

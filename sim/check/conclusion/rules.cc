@@ -1,5 +1,6 @@
 #include "sim/check/conclusion/rules.h"
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/successes.h"

@@ -1,7 +1,7 @@
 // The table of the rules that can keep a test from passing (tools/docs/architecture.md).
 #pragma once
 
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/check/conclusion/conclusion.h"
 #include "sim/check/verdict/check_plan.h"
 #include "sim/core/group.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/check/client_processes.h"
 #include "sim/check/import/record.h"
 #include "sim/check/named_call.h"

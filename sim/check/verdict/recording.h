@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 

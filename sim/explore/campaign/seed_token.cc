@@ -5,6 +5,7 @@
 #include "sim/base/decimal.h"
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/activity.h"
 #include "sim/fault/story.h"

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <exception>
 
+#include "sim/base/quirks/simulator.h"
+
 namespace ordain {
 namespace {
 

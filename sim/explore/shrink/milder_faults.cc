@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/quirks/program_host.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/early_responses.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/shrink/after_healing.h"
 #include "sim/explore/shrink/budget.h"

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "sim/base/over_budget.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/core/causal_step.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/explore/strategy/step_aims.h"
 #include "sim/scenario/additions.h"

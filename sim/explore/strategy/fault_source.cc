@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/scenario/time_scales.h"
 
 namespace ordain {

@@ -1,6 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "sim/base/quirks.h"
+#include "sim/base/quirks/protocols.h"
+#include "sim/base/quirks/scenarios.h"
+#include "sim/base/quirks/simulator.h"
 
 namespace ordain {
 namespace {

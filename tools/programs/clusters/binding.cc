@@ -9,6 +9,7 @@
 
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/registration.h"
+#include "sim/base/quirks/runner.h"
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/binding.h"

@@ -1,5 +1,7 @@
 #include <set>
 
+#include "sim/base/quirks/scenarios.h"
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/program/declarations.h"

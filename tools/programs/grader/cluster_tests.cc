@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/path_claims.h"

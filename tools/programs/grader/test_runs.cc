@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/series.h"
 #include "sim/explore/campaign/watched_run.h"

@@ -15,6 +15,7 @@
 #include <csignal>
 #include <ctime>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/direct_io.h"
 #include "tools/programs/runner/disk_errors.h"

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <climits>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/direct_io.h"
 #include "tools/programs/runner/disk_errors.h"

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/description_marks.h"
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/filter.h"

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <set>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/description_marks.h"
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/filter.h"

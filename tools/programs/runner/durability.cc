@@ -2,6 +2,7 @@
 
 #include <sys/stat.h>
 
+#include "sim/base/quirks/program_host.h"
 #include "tools/programs/runner/disk_errors.h"
 
 namespace ordain::runner {

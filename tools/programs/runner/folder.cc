@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "sim/base/quirks/program_host.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/sparse_files.h"
 #include "tools/programs/runner/unnamed_files.h"

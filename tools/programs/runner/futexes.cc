@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
 
 namespace ordain::runner {

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/runner.h"
+
 namespace ordain::runner {
 namespace {
 

@@ -7,6 +7,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/paths.h"
 
 namespace ordain::runner {

@@ -10,6 +10,7 @@
 #include <bit>
 #include <cerrno>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/probe.h"
 

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/socket_call.h"

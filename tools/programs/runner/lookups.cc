@@ -14,6 +14,7 @@
 #include <cstring>
 #include <sstream>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/disk_errors.h"
 #include "tools/programs/runner/handlers.h"

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <csignal>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/spawn.h"
 #include "tools/programs/runner/user_scope.h"
 

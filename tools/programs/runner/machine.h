@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/core/program.h"
 #include "tools/programs/runner/folder.h"
 #include "tools/programs/runner/gaps.h"

@@ -10,6 +10,7 @@
 
 #include <cstdio>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/direct_io.h"

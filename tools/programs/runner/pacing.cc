@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/handlers.h"

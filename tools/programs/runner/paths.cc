@@ -7,6 +7,7 @@
 #include <mutex>
 #include <sstream>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/base/strings.h"
 #include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/hidden_paths.h"

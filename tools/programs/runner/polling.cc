@@ -13,6 +13,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/disk_errors.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/local_sockets.h"

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/network/socket_call.h"
 
 namespace ordain::runner {

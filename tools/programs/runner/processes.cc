@@ -11,6 +11,7 @@
 #include <csignal>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/core/machine_assert.h"
 #include "tools/programs/runner/futexes.h"
 #include "tools/programs/runner/handlers.h"

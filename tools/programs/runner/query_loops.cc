@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/timers.h"
 
 namespace ordain::runner {

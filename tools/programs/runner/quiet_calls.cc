@@ -7,6 +7,7 @@
 
 #include <csignal>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/host_limits.h"

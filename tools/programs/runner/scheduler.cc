@@ -9,6 +9,7 @@
 #include <climits>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/core/machine_assert.h"
 #include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/go_monitor.h"

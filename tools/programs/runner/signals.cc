@@ -11,6 +11,7 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/processes.h"

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/local_sockets.h"
 #include "tools/programs/runner/network/socket_call.h"

@@ -17,6 +17,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/assertion_file.h"

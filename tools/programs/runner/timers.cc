@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <ctime>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/query_loops.h"

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "sim/core/machine_assert.h"
 #include "tools/programs/runner/copying.h"
 #include "tools/programs/runner/disk_errors.h"

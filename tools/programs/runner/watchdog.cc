@@ -12,6 +12,7 @@
 #include <ctime>
 #include <utility>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/heartbeat.h"
 #include "tools/programs/runner/processes.h"
 #include "tools/programs/runner/spins.h"

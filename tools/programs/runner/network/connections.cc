@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/socket_call.h"
 #include "tools/programs/runner/paths.h"

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <climits>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/socket_call.h"
 

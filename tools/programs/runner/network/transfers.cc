@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstddef>
 
+#include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/name_server.h"
 #include "tools/programs/runner/network/socket_call.h"

@@ -1,0 +1,48 @@
+// Old behaviours of tests of programs and servers, and of labs; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// A counter that is too high has the fingerprint of one that is too low.
+inline constexpr Quirk one_counter_failure = ended_by("0.10");
+// A history is checked only at the end of the run.
+inline constexpr Quirk no_prefix_checks = ended_by("0.8");
+// Operations that do not fit the inferred model violate `well_formed`, and that model also checks
+// the prefixes of a history.
+inline constexpr Quirk model_required = ended_by("0.10");
+// A failed set-up does not ask a server for its evidence, and omits a command's quiet refusals.
+inline constexpr Quirk terse_setup_failures = ended_by("0.10");
+// A run that waits only for an admin command ends before the trace has that command's success.
+inline constexpr Quirk last_admin_success_untraced = ended_by("0.10");
+// A client whose operations still fail after healing gets no more time.
+inline constexpr Quirk fixed_recovery_time = ended_by("0.8");
+// A cluster that stops working is undecided at its bound, and failing operations delay the final
+// reads by at most 20 s.
+inline constexpr Quirk stuck_clusters_undecided = ended_by("0.11");
+// An update counts as free of faults if a server both crashes and restarts during it.
+inline constexpr Quirk short_crashes_overlooked = ended_by("0.11");
+// A restarted server need not log its ready line again.
+inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
+// Patterns are not matched against the unfinished last line of a server's log.
+inline constexpr Quirk unfinished_lines_ignored = ended_by("0.8");
+// Reported Raft and commit facts are not compared with the messages that were sent.
+inline constexpr Quirk reports_without_messages = ended_by("0.8");
+// Reported Raft facts get no allowance for recovery or unreported terms, and votes count only in
+// terms in which the leader reported one.
+inline constexpr Quirk strict_raft_reports = ended_by("0.8");
+// The trace has no remark on a stale reply of seq-kv.
+inline constexpr Quirk silent_stale_reads = ended_by("0.8");
+// A fault during a shared boot takes its choices from the boot's seed.
+inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
+// --until-failure also stops at a run in which too few operations succeeded.
+inline constexpr Quirk idle_run_ends_search = ended_by("0.11");
+// A lab does not measure a cluster's start-up before it plans the faults.
+inline constexpr Quirk labs_assume_startup = ended_by("0.11");
+// A lab's test keeps its points although its runs together are undecided.
+inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)

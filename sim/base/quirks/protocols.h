@@ -1,0 +1,33 @@
+// Old behaviours of the bundled protocols; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// A Raft leader does not report that it supports another candidate.
+inline constexpr Quirk leaders_yield_silently = ended_by("0.10");
+// A bank's history is searched for as many steps as a register's.
+inline constexpr Quirk long_bank_search = ended_by("0.10");
+// Raft and Multi-Paxos behave as their mutant retry_storm does.
+inline constexpr Quirk retry_storms = ended_by("0.8");
+// The mutant tp.reader_keeps_locks also votes no on a duplicate Prepare.
+inline constexpr Quirk locking_reader_votes_twice = ended_by("0.11");
+// A Multi-Paxos leader stalls if another server's decisions settle all of its open slots.
+inline constexpr Quirk catch_up_stalls_leader = ended_by("0.11");
+// Leases are timed by the clock that can jump.
+inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
+// A node that crashed before its first write halts as if it had lost its disk.
+inline constexpr Quirk unused_disk_counts_as_lost = ended_by("0.8");
+// A Raft leader answers its own node's read as if a follower had forwarded it.
+inline constexpr Quirk own_reads_are_forwarded = ended_by("0.8");
+// The leader of a replica group appends a no-op only if its configuration says so.
+inline constexpr Quirk replicas_omit_no_op = ended_by("0.8");
+// Raft behaves as its mutant ack_before_removal does.
+inline constexpr Quirk acks_outlive_removal = ended_by("0.10");
+// Raft behaves as its mutant snap_loop does, and no property objects.
+inline constexpr Quirk snapshot_loops = ended_by("0.10");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)

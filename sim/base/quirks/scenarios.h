@@ -1,0 +1,25 @@
+// Old behaviours of the reading of scenarios and seed tokens; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// The tables lack some of the engine's differences, so its seeds may now give other runs.
+inline constexpr Quirk inexact_rules = ended_by("0.8");
+// The default swarm adds no clients to a scenario with groups.
+inline constexpr Quirk groups_without_clients = ended_by("0.11");
+// Any override turns off aimed faults, and the default swarm's ranges and time scales. A sample
+// that lacks an override's node is sampled again.
+inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");
+// `--nemesis process-kill` gives a C++ protocol power losses.
+inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
+// A key that both a fault's trigger and its action accept belongs to the action, and "drop": 1
+// means every message.
+inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
+// A seed token's hash of its scenario depends on the order of keys and the spelling of values.
+inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)

@@ -1,0 +1,49 @@
+// Old behaviours of faults, swarms and the liveness phase; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// The end of a fault also ends all others of its kind on that node.
+inline constexpr Quirk faults_end_together = ended_by("0.4");
+// A link or disk fault also resets the settings that it does not name.
+inline constexpr Quirk faults_replace_settings = ended_by("0.4");
+// A hold catches only the messages that are sent during it.
+inline constexpr Quirk hold_misses_messages_in_flight = ended_by("0.4");
+// Messages, timers and disk operations stay delayed after their fault, and after healing.
+inline constexpr Quirk delays_outlast_faults = ended_by("0.4");
+// A hold or link fault counts as injected even without a node at its other end.
+inline constexpr Quirk empty_link_faults_count = ended_by("0.4");
+// A swarm's network faults do not reach links that have a rule.
+inline constexpr Quirk swarm_spares_ruled_links = ended_by("0.4");
+// A campaign does not aim faults at facts.
+inline constexpr Quirk no_aimed_faults = ended_by("0.8");
+// A campaign aims no faults at steps, and mixes its kinds of run in other shares.
+inline constexpr Quirk aims_only_at_facts = ended_by("0.11");
+// A run that misses its liveness bound is not continued.
+inline constexpr Quirk no_grace_period = ended_by("0.8");
+// The grace period and the default swarm do not follow the protocol's timers.
+inline constexpr Quirk fixed_time_scale = ended_by("0.10");
+// The grace period follows no setting, and the default swarm only the longest time under "config".
+inline constexpr Quirk settings_are_no_waits = ended_by("0.11");
+// Clients issue no fresh operations after healing, and liveness requires no response.
+inline constexpr Quirk liveness_without_requests = ended_by("0.8");
+// A test may pass although no request is answered, or none succeeds before healing.
+inline constexpr Quirk idle_tests_pass = ended_by("0.8");
+// The limit on messages in flight does not depend on the number of nodes.
+inline constexpr Quirk fixed_message_limit = ended_by("0.8");
+// Liveness requires only a write and a read, and a kind of operation need never succeed.
+inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
+// Neither the default swarm nor `explore` lets a crash interrupt a broadcast.
+inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
+// A crash discards the facts that wait for a write, even if the write survives.
+inline constexpr Quirk surviving_writes_unreported = ended_by("0.10");
+// A run or a search may pass although it sent no message and checked nothing.
+inline constexpr Quirk passes_without_input = ended_by("0.11");
+// A sampled fault may get a target that it cannot affect, such as a node's link to itself.
+inline constexpr Quirk ineffective_targets = ended_by("0.11");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)
