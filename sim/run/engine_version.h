@@ -4,11 +4,11 @@
 
 #include <string_view>
 
-#include "sim/base/quirks.h"
+#include "sim/base/rule_versions.h"
 
 namespace ordain {
 
-inline constexpr std::string_view kEngineVersion = "0.11";
+inline constexpr std::string_view kEngineVersion = "0.12";
 
 // Whether `version`, as a saved file gives it ("0.10"), is later than kEngineVersion.
 constexpr bool is_newer_engine(std::string_view version) {
