@@ -12,3 +12,4 @@
 #include "sim/base/quirks/runner.h"
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/quirks/stories.h"

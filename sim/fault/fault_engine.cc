@@ -41,6 +41,12 @@ void FaultEngine::add(FaultRule rule) {
   states_.emplace_back();
 }
 
+void FaultEngine::set_fault(uint32_t id, const FaultRule& like) {
+  FaultRule& changed = rules_[place_of(id)];
+  changed.action = like.action;
+  changed.crash_point = like.crash_point;
+}
+
 uint32_t FaultEngine::place_of(uint32_t id) const {
   const auto found = std::lower_bound(places_.begin(), places_.end(), std::pair(id, 0u));
   SIM_ASSERT(found != places_.end() && found->first == id);
@@ -88,8 +94,15 @@ std::optional<Strike> FaultEngine::arm(uint32_t id, Time now, const Choices& cho
 
 void FaultEngine::on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,
                           std::vector<Strike>& out) {
+  on_fact(event, reporter, choices, out, nullptr);
+}
+
+void FaultEngine::on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,
+                          std::vector<Strike>& out,
+                          const std::function<bool(const FaultRule&)>& admits) {
   for (const auto& [type, i] : fact_rules_) {
     if (type != event.fact.type || !matches(rules_[i].trigger.fact, event, reporter)) continue;
+    if (admits && !admits(rules_[i])) continue;
     if (const auto strike = on_match(i, event.time, reporter, choices)) out.push_back(*strike);
   }
 }

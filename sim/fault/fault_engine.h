@@ -29,6 +29,8 @@ class FaultEngine {
 
   const FaultRule& rule(StrikeId id) const { return rules_[place_of(id.rule)]; }
   Trigger& trigger_of(uint32_t id) { return rules_[place_of(id)].trigger; }
+  // Gives the rule the action and the crash point of `like`.
+  void set_fault(uint32_t id, const FaultRule& like);
   const std::vector<FaultRule>& rules() const { return rules_; }
 
   // The strikes known at the start.
@@ -38,6 +40,9 @@ class FaultEngine {
   // The strikes that a fact sets off; `reporter` is the node of the world that reported it.
   void on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,
                std::vector<Strike>& out);
+  // The same for only those rules that `admits` accepts.
+  void on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,
+               std::vector<Strike>& out, const std::function<bool(const FaultRule&)>& admits);
   // Counts a match of the trigger of the rule at `place`, and returns the strike that it sets off.
   std::optional<Strike> on_match(uint32_t place, Time now, NodeId reporter, const Choices& choices);
   // Whether the rule at `place` can never fire again.

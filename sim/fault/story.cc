@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/fault/message_fault.h"
 
 namespace ordain {
 namespace {
@@ -16,18 +15,6 @@ std::optional<int64_t> value_named(const ActionResult& result, const std::string
 }
 
 }  // namespace
-
-void NameUse::bind(Trigger& trigger, NodeId server, NodeId number) const {
-  if (slot == Slot::node) {
-    trigger.fact.node = server;
-  } else if (slot == Slot::condition) {
-    trigger.fact.where[condition].value = number.value;
-  } else {
-    MessageTrigger message = *trigger.message;
-    (slot == Slot::from ? message.from : message.to) = Target{TargetKind::nodes, {server}};
-    trigger.message = std::make_shared<const MessageTrigger>(std::move(message));
-  }
-}
 
 bool StorySpec::has_checks() const {
   return std::any_of(entries.begin(), entries.end(),

@@ -7,6 +7,8 @@
 #include "sim/core/action_call.h"
 #include "sim/core/story_words.h"
 #include "sim/fault/fault_spec.h"
+#include "sim/fault/late_servers.h"
+#include "sim/fault/story_pattern.h"
 
 namespace ordain {
 
@@ -18,27 +20,26 @@ struct LateServer {
   std::optional<uint32_t> entry{};
 };
 
-// A place in a rule's trigger where an entry's name stands for that entry's server.
-struct NameUse {
-  enum class Slot : uint8_t { node, from, to, condition };
+// Where an `expect` or `never` begins to count events. At the latest, that is its own beginning.
+struct CountingWindow {
+  enum class From : uint8_t { time, trigger, begin, end };  // the last three are those of `entry`
 
-  uint32_t rule = 0;
-  Slot slot = Slot::node;
-  uint32_t condition = 0;  // its position in the fact's conditions
-
-  // `number` is the server's in its own group.
-  void bind(Trigger& trigger, NodeId server, NodeId number) const;
+  From from = From::time;
+  uint32_t entry = 0;
+  Time time{};
+  std::string since{};  // as written
 };
 
-// A change to one timer, message, link or action in progress.
+// A change to one timer, message, link, action in progress or fault in force.
 struct Intervention {
-  enum class Kind : uint8_t { fire, drop, hold, release, restore_link, restore_speed, cancel };
+  enum class Kind : uint8_t { fire, drop, hold, release, restore_link, restore_speed, cancel, end };
 
   Kind kind = Kind::fire;
   NodeId node{}, receiver{};
   bool both_ways = false;
   std::string timer{};
   std::optional<uint64_t> number{};  // the timer's key, or the message's number on its link
+  uint32_t entry = 0;                // whose fault ends
 };
 
 // A part of an action's entry that the explorer lets the user choose.
@@ -57,16 +58,17 @@ struct StoryEntry {
   bool blocks = true;               // the next entry waits for its end
   bool follows = false;             // it has no trigger
   uint32_t repeats = 1;             // it has ended after so many firings
-  std::optional<uint32_t> since{};  // the entry from which its pattern counts; none: the start
   std::vector<uint32_t> arms{};     // the ids of the rules that count matches once it begins
-  LateServer to{}, subject{};       // a fault's subject is its target "reporter"
 
-  std::string cause{};          // the text of its "when"
-  std::vector<NameUse> uses{};  // of its name
-
-  Intervention intervention{};
+  std::string cause{};  // the text of its "when"
+  LatePart<StoryPattern> when{};
+  LatePart<FaultRule> fault{};
+  LatePart<Intervention> intervention{};
+  LatePart<StoryPattern> pattern{};
+  CountingWindow window{};
 
   // The rest describes an action.
+  LateServer to{}, subject{};
   bool times_out = true;
   std::vector<ActionArgument> arguments{};
   ActionCall call{};
@@ -79,6 +81,7 @@ struct StoryEntry {
   bool expects_data = false;  // and not only a status
 
   bool has_pattern() const { return kind == Kind::expect || kind == Kind::never; }
+  bool has_state() const { return pattern.example && pattern.example->state; }
   bool is_check() const { return has_pattern() || expected.has_value(); }
   std::string label() const { return place + " (" + text + ")"; }
 };
@@ -90,6 +93,10 @@ struct StorySpec {
   // The loader adds the rest once the nodes are numbered, so a ClusterPlan lacks it.
   std::vector<FaultRule> rules{};
   std::optional<Time> earliest_end{};  // none: the run ends at its duration
+  bool is_exact = true;                // each entry must happen as written
+  bool has_disk_budget = false;  // the scenario writes one, which therefore limits the entries
+  // Other faults disturb the run. An entry that cannot happen is skipped, and none is a violation.
+  bool is_workload = false;
 
   // A playground's cluster is built for the actions that it offers, and not for its entries. An
   // entry with "at" follows all other events of its instant. No entry can therefore change the
@@ -107,7 +114,8 @@ struct StorySpec {
   bool only_waits() const;
 };
 
-// An entry's rule has an even id. The next id is that of the rule that watches for its pattern.
+// An entry's rule has an even id. The next id is that of the rule that finds its pattern's first
+// match since the latest action or fault without "when".
 inline constexpr uint32_t kFirstStoryRule = 2 * kFirstSwarmRule;
 inline uint32_t story_rule(uint32_t entry) { return kFirstStoryRule + 2 * entry; }
 inline uint32_t pattern_rule(uint32_t entry) { return story_rule(entry) + 1; }

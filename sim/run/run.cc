@@ -17,6 +17,7 @@
 #include "sim/run/grace_period.h"
 #include "sim/run/signature.h"
 #include "sim/world/driver_node.h"
+#include "sim/world/story_progress.h"
 
 namespace ordain {
 namespace {
@@ -451,6 +452,7 @@ RunResult Run::finish() {
   out.damage = world_.damage_counts();
   out.power_losses = world_.power_losses();
   out.last_data_loss = world_.last_data_loss();
+  if (world_.story() != nullptr) out.story_notes = world_.story()->notes;
   out.swarm = swarm_;
   out.struck = world_.struck();
   out.limited_rules = world_.limited_rules();

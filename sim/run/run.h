@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/fault/story_note.h"
 #include "sim/run/monitor.h"
 #include "sim/run/run_spec.h"
 #include "sim/world/world.h"
@@ -77,6 +78,7 @@ struct RunResult {
   bool lacks_model = false;
   std::vector<PowerLoss> power_losses{};  // one for each restart of a program after a power loss
   std::optional<Time> last_data_loss{};   // when a fault last dropped or refused a program's data
+  std::vector<StoryNote> story_notes{};
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);

@@ -1,4 +1,5 @@
 // Turns a story's progress into the run's deadline and verdict.
+#include "sim/base/quirks/stories.h"
 #include "sim/run/run.h"
 #include "sim/world/story_director.h"
 
@@ -18,13 +19,13 @@ void Run::follow_story() {
     }
   }
   if (!story.mismatch) return;
-  const auto& [reason, signature, event, time, node, is_explicable] = *story.mismatch;
-  if (is_explicable && !swarm_.on.empty()) {
+  const auto& [reason, signature, at, is_wrong_value] = *story.mismatch;
+  if (engine_.has(quirk::expectations_judge_swarms) && !is_wrong_value && !swarm_.on.empty()) {
     return monitor_.report().undecided(kStoryProperty,
                                        reason + "; the swarm's faults may be the cause",
                                        UndecidedKind::too_few_results);
   }
-  Violation violation{kStoryProperty, reason, event, time, node};
+  Violation violation{kStoryProperty, reason, at.event, at.time, at.node};
   violation.group = world_.groups().size() - 1;
   monitor_.report().add_verbatim(std::move(violation), signature);
 }
@@ -49,11 +50,12 @@ bool Run::continue_story() {
 }
 
 void Run::end_story() {
-  const std::string reason = world_.story()->why_incomplete();
-  if (reason.empty()) return;
+  StoryDirector(world_).finish();
+  const StoryNote* missed = world_.story()->first_missed();
+  if (missed == nullptr || world_.story()->spec->is_workload) return;
   // A campaign goes on after a run with too few results.
   monitor_.report().undecided(
-      kStoryProperty, reason,
+      kStoryProperty, missed->text,
       swarm_.on.empty() ? UndecidedKind::unchecked : UndecidedKind::too_few_results);
 }
 

@@ -336,9 +336,6 @@ Trigger read_pattern(const At& at, const FaultContext& context, Reading& reading
   out.kind = TriggerKind::fact;
   out.nth = text.nth;
   read_when(at, text, context, out, reading);
-  if (!out.step.empty()) {
-    reading.problem(at, R"(only a fault can wait for a "step")", "", R"(use "received" or "fact")");
-  }
   return out;
 }
 

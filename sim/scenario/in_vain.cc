@@ -94,6 +94,30 @@ bool has_idle_unsent(const FaultRule& rule, uint32_t id, const RunResult& result
   });
 }
 
+void check_fault(const At& at, const FaultRule& rule, uint32_t id, const RunResult& result,
+                 const Heeded& heeded, bool ended, Reading& reading) {
+  const std::string reason = idle_reason(rule, id, result, heeded, ended);
+  const bool once = rule.trigger.times == 1;
+  if (reason.empty() && once && result.limited_rules.count(id) > 0) {
+    reading.problem(
+        at, "this crash spared some of its targets: \"max_down\" allows no further server to stop");
+  }
+  if (reason.empty() && once && has_idle_unsent(rule, id, result)) {
+    reading.problem(at, "\"unsent_to\" changed nothing in this run: no such message was in flight",
+                    "", R"(trigger the crash with "when": {"sent": TYPE})");
+  }
+  const auto at_call = [&](const StruckFault& fault) { return fault.id.rule == id && fault.call; };
+  if (reason.empty() && ended && names_a_call(rule) &&
+      std::none_of(result.struck.begin(), result.struck.end(), at_call)) {
+    reading.problem(at,
+                    "no target made the call of this \"crash_point\" in time, so the fault was "
+                    "injected without it");
+  }
+  if (reason.empty()) return;
+  reading.problem(at, "this " + std::string(rule.action.text().name) +
+                          " changed nothing in this run: " + reason);
+}
+
 void check_faults(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
                   bool ended, Reading& reading) {
   const Value* faults = scenario.tree.find("faults");
@@ -103,30 +127,7 @@ void check_faults(const Scenario& scenario, const RunResult& result, const Heede
     const FaultRule& rule = scenario.faults[i];
     if (too_late(rule, scenario)) continue;  // told before
     const uint32_t id = rule.id == kByPlace ? static_cast<uint32_t>(i) : rule.id;
-    const std::string reason = idle_reason(rule, id, result, heeded, ended);
-    const bool once = rule.trigger.times == 1;
-    if (reason.empty() && once && result.limited_rules.count(id) > 0) {
-      reading.problem(
-          list.element(i),
-          "this crash spared some of its targets: \"max_down\" allows no further server to stop");
-    }
-    if (reason.empty() && once && has_idle_unsent(rule, id, result)) {
-      reading.problem(list.element(i),
-                      "\"unsent_to\" changed nothing in this run: no such message was in flight",
-                      "", R"(trigger the crash with "when": {"sent": TYPE})");
-    }
-    const auto at_call = [&](const StruckFault& fault) {
-      return fault.id.rule == id && fault.call;
-    };
-    if (reason.empty() && ended && names_a_call(rule) &&
-        std::none_of(result.struck.begin(), result.struck.end(), at_call)) {
-      reading.problem(list.element(i),
-                      "no target made the call of this \"crash_point\" in time, so the fault was "
-                      "injected without it");
-    }
-    if (reason.empty()) continue;
-    reading.problem(list.element(i), "this " + std::string(rule.action.text().name) +
-                                         " changed nothing in this run: " + reason);
+    check_fault(list.element(i), rule, id, result, heeded, ended, reading);
   }
 }
 
@@ -142,14 +143,17 @@ void check_story(const Scenario& scenario, const RunResult& result, const Heeded
                       "this expectation was not checked, because a violation ended the run");
     }
   }
+  const At list{*events, nullptr, "/events"};
+  std::set<uint32_t> injected;
+  for (const StruckFault& fault : result.struck) injected.insert(fault.id.rule);
+  for (const StoryNote& note : result.story_notes) {
+    if (note.kind == StoryNote::Kind::missed) injected.erase(story_rule(note.entry));
+    if (note.kind == StoryNote::Kind::ignored_event)
+      reading.problem(list.element(note.entry), note.text);
+  }
   for (const FaultRule& rule : scenario.story->rules) {
-    const auto is_own = [&](const StruckFault& fault) { return fault.id.rule == rule.id; };
-    if (std::none_of(result.struck.begin(), result.struck.end(), is_own)) continue;
-    const std::string reason = idle_reason(rule, rule.id, result, heeded, true);
-    if (reason.empty()) continue;
-    reading.problem(
-        At{*events, nullptr, "/events"}.element(entry_of_rule(rule.id)),
-        "this " + std::string(rule.action.text().name) + " changed nothing in this run: " + reason);
+    if (!injected.contains(rule.id)) continue;
+    check_fault(list.element(entry_of_rule(rule.id)), rule, rule.id, result, heeded, true, reading);
   }
 }
 

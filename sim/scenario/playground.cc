@@ -63,7 +63,7 @@ PlaygroundText read_playground(const Value& playground, const Protocol& protocol
 }
 
 GrowingStory::GrowingStory(Scenario scenario, const Registry& registry)
-    : registry_(registry), scenario_(std::move(scenario)) {
+    : registry_(registry), start_(scenario), scenario_(std::move(scenario)) {
   if (!is_playground(scenario_.group().plan)) {
     throw InputError(scenario_.source, Problem{"/playground", "this scenario is not a playground",
                                                "", R"(add "playground": {"actions": [...]})"});
@@ -129,9 +129,10 @@ std::vector<Problem> GrowingStory::read_last(const Check& check) {
                              false,
                              nullptr,
                              &messages};
-  if (reading.clean()) read_last_rule(events, context, nodes_, *story_, reading);
+  if (reading.clean())
+    read_last_rule(events, {context, start_, registry_, nodes_}, *story_, reading);
   if (!reading.clean()) return reading.problems();
-  const std::string reason = check(story_->entries.back(), story_->rules.back());
+  const std::string reason = check(story_->entries.back());
   if (!reason.empty()) return {{"", reason, "", ""}};
   return protocol.check_config ? protocol.check_config(plan) : std::vector<Problem>{};
 }

@@ -30,7 +30,7 @@ PlaygroundText read_playground(const Value& playground, const Protocol& protocol
 class GrowingStory {
  public:
   // Returns why the entry must not be appended, or "".
-  using Check = std::function<std::string(const StoryEntry&, const FaultRule&)>;
+  using Check = std::function<std::string(const StoryEntry&)>;
 
   // Throws InputError unless the scenario is a playground.
   GrowingStory(Scenario scenario, const Registry& registry);
@@ -43,7 +43,7 @@ class GrowingStory {
   std::vector<Problem> read_last(const Check& check);
 
   const Registry& registry_;
-  Scenario scenario_;
+  Scenario start_, scenario_;
   std::shared_ptr<StorySpec> story_;
   std::vector<NamedNode> nodes_;
 };

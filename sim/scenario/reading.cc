@@ -48,7 +48,7 @@ void Reading::problem(Place place, std::string pointer, std::string message, std
     ++unlisted_;
     return;
   }
-  std::string where = pointer.empty() ? "/" : std::move(pointer);
+  std::string where = pointer.empty() ? "/" : pointer;
   std::string option;
   if (place.line > 0) {
     where = std::to_string(place.line) + ':' + std::to_string(place.column) + ": " + where;
@@ -56,9 +56,15 @@ void Reading::problem(Place place, std::string pointer, std::string message, std
     option = place.column <= option_names_.size() ? option_names_[place.column - 1] : "--set";
     where = option + " " + options_[place.column - 1] + ": " + where;
   }
-  problems_.push_back({place,
-                       {std::move(where), std::move(message), std::move(allowed),
-                        std::move(suggestion), 0, option}});
+  problems_.push_back(
+      {place,
+       {std::move(where), std::move(message), std::move(allowed), std::move(suggestion), 0, option},
+       std::move(pointer)});
+}
+
+bool Reading::has_problem_at(std::string_view pointer) const {
+  return std::any_of(problems_.begin(), problems_.end(),
+                     [&](const Located& one) { return one.pointer == pointer; });
 }
 
 std::string Reading::suggest(std::string_view word, const std::vector<std::string>& known) const {

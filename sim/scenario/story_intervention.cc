@@ -1,5 +1,6 @@
 #include "sim/scenario/story_intervention.h"
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/story_action.h"
@@ -7,14 +8,13 @@
 namespace ordain {
 namespace {
 
-NodeId read_named_node(const At& at, const std::string& name, const std::vector<NamedNode>& nodes,
-                       Reading& reading) {
+NodeId read_named_node(const At& at, const std::vector<NamedNode>& nodes, Reading& reading) {
+  const std::string& name = at.value.text;
   for (uint32_t i = 0; i < nodes.size(); ++i) {
     if (nodes[i].name == name) return NodeId(i);
   }
-  reading.problem(at,
-                  "expected a node, got " + describe(name.empty() ? at.value : Value::string(name)),
-                  reading.allowed_nodes(), reading.suggest(name, names_of(nodes)));
+  reading.problem(at, "expected a node, got " + describe(at.value), reading.allowed_nodes(),
+                  reading.suggest(name, names_of(nodes)));
   return kNoNode;
 }
 
@@ -23,7 +23,7 @@ Intervention read_fired_timer(const At& at, const At& timer, const std::vector<N
   Intervention out;
   out.timer = timer.value.text;
   if (const Value* node = at.value.find("node")) {
-    out.node = read_named_node({*node, &at, "/node"}, node->text, nodes, reading);
+    out.node = read_named_node({*node, &at, "/node"}, nodes, reading);
   } else {
     reading.problem(at, R"("fire" needs "node")", R"({"fire": "election", "node": "n1"})");
   }
@@ -57,7 +57,9 @@ const char* intervention_in(const Value& entry) {
     if (name != nullptr && name->text.find('#', name->text.find('>')) != std::string::npos)
       return key;
   }
-  return nullptr;
+  const Value* end = entry.find("end");  // in a fault, it is a time
+  return end != nullptr && end->is(Value::Kind::string) && !parse_duration(end->text) ? "end"
+                                                                                      : nullptr;
 }
 
 bool is_link(const At& at, Reading& reading) {
@@ -70,44 +72,57 @@ bool is_link(const At& at, Reading& reading) {
   return false;
 }
 
-void read_intervention(const At& at, const std::vector<NamedNode>& nodes, StoryEntry& entry,
-                       Reading& reading) {
+Value with_split_message_name(Value entry) {
+  const std::string key = intervention_in(entry);
+  if (!is_listed(key, {"drop", "hold", "release"})) return entry;
+  const Value name = *entry.find(key);
+  const size_t arrow = name.text.find('>'), sign = name.text.find('#', arrow);
+  Value& parts = entry.set(key, Value::object());
+  parts.set("from", name).text = name.text.substr(0, arrow);
+  parts.set("to", name).text = name.text.substr(arrow + 1, sign - arrow - 1);
+  parts.set("number", name).text = name.text.substr(sign + 1);
+  return entry;
+}
+
+std::string intervention_text(const Value& entry) {
+  const std::string key = intervention_in(entry);
+  const Value split = with_split_message_name(entry);
+  const Value& given = *split.find(key);
+  const auto part = [&](size_t i) { return plain_json(given.items[i]); };
+  if (is_listed(key, {"drop", "hold", "release"}))
+    return key + " message " + part(2) + " from " + part(0) + " to " + part(1);
+  if (const Value* node = entry.find("node"); node != nullptr && key == "fire")
+    return "fire " + plain_json(*node) + "'s " + plain_json(given) + " timer";
+  const std::string out = key + " " + plain_json(given);
+  if (key == "cancel") return out + "'s request";
+  return out + (key == "restore" && given.is(Value::Kind::string) ? "'s speed" : "");
+}
+
+Intervention read_intervention(const At& at, const std::string& key,
+                               const std::vector<NamedNode>& nodes, Reading& reading) {
   using Kind = Intervention::Kind;
-  const std::string key = intervention_in(at.value);
   const At argument{*at.value.find(key), &at, pointer_step(key)};
   const Value& given = argument.value;
-  const auto node = [&](const std::string& name) {
-    return read_named_node(argument, name, nodes, reading);
+  const auto end = [&](size_t i) {
+    return read_named_node(given.keys.empty() ? argument.element(i) : argument.key(i), nodes,
+                           reading);
   };
-  Intervention& out = entry.intervention;
-  entry.text = key + " " + plain_json(given);
-  if (key == "fire") {
-    out = read_fired_timer(at, argument, nodes, reading);
-    if (out.node.valid())
-      entry.text = "fire " + nodes[out.node.value].name + "'s " + out.timer + " timer";
-  } else if (key == "cancel") {
-    out = {Kind::cancel, node(given.text)};
-    entry.text += "'s request";
-  } else if (key != "restore") {
-    const size_t arrow = given.text.find('>'), sign = given.text.find('#', arrow);
-    out = {key == "drop"   ? Kind::drop
-           : key == "hold" ? Kind::hold
-                           : Kind::release,
-           node(given.text.substr(0, arrow)), node(given.text.substr(arrow + 1, sign - arrow - 1))};
-    out.number = parse_u64(given.text.substr(sign + 1));
-    if (!out.number) reading.expected(argument, R"(a message's name, such as "n1>n2#17")");
-    if (out.node.valid() && out.receiver.valid()) {
-      entry.text = key + " message " + given.text.substr(sign + 1) + " from " +
-                   nodes[out.node.value].name + " to " + nodes[out.receiver.value].name;
-    }
-  } else if (given.is(Value::Kind::string)) {
-    out = {Kind::restore_speed, node(given.text)};
-    entry.text += "'s speed";
-  } else if (is_link(argument, reading)) {
-    const size_t from = given.find("from") == &given.items[1] ? 1 : 0;
-    out = {Kind::restore_link, node(given.items[from].text), node(given.items[1 - from].text),
-           given.keys.empty()};
+  if (key == "fire") return read_fired_timer(at, argument, nodes, reading);
+  if (key == "cancel") return {Kind::cancel, read_named_node(argument, nodes, reading)};
+  if (key != "restore") {
+    Intervention out{key == "drop"   ? Kind::drop
+                     : key == "hold" ? Kind::hold
+                                     : Kind::release,
+                     end(0), end(1)};
+    out.number = parse_u64(given.items[2].text);
+    if (!out.number) reading.expected(argument.key(2), R"(a message's number, as in "n1>n2#17")");
+    return out;
   }
+  if (given.is(Value::Kind::string))
+    return {Kind::restore_speed, read_named_node(argument, nodes, reading)};
+  if (!is_link(argument, reading)) return {};
+  const size_t from = given.find("from") == &given.items[1] ? 1 : 0;
+  return {Kind::restore_link, end(from), end(1 - from), given.keys.empty()};
 }
 
 }  // namespace ordain

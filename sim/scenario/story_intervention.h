@@ -1,4 +1,4 @@
-// Reads the entries that change one timer, message, link or action in progress.
+// Reads the entries that change one timer, message, link, action or fault in force.
 #pragma once
 
 #include "sim/fault/story.h"
@@ -18,8 +18,13 @@ std::vector<NamedNode> named_nodes(const Scenario& scenario, const Registry& reg
 const char* intervention_in(const Value& entry);
 // Accepts ["n1", "n2"] and {"from": "n1", "to": "n2"}, and reports any other form.
 bool is_link(const At& at, Reading& reading);
-// Sets the entry's intervention and text.
-void read_intervention(const At& at, const std::vector<NamedNode>& nodes, StoryEntry& entry,
-                       Reading& reading);
+
+// These require an entry that is an intervention.
+std::string intervention_text(const Value& entry);
+// Returns the entry with a message's name, "n1>n2#17", as an object of its three parts.
+Value with_split_message_name(Value entry);
+// Reads the result of that function. It requires a `key` other than "end".
+Intervention read_intervention(const At& at, const std::string& key,
+                               const std::vector<NamedNode>& nodes, Reading& reading);
 
 }  // namespace ordain

@@ -17,7 +17,7 @@ using Kind = StoryEntry::Kind;
 
 struct EntryKeys {
   Raw expect, never, wait, cut, restore, fire, node, key, cancel;
-  std::string to, client, since;
+  std::string to, client, since, end;
   std::optional<Duration> timeout;
 };
 
@@ -28,6 +28,10 @@ const std::vector<std::string>& fault_names() {
 
 // Returns `2 reports of "in doubt" from n1 with outcome abort` for a pattern of facts.
 std::string condition_text(Value condition) {
+  if (const Value* state = condition.find("state")) {
+    const Value* node = condition.find("node");
+    return "the state " + plain_json(*state) + (node != nullptr ? " on " + plain_json(*node) : "");
+  }
   const Value* fact = condition.find("fact");
   if (fact == nullptr) return plain_json(condition);
   std::string out = "of \"" + replace_all(plain_json(*fact), "_", " ") + "\"";
@@ -86,6 +90,7 @@ class EntryListReader {
     }
     if (const char* key = intervention_in(at.value)) {
       entry.kind = Kind::intervention;
+      entry.text = intervention_text(at.value);
       if (key == std::string_view("fire")) return check_keys(at, {key, "node", "key"});
       return check_keys(at, {key});
     }
@@ -305,14 +310,16 @@ std::shared_ptr<const AnyTable> story_table() {
   static const auto table =
       Table<Keys>("event")
           .field("expect", &Keys::expect,
-                 "an action's result, or \"no response\"; alone, it waits for a fact or message")
-          .with_schema(Value::object(), "a result, or an object like `when`")
-          .field("never", &Keys::never, "a fact or message that must not occur until `for` is over")
-          .with_schema(Value::object(), "an object like `when`")
+                 "an action's result, or \"no response\"; alone, it waits for a fact, message or "
+                 "state")
+          .with_schema(Value::object(), "a result, or an object like `when` or with `state`")
+          .field("never", &Keys::never,
+                 "a fact, message or state that must not occur until `for` is over")
+          .with_schema(Value::object(), "an object like `when` or with `state`")
           .field(
               "since", &Keys::since,
               "`expect` and `never` count from the entry of this name, or from `start`; default: "
-              "the latest action or fault without `when`")
+              "their own trigger, or the nearest action or fault above")
           .field("wait", &Keys::wait, "lets time pass; `false` lets the next entry begin at once")
           .with_schema(Value::object(), "duration, or `false`")
           .field("timeout", &Keys::timeout, "how long an action or `expect` may take")
@@ -330,6 +337,7 @@ std::shared_ptr<const AnyTable> story_table() {
           .with_schema(Value::object(), "whole number")
           .field("cancel", &Keys::cancel, "ends this node's action with \"no response\"")
           .with_schema(Value::object(), "a node")
+          .field("end", &Keys::end, "ends the fault of the entry with this name")
           .share();
   return table;
 }

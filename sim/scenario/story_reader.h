@@ -30,6 +30,14 @@ struct StorySource {
   const Value* playground = nullptr;   // the scenario's key
 };
 
+// What the second pass reads an entry's parts with.
+struct StoryContext {
+  const FaultContext& faults;
+  const Scenario& scenario;  // it must not own the story that is being read
+  const Registry& registry;
+  const std::vector<NamedNode>& nodes;  // empty if the cluster has errors, or no entry needs them
+};
+
 // The first pass sets the plan's story, and adds its clients.
 void read_story_entries(const StorySource& source, ClusterPlan& plan, Reading& reading);
 // The second pass sets the scenario's story, and its defaults for the end of the run.
@@ -39,7 +47,7 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
 // The same passes for a playground's last entry, which has "at" and which `story` lacks so far.
 void read_last_entry(const StorySource& source, const ClusterPlan& plan, StorySpec& story,
                      Reading& reading);
-void read_last_rule(const At& events, const FaultContext& context,
-                    const std::vector<NamedNode>& nodes, StorySpec& story, Reading& reading);
+void read_last_rule(const At& events, const StoryContext& context, StorySpec& story,
+                    Reading& reading);
 
 }  // namespace ordain

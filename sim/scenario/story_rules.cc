@@ -1,46 +1,175 @@
 // The second pass over "events" (story_reader.h): makes a fault rule for each entry and pattern.
 #include <algorithm>
 
+#include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/late_text.h"
+#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/story_pattern_reader.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/scenario/tree_edits.h"
 
 namespace ordain {
 namespace {
 
+// A copy of a StoryContext, with which a run reads a part again.
+class SavedStoryContext {
+ public:
+  explicit SavedStoryContext(const StoryContext& context)
+      : scenario_(context.scenario),
+        nodes_(context.nodes),
+        facts_(context.faults.facts),
+        has_leader_(context.faults.has_leader),
+        runs_programs_(context.faults.runs_programs),
+        maintenance_(context.faults.maintenance) {
+    for (const ScenarioGroup& group : scenario_.groups) {
+      if (const Protocol* used = context.registry.find(group.protocol)) registry_.replace(*used);
+    }
+  }
+
+  template <class Part, class Read>
+  BoundPart<Part> read_again(const LateText& text, const ServerSets& servers,
+                             const Read& read) const {
+    MessageCatalog messages(scenario_, registry_);
+    const FaultContext faults{
+        facts_,      scenario_.network, scenario_.disk, scenario_.fault_semantics,
+        has_leader_, runs_programs_,    maintenance_,   &messages};
+    Reading reading;
+    reading.set_nodes(scenario_.nodes);
+    Part part = read({text.with(servers, scenario_.nodes), nullptr, "/part"},
+                     {faults, scenario_, registry_, nodes_}, reading);
+    if (reading.clean()) return {std::make_shared<const Part>(std::move(part)), "", servers};
+    std::string problem;
+    for (size_t i = 0; i < servers.size(); ++i) {
+      problem += '"' + text.refs().refs[i].text + "\" was " +
+                 short_node_list(servers[i], scenario_.nodes) + "; ";
+    }
+    return {nullptr, problem + reading.problems().front().message, servers};
+  }
+
+ private:
+  Scenario scenario_;
+  Registry registry_;
+  std::vector<NamedNode> nodes_;
+  std::vector<const FactType*> facts_;
+  bool has_leader_, runs_programs_;
+  const MaintenanceCatalog* maintenance_;  // the protocol shares it
+};
+
 class StoryRuleReader {
  public:
-  StoryRuleReader(const At& events, const FaultContext& context, StorySpec& story, Reading& reading)
+  StoryRuleReader(const At& events, const StoryContext& context, StorySpec& story, Reading& reading)
       : events_(events), context_(context), story_(story), reading_(reading) {}
 
-  // `nodes` is empty if the cluster has errors, and then interventions are not read.
-  void read(uint32_t first, const std::vector<NamedNode>& nodes) {
+  void read(uint32_t first) {
     std::optional<uint32_t> last_entry, last_cause;  // of those without "when"
     for (uint32_t i = first; i < story_.entries.size(); ++i) {
       const At at = events_.element(i);
       if (!at.value.is(Value::Kind::object)) continue;
       StoryEntry& entry = story_.entries[i];
-      Value text = entry.kind == StoryEntry::Kind::fault ? fault_of(at, i) : trigger_of(at);
-      if (Value* when = text.find("when")) *when = without_names(*when, i);
-      FaultRule rule = read_fault({text, &events_, at.step}, context_, reading_);
+      FaultRule rule = read_rule(at, i);
       rule.id = story_rule(i);
-      if (const Value* when = at.value.find("when")) note_names(*when, rule);
       rule.trigger.needs_arming = entry.follows && i > 0;
       if (story_.is_playground && at.value.find("at") != nullptr) note_timed(at, rule);
-      if (entry.kind == StoryEntry::Kind::intervention && !nodes.empty())
-        read_intervention(at, nodes, entry, reading_);
+      if (entry.kind == Kind::intervention) add_intervention(at, i);
+      if (entry.has_pattern()) entry.window = window_of(i, rule.trigger);
       const bool reacts = rule.trigger.kind == TriggerKind::fact;
       if (!reacts) entry.repeats = std::max(rule.trigger.times, 1U);
       add(std::move(rule), reacts ? last_entry : std::nullopt);
       if (entry.has_pattern()) add_pattern(at, i, last_cause);
       if (reacts) continue;
       last_entry = i;
-      if (entry.kind <= StoryEntry::Kind::action) last_cause = i;
+      if (entry.kind <= Kind::action) last_cause = i;
     }
   }
 
  private:
+  using Kind = StoryEntry::Kind;
+  using From = CountingWindow::From;
+
+  FaultRule read_rule(const At& at, uint32_t index) {
+    StoryEntry& entry = story_.entries[index];
+    Value text = entry.kind == Kind::fault ? fault_of(at) : trigger_of(at);
+    if (Value* when = text.find("when")) {
+      const size_t before = reading_.count();
+      entry.when = read_late<StoryPattern>({*when, &at, "/when"}, index, read_story_trigger);
+      *when = event_type_of(*when);
+      if (reading_.count() > before) text.erase("when");
+    }
+    if (!has_trigger(text)) tree_edits::add(text, "at", Value::string("0s"), text.place);
+    const At rule{text, &events_, at.step};
+    if (entry.kind != Kind::fault) return read_fault(rule, context_.faults, reading_);
+    entry.fault = read_late<FaultRule>(
+        rule, index, [](const At& part, const StoryContext& context, Reading& reading) {
+          return read_fault(part, context.faults, reading);
+        });
+    return *entry.fault.example;
+  }
+
+  template <class Part, class Read>
+  LatePart<Part> read_late(const At& at, uint32_t index, Read read) {
+    const LateText text(
+        at, reading_.nodes(), [&](const Value& word) { return find_ref(word, index); },
+        [&](const At& part, Reading& trial) { read(part, context_, trial); });
+    LatePart<Part> out{text.refs(), std::make_shared<const Part>(read(
+                                        {text.example(), at.parent, at.step}, context_, reading_))};
+    if (out.refs.empty()) return out;
+    if (!saved_) saved_ = std::make_shared<const SavedStoryContext>(context_);
+    out.read = [saved = saved_, text, read](const ServerSets& servers) {
+      return saved->read_again<Part>(text, servers, read);
+    };
+    return out;
+  }
+
+  // A role takes precedence over an entry of the same name.
+  std::optional<ServerRef> find_ref(const Value& word, uint32_t before) const {
+    ServerRef out{word.text};
+    if (is_listed(word.text.substr(0, word.text.find(' ')), roles_)) {
+      Reading trial;
+      trial.set_nodes(reading_.nodes());
+      Codec<Target>::read({word}, out.role, {}, trial);
+      if (trial.clean() && has_role(context_.faults, out.role.kind)) return out;
+    }
+    out.entry = entry_named(events_.value, before, word.text);
+    return out.entry ? std::optional(out) : std::nullopt;
+  }
+
+  void add_intervention(const At& at, uint32_t index) {
+    const std::string key = intervention_in(at.value);
+    LatePart<Intervention>& out = story_.entries[index].intervention;
+    if (key == "end") {
+      const At name{*at.value.find(key), &at, "/end"};
+      const uint32_t ended = entry_named(events_.value, index, name.value.text).value_or(index);
+      const FaultRule* fault = story_.entries[ended].fault.example.get();
+      if (fault == nullptr || !fault->action.lasts() || fault->action.stall() != nullptr) {
+        reading_.problem(
+            name, "expected the name of an earlier fault that lasts, got " + describe(name.value),
+            R"(for example {"name": "lossy", "drop": {"to": "n1"}}, {"end": "lossy"})");
+      }
+      out.example = std::make_shared<const Intervention>(
+          Intervention{.kind = Intervention::Kind::end, .entry = ended});
+    } else if (!context_.nodes.empty()) {
+      out = read_late<Intervention>(
+          {with_split_message_name(at.value), &events_, at.step}, index,
+          [key](const At& part, const StoryContext& context, Reading& reading) {
+            return read_intervention(part, key, context.nodes, reading);
+          });
+    }
+  }
+
+  CountingWindow window_of(uint32_t index, const Trigger& trigger) const {
+    const bool is_never = story_.entries[index].kind == Kind::never;
+    if (is_never && trigger.after_high.ns > 0) return {From::begin, index};
+    if (trigger.kind == TriggerKind::fact) return {From::trigger, index};
+    if (!story_.entries[index].follows) return {.time = trigger.at};
+    while (index-- > 0) {
+      if (story_.entries[index].kind <= Kind::action) return {From::begin, index};
+      if (story_.entries[index].kind == Kind::wait && is_never) return {From::end, index};
+    }
+    return {};
+  }
+
   void note_timed(const At& at, FaultRule& rule) {
     if (!story_.timed.empty() && rule.trigger.at < story_.timed.back().at) {
       reading_.problem(at, "a playground's entries must be in the order of their times",
@@ -58,78 +187,30 @@ class StoryRuleReader {
     story_.rules.push_back(std::move(rule));
   }
 
-  void add_pattern(const At& at, uint32_t index, std::optional<uint32_t> last_cause) {
+  void add_pattern(const At& at, uint32_t index, std::optional<uint32_t> cause) {
     StoryEntry& entry = story_.entries[index];
-    entry.since = last_cause;
-    if (const Value* since = at.value.find("since")) {
-      entry.since = entry_named(events_.value, index, since->text);
-      if (!entry.since && since->text != "start") {
+    const char* key = entry.kind == Kind::never ? "never" : "expect";
+    const At pattern{*at.value.find(key), &at, pointer_step(key)};
+    entry.pattern = read_late<StoryPattern>(pattern, index, read_story_expectation);
+    const Value* since = at.value.find("since");
+    if (since != nullptr) {
+      cause = entry_named(events_.value, index, since->text);
+      if (entry.has_state()) {
+        reading_.problem({*since, &at, "/since"}, "a state is checked only from its own entry on",
+                         "", R"(move the entry up, and add "wait": false)");
+      } else if (!cause && since->text != "start") {
         reading_.expected({*since, &at, "/since"}, R"("start" or an earlier entry's "name")");
       }
     }
-    const char* key = entry.kind == StoryEntry::Kind::never ? "never" : "expect";
-    const Value text = without_names(*at.value.find(key), index);
-    const At pattern{text, &at, pointer_step(key)};
-    for (const char* unused : {"times", "sampled"}) {
-      if (pattern.value.find(unused) == nullptr) continue;
-      reading_.problem(pattern, '"' + std::string(unused) + R"(" applies only to "when")", "",
-                       R"("nth" counts matches)");
-    }
+    if (since != nullptr || context_.faults.rules().has(quirk::patterns_count_from_cause))
+      entry.window = {
+          cause ? From::begin : From::time, cause.value_or(0), {}, since ? since->text : ""};
+    if (entry.has_state() || !reading_.clean()) return;
     FaultRule rule;
     rule.id = pattern_rule(index);
-    rule.trigger = read_pattern(pattern, context_, reading_);
-    note_names(*at.value.find(key), rule);
-    add(std::move(rule), entry.since);
-  }
-
-  // Nodes, roles and the story's words take precedence over entries of the same name.
-  std::optional<uint32_t> named_entry(const Value* name, uint32_t before,
-                                      bool may_be_word = false) const {
-    if (name == nullptr || reading_.nodes().find(name->text) ||
-        is_listed(name->text, target_words()))
-      return std::nullopt;
-    if (may_be_word && (story_.words.find_key(name->text) || story_.words.find_value(name->text)))
-      return std::nullopt;
-    return entry_named(events_.value, before, name->text);
-  }
-
-  // The first server stands in for each entry's name, until note_names() replaces it.
-  Value without_names(Value pattern, uint32_t index) const {
-    const std::string stand_in = reading_.nodes().name(NodeId(0));
-    for (const char* key : {"node", "from", "to"}) {
-      if (named_entry(pattern.find(key), index)) pattern.find(key)->text = stand_in;
-    }
-    Value* where = pattern.find("where");
-    if (where == nullptr || pattern.find("fact") == nullptr) return pattern;
-    for (Value& bound : where->items) {
-      if (named_entry(&bound, index, true)) bound.text = stand_in;
-    }
-    return pattern;
-  }
-
-  // A name matches no node until its entry has a server.
-  void note_names(const Value& pattern, FaultRule& rule) {
-    if (!reading_.clean()) return;
-    using Slot = NameUse::Slot;
-    const auto note = [&](const Value* name, const NameUse& use) {
-      const auto named = named_entry(name, entry_of_rule(rule.id), use.slot == Slot::condition);
-      if (!named) return;
-      use.bind(rule.trigger, NodeId(Group::kEverybody), NodeId(Group::kEverybody));
-      story_.entries[*named].uses.push_back(use);
-    };
-    note(pattern.find("node"), {rule.id, Slot::node});
-    note(pattern.find("from"), {rule.id, Slot::from});
-    note(pattern.find("to"), {rule.id, Slot::to});
-    const FactPattern& fact = rule.trigger.fact;
-    for (uint32_t i = 0; i < fact.where.size(); ++i) {
-      const std::string_view field = fact.type->field_names[fact.where[i].field];
-      note(pattern.find("where")->find(field), {rule.id, Slot::condition, i});
-    }
-  }
-
-  static Value with_trigger(Value text) {
-    if (!has_trigger(text)) tree_edits::add(text, "at", Value::string("0s"), text.place);
-    return text;
+    rule.trigger =
+        read_pattern({event_type_of(pattern.value), &at, pattern.step}, context_.faults, reading_);
+    add(std::move(rule), cause);
   }
 
   // The rule's own action is never applied.
@@ -140,10 +221,10 @@ class StoryRuleReader {
         out.erase(key.name);
       }
     }
-    return with_trigger(std::move(out).with("heal", Value::string("all")));
+    return std::move(out).with("heal", Value::string("all"));
   }
 
-  Value fault_of(const At& at, uint32_t index) {
+  Value fault_of(const At& at) {
     Value out = at.value;
     for (const Key& key : at.value.keys) {
       const bool is_separate = is_listed(key.name, {"expect", "never", "wait"});
@@ -153,12 +234,10 @@ class StoryRuleReader {
                          is_separate ? "a fault ends at once; make this an entry of its own"
                                      : R"(move the fault to "faults")");
         out.erase(key.name);
-      } else if (key.name != "name" && key.name != "when") {
-        replace_name(*out.find(key.name), index);
       }
     }
     if (out.find("cut") != nullptr) cut_to_partition(at, out);
-    return with_trigger(std::move(out));
+    return out;
   }
 
   void cut_to_partition(const At& at, Value& fault) {
@@ -174,24 +253,18 @@ class StoryRuleReader {
     tree_edits::rename_key(fault, {"cut"}, "partition");
   }
 
-  // Turns an earlier entry's name into the target "reporter", which then stands for its server.
-  void replace_name(Value& target, uint32_t index) {
-    for (size_t i = 0; i < target.keys.size(); ++i) {
-      if (!is_listed(target.keys[i].name, {"message", "where"}))
-        replace_name(target.items[i], index);
-    }
-    const std::optional<uint32_t> named = named_entry(&target, index);
-    std::optional<uint32_t>& subject = story_.entries[index].subject.entry;
-    if (!named || (subject && subject != named)) return;
-    subject = named;
-    target.text = "reporter";
-  }
-
   const At& events_;
-  const FaultContext& context_;
+  const StoryContext& context_;
   StorySpec& story_;
   Reading& reading_;
+  const std::vector<std::string> roles_ = target_words();
+  std::shared_ptr<const SavedStoryContext> saved_;  // null until a part has a name or role
 };
+
+bool needs_built_nodes(const Value& entry) {
+  return intervention_in(entry) != nullptr || entry.at_pointer("/expect/state") != nullptr ||
+         entry.at_pointer("/never/state") != nullptr;
+}
 
 bool has_background_activity(const Scenario& scenario, const StorySpec& story) {
   return !scenario.faults.empty() || scenario.tree.find("swarm") != nullptr ||
@@ -203,9 +276,9 @@ bool has_background_activity(const Scenario& scenario, const StorySpec& story) {
 
 }  // namespace
 
-void read_last_rule(const At& events, const FaultContext& context,
-                    const std::vector<NamedNode>& nodes, StorySpec& story, Reading& reading) {
-  StoryRuleReader(events, context, story, reading).read(story.entries.size() - 1, nodes);
+void read_last_rule(const At& events, const StoryContext& context, StorySpec& story,
+                    Reading& reading) {
+  StoryRuleReader(events, context, story, reading).read(story.entries.size() - 1);
 }
 
 void read_story_rules(const At& events, const FaultContext& context, const Registry& registry,
@@ -215,14 +288,16 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
   StorySpec story = *plan.story;
   std::vector<NamedNode> nodes;
   if (reading.clean() &&
-      std::any_of(events.value.items.begin(), events.value.items.end(), intervention_in)) {
+      std::any_of(events.value.items.begin(), events.value.items.end(), needs_built_nodes)) {
     nodes = named_nodes(scenario, registry);
   }
-  StoryRuleReader(events, context, story, reading).read(0, nodes);
+  StoryRuleReader(events, {context, scenario, registry, nodes}, story, reading).read(0);
   const bool has_only_faults =
       !story.is_playground &&
       std::all_of(story.entries.begin(), story.entries.end(),
                   [](const StoryEntry& entry) { return entry.kind == StoryEntry::Kind::fault; });
+  story.is_exact = !has_only_faults && !context.rules().has(quirk::entries_act_in_part);
+  story.has_disk_budget = scenario.tree.at_pointer("/disk/budget") != nullptr;
   if (!has_only_faults && scenario.tree.find("liveness") == nullptr) scenario.liveness.on = false;
   if (scenario.tree.find("duration") == nullptr) {
     const bool lasts = has_only_faults || has_background_activity(scenario, story);

@@ -19,12 +19,12 @@ void MessageFaults::note_start() {
 uint8_t MessageFaults::note_send(NodeId from, const Effect& send, uint32_t number) {
   if (world_.faults_.stopped()) return 0;
   MessageFaultState::LastSends& last = state_.last_sends[from.value];
-  if (last.time != world_.now_) {
+  if (from != send.to && last.time != world_.now_) {
     last.time = world_.now_;
     last.messages.clear();
     last.before_strike.clear();
   }
-  last.messages.emplace_back(from, send.to, number);
+  if (from != send.to) last.messages.emplace_back(from, send.to, number);
   if (state_.watches.empty()) return 0;
   match(false, from, send.to, send.channel, send.payload);
   return kAwaited;
@@ -34,7 +34,8 @@ uint8_t MessageFaults::note_send(NodeId from, const Effect& send, uint32_t numbe
 bool MessageFaults::note_delivery(uint32_t slot) {
   if (world_.faults_.stopped()) return true;
   const Pending message = world_.pool_[slot];
-  if (std::pair(world_.now_, message.order >> kSlotBits) < state_.urgent) {
+  if (message.from != message.node &&
+      std::pair(world_.now_, message.order >> kSlotBits) < state_.urgent) {
     world_.pool_[slot].flags &= static_cast<uint8_t>(~kArrived);
     world_.requeue(slot, world_.now_);
     return false;
@@ -43,20 +44,23 @@ bool MessageFaults::note_delivery(uint32_t slot) {
   return true;
 }
 
+// Only a story's expectations see a node's messages to itself.
 void MessageFaults::match(bool at_receiver, NodeId from, NodeId to, uint16_t channel,
                           const Payload& payload) {
+  std::optional<Sighting> seen;
+  if (world_.story_) seen = StoryDirector(world_).sighting(at_receiver, from, to, channel, payload);
   const NodeId reporter = at_receiver ? to : from;
   const std::tuple handler{world_.now_, reporter, world_.messages_.delivered + 1};
   for (Watch& watch : state_.watches) {
     const FaultRule& rule = world_.faults_.rules()[watch.place];
     const MessageTrigger& trigger = *rule.trigger.message;
     const FactPattern& place = rule.trigger.fact;
-    const bool matches = trigger.at_receiver == at_receiver &&
+    const bool matches = from != to && trigger.at_receiver == at_receiver &&
                          (!place.node.valid() || place.node == reporter) &&
                          (place.group == kAnyGroup || place.group == world_.group(reporter)) &&
                          trigger.pattern.matches(payload, world_.groups(), channel) &&
                          is_among(trigger.from, from, rule.id) && is_among(trigger.to, to, rule.id);
-    if (!matches) continue;
+    if (!matches || (seen && !StoryDirector(world_).admits(rule, *seen))) continue;
     if (std::exchange(watch.handler, handler) != handler) {
       watch.strike.reset();
       if (trigger.sampled && !is_sampled(watch, payload.name())) continue;
@@ -73,6 +77,7 @@ void MessageFaults::match(bool at_receiver, NodeId from, NodeId to, uint16_t cha
     MessageFaultState::LastSends& last = state_.last_sends[from.value];
     last.before_strike[watch.strike->packed()] = last.messages.size();
   }
+  if (seen) StoryDirector(world_).record(std::move(*seen));
 }
 
 // Here a target that chooses one node of a kind stands for all of that kind.

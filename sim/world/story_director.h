@@ -1,59 +1,11 @@
 // Carries out a story's entries when their rules fire, arms the rules that wait for them, and
-// compares their results with the expected ones.
+// compares their results with the expected ones. tools/docs/scenarios.md has the rules of a story.
 #pragma once
 
-#include "sim/fault/story.h"
+#include "sim/world/story_progress.h"
 #include "sim/world/world.h"
 
 namespace ordain {
-
-// Copies of a world share it until one of them changes it.
-struct StoryProgress {
-  struct Entry {
-    bool has_begun = false;
-    uint32_t ended = 0;      // firings
-    NodeId server{};         // that its name stands for
-    bool matched = false;    // its pattern has occurred
-    std::string obstacle{};  // why it could not begin
-    Time match_time{};       // it may precede the entry
-    uint64_t match_event = 0;
-  };
-  // An entry that is due or in progress.
-  struct Firing {
-    StrikeId id{};
-    NodeId reporter{};
-    Time deadline{};
-    bool has_begun = false;
-    NodeId performer{};
-    uint32_t incarnation = 0;  // of the performer
-    bool is_cancelled = false;
-  };
-  struct Mismatch {
-    std::string reason, signature;
-    uint64_t event = 0;
-    Time time;
-    NodeId node;
-    bool is_explicable = false;  // further faults could have caused it in a correct protocol
-  };
-
-  std::shared_ptr<const StorySpec> spec{};
-  std::vector<Entry> entries{};
-  std::vector<Firing> firings{};
-  size_t unfinished = 0;  // entries
-  Time busy_until{};      // the latest time at which an unfinished entry fires or times out
-  Time settled_at{};      // the latest end of an entry, or of its fault
-  Time next_retry{};
-  size_t next_timed = 0;  // in StorySpec::timed
-  bool has_unsuccessful_action = false;
-  std::optional<Mismatch> mismatch{};  // the first
-
-  // Returns when the run should end, unless a further entry fires.
-  Time end() const;
-  // Returns the time of a playground's next entry with "at", or Time::max().
-  Time next_time() const;
-  // Names the first entry that never fired or was not checked; "" if there is none.
-  std::string why_incomplete() const;
-};
 
 // A message on a link.
 struct MessageInFlight {
@@ -74,9 +26,22 @@ class StoryDirector {
   void fire(StrikeId id, NodeId reporter);
   // Begins the entries that can begin, and ends those whose time is over.
   void advance();
+  // Follows each event. Returns whether that event lets an entry begin or end, which is a step.
+  bool wake();
   void take_result(NodeId node, const ActionResult& result);
   // Lets the entry of StoryProgress::next_time() fire now. It may be newer than the world.
   void begin_timed();
+  void finish() { progress_.note_unfinished(); }
+
+  // story_expectations.cc. A story's rule knows only the type of the event that it waits for. The
+  // world makes a sighting, asks whether each such rule admits it, and then has it recorded.
+  Sighting sighting(NodeId node);
+  Sighting sighting(bool is_receipt, NodeId from, NodeId to, uint16_t channel,
+                    const Payload& message);
+  bool admits(const FaultRule& rule, const Sighting& seen);
+  void record(Sighting seen);
+  // Does all three for a fact, also for the rules of "faults".
+  void take_fact(const FactEvent& event);
 
   // story_interventions.cc
   // Returns why an entry that names its nodes could not act now, or "".
@@ -90,33 +55,86 @@ class StoryDirector {
 
  private:
   using Firing = StoryProgress::Firing;
+  using Match = StoryProgress::Match;
+  // Why an entry has not begun. The text is empty if it has.
+  struct Obstacle {
+    std::string text{};
+    bool is_final = false;  // waiting would not make the entry happen as written
+  };
 
   bool advance(size_t position);
-  // These return the obstacle, or "" once the entry has begun.
-  std::string begin_fault(Firing& firing);
-  std::string begin_action(Firing& firing);
-  std::string begin_intervention(Firing& firing);
-  std::string obstacle(const Intervention& change) const;
-  std::optional<uint32_t> find_timer(const Intervention& change) const;
-  void hold_message(const Intervention& change);
-  void end_hold(const Intervention& change);
-  void restore_link(NodeId from, NodeId to);
+  bool try_to_begin(size_t position, bool is_last_chance);
+  void end(size_t position);
+  Obstacle begin(Firing& firing);
+  Obstacle begin_action(Firing& firing);
   void note_begin(Firing& firing);
-  void end_pattern(uint32_t index);
   void end_action(const Firing& firing, const ActionResult& result);
-  void note_server(uint32_t index, NodeId server);
+  bool has_lost_performer(const Firing& firing) const;
   void note_end(uint32_t index);
   void arm(uint32_t rule);
   void arm_next(uint32_t index);
   void set_alarm(Time at);
   Firing take(size_t position);
-  bool resolve(const LateServer& server, const Firing& firing, NodeId& out) const;
-  bool awaits_first_leader(TargetKind role) const;
   NodeId idle_performer(const StoryEntry& entry, const ActionCall& call) const;
   void narrate(uint32_t index, NodeId node, const std::string& text);
-  void fail(uint32_t index, NodeId node, const std::string& reason, std::string signature,
-            bool is_explicable);
+  void fail(uint32_t index, StoryProgress::Mismatch mismatch);
+  Match here(NodeId node) const { return {world_.now(), world_.trace_.count() - 1, node}; }
   std::string name(NodeId server) const;
+
+  // story_faults.cc
+  Obstacle begin_fault(Firing& firing);
+  Obstacle choose_targets(Action& fault, const Firing& firing);
+  Obstacle check_ends(const Action& fault, const Firing& firing) const;
+  Obstacle inject(const FaultRule& rule, Firing& firing);
+  std::string why_partial(const Action& fault, const StruckFault& struck) const;
+  std::string why_unaffected(const Action& fault, NodeId node) const;
+  bool is_good_choice(const Action& fault, NodeId node) const;
+
+  // story_interventions.cc
+  Obstacle begin_intervention(Firing& firing);
+  std::string obstacle(const Intervention& change) const;
+  std::optional<uint32_t> find_timer(const Intervention& change) const;
+  void hold_message(const Intervention& change);
+  void end_hold(const Intervention& change);
+  void restore_link(NodeId from, NodeId to);
+  std::vector<uint32_t> faults_in_force(uint32_t index) const;
+  void end_faults(uint32_t index);
+
+  // story_expectations.cc
+  bool counts_from_cause() const;
+  const StoryPattern* bound_pattern(uint32_t index);
+  bool finds_match(uint32_t index);
+  void scan(uint32_t index);
+  bool counts(uint32_t index, const Sighting& seen) const;
+  void check_blind_triggers();
+  NodeId node_in_state(uint32_t index) const;
+  std::string actual_states(uint32_t index) const;
+  std::string window_text(uint32_t index) const;
+  void end_pattern(uint32_t index);
+
+  // story_servers.cc
+  NodeRoles roles_of(NodeId node) const;
+  void note_servers(uint32_t index, std::vector<NodeId> servers);
+  bool awaits_first_leader(TargetKind role) const;
+  bool resolve(const LateServer& server, const Firing& firing, NodeId& out) const;
+  // `fault` is null unless the part is one. Returns why some name or role has no server, or "".
+  std::string resolve(const ServerRefs& part, const Firing& firing, const Action* fault,
+                      ServerSets& out) const;
+  // Returns the nodes of a role that fit, or a sample of them; none if there are too few.
+  std::vector<NodeId> choose(const Target& role, const Firing& firing, uint64_t set,
+                             const std::function<bool(NodeId)>& fits) const;
+  template <class Part>
+  Obstacle bind(const LatePart<Part>& late, BoundPart<Part>& bound, const Firing& firing,
+                const Action* fault = nullptr) const {
+    ServerSets servers;
+    if (std::string lack = resolve(late, firing, fault, servers); !lack.empty()) {
+      bound = {nullptr, lack};
+      return {lack};
+    }
+    if (late.refs.empty()) bound.part = late.example;
+    if (servers != bound.servers) bound = late.read(servers);
+    return {bound.problem, true};
+  }
 
   World& world_;
   StoryProgress& progress_;

@@ -1,4 +1,4 @@
-// Carries out the entries that change one timer, message, link or action in progress.
+// Carries out the entries that change one timer, message, link, action or fault in force.
 #include <algorithm>
 
 #include "sim/world/story_director.h"
@@ -43,13 +43,19 @@ bool StoryDirector::is_slow(NodeId node) const { return world_.layers_.any(Layer
 
 const StoryEntry* StoryDirector::action_of(NodeId node) const {
   for (const Firing& firing : progress_.firings) {
-    if (firing.performer == node) return &story_.entries[entry_of_rule(firing.id.rule)];
+    if (firing.performer == node) return &story_.entries[firing.index()];
   }
   return nullptr;
 }
 
 std::string StoryDirector::obstacle(const StoryEntry& entry) const {
-  if (entry.kind == StoryEntry::Kind::intervention) return obstacle(entry.intervention);
+  if (!entry.intervention.refs.empty() || !entry.fault.refs.empty()) return "";
+  if (entry.intervention.example) return obstacle(*entry.intervention.example);
+  if (entry.fault.example) {
+    const Action& fault = entry.fault.example->action;
+    const bool has_one_target = fault.target() != nullptr && fault.target()->nodes.size() == 1;
+    return has_one_target ? why_unaffected(fault, fault.target()->nodes.front()) : "";
+  }
   if (entry.kind != StoryEntry::Kind::action || idle_performer(entry, entry.call).valid())
     return "";
   if (entry.performer == Performer::client)
@@ -66,6 +72,8 @@ std::string StoryDirector::obstacle(const StoryEntry& entry) const {
 
 std::string StoryDirector::obstacle(const Intervention& change) const {
   using Kind = Intervention::Kind;
+  if (change.kind == Kind::end)
+    return faults_in_force(change.entry).empty() ? "that fault is not in force" : "";
   const std::string node = world_.groups().name(change.node);
   if (change.kind == Kind::cancel)
     return action_of(change.node) != nullptr ? "" : node + " has no action in progress";
@@ -90,13 +98,15 @@ std::string StoryDirector::obstacle(const Intervention& change) const {
   return change.kind == Kind::release ? "the message is not held" : "the message is not in flight";
 }
 
-std::string StoryDirector::begin_intervention(Firing& firing) {
+StoryDirector::Obstacle StoryDirector::begin_intervention(Firing& firing) {
   using Kind = Intervention::Kind;
-  const uint32_t index = entry_of_rule(firing.id.rule);
+  const uint32_t index = firing.index();
   const StoryEntry& entry = story_.entries[index];
-  const Intervention& change = entry.intervention;
-  if (std::string reason = obstacle(change); !reason.empty()) return reason;
-  note_server(index, change.node);
+  BoundPart<Intervention>& bound = progress_.entries[index].intervention;
+  if (Obstacle lack = bind(entry.intervention, bound, firing); !bound.part) return lack;
+  const Intervention& change = *bound.part;
+  if (std::string reason = obstacle(change); !reason.empty()) return {reason};
+  note_servers(index, {change.node});
   note_begin(firing);
   std::string text = entry.text;
   for (const MessageInFlight& message : messages()) {
@@ -106,6 +116,8 @@ std::string StoryDirector::begin_intervention(Firing& firing) {
   narrate(index, change.node, text);
   if (change.kind == Kind::fire) {
     world_.arm(change.node, find_timer(change).value_or(0), world_.now());
+  } else if (change.kind == Kind::end) {
+    end_faults(change.entry);
   } else if (change.kind == Kind::cancel) {
     for (Firing& other : progress_.firings) other.is_cancelled |= other.performer == change.node;
   } else if (change.kind == Kind::restore_speed) {
@@ -119,8 +131,29 @@ std::string StoryDirector::begin_intervention(Firing& firing) {
   } else {  // a drop takes the message out of the queue as a hold does
     if (change.kind != Kind::release) hold_message(change);
     if (change.kind != Kind::hold) end_hold(change);
+    if (change.kind != Kind::release) world_.note(change.kind == Kind::drop ? "drop" : "hold");
   }
-  return "";
+  return {};
+}
+
+// Returns the places in World::struck() of the entry's faults whose time is not over.
+std::vector<uint32_t> StoryDirector::faults_in_force(uint32_t index) const {
+  std::vector<uint32_t> out;
+  for (uint32_t place = 0; place < world_.struck_.size(); ++place) {
+    const StruckFault& fault = world_.struck_[place];
+    if (fault.id.rule != story_rule(index) || progress_.ended_faults.contains(place)) continue;
+    if (fault.lasts.ns == 0 || fault.time + fault.lasts > world_.now()) out.push_back(place);
+  }
+  return out;
+}
+
+void StoryDirector::end_faults(uint32_t index) {
+  for (const uint32_t place : faults_in_force(index)) {
+    StruckFault& fault = world_.struck_[place];
+    fault.lasts = std::max(world_.now() - fault.time, nanoseconds(1));  // 0 would mean permanent
+    progress_.ended_faults.insert(place);
+    world_.end_fault(place);
+  }
 }
 
 // Returns the place of the matching timer that is due first. The end of a task is no such timer.

@@ -322,6 +322,7 @@ class World {
   void begin_fault(uint32_t index, const Action& action);  // index: in struck_
   void schedule_undo(uint32_t index);
   void undo(uint32_t slot);
+  void end_fault(uint32_t index);
   struct Striking;
   void end_slowness(NodeId node);
   void set_slowness(NodeId node, Duration service_time, Ratio speed);

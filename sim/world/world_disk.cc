@@ -4,6 +4,7 @@
 
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/world/story_progress.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -96,7 +97,7 @@ void World::complete_write(NodeId node, DiskUnit& unit) {
 
 // Each group's safety budget is its own.
 bool World::may_damage(NodeId node, const DiskConfig& config) const {
-  if (damaged_[node.value] != 0) return true;
+  if (damaged_[node.value] != 0 || (story_ && story_->beyond_budget.contains(node))) return true;
   const Group& group = (*groups_)[this->group(node)];
   uint32_t damaged = 0;
   for (uint32_t i = 0; i < damaged_.size(); ++i) {

@@ -5,6 +5,7 @@
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
+#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -15,7 +16,9 @@ namespace ordain {
   ++messages_.sent;
   if (to == node) {  // to oneself: at once, and not over the network
     trace_.message(now_, EventKind::send, 0, effect.channel, node, to, 0, 0, effect.payload);
-    transmit(node, to, effect.channel, std::move(effect.payload), 0, Duration{});
+    const uint8_t awaited =
+        story_ && message_faults_ ? MessageFaults(*this).note_send(node, effect, 0) : 0;
+    transmit(node, to, effect.channel, std::move(effect.payload), 0, Duration{}, awaited);
     return;
   }
   uint32_t number = 0;
@@ -128,6 +131,7 @@ void World::Leader::take(NodeId reporter, const Fact& reported) {
   }
   if (!recovered_at_.empty()) note_recovery(node, fact);
   if (!faults_.watches_facts() || faults_.stopped()) return;
+  if (story_) return StoryDirector(*this).take_fact(observations_.facts.back());
   strikes_.clear();
   faults_.on_fact(observations_.facts.back(), node, choices_, strikes_);
   for (Strike& due : strikes_)

@@ -3,6 +3,7 @@
 #include "sim/fault/effect_phrase.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
+#include "sim/world/story_progress.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -376,10 +377,14 @@ void World::schedule_undo(uint32_t index) {
 void World::undo(uint32_t slot) {
   const auto index = static_cast<uint32_t>(pool_[slot].number >> 32);
   pool_.release(slot);
-  if (faults_.stopped()) return;
+  if (faults_.stopped() || (story_ && story_->ended_faults.contains(index))) return;
   const StruckFault& struck = struck_[index];
   // A failed call has brought the end forward.
   if (faults_.rule(struck.id).await_error_until && struck.time + struck.lasts < now_) return;
+  end_fault(index);
+}
+
+void World::end_fault(uint32_t index) {
   const auto end = [&](const auto& kind) {
     if constexpr (requires { kind.lasts(); }) Striking{*this, index, true}.end(kind);
   };

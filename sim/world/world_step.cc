@@ -56,6 +56,7 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
 }
 
 bool World::step(Time end) {
+  if (story_ && !story_->firings.empty() && StoryDirector(*this).wake()) return true;
   EventQueue::Entry entry;
   while (queue_.take(static_cast<uint64_t>(end.ns), entry)) {
     if (queue_.size() >= kPrefetchFrom) prefetch();

@@ -1,6 +1,7 @@
 // Shows each step to the observer, and fires the rules that wait for a step.
 #include <algorithm>
 
+#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -52,6 +53,10 @@ void World::watch_step_rule(uint32_t place) {
     if (trigger.step != name || (where.node.valid() && where.node != node)) continue;
     if (where.group != kAnyGroup && where.group != group(node)) continue;
     if (trigger.after_writes && step.writes() <= *trigger.after_writes) continue;
+    if (story_) {
+      StoryDirector director(*this);
+      if (!director.admits(faults_.rules()[place], director.sighting(node))) continue;
+    }
     const std::optional<Strike> due = faults_.on_match(place, now_, node, choices_);
     if (!due) continue;
     schedule_strikes({*due});

@@ -19,21 +19,6 @@ constexpr size_t kMostNewMoments = 2'000;
   throw InputError("question", Problem{"", std::move(reason), "", ""});
 }
 
-// A story accepts a fault that changes nothing, but a button must not record one.
-std::string why_fault_is_idle(const Action& fault, const World& world) {
-  if (fault.target() == nullptr || fault.target()->nodes.size() != 1) return "";
-  const NodeId node = fault.target()->nodes.front();
-  const std::string name = world.groups().name(node);
-  const bool pauses = fault.as<faults::Pause>() != nullptr;
-  if ((pauses || fault.as<faults::Crash>() != nullptr) && !world.is_up(node))
-    return name + " is down";
-  if (pauses && world.is_paused(node)) return name + " is already paused";
-  if (fault.as<faults::Restart>() != nullptr && world.is_up(node)) return name + " is not down";
-  if (fault.as<faults::Resume>() != nullptr && !world.is_paused(node))
-    return name + " is not paused";
-  return "";
-}
-
 // Returns a sentence for an event that timelines omit as too frequent, but that the user of an idle
 // cluster waits for; otherwise "".
 std::string played_detail(const TraceEvent& event, const OpenedRun& run) {
@@ -75,10 +60,8 @@ void Play::advance(Time until) {
 
 void Play::act(const Value& entry) {
   if (!why_stopped().empty()) refuse_play(why_stopped());
-  story_.append(entry, now(), [&](const StoryEntry& read, const FaultRule& rule) {
-    return read.kind == StoryEntry::Kind::fault ? why_fault_is_idle(rule.action, world())
-                                                : StoryDirector(world()).obstacle(read);
-  });
+  story_.append(entry, now(),
+                [&](const StoryEntry& read) { return StoryDirector(world()).obstacle(read); });
   extend(now());
 }
 

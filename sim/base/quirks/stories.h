@@ -1,0 +1,19 @@
+// Old behaviours of stories; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// Every pattern counts from the latest action or fault without "when", and a name matches nothing
+// until its entry has a server.
+inline constexpr Quirk patterns_count_from_cause = ended_by("0.12");
+// An entry may miss some of its targets, and polls while it waits. A name stands for one server,
+// and an action outlives the crash of its performer.
+inline constexpr Quirk entries_act_in_part = ended_by("0.12");
+// Under a swarm, a wrong value is a violation, and any other unmet expectation is undecided.
+inline constexpr Quirk expectations_judge_swarms = ended_by("0.12");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)

@@ -1,0 +1,55 @@
+#include "sim/fault/story_pattern.h"
+
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/fault/fault_engine.h"
+
+namespace ordain {
+
+bool NodeRoles::is(const Target& target) const {
+  if (target.group != kAnyGroup && target.group != group) return false;
+  if (!target.within.empty() && !is_listed(id, target.within)) return false;
+  switch (target.kind) {
+    case TargetKind::nodes:
+      return is_listed(id, target.nodes);
+    case TargetKind::leader:
+      return leads;
+    case TargetKind::follower:
+    case TargetKind::followers:
+      return is_server && is_up && !leads;
+    case TargetKind::crashed:
+      return is_server && !is_up;
+    case TargetKind::paused:
+      return is_server && is_paused;
+    case TargetKind::any_client:
+      return !is_server;
+    case TargetKind::reporter:
+      return true;
+    default:
+      return is_server;
+  }
+}
+
+bool NodeRoles::is_among(const std::vector<Target>& targets) const {
+  return targets.empty() || std::any_of(targets.begin(), targets.end(),
+                                        [&](const Target& target) { return is(target); });
+}
+
+bool StoryPattern::has_type_of(const Sighting& seen) const {
+  if (!seen.message) return !trigger.message && trigger.fact.type == seen.fact.fact.type;
+  if (!trigger.message || trigger.message->at_receiver != seen.is_receipt) return false;
+  const std::string& type = trigger.message->pattern.type;
+  return type == kAnyMessage || type == seen.message.name();
+}
+
+bool StoryPattern::matches(const Sighting& seen, const Groups& groups) const {
+  if (!has_type_of(seen) || !seen.node.is_among(node)) return false;
+  if (trigger.fact.type != nullptr) return ordain::matches(trigger.fact, seen.fact, seen.node.id);
+  if (trigger.fact.group != kAnyGroup && trigger.fact.group != seen.node.group) return false;
+  return !trigger.message || (seen.node.is_among(seen.is_receipt ? to : from) &&
+                              seen.peer.is_among(seen.is_receipt ? from : to) &&
+                              trigger.message->pattern.matches(seen.message, groups, seen.channel));
+}
+
+}  // namespace ordain

@@ -1,0 +1,52 @@
+// The patterns of a story's "when", "expect" and "never", and the events that they match.
+#pragma once
+
+#include <tuple>
+
+#include "sim/fault/message_fault.h"
+
+namespace ordain {
+
+class StateCondition;  // sim/world/state_condition.h
+
+// A node, with the roles that it has at one moment.
+struct NodeRoles {
+  NodeId id{};
+  uint16_t group = 0;
+  bool is_server = false, is_up = false, is_paused = false, leads = false;
+
+  // A target that chooses one node of a kind stands for all of that kind.
+  bool is(const Target& target) const;
+  bool is_among(const std::vector<Target>& targets) const;  // an empty list has every node
+};
+
+// A fact, a step, or the sending or receipt of a message.
+struct Sighting {
+  uint64_t event = 0;
+  Time time{};
+  NodeRoles node{}, peer{};  // the peer is a message's other end
+  FactEvent fact{};
+  Payload message{};
+  uint16_t channel = 0;
+  bool is_receipt = false;
+  uint64_t deliveries = 0;              // so far, which tells the handlers of one instant apart
+  std::vector<uint32_t> required_by{};  // these `expect` entries
+
+  bool is_same_broadcast(const Sighting& other) const {
+    return message && std::tie(time, node.id, deliveries) ==
+                          std::tie(other.time, other.node.id, other.deliveries);
+  }
+};
+
+struct StoryPattern {
+  Trigger trigger{};  // without its nodes
+  std::vector<Target> node{}, from{}, to{};
+  std::shared_ptr<const StateCondition> state{};  // if set, it takes the place of `trigger`
+  bool has_nth = false;
+  std::string identity{};  // the same for equal patterns
+
+  bool has_type_of(const Sighting& seen) const;
+  bool matches(const Sighting& seen, const Groups& groups) const;
+};
+
+}  // namespace ordain

@@ -1,0 +1,32 @@
+// Finds the names and roles in a part of a story's entry (sim/fault/late_servers.h).
+#pragma once
+
+#include "sim/fault/late_servers.h"
+#include "sim/scenario/reading.h"
+
+namespace ordain {
+
+// A word stands for a server only where the part's reader refuses it. So nodes, the story's keys
+// and values, and a state's "role": "leader" take precedence.
+class LateText {
+ public:
+  using Read = std::function<void(const At&, Reading&)>;
+  using FindRef = std::function<std::optional<ServerRef>(const Value& word)>;
+
+  LateText(const At& part, const Groups& nodes, const FindRef& find_ref, const Read& read);
+
+  const ServerRefs& refs() const { return refs_; }
+  // Returns the part with arbitrary servers, which the reader accepts if any can be found.
+  const Value& example() const { return example_; }
+  Value with(const ServerSets& servers, const Groups& nodes) const;
+
+ private:
+  ServerSets stand_ins(const Groups& nodes, size_t first) const;
+  Value replaced(const At& at, const ServerSets& servers, const Groups& nodes) const;
+
+  Value text_, example_;
+  ServerRefs refs_;
+  std::vector<std::string> pointers_;  // of each ref
+};
+
+}  // namespace ordain

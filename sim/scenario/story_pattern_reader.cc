@@ -1,0 +1,138 @@
+#include "sim/scenario/story_pattern_reader.h"
+
+#include <algorithm>
+
+#include "sim/base/quirks/stories.h"
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/scenario/state_pattern.h"
+
+namespace ordain {
+namespace {
+
+bool is_message_pattern(const Value& pattern) {
+  return pattern.find("sent") != nullptr || pattern.find("received") != nullptr;
+}
+
+Value without_nodes(Value pattern) {
+  pattern.erase("node");
+  if (!is_message_pattern(pattern)) return pattern;
+  pattern.erase("from");
+  pattern.erase("to");
+  return pattern;
+}
+
+// Returns a text that depends neither on the order of keys, nor on that of nodes.
+std::string pattern_identity(const Value& value, bool is_set = false) {
+  if (value.keys.empty() && (!is_set || value.items.empty())) return write_value_inline(value);
+  std::vector<std::string> parts;
+  for (size_t i = 0; i < value.items.size(); ++i) {
+    const std::string key = value.keys.empty() ? "" : value.keys[i].name;
+    const std::string text =
+        pattern_identity(value.items[i], is_listed(key, {"node", "from", "to"}));
+    if (key.empty()) parts.push_back(text);
+    if (key.empty() || text == (key == "nth" ? "1" : "{}")) continue;
+    parts.emplace_back(key).append("(").append(text).append(")");
+  }
+  std::sort(parts.begin(), parts.end());
+  return join(parts, ",");
+}
+
+// Refuses the roles that no node has by itself at an event. They choose their servers once.
+std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool is_expectation,
+                                       const FaultContext& context, Reading& reading) {
+  const Value* given = pattern.value.find(key);
+  if (given == nullptr) return {};
+  const At list{*given, &pattern, pointer_step(key)};
+  const bool is_list = given->is(Value::Kind::array) && !given->items.empty();
+  std::vector<Target> out(is_list ? given->items.size() : 1);
+  for (size_t i = 0; i < out.size(); ++i) {
+    const At at = is_list ? list.element(i) : list;
+    Codec<Target>::read(at, out[i], {}, reading);
+    const TargetKind role = out[i].kind;
+    const bool is_chosen_once = role == TargetKind::majority || role == TargetKind::minority ||
+                                role == TargetKind::writing ||
+                                (role == TargetKind::reporter && is_expectation &&
+                                 !context.rules().has(quirk::patterns_count_from_cause));
+    if (is_chosen_once) reading.expected(at, "a node");
+    if (has_role(context, role)) continue;
+    reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
+                    "nodes: " + reading.allowed_nodes());
+  }
+  return out;
+}
+
+StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultContext& context,
+                                Reading& reading) {
+  const auto nodes = [&](const char* key) {
+    return read_pattern_nodes(at, key, is_expectation, context, reading);
+  };
+  StoryPattern out;
+  out.node = nodes("node");
+  if (is_message_pattern(at.value)) {
+    out.from = nodes("from");
+    out.to = nodes("to");
+  }
+  Value text = without_nodes(at.value);
+  // The fact's reader checks that a single node can report it.
+  if (const Value* node = at.value.find("node"); node && reading.nodes().find(node->text))
+    text.set("node", *node);
+  out.trigger = read_pattern({text, at.parent, at.step}, context, reading);
+  out.has_nth = at.value.find("nth") != nullptr;
+  out.identity = pattern_identity(at.value);
+  return out;
+}
+
+StoryPattern read_expected_state(const At& at, const StoryContext& context, Reading& reading) {
+  for (const Key& key : at.value.keys) {
+    if (key.name == "state" || key.name == "node") continue;
+    reading.problem(key.place, at.pointer(),
+                    "a pattern of states has no key " + describe(Value::string(key.name)),
+                    "keys: state, node", reading.suggest(key.name, {"node"}));
+  }
+  StoryPattern out;
+  out.node = read_pattern_nodes(at, "node", true, context.faults, reading);
+  if (out.node.empty()) out.node = {{TargetKind::any, {}}};
+  if (context.nodes.empty()) return out;
+  std::vector<NodeId> named;
+  for (const Target& target : out.node)
+    named.insert(named.end(), target.nodes.begin(), target.nodes.end());
+  const StoryWords* words = reading.nodes().words();
+  out.state = read_state_pattern({*at.value.find("state"), &at, "/state"}, named, context.scenario,
+                                 context.registry, words ? *words : StoryWords{}, reading);
+  return out;
+}
+
+}  // namespace
+
+StoryPattern read_story_trigger(const At& at, const StoryContext& context, Reading& reading) {
+  return read_event_pattern(at, false, context.faults, reading);
+}
+
+StoryPattern read_story_expectation(const At& at, const StoryContext& context, Reading& reading) {
+  if (at.value.find("state") != nullptr) return read_expected_state(at, context, reading);
+  for (const char* unused : {"times", "sampled"}) {
+    if (at.value.find(unused) == nullptr) continue;
+    reading.problem(at, '"' + std::string(unused) + R"(" applies only to "when")", "",
+                    R"("nth" counts matches)");
+  }
+  StoryPattern out = read_event_pattern(at, true, context.faults, reading);
+  if (!out.trigger.step.empty()) {
+    reading.problem(at, R"(only a fault can wait for a "step")", "", R"(use "received" or "fact")");
+  }
+  return out;
+}
+
+Value event_type_of(Value pattern) {
+  pattern.erase("where");
+  return without_nodes(std::move(pattern));
+}
+
+bool has_role(const FaultContext& context, TargetKind role) {
+  const auto is_election = [](const FactType* fact) { return fact->name == "elected"; };
+  return (role != TargetKind::leader && role != TargetKind::follower &&
+          role != TargetKind::followers) ||
+         context.has_leader || std::any_of(context.facts.begin(), context.facts.end(), is_election);
+}
+
+}  // namespace ordain

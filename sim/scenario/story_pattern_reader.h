@@ -1,0 +1,18 @@
+// Reads the object under a story's "when", "expect" or "never".
+#pragma once
+
+#include "sim/fault/story_pattern.h"
+#include "sim/scenario/story_reader.h"
+
+namespace ordain {
+
+StoryPattern read_story_trigger(const At& at, const StoryContext& context, Reading& reading);
+StoryPattern read_story_expectation(const At& at, const StoryContext& context, Reading& reading);
+
+// Returns the pattern without its nodes and conditions. That is all that its fault rule knows.
+Value event_type_of(Value pattern);
+
+// Returns whether some node of the scenario can have the role.
+bool has_role(const FaultContext& context, TargetKind role);
+
+}  // namespace ordain

@@ -1,0 +1,276 @@
+// Matches events and states with a story's "when", "expect" and "never".
+//
+// An expectation may count events from before its names had servers, and before it is known which
+// of them the entries above require. So the events are recorded, and counted once it has begun.
+#include <algorithm>
+
+#include "sim/base/over_budget.h"
+#include "sim/base/quirks/stories.h"
+#include "sim/base/text.h"
+#include "sim/world/driver_node.h"
+#include "sim/world/state_condition.h"
+#include "sim/world/story_director.h"
+
+namespace ordain {
+
+bool StoryDirector::counts_from_cause() const {
+  return world_.engine_rules_.has(quirk::patterns_count_from_cause);
+}
+
+Sighting StoryDirector::sighting(NodeId node) {
+  progress_.latest_event = world_.trace_.count() - 1;
+  return {progress_.latest_event, world_.now(), roles_of(node)};
+}
+
+Sighting StoryDirector::sighting(bool is_receipt, NodeId from, NodeId to, uint16_t channel,
+                                 const Payload& message) {
+  Sighting out = sighting(is_receipt ? to : from);
+  if (is_receipt) out.event = ++progress_.latest_event;  // it is about to be traced
+  out.peer = roles_of(is_receipt ? from : to);
+  out.message = message;
+  out.channel = channel;
+  out.is_receipt = is_receipt;
+  out.deliveries = world_.messages_.delivered;
+  return out;
+}
+
+void StoryDirector::take_fact(const FactEvent& event) {
+  Sighting seen = sighting(event.speaker);
+  seen.fact = event;
+  std::vector<Strike> due;
+  world_.faults_.on_fact(event, event.speaker, world_.choices_, due,
+                         [&](const FaultRule& rule) { return admits(rule, seen); });
+  for (Strike& strike : due) strike.reporter = targeted_reporter(world_.groups(), event);
+  world_.schedule_strikes(due);
+  record(std::move(seen));
+}
+
+bool StoryDirector::admits(const FaultRule& rule, const Sighting& seen) {
+  if (!is_story_rule(rule.id)) return true;
+  const uint32_t index = entry_of_rule(rule.id);
+  if (rule.id == pattern_rule(index)) {
+    const StoryPattern* pattern = bound_pattern(index);
+    return pattern != nullptr && pattern->matches(seen, world_.groups());
+  }
+  const LatePart<StoryPattern>& late = story_.entries[index].when;
+  BoundPart<StoryPattern>& when = progress_.entries[index].when;
+  bind(late, when, {{rule.id, 0}, seen.node.id});
+  if (!when.part && !rule.trigger.needs_arming && !late.has_roles() && story_.is_exact)
+    progress_.blind_since.emplace(index, seen.event);
+  return when.part && when.part->matches(seen, world_.groups());
+}
+
+void StoryDirector::record(Sighting seen) {
+  constexpr size_t kMostSightings = 1'000'000;
+  if (counts_from_cause()) return;
+  const auto may_match = [&](const LatePart<StoryPattern>& late) {
+    return late.example && (late.refs.empty() ? late.example->matches(seen, world_.groups())
+                                              : late.example->has_type_of(seen));
+  };
+  bool is_needed = false;
+  for (uint32_t i = 0; i < progress_.entries.size() && !is_needed; ++i) {
+    const StoryEntry& entry = story_.entries[i];
+    if (!entry.has_pattern() && !progress_.blind_since.contains(i)) continue;
+    const uint32_t times = world_.faults_.rule({story_rule(i), 0}).trigger.times;
+    const bool may_fire = times == 0 || progress_.entries[i].ended < times;
+    is_needed = (may_fire && may_match(entry.pattern) && counts(i, seen)) ||
+                (progress_.blind_since.contains(i) && may_match(entry.when));
+  }
+  if (!is_needed) return;
+  if (progress_.sightings.size() == kMostSightings)
+    throw OverBudget("more than a million events matched the story's patterns");
+  progress_.sightings.push_back(std::move(seen));
+  for (Firing& firing : progress_.firings) {
+    const StoryEntry& entry = story_.entries[firing.index()];
+    if (!entry.has_pattern() || entry.has_state() || !firing.has_begun || firing.has_alarm)
+      continue;
+    firing.has_alarm = finds_match(firing.index());
+    if (firing.has_alarm) set_alarm(world_.now());
+  }
+}
+
+// An entry cannot react to an event that has passed.
+void StoryDirector::check_blind_triggers() {
+  std::erase_if(progress_.blind_since, [&](const std::pair<const uint32_t, uint64_t>& blind) {
+    BoundPart<StoryPattern>& when = progress_.entries[blind.first].when;
+    bind(story_.entries[blind.first].when, when, {{story_rule(blind.first), 0}});
+    if (!when.part) return false;
+    for (const Sighting& seen : progress_.sightings) {
+      if (seen.event < blind.second || seen.peer.id == seen.node.id) continue;
+      if (!when.part->matches(seen, world_.groups())) continue;
+      progress_.note(blind.first, StoryNote::Kind::missed,
+                     " missed its \"when\" at " + format_seconds(seen.time.ns) +
+                         ", because a name in it had no server yet");
+      break;
+    }
+    return true;
+  });
+}
+
+// Returns null while a name or role has no server. A role keeps the server that it first chooses.
+const StoryPattern* StoryDirector::bound_pattern(uint32_t index) {
+  const LatePart<StoryPattern>& late = story_.entries[index].pattern;
+  BoundPart<StoryPattern>& bound = progress_.entries[index].pattern;
+  if (!late.has_roles()) bind(late, bound, {});
+  for (const Firing& firing : progress_.firings) {
+    if (!bound.part && firing.index() == index) bind(late, bound, firing);
+  }
+  return bound.part.get();
+}
+
+bool StoryDirector::finds_match(uint32_t index) {
+  const StoryEntry& entry = story_.entries[index];
+  StoryProgress::Entry& state = progress_.entries[index];
+  SIM_ASSERT(entry.has_pattern() && state.begun > 0);
+  if (!entry.has_state() && counts_from_cause()) return state.match.has_value();
+  if (bound_pattern(index) == nullptr) return false;
+  if (entry.has_state()) {
+    if (const NodeId node = node_in_state(index); node.valid()) state.match = here(node);
+  } else if (state.scanned < progress_.sightings.size()) {
+    for (uint32_t i = 0; i < index; ++i) {
+      const StoryEntry& above = story_.entries[i];
+      const StoryProgress::Entry& its = progress_.entries[i];
+      const bool is_over = its.ended > 0 && its.ended == its.begun;
+      if (above.kind == StoryEntry::Kind::expect && !above.has_state() && !is_over) scan(i);
+    }
+    scan(index);
+  }
+  if (state.match) note_servers(index, {state.match->node});
+  return state.match.has_value();
+}
+
+// Counts the new sightings up to the entry's last match. Requires that those above have done so.
+void StoryDirector::scan(uint32_t index) {
+  const StoryPattern* pattern = bound_pattern(index);
+  if (pattern == nullptr) return;
+  const StoryEntry& entry = story_.entries[index];
+  StoryProgress::Entry& state = progress_.entries[index];
+  const bool is_expect = entry.kind == StoryEntry::Kind::expect;
+  const auto takes_precedence = [&](uint32_t other) {
+    if (other >= index) return false;
+    if (!is_expect) return !pattern->has_nth;
+    const StoryPattern* its = progress_.entries[other].pattern.part.get();
+    return its != nullptr && its->identity == pattern->identity &&
+           story_.entries[other].window.since == entry.window.since;
+  };
+  for (; state.scanned < progress_.sightings.size(); ++state.scanned) {
+    Sighting& seen = progress_.sightings[state.scanned];
+    if (!counts(index, seen) || !pattern->matches(seen, world_.groups()) ||
+        std::any_of(seen.required_by.begin(), seen.required_by.end(), takes_precedence))
+      continue;
+    if (state.counted == 0 || !seen.is_same_broadcast(progress_.sightings[state.last_counted])) {
+      if (state.match) return;
+      state.last_counted = state.scanned;
+      const NodeId node =
+          seen.message ? seen.node.id : targeted_reporter(world_.groups(), seen.fact);
+      if (++state.counted == pattern->trigger.nth)
+        state.match = Match{seen.time, seen.event, node.valid() ? node : seen.node.id};
+    }
+    if (is_expect) seen.required_by.push_back(index);
+  }
+}
+
+// The answer does not change later, because each bound is the number of an event still to come.
+bool StoryDirector::counts(uint32_t index, const Sighting& seen) const {
+  const CountingWindow& window = story_.entries[index].window;
+  if (seen.event >= progress_.entries[index].after_begin) return true;
+  switch (window.from) {
+    case CountingWindow::From::time:
+      return seen.time >= window.time;
+    case CountingWindow::From::trigger:
+      return seen.event >= progress_.entries[window.entry].after_trigger;
+    case CountingWindow::From::begin:
+      return seen.event >= progress_.entries[window.entry].after_begin;
+    case CountingWindow::From::end:
+      return seen.event >= progress_.entries[window.entry].after_end;
+  }
+  return false;
+}
+
+// Returns a node that has the entry's state. An `expect` also requires it of its other nodes.
+NodeId StoryDirector::node_in_state(uint32_t index) const {
+  const StoryPattern& pattern = *progress_.entries[index].pattern.part;
+  const bool is_expect = story_.entries[index].kind == StoryEntry::Kind::expect;
+  NodeId out;
+  for (const Target& target : pattern.node) {
+    const bool needs_each = is_expect && selection_of(target.kind) != Selects::sample;
+    bool is_met = false;
+    for (NodeId node(0); node.value < world_.size(); ++node.value) {
+      if (!roles_of(node).is(target)) continue;
+      const bool has_state = world_.is_up(node) && pattern.state->applies_to(world_, node);
+      if (has_state && pattern.state->holds(world_, node)) {
+        is_met = true;
+        if (!out.valid()) out = node;
+      } else if (needs_each && (has_state || target.kind == TargetKind::nodes)) {
+        return kNoNode;
+      }
+    }
+    if (is_expect && !is_met) return kNoNode;
+  }
+  return out;
+}
+
+// Describes the nodes that contradict the entry.
+std::string StoryDirector::actual_states(uint32_t index) const {
+  constexpr size_t kMostShown = 5;
+  const StoryPattern& pattern = *progress_.entries[index].pattern.part;
+  const bool is_expect = story_.entries[index].kind == StoryEntry::Kind::expect;
+  std::vector<std::string> out;
+  for (NodeId node(0); node.value < world_.size() && out.size() < kMostShown; ++node.value) {
+    if (!roles_of(node).is_among(pattern.node) || !pattern.state->applies_to(world_, node))
+      continue;
+    const std::string subject = world_.groups().name(node);
+    if (!world_.is_up(node)) {
+      if (is_expect) out.push_back(subject + " is down");
+    } else if (pattern.state->holds(world_, node) != is_expect) {
+      out.push_back(subject + " has " + pattern.state->actual(world_, node));
+    }
+  }
+  return out.empty() ? "no server has the role that it names" : join(out, "; ");
+}
+
+std::string StoryDirector::window_text(uint32_t index) const {
+  const CountingWindow& window = story_.entries[index].window;
+  if (window.from == CountingWindow::From::time)
+    return window.time == Time{} ? "the start" : format_duration({window.time.ns});
+  if (window.from == CountingWindow::From::trigger) return R"(its "when")";
+  if (window.entry == index) return R"(the end of its "after")";
+  return (window.from == CountingWindow::From::end ? "the end of " : "") +
+         story_.entries[window.entry].label();
+}
+
+void StoryDirector::end_pattern(uint32_t index) {
+  const StoryEntry& entry = story_.entries[index];
+  const StoryProgress::Entry& state = progress_.entries[index];
+  if (!state.pattern.part && (entry.has_state() || !counts_from_cause())) {
+    narrate(index, kNoNode, entry.text + " -> not checked");
+    return progress_.note(index, StoryNote::Kind::missed,
+                          " was not checked: " + state.pattern.problem);
+  }
+  const auto seen_at = [&](const Match& match) {
+    return "at " + world_.groups().name(match.node) +
+           (match.time < world_.now() ? " at " + format_seconds(match.time.ns) : "");
+  };
+  const bool is_met = state.match.has_value() == (entry.kind == StoryEntry::Kind::expect);
+  std::string text = state.match ? "seen " + seen_at(*state.match)
+                                 : "not seen within " + format_duration(entry.length);
+  narrate(index, kNoNode, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
+  text += entry.has_state() ? ": " + actual_states(index) : ", counting from " + window_text(index);
+  if (const auto& earlier = state.match_since_cause; earlier && !state.match) {
+    const bool is_required = counts(index, {earlier->event, earlier->time});
+    text += "; it would match " + seen_at(*earlier) + " if it counted ";
+    text +=
+        is_required ? "earlier events, and those that an expect above requires" : "earlier events";
+    text += is_met && is_required ? R"( (see "since" and "nth"))"
+                                  : R"( (add "since": "start" or an entry's name))";
+    if (is_met) progress_.note(index, StoryNote::Kind::ignored_event, ": " + text);
+  } else if (!state.match && !entry.has_state() && !counts(index, {})) {
+    text += R"(; "since": "start" also counts earlier matches)";
+  }
+  if (is_met) return progress_.note(index, StoryNote::Kind::held);
+  Match at = state.match.value_or(here(kNoNode));
+  if (at.time == world_.now()) at = here(at.node);
+  fail(index, {text, premises_of(story_, index), at});
+}
+
+}  // namespace ordain

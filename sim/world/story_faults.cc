@@ -1,0 +1,184 @@
+// Injects a story's fault as it is written, to all its targets, or says why it cannot.
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/world/killed_node.h"
+#include "sim/world/story_director.h"
+
+namespace ordain {
+namespace {
+
+constexpr const char* kNoStoryTarget = "its target matched no node";
+constexpr const char* kBeyondMaxDown = R"("max_down" allows no further server to stop)";
+
+bool isolates(const Action& fault) {
+  const auto* partition = fault.as<faults::Partition>();
+  return partition != nullptr && partition->shape == PartitionShape::isolate;
+}
+
+bool destroys_data(const Action& fault) {
+  if (const auto* crash = fault.as<faults::Crash>()) return crash->damage.has_value();
+  const auto* disk = fault.as<faults::Disk>();
+  if (disk == nullptr) return fault.as<faults::Wipe>() != nullptr;
+  return (disk->settings & (setting_bit<DiskConfig>("torn") | setting_bit<DiskConfig>("lying") |
+                            setting_bit<DiskConfig>("bit_rot"))) != 0;
+}
+
+// Returns the servers at the first end that a fault on links names.
+std::vector<NodeId> named_end(const Action& written, const Action& injected) {
+  if (written.target()->kind != TargetKind::all) return injected.target()->nodes;
+  if (written.other()->kind != TargetKind::all) return injected.other()->nodes;
+  return {};
+}
+
+}  // namespace
+
+StoryDirector::Obstacle StoryDirector::begin_fault(Firing& firing) {
+  const LatePart<FaultRule>& late = story_.entries[firing.index()].fault;
+  BoundPart<FaultRule>& bound = progress_.entries[firing.index()].fault;
+  if (Obstacle lack = bind(late, bound, firing, &late.example->action); !bound.part) return lack;
+  FaultRule rule = *bound.part;
+  Action& fault = rule.action;
+  for (const Target* end : {fault.target(), fault.other()}) {
+    if (end != nullptr && awaits_first_leader(end->kind)) return {"no leader was elected"};
+  }
+  if (!story_.is_exact || fault.target() == nullptr || fault.maintenance() || fault.stall())
+    return inject(rule, firing);
+  Obstacle obstacle = fault.other() == nullptr || isolates(fault) ? choose_targets(fault, firing)
+                                                                  : check_ends(fault, firing);
+  if (obstacle.text.empty()) return inject(rule, firing);
+  if (!obstacle.is_final || !story_.is_workload) return obstacle;
+  progress_.note(firing.index(), StoryNote::Kind::missed, " acted only in part: " + obstacle.text);
+  return {inject(rule, firing).text, true};
+}
+
+// Names the nodes of the fault's target.
+StoryDirector::Obstacle StoryDirector::choose_targets(Action& fault, const Firing& firing) {
+  const Target written = *fault.target();
+  const Selects how = selection_of(written.kind);
+  std::vector<NodeId> nodes = world_.drawn(fault, firing.id, firing.reporter).target()->nodes;
+  const auto is_good = [&](NodeId node) { return is_good_choice(fault, node); };
+  if (how == Selects::sample && !std::all_of(nodes.begin(), nodes.end(), is_good)) {
+    nodes = world_.groups().whole_hosts(choose(written, firing, 0, is_good));
+    if (nodes.empty()) return {"too few servers were left that it could affect"};
+  }
+  // A crash point decides who the reporter is.
+  if (nodes.empty()) return {written.kind == TargetKind::reporter ? "" : kNoStoryTarget};
+  std::vector<NodeId> affected;
+  for (const NodeId node : nodes) {
+    const std::string reason = why_unaffected(fault, node);
+    if (reason.empty()) affected.push_back(node);
+    if (!reason.empty() && is_listed(node, written.nodes)) return {reason, true};
+  }
+  if (affected.empty()) {
+    const std::string reason = why_unaffected(fault, nodes.front());
+    return {nodes.size() > 1 ? "it could affect no server: " + reason : reason, true};
+  }
+  if (fault.as<faults::Crash>() && world_.within_max_down(nodes, firing.id).size() < nodes.size())
+    return {kBeyondMaxDown};
+  if (destroys_data(fault) && !story_.has_disk_budget && !story_.is_workload)
+    progress_.beyond_budget.insert(affected.begin(), affected.end());
+  *fault.target() = {TargetKind::nodes, std::move(nodes)};
+  note_servers(firing.index(), std::move(affected));
+  return {};
+}
+
+// Refuses a node at one end of a link whose only counterpart at the other end is itself.
+StoryDirector::Obstacle StoryDirector::check_ends(const Action& fault, const Firing& firing) const {
+  const auto definite = [&](const Target& end) {
+    if (selection_of(end.kind) != Selects::definite) return std::vector<NodeId>{};
+    return world_.resolve(end, firing.id, firing.reporter);
+  };
+  std::vector<NodeId> few = definite(*fault.target()), many = definite(*fault.other());
+  if (few.size() > many.size()) std::swap(few, many);
+  if (few.size() != 1 || !is_listed(few.front(), many)) return {};
+  const Groups& groups = world_.groups();
+  const auto is_meant = [&](const Region& region) { return region.nodes == many; };
+  const bool names_a_set =
+      std::any_of(groups.regions().begin(), groups.regions().end(), is_meant) ||
+      (groups.size() > 1 && many == world_.view(world_.group(few.front())).servers);
+  if (names_a_set && many.size() > 1) return {};
+  return {"the messages of " + groups.name(few.front()) + " to itself do not use the network",
+          true};
+}
+
+StoryDirector::Obstacle StoryDirector::inject(const FaultRule& rule, Firing& firing) {
+  const uint32_t index = firing.index();
+  const StoryEntry& entry = story_.entries[index];
+  const Action& fault = rule.action;
+  // A restart reports its facts at once, so the patterns must count from before it.
+  const bool restarts = fault.as<faults::Restart>() != nullptr;
+  if (restarts) {
+    for (const uint32_t armed : entry.arms) arm(armed);
+  }
+  uint64_t& after_begin = progress_.entries[index].after_begin;
+  if (restarts && story_.is_exact) after_begin = std::min(after_begin, world_.trace_.count());
+  const size_t before = world_.struck_.size();
+  world_.faults_.set_fault(firing.id.rule, rule);
+  if (!world_.apply_rule(firing.id, firing.reporter))
+    return {world_.limited_rules().contains(firing.id.rule) ? kBeyondMaxDown : kNoStoryTarget};
+  note_begin(firing);
+  if (world_.struck_.size() == before) return {};
+  const StruckFault& struck = world_.struck_.back();
+  if (firing.id.strike < entry.repeats)
+    progress_.settled_at = std::max(progress_.settled_at, struck.time + struck.lasts);
+  if (fault.target() == nullptr) return {};
+  if (!story_.is_exact || fault.maintenance()) {
+    note_servers(index, struck.action.target()->nodes);
+    return {};
+  }
+  if (fault.other() != nullptr) note_servers(index, named_end(fault, struck.action));
+  const std::string lack = firing.id.strike < entry.repeats ? why_partial(fault, struck) : "";
+  if (!lack.empty()) progress_.note(index, StoryNote::Kind::missed, " acted only in part: " + lack);
+  return {};
+}
+
+std::string StoryDirector::why_partial(const Action& fault, const StruckFault& struck) const {
+  const auto* crash = fault.as<faults::Crash>();
+  if (crash != nullptr && crash->unsent_to && crash->unsent_to->kind != TargetKind::any &&
+      !struck.action.as<faults::Crash>()->unsent_to) {
+    return R"(no message of its "unsent_to" was in flight; trigger it with "when": {"sent": TYPE})";
+  }
+  if (fault.as<faults::Wipe>() == nullptr) return "";
+  for (const NodeId node : struck.nodes) {
+    if (why_unaffected(fault, node).empty() && !world_.is_damaged(node))
+      return "/disk/budget spared " + world_.groups().name(node);
+  }
+  return "";
+}
+
+std::string StoryDirector::why_unaffected(const Action& fault, NodeId node) const {
+  const auto it = [&](const char* predicate) { return world_.groups().name(node) + predicate; };
+  const bool is_up = world_.is_up(node), is_paused = world_.is_paused(node);
+  const auto* disk = world_.disk_of(node);
+  if (fault.as<faults::Disk>() || fault.as<faults::Wipe>()) {
+    if (disk == nullptr) return it(" has no disk");
+  }
+  if (fault.as<faults::Restart>() || fault.as<faults::Wipe>())
+    return is_up ? it(" is not down; crash it first") : "";
+  if (fault.as<faults::Crash>()) {
+    const bool cuts_power =
+        !fault.as<faults::Kill>() && has_power(world_.population_.status(node), disk);
+    return is_up || cuts_power ? "" : it(" is down");
+  }
+  if (fault.as<faults::Pause>() && !is_up) return it(" is down");
+  if (fault.as<faults::Pause>() && is_paused) return it(" is already paused");
+  if (fault.as<faults::Resume>() && !is_paused) return it(" is not paused");
+  const auto* clock = fault.as<faults::Clock>();
+  const bool thaws = clock != nullptr && clock->change == ClockChange::thaw;
+  return thaws && !world_.layers_.any(LayerKind::freeze, node) ? it("'s clock is not frozen") : "";
+}
+
+// A role chooses no server that has the fault already.
+bool StoryDirector::is_good_choice(const Action& fault, NodeId node) const {
+  if (fault.as<faults::Slow>()) return !is_slow(node);
+  if (!isolates(fault)) return why_unaffected(fault, node).empty();
+  const Cuts& cuts = world_.network_.cuts();
+  const std::vector<NodeId> servers = world_.groups().servers();
+  return std::any_of(servers.begin(), servers.end(), [&](NodeId peer) {
+    return world_.groups().first_on_host(peer) != world_.groups().first_on_host(node) &&
+           !(cuts.dropped(node, peer) && cuts.dropped(peer, node));
+  });
+}
+
+}  // namespace ordain

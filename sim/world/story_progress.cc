@@ -1,0 +1,53 @@
+#include "sim/world/story_progress.h"
+
+#include <algorithm>
+
+namespace ordain {
+
+Time StoryProgress::end() const {
+  constexpr Duration kEpilogue = milliseconds(500);  // lets the last entry take effect
+  constexpr Duration kTriggerWait = seconds(30);
+  return unfinished == 0 ? settled_at + kEpilogue : std::max(busy_until, settled_at) + kTriggerWait;
+}
+
+Time StoryProgress::next_time() const {
+  return next_timed < spec->timed.size() ? spec->timed[next_timed].at : Time::max();
+}
+
+void StoryProgress::note(uint32_t entry, StoryNote::Kind kind, const std::string& text) {
+  const auto is_same = [&](const StoryNote& one) { return one.entry == entry && one.kind == kind; };
+  if (std::any_of(notes.begin(), notes.end(), is_same)) return;
+  notes.push_back({entry, kind, text.empty() ? "" : spec->entries[entry].label() + text});
+}
+
+const StoryNote* StoryProgress::first_missed() const {
+  for (const StoryNote& one : notes) {
+    if (one.kind == StoryNote::Kind::missed) return &one;
+  }
+  return nullptr;
+}
+
+void StoryProgress::note_unfinished() {
+  for (uint32_t i = 0; i < entries.size(); ++i) {
+    const StoryEntry& entry = spec->entries[i];
+    const bool is_done = entry.is_check()
+                             ? entries[i].ended >= entry.repeats
+                             : entries[i].begun >= (spec->is_exact ? entry.repeats : 1);
+    if (!is_done) note_unfinished(i);
+  }
+}
+
+void StoryProgress::note_unfinished(uint32_t index) {
+  const Entry& state = entries[index];
+  std::string reason = state.obstacle;
+  if (reason.empty() && spec->entries[index].when.example && state.after_trigger == kNotYet) {
+    reason = R"(nothing matched its "when" in time; it must stand directly after the entry that )"
+             "causes the match";
+  } else if (reason.empty()) {
+    reason = R"(the run ended first; raise or remove "duration")";
+  }
+  note(index, StoryNote::Kind::missed,
+       (state.begun > 0 ? " did not end: " : " never fired: ") + reason);
+}
+
+}  // namespace ordain

@@ -1,0 +1,85 @@
+// The state of a story in a run. Copies of a world share it until one of them changes it.
+#pragma once
+
+#include <map>
+
+#include "sim/fault/story.h"
+#include "sim/fault/story_note.h"
+#include "sim/fault/targets.h"
+
+namespace ordain {
+
+struct StoryProgress {
+  static constexpr uint64_t kNotYet = ~uint64_t{0};
+
+  struct Match {
+    Time time{};  // it may precede the entry
+    uint64_t event = 0;
+    NodeId node{};
+  };
+  struct Entry {
+    uint32_t begun = 0, ended = 0;  // firings
+    // The numbers of the first events that follow its trigger, its beginning and its end.
+    uint64_t after_trigger = kNotYet, after_begin = kNotYet, after_end = kNotYet;
+    std::vector<NodeId> servers{};  // that its name stands for
+    std::string obstacle{};         // why it could not begin
+    BoundPart<FaultRule> fault{};
+    BoundPart<Intervention> intervention{};
+    BoundPart<StoryPattern> when{}, pattern{};
+
+    // The rest describes an `expect` or `never`.
+    size_t scanned = 0, last_counted = 0;  // in `sightings`
+    uint32_t counted = 0;
+    std::optional<Match> match{};
+    std::optional<Match> match_since_cause{};  // see quirk::patterns_count_from_cause
+  };
+  // An entry that is due or in progress.
+  struct Firing {
+    StrikeId id{};
+    NodeId reporter{};
+    Time deadline{};
+    bool has_begun = false;
+    bool has_alarm = false;  // for the end of its wait, or because its pattern has matched
+    NodeId performer{};
+    uint32_t incarnation = 0;  // of the performer
+    bool is_cancelled = false;
+
+    uint32_t index() const { return entry_of_rule(id.rule); }
+  };
+  struct Mismatch {
+    std::string reason, signature;
+    Match at;
+    bool is_wrong_value = false;  // see quirk::expectations_judge_swarms
+  };
+
+  std::shared_ptr<const StorySpec> spec{};
+  std::vector<Entry> entries{};
+  std::vector<Firing> firings{};
+  // The events that an unfinished entry may count, once it has begun and its names have servers.
+  std::vector<Sighting> sightings{};
+  uint64_t latest_event = 0;  // of those offered to the patterns
+  // For each "when" whose name has no server yet, the first event that it could not judge.
+  std::map<uint32_t, uint64_t> blind_since{};
+  std::set<NodeId> beyond_budget{};   // their disks lose what an entry says, whatever the budget
+  std::set<uint32_t> ended_faults{};  // by an `end`; places in World::struck()
+  size_t unfinished = 0;              // entries
+  Time busy_until{};      // the latest time at which an unfinished entry fires or times out
+  Time settled_at{};      // the latest end of an entry, or of its fault
+  Time next_retry{};      // see quirk::entries_act_in_part
+  size_t next_timed = 0;  // in StorySpec::timed
+  bool has_unsuccessful_action = false;
+  std::optional<Mismatch> mismatch{};  // the first
+  std::vector<StoryNote> notes{};
+
+  // Returns when the run should end, unless a further entry fires.
+  Time end() const;
+  // Returns the time of a playground's next entry with "at", or Time::max().
+  Time next_time() const;
+  void note(uint32_t entry, StoryNote::Kind kind, const std::string& text = "");
+  const StoryNote* first_missed() const;  // or null
+  // Notes each entry that has not fired or has not been checked, because the story is over.
+  void note_unfinished();
+  void note_unfinished(uint32_t index);
+};
+
+}  // namespace ordain

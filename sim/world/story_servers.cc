@@ -1,0 +1,90 @@
+// Finds the servers for which the names and roles of a story stand.
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/world/story_director.h"
+
+namespace ordain {
+
+NodeRoles StoryDirector::roles_of(NodeId node) const {
+  const World::Leader& leader = world_.leaders_[world_.group(node)];
+  return {node,
+          world_.group(node),
+          world_.groups().is_server(node),
+          world_.is_up(node),
+          world_.is_paused(node),
+          leader.node == node || is_listed(node, leader.claims.leaders())};
+}
+
+void StoryDirector::note_servers(uint32_t index, std::vector<NodeId> servers) {
+  std::erase(servers, kNoNode);
+  if (!story_.is_exact && servers.size() > 1) servers.resize(1);
+  progress_.entries[index].servers = std::move(servers);
+  check_blind_triggers();
+}
+
+// Before the first election, a "follower" could become the leader.
+bool StoryDirector::awaits_first_leader(TargetKind role) const {
+  if (role != TargetKind::follower && role != TargetKind::followers) return false;
+  return std::none_of(world_.leaders_.begin(), world_.leaders_.end(), [](const auto& leader) {
+    return leader.term > 0 || leader.node.valid() || leader.fact.several;
+  });
+}
+
+// Leaves `out` as it is unless the server is chosen late. Returns false if there is none yet.
+bool StoryDirector::resolve(const LateServer& server, const Firing& firing, NodeId& out) const {
+  if (!server.entry && !server.role) return true;
+  std::vector<NodeId> found;
+  if (server.entry) found = progress_.entries[*server.entry].servers;
+  if (server.role && !awaits_first_leader(*server.role))
+    found = world_.resolve({*server.role, {}, group_}, firing.id, firing.reporter);
+  if (found.empty() || !world_.groups().is_server(found.front())) return false;
+  out = world_.groups()[group_].inside(found.front());
+  return true;
+}
+
+// Definite servers come first, then the sampled ones, and a role such as "followers" gets the rest.
+std::string StoryDirector::resolve(const ServerRefs& part, const Firing& firing,
+                                   const Action* fault, ServerSets& out) const {
+  if (part.refs.empty()) return "";
+  out.resize(part.refs.size());
+  std::vector<NodeId> taken = part.written;
+  const auto fits = [&](NodeId node) {
+    return !is_listed(node, taken) && (fault == nullptr || is_good_choice(*fault, node));
+  };
+  for (const Selects how : {Selects::definite, Selects::sample, Selects::every}) {
+    for (size_t i = 0; i < part.refs.size(); ++i) {
+      const ServerRef& ref = part.refs[i];
+      if (how != (ref.entry ? Selects::definite : selection_of(ref.role.kind))) continue;
+      if (ref.entry) {
+        out[i] = progress_.entries[*ref.entry].servers;
+      } else if (how == Selects::definite) {
+        out[i] = resolve_target(ref.role, world_.view_of(ref.role, firing.id, firing.reporter),
+                                firing.id, world_.choices_);
+      } else if (!awaits_first_leader(ref.role.kind)) {
+        out[i] = choose(ref.role, firing, i + 1, fits);
+      }
+      if (out[i].empty()) return '"' + ref.text + "\" stood for no server";
+      taken.insert(taken.end(), out[i].begin(), out[i].end());
+    }
+  }
+  return "";
+}
+
+std::vector<NodeId> StoryDirector::choose(const Target& role, const Firing& firing, uint64_t set,
+                                          const std::function<bool(NodeId)>& fits) const {
+  constexpr uint64_t kOrdinalsPerSet = 10'000;  // above those of the fault's own choices
+  const ClusterView view = world_.view_of(role, firing.id, firing.reporter);
+  std::vector<NodeId> nodes = role.kind == TargetKind::any_client ? view.clients : view.servers;
+  std::erase_if(nodes, [&](NodeId node) { return !roles_of(node).is(role); });
+  size_t count = 1;
+  if (role.kind == TargetKind::majority) count = nodes.size() / 2 + 1;
+  if (role.kind == TargetKind::minority) count = (nodes.size() - 1) / 2;
+  std::erase_if(nodes, [&](NodeId node) { return !fits(node); });
+  if (selection_of(role.kind) == Selects::every) return nodes;
+  if (nodes.size() < count) return {};
+  return choose_some(nodes, count, FaultAspect::target, firing.id, world_.choices_,
+                     (set + 1) * kOrdinalsPerSet);
+}
+
+}  // namespace ordain
