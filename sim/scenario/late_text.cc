@@ -17,14 +17,14 @@ void visit_words(const At& at, const std::function<void(const At&)>& visit) {
 }  // namespace
 
 LateText::LateText(const At& part, const Groups& nodes, const FindRef& find_ref, const Read& read)
-    : text_(part.value), example_(part.value) {
+    : text_(part.value), example_(part.value), root_(part.pointer()) {
   constexpr size_t kMostCandidates = 100, kMostTrials = 32;
   struct Candidate {
     ServerRef ref;
     std::string pointer, list;  // a reader may refuse a list as a whole
   };
   std::vector<Candidate> candidates;
-  visit_words({text_}, [&](const At& word) {
+  visit_words({text_, nullptr, root_}, [&](const At& word) {
     if (const std::optional<NodeId> node = nodes.find(word.value.text))
       return refs_.written.push_back(*node);
     if (candidates.size() == kMostCandidates) return;
@@ -38,11 +38,10 @@ LateText::LateText(const At& part, const Groups& nodes, const FindRef& find_ref,
   for (size_t trials = 0; trials < kMostTrials; ++trials) {
     Reading trial;
     trial.set_nodes(nodes);
-    read({example_, nullptr, "/part"}, trial);
+    read({example_, nullptr, root_}, trial);
     if (trial.clean()) return;
     const size_t refused = std::erase_if(candidates, [&](const Candidate& one) {
-      if (!trial.has_problem_at("/part" + one.pointer) && !trial.has_problem_at("/part" + one.list))
-        return false;
+      if (!trial.has_problem_at(one.pointer) && !trial.has_problem_at(one.list)) return false;
       refs_.refs.push_back(one.ref);
       pointers_.push_back(one.pointer);
       return true;
@@ -62,7 +61,7 @@ ServerSets LateText::stand_ins(const Groups& nodes, size_t first) const {
 }
 
 Value LateText::with(const ServerSets& servers, const Groups& nodes) const {
-  return replaced({text_}, servers, nodes);
+  return replaced({text_, nullptr, root_}, servers, nodes);
 }
 
 // In a list, a word gives way to those of its servers that the list lacks.

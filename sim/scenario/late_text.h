@@ -16,6 +16,7 @@ class LateText {
   LateText(const At& part, const Groups& nodes, const FindRef& find_ref, const Read& read);
 
   const ServerRefs& refs() const { return refs_; }
+  const std::string& pointer() const { return root_; }
   // Returns the part with arbitrary servers, which the reader accepts if any can be found.
   const Value& example() const { return example_; }
   Value with(const ServerSets& servers, const Groups& nodes) const;
@@ -25,6 +26,7 @@ class LateText {
   Value replaced(const At& at, const ServerSets& servers, const Groups& nodes) const;
 
   Value text_, example_;
+  std::string root_;
   ServerRefs refs_;
   std::vector<std::string> pointers_;  // of each ref
 };

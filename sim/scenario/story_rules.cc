@@ -37,7 +37,7 @@ class SavedStoryContext {
         has_leader_, runs_programs_,    maintenance_,   &messages};
     Reading reading;
     reading.set_nodes(scenario_.nodes);
-    Part part = read({text.with(servers, scenario_.nodes), nullptr, "/part"},
+    Part part = read({text.with(servers, scenario_.nodes), nullptr, text.pointer()},
                      {faults, scenario_, registry_, nodes_}, reading);
     if (reading.clean()) return {std::make_shared<const Part>(std::move(part)), "", servers};
     std::string problem;
