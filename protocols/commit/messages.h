@@ -54,5 +54,8 @@ inline std::string display_number(const Probe* /*owner*/, std::string_view field
   if (field != "search" || number >> 32 == 0) return "";
   return std::to_string(number & 0xFFFF'FFFF) + "@" + std::to_string((number >> 32) + 1);
 }
+inline std::string_view display_pattern(const Probe* /*owner*/, std::string_view field) {
+  return field == "search" ? "#|#@#|0" : "";
+}
 
 }  // namespace ordain::commit

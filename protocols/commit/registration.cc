@@ -75,6 +75,9 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   out.facts = fact_types<WorkBegan, RolledBack, LockAwaited, VotesRequested, Voted, Suspected,
                          Decided, InDoubt, DoubtEnded, Recovered, Halted, LivenessCheckBegan,
                          FreshCommitted, LockListed>();
+  out.declare_reporters(ReportedBy::servers, out.facts);
+  out.declare_reporters(ReportedBy::clients, fact_types<LivenessCheckBegan, FreshCommitted>());
+  out.field_meanings = {{"key", FieldMeaning::key}};
   out.max_servers = NodeBits::kMost;
   out.core = core;
   out.declare_blocked(&InDoubt::txn, &DoubtEnded::txn, &DoubtEnded::lasted);

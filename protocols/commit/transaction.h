@@ -41,6 +41,7 @@ inline std::string name_of(Txn txn) {
 inline std::string display_name(Txn txn) {
   return !txn.valid() ? "none" : txn.value == 0 ? "" : name_of(txn);
 }
+inline std::string_view display_pattern(const Txn* /*type*/) { return "t#|t#.#|none|0"; }
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(Outcome, uint8_t, abort, commit)
 

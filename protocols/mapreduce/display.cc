@@ -1,11 +1,18 @@
 #include "protocols/mapreduce/display.h"
 
+#include <algorithm>
+
 #include "protocols/mapreduce/facts.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 
 namespace ordain::mapreduce {
 namespace {
+
+constexpr std::string_view kOptionalPattern = "#|0|none";
+constexpr std::string_view kVersionPattern = "v#|v#@#|v0|v0@#|#|0";
+constexpr std::string_view kAttemptPattern = "a#|a#@#|a0|a0@#|0";
+constexpr std::string_view kAttemptOrNumberPattern = "a#|a#@#|#|0";
 
 std::string issued_name(const char* prefix, uint64_t number) {
   const uint64_t incarnation = number >> 32;
@@ -26,19 +33,27 @@ std::string task_name(Kind kind, uint32_t task) {
   return std::string(enum_name(kind)) + " task " + std::to_string(task);
 }
 
-std::string display_number(const void* /*owner*/, std::string_view field, uint64_t number) {
-  for (const char* name : {"parent", "other", "reader", "action"}) {
-    if (field == name && number == ~uint32_t{0}) return "none";
-  }
-  if (number >> 32 == 0) return "";
-  for (const char* name : {"number", "orders", "located", "version", "directory"}) {
-    if (field == name) return issued_name("v", number);
-  }
-  for (const char* name : {"attempt", "attempts", "maps", "reduces", "results", "done_by", "file",
-                           "piece", "since", "valid_from", "open"}) {
-    if (field == name) return attempt_name(number);
-  }
-  return "";
+std::string_view display_pattern(const void* /*owner*/, std::string_view field) {
+  const auto is_among = [&](std::initializer_list<std::string_view> names) {
+    return std::find(names.begin(), names.end(), field) != names.end();
+  };
+  if (is_among({"parent", "other", "reader", "action"})) return kOptionalPattern;
+  if (is_among({"number", "orders", "located", "version", "directory"})) return kVersionPattern;
+  if (is_among({"attempt", "done_by", "since", "valid_from"})) return kAttemptPattern;
+  return is_among({"attempts", "maps", "reduces", "results", "file", "piece", "open"})
+             ? kAttemptOrNumberPattern
+             : "";
+}
+
+std::string display_number(const void* owner, std::string_view field, uint64_t number) {
+  const std::string_view pattern = display_pattern(owner, field);
+  if (pattern == kOptionalPattern) return number == ~uint32_t{0} ? "none" : "";
+  if (pattern.empty() || number >> 32 == 0) return "";
+  return pattern == kVersionPattern ? issued_name("v", number) : attempt_name(number);
+}
+
+std::string_view display_pattern(const BlockId* /*type*/) {
+  return "a#/#|a#/0|a#@#/#|a#@#/0|input/#|input/0";
 }
 
 std::string display_name(const BlockId& id) {

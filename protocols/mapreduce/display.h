@@ -11,5 +11,6 @@ namespace ordain::mapreduce {
 std::string attempt_name(uint64_t attempt);
 // Names the attempts, and the versions of orders and directories ("v7"), in every struct.
 std::string display_number(const void* owner, std::string_view field, uint64_t number);
+std::string_view display_pattern(const void* owner, std::string_view field);
 
 }  // namespace ordain::mapreduce

@@ -276,6 +276,13 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,
                          WorkerLost, RecordSkipped, MasterRecovered, BlockKept, Shuffled,
                          CountersRead, OutputRead, CopyReplaced, Computing, Serving, Halted>();
+  out.declare_reporters(ReportedBy::first_server, out.facts);
+  out.declare_reporters(ReportedBy::other_servers,
+                        fact_types<BlockKept, Shuffled, Computing, Serving>());
+  out.declare_reporters(ReportedBy::servers, fact_types<Halted>());
+  out.declare_reporters(ReportedBy::clients, fact_types<CountersRead, OutputRead>());
+  out.field_meanings = {
+      {"content", FieldMeaning::hash}, {"hash", FieldMeaning::hash}, {"named", FieldMeaning::hash}};
   out.min_servers = 2;
   out.max_servers = 10'000;
   out.core = [](const ClusterPlan&) { return 2U; };  // the master and one worker

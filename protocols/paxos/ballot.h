@@ -45,5 +45,6 @@ inline std::string name_of(const Ballot& ballot) {
 }
 
 inline std::string display_name(const Ballot& ballot) { return name_of(ballot); }
+inline std::string_view display_pattern(const Ballot* /*type*/) { return "#.n#|none"; }
 
 }  // namespace ordain::paxos

@@ -334,6 +334,13 @@ void register_protocol(Registry& registry) {
                           AdminAsked, AdminEnded, TransferBegan, HandedOver, TransferGivenUp,
                           SnapshotTaken, SnapshotInstalled, SnapshotLoaded, ConfigAppended,
                           Configured, ConfigCommitted, CaughtUp, AdminResumed, LeaderYielded>();
+  raft.declare_reporters(ReportedBy::servers, raft.facts);
+  // Aimed faults choose among `facts`, so listing this one there would change the runs of seeds.
+  raft.declare_reporters(ReportedBy::servers, fact_types<ChangeBegan>());
+  raft.declare_reporters(ReportedBy::clients, fact_types<AdminAsked, AdminEnded, AdminResumed>());
+  raft.field_meanings = {{"key", FieldMeaning::key},
+                         {"prefix_hash", FieldMeaning::hash},
+                         {"state_hash", FieldMeaning::hash}};
   raft.max_servers = kMaxServers;
   raft.build = build;
   raft.key_facts = fact_types<Committed, Elected, Halted, ConfigCommitted, SteppedDown, Truncated,

@@ -268,6 +268,14 @@ Protocol protocol(std::string name, const Functions& functions) {
                  ProgramEnded, InputRead, PartitionKept, PartitionEvicted, FileWritten, FileDeleted,
                  LineageCut, OutputRead, ProgramGenerated, ExecutorReturned, ExclusionChanged,
                  Computing, Serving, DataLimitExceeded, Halted>();
+  out.declare_reporters(ReportedBy::first_server, out.facts);
+  out.declare_reporters(ReportedBy::other_servers,
+                        fact_types<InputRead, PartitionKept, PartitionEvicted, FileWritten,
+                                   FileDeleted, Computing, Serving>());
+  out.declare_reporters(ReportedBy::servers, fact_types<Halted, DataLimitExceeded>());
+  out.field_meanings = {{"content", FieldMeaning::hash},
+                        {"hash", FieldMeaning::hash},
+                        {"accumulators", FieldMeaning::hash}};
   out.min_servers = 2;
   out.max_servers = 10'000;
   out.core = [](const ClusterPlan&) { return 2U; };  // the driver and one executor

@@ -21,6 +21,7 @@
 #include "sim/base/node_bits.h"
 #include "sim/base/time.h"
 #include "sim/base/type_name.h"
+#include "sim/core/field_format.h"
 
 namespace ordain {
 
@@ -36,6 +37,8 @@ struct FactType {
   std::array<std::string_view, kFactWords> field_names;
   void (*write_json)(JsonWriter& out, const Fact& fact);
   bool counts;  // its first field is a number: a term, a ballot, an index
+  std::array<const FieldFormat*, kFactWords> formats{};  // null in a fact that a scenario declares
+  NumberPattern number_pattern = nullptr;
 };
 
 struct Fact {
@@ -113,12 +116,20 @@ inline constexpr bool kCounts = std::is_integral_v<T> && !std::is_same_v<T, bool
 template <HasParts T>
 inline constexpr bool kCounts<T> = kCounts<FieldType<T, boost::mp11::mp_first<FieldsOf<T>>>>;
 
+template <class T, template <class...> class List, class... Part>
+constexpr void set_part_formats(FactType& to, List<Part...> /*parts*/) {
+  uint32_t next = to.fields;
+  ((to.formats[next++] = &kFieldFormat<FieldType<T, Part>>), ...);
+}
+
 template <class T, class Field>
 constexpr void add_field(FactType& to) {
   if (to.fields == 0) to.counts = kCounts<T>;
   if constexpr (HasParts<T>) {
+    set_part_formats<T>(to, FieldsOf<T>{});
     for (const SnakeName& part : kPartNames<T, Field>) to.field_names[to.fields++] = part.view();
   } else {
+    to.formats[to.fields] = &kFieldFormat<T>;
     to.field_names[to.fields++] = Field::name;
   }
 }
@@ -148,7 +159,7 @@ constexpr FactType describe_fact(List<Field...>) {
   static_assert((0 + ... + kWordsOf<FieldType<F, Field>>) <= kFactWords,
                 "a fact has at most six fields");
   const std::string_view name = kFactName<F>.view();
-  FactType out{name, name_tag(name), 0, {}, &write_fact<F>, false};
+  FactType out{name, name_tag(name), 0, {}, &write_fact<F>, false, {}, &pattern_of_number<F>};
   (add_field<FieldType<F, Field>, Field>(out), ...);
   return out;
 }

@@ -8,6 +8,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/type_name.h"
+#include "sim/core/field_format.h"
 
 namespace ordain {
 
@@ -20,6 +21,8 @@ struct MessageShape {
   Kind kind = Kind::opaque;
   uint32_t count = 0;  // of `fields`
   const MessageShape* fields = nullptr;
+  const FieldFormat* format = nullptr;     // of a field
+  NumberPattern number_pattern = nullptr;  // of an object
 };
 
 namespace detail {
@@ -27,13 +30,22 @@ namespace detail {
 template <class T>
 consteval MessageShape message_shape(std::string_view name);
 
+constexpr MessageShape with_format(MessageShape shape, const FieldFormat& format) {
+  shape.format = &format;
+  return shape;
+}
+
 template <class T, class... Field>
-inline constexpr std::array<MessageShape, sizeof...(Field)> kFieldShapes{
-    message_shape<FieldType<T, Field>>(Field::name)...};
+inline constexpr std::array<MessageShape, sizeof...(Field)> kFieldShapes{with_format(
+    message_shape<FieldType<T, Field>>(Field::name), kFieldFormat<FieldType<T, Field>>)...};
 
 template <class T, template <class...> class List, class... Field>
 consteval MessageShape object_shape(std::string_view name, List<Field...> /*fields*/) {
-  return {name, MessageShape::Kind::object, sizeof...(Field), kFieldShapes<T, Field...>.data()};
+  return {.name = name,
+          .kind = MessageShape::Kind::object,
+          .count = sizeof...(Field),
+          .fields = kFieldShapes<T, Field...>.data(),
+          .number_pattern = &pattern_of_number<T>};
 }
 
 template <class T>

@@ -31,11 +31,16 @@ const std::string* StoryWords::value_word(int64_t value) const {
 
 std::string_view StoryWords::translate(std::string_view token) const {
   const bool is_key = token.starts_with('k');
-  const std::optional<uint64_t> number = parse_u64(token.substr(is_key ? 1 : 0));
+  const std::optional<uint64_t> number = plain_key_number(token);
   if (!number) return token;
   const std::string* word = is_key ? key_word(*number) : value_word(static_cast<int64_t>(*number));
   if (word == nullptr) return token;
   return *word;
+}
+
+std::optional<uint64_t> plain_key_number(std::string_view text) {
+  if (text.starts_with('k')) text.remove_prefix(1);
+  return text.size() > 1 && text.starts_with('0') ? std::nullopt : parse_u64(text);
 }
 
 }  // namespace ordain

@@ -27,4 +27,7 @@ struct StoryWords {
   std::string_view translate(std::string_view token) const;
 };
 
+// Returns 3 for "k3" and "3", and none for any other spelling.
+std::optional<uint64_t> plain_key_number(std::string_view text);
+
 }  // namespace ordain

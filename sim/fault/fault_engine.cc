@@ -12,7 +12,7 @@ bool matches(const FactPattern& pattern, const FactEvent& event, NodeId reporter
   if (pattern.node.valid() && pattern.node != reporter) return false;
   if (pattern.group != kAnyGroup && pattern.group != event.group) return false;
   return std::all_of(pattern.where.begin(), pattern.where.end(), [&](const FactCondition& c) {
-    return holds(event.fact.words[c.field], c.comparison, c.value);
+    return c.test ? c.test(event) : holds(event.fact.words[c.field], c.comparison, c.value);
   });
 }
 

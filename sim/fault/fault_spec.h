@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +23,10 @@ struct FactCondition {
   uint32_t field = 0;
   Comparison comparison = Comparison::equal;
   uint64_t value = 0;
+  FieldKind kind = FieldKind::other;
+  // If set, this decides instead of `value`: a name such as "t1" stands for no single word.
+  std::function<bool(const FactEvent&)> test{};
+  std::string text{};  // the bound of `test`, as JSON
 };
 
 struct FactPattern {

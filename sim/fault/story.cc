@@ -22,6 +22,7 @@ void NameUse::bind(Trigger& trigger, NodeId server, NodeId number) const {
     trigger.fact.node = server;
   } else if (slot == Slot::condition) {
     trigger.fact.where[condition].value = number.value;
+    trigger.fact.where[condition].test = nullptr;
   } else {
     MessageTrigger message = *trigger.message;
     (slot == Slot::from ? message.from : message.to) = Target{TargetKind::nodes, {server}};

@@ -27,7 +27,8 @@ class ActionReader {
   // Reports "expected WHAT, got ...", with the action's example.
   virtual void expected(const At& at, const std::string& what) = 0;
 
-  // "k3" and 3 are key 3. Other words get the unused keys from 0, in the order of their first use.
+  // Different texts are different keys. "k3" is key 3, and so is 3 in a story without "k3". Other
+  // words get the unused keys from 0, in the order of their first use.
   virtual uint64_t key(const At& at) = 0;
   virtual uint64_t member_key(const At& object, size_t index) = 0;
   // A word gets a large number. Ordain prints the words for such numbers, and for "k0".

@@ -2,9 +2,14 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
+#include "sim/core/group_names.h"
 #include "sim/core/story_words.h"
 #include "sim/fault/comparison.h"
+#include "sim/scenario/field_bound.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/scenario.h"
 
 namespace ordain {
 namespace {
@@ -46,8 +51,8 @@ std::optional<uint64_t> story_word(const std::string& text, std::string_view fie
   return static_cast<uint64_t>(*value);
 }
 
-// A fact's fields are words; what they may be spelled as: a number, true, a node, a duration, or
-// the name of a value.
+// Reads an untyped bound (PatternRules) by its spelling: a number, true, a node, a duration, or the
+// name of a value.
 void read_word(const At& at, const FactType& type, uint32_t field, uint64_t& out,
                Reading& reading) {
   if (at.value.is(Value::Kind::boolean)) {
@@ -74,11 +79,54 @@ void read_word(const At& at, const FactType& type, uint32_t field, uint64_t& out
   }
 }
 
-void read_condition(const At& at, uint32_t field, FactPattern& out, Reading& reading) {
+FactCondition read_typed_condition(const At& at, const FactType& type, FactCondition out,
+                                   const PatternRules& rules, Reading& reading) {
+  const Groups& nodes = reading.nodes();
+  TypedField field{type.field_names[out.field], type.formats[out.field], type.number_pattern};
+  field.names_parties = nodes[nodes.size() - 1].parties > 0 && !rules.protocols.empty() &&
+                        is_listed(&type, rules.protocols.back()->facts);
+  FieldBound bound = read_field_bound(at, field, out.comparison, rules, reading);
+  out.value = bound.word.value_or(0);
+  if (bound.word) return out;
+  bound.path.emplace_back(field.name);
+  out.text = write_value_inline(at.value);
+  out.test = [bounds = std::vector{std::move(bound)},
+              groups = std::make_shared<const Groups>(nodes)](const FactEvent& event) {
+    return meets_bounds(bounds, GroupNames(*groups, event.group),
+                        [&](const NodeNames& names) { return to_json(event.fact, &names); });
+  };
+  return out;
+}
+
+// Where untyped bounds are allowed, they keep their meaning, and the type reads only the others.
+FactCondition read_comparison(const At& at, const FactType& type, FactCondition out,
+                              const PatternRules& rules, Reading& reading) {
+  if (const FieldFormat* format = type.formats[out.field]) {
+    out.kind = format->kind;
+    const bool is_stored_form =
+        at.value.is(Value::Kind::number) &&
+        (out.kind == FieldKind::servers
+             ? rules.takes_masks
+             : out.kind == FieldKind::other &&
+                   is_listed(format->pattern(), {std::string_view(), kUndeclaredPattern}));
+    if (rules.is_typed && !is_stored_form)
+      return read_typed_condition(at, type, out, rules, reading);
+    Reading trial;
+    trial.set_nodes(reading.nodes());
+    read_word(at, type, out.field, out.value, trial);
+    if (trial.clean()) return out;
+    const size_t problems = trial.count();
+    FactCondition typed = read_typed_condition(at, type, out, rules, trial);
+    if (trial.count() == problems) return typed;
+  }
+  read_word(at, type, out.field, out.value, reading);
+  return out;
+}
+
+void read_condition(const At& at, uint32_t field, const PatternRules& rules, FactPattern& out,
+                    Reading& reading) {
   if (!at.value.is(Value::Kind::object)) {
-    read_word(at, *out.type, field,
-              out.where.emplace_back(FactCondition{field, Comparison::equal, 0}).value, reading);
-    return;
+    return out.where.push_back(read_comparison(at, *out.type, {field}, rules, reading));
   }
   for (size_t i = 0; i < at.value.items.size(); ++i) {
     const Key& key = at.value.keys[i];
@@ -89,13 +137,12 @@ void read_condition(const At& at, uint32_t field, FactPattern& out, Reading& rea
                       "one of: " + join({kComparisonSigns.begin(), kComparisonSigns.end()}, ", "));
       continue;
     }
-    FactCondition condition{field, *comparison, 0};
-    read_word(at.key(i), *out.type, field, condition.value, reading);
-    out.where.push_back(condition);
+    out.where.push_back(
+        read_comparison(at.key(i), *out.type, {field, *comparison}, rules, reading));
   }
 }
 
-void read_where(const At& at, FactPattern& out, Reading& reading) {
+void read_where(const At& at, const PatternRules& rules, FactPattern& out, Reading& reading) {
   if (!at.value.is(Value::Kind::object)) return reading.expected(at, "an object");
   const std::vector<std::string> fields = fields_of(*out.type);
   for (size_t i = 0; i < at.value.items.size(); ++i) {
@@ -108,8 +155,31 @@ void read_where(const At& at, FactPattern& out, Reading& reading) {
                           describe(Value::string(key.name)),
                       "fields: " + join(fields, ", "), reading.suggest(key.name, fields));
     } else {
-      read_condition(at.key(i), field, out, reading);
+      read_condition(at.key(i), field, rules, out, reading);
     }
+  }
+}
+
+// Refuses a "node" that the protocol's declarations rule out.
+void check_reporter(const At& at, const FactPattern& pattern, const Protocol& protocol,
+                    Reading& reading) {
+  const Groups& nodes = reading.nodes();
+  const bool is_server = nodes.is_server(pattern.node), is_first = pattern.node == NodeId(0);
+  const std::array<std::pair<bool, std::string>, 4> by_reporter{
+      {{is_server, "a server"},
+       {is_first, nodes.name(NodeId(0))},
+       {is_server && !is_first, "a server other than " + nodes.name(NodeId(0))},
+       {!is_server, "a client"}}};
+  for (const auto& [type, reporter] : protocol.reporters) {
+    const auto& [can_report, who] = by_reporter.at(static_cast<size_t>(reporter));
+    if (type != pattern.type || can_report) continue;
+    std::string suggestion = R"(remove "node")";
+    for (uint32_t i = type->fields; i-- > 0;) {
+      if (type->formats[i] == nullptr || type->formats[i]->kind != FieldKind::server) continue;
+      suggestion = R"(did you mean "where": {)" + to_json(type->field_names[i]) + ": " +
+                   to_json(at.value.text) + "}?";
+    }
+    reading.problem(at, "only " + who + " reports " + std::string(type->name), "", suggestion);
   }
 }
 
@@ -126,7 +196,19 @@ std::string fact_fields_text(const FactType& type) {
 
 FactPattern read_fact_pattern(const At& at, const fault_text::When& text,
                               const std::vector<const FactType*>& facts, Reading& reading) {
+  return read_fact_pattern(at, text, facts, nullptr, reading);
+}
+
+FactPattern read_fact_pattern(const At& at, const fault_text::When& text,
+                              const std::vector<const FactType*>& facts,
+                              const MessageCatalog* catalog, Reading& reading) {
+  const PatternRules rules(at, catalog);
   FactPattern out;
+  for (const Protocol* protocol : rules.protocols) {
+    for (const auto& [fact, reporter] : protocol->reporters) {
+      if (fact->name == text.fact) out.type = fact;
+    }
+  }
   for (const FactType* fact : facts) {
     if (fact->name == text.fact) out.type = fact;
   }
@@ -148,7 +230,17 @@ FactPattern read_fact_pattern(const At& at, const fault_text::When& text,
         reading.suggest(text.fact, names));
   }
   if (out.type != nullptr && text.where.value != nullptr) {
-    read_where(text.where.at(), out, reading);
+    read_where(text.where.at(), rules, out, reading);
+  }
+  if (catalog == nullptr || !rules.is_typed) return out;
+  if (!text.step.empty() && text.where.value != nullptr) {
+    reading.problem(text.where.at(), R"(a "step" has no fields)", "", R"(use "received")");
+  }
+  // In `at`, a server may stand in for an entry's name, so this asks the scenario's own text.
+  const Value* node = catalog->scenario().tree.at_pointer(at.pointer() + "/node");
+  if (rules.protocols.size() == 1 && node != nullptr &&
+      reading.nodes().find(node->text) == out.node) {
+    check_reporter({*node, &at, "/node"}, out, *rules.protocols.front(), reading);
   }
   return out;
 }

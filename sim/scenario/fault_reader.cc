@@ -95,7 +95,7 @@ void read_when(const At& at, const fault_text::When& text, const FaultContext& c
                        read_message_pattern(at, events.front(), context.messages, reading),
                        text.from, text.to, text.sampled});
   }
-  trigger.fact = read_fact_pattern(at, text, context.facts, reading);
+  trigger.fact = read_fact_pattern(at, text, context.facts, context.messages, reading);
 }
 
 void read_unsent(const At& at, const Target& missed, Action& action, Reading& reading) {

@@ -5,6 +5,7 @@
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_text.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/message_pattern.h"
 
 namespace ordain {
@@ -108,7 +109,8 @@ class FaultWriter {
       Value* known = where.find(field);
       Value& signs = known != nullptr ? *known : where.set(field, Value::object());
       signs.set(kComparisonSigns.at(static_cast<size_t>(condition.comparison)),
-                Codec<uint64_t>::write(condition.value));
+                condition.test ? read_json(condition.text, "where")
+                               : Codec<uint64_t>::write(condition.value));
     }
     if (!where.keys.empty()) out.set("where", std::move(where));
     if (trigger.nth != 1) out.set("nth", Value::number(int64_t{trigger.nth}));

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/standard_form.h"
 #include "sim/scenario/story_reader.h"
 
 namespace ordain {
@@ -24,7 +25,7 @@ class GroupReader {
     read_clients();
     if (text_.events.value != nullptr && protocol_ != nullptr) {
       read_story_entries({text_.events.at(), protocol_, text_.clients.value, text_.parties,
-                          text_.playground.value},
+                          text_.playground.value, rules_of_tree(at_.value)},
                          plan(), reading_);
     }
     reading_.set_nodes(Groups({{"", 0, plan().servers, plan().clients, Group::kEverybody}}));

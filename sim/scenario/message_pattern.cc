@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/core/story_words.h"
 #include "sim/fault/comparison.h"
+#include "sim/scenario/field_bound.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/scenario.h"
 
@@ -16,23 +17,7 @@ namespace {
 
 using Kind = Value::Kind;
 
-// Returns a whole number, or a duration's nanoseconds, as a pair that sorts as the number does.
-std::optional<std::pair<bool, uint64_t>> ordinal_of(const Value& value) {
-  if (value.is(Kind::string)) {
-    const std::optional<Duration> time = parse_duration(value.text);
-    if (!time) return std::nullopt;
-    return std::pair(time->ns >= 0, static_cast<uint64_t>(time->ns));
-  }
-  const bool negative = value.text.starts_with('-');
-  const auto size = parse_u64(std::string_view(value.text).substr(negative ? 1 : 0));
-  if (!size) return std::nullopt;
-  return std::pair(!negative || *size == 0, negative ? 0 - *size : *size);
-}
-
-bool is_ordering(Comparison comparison) {
-  return comparison != Comparison::equal && comparison != Comparison::not_equal;
-}
-
+// These three functions serve untyped conditions (PatternRules).
 bool compares(const Value& field, Comparison comparison, const Value& bound) {
   const auto a = ordinal_of(field), b = ordinal_of(bound);
   if (a && b) return holds(*a > *b ? 1 : 0, comparison, *b > *a ? 1 : 0);
@@ -74,41 +59,85 @@ void check_bound(const At& at, const MessageShape& shape, bool orders, Reading& 
   }
 }
 
-void check_condition(const At& at, const MessageShape& shape, Reading& reading) {
-  if (!at.value.is(Kind::object)) return check_bound(at, shape, false, reading);
-  const std::vector<std::string> fields = field_names(shape);
-  for (size_t i = 0; i < at.value.keys.size(); ++i) {
-    const Key& key = at.value.keys[i];
-    const auto field = std::find(fields.begin(), fields.end(), key.name);
-    const std::string quoted = describe(Value::string(key.name));
-    if (const std::optional<Comparison> comparison = comparison_named(key.name)) {
-      check_bound(at.key(i), shape, is_ordering(*comparison), reading);
-    } else if (field != fields.end()) {
-      check_condition(at.key(i), shape.fields[field - fields.begin()], reading);
-    } else if (shape.kind == MessageShape::Kind::object) {
-      reading.problem(key.place, at.pointer(), std::string(shape.name) + " has no field " + quoted,
-                      fields.empty() ? "it has no fields" : "fields: " + join(fields, ", "),
-                      key.name.find('.') == std::string::npos
-                          ? reading.suggest(key.name, fields)
-                          : R"(write a nested field as {"outer": {"inner": 1}})");
-    } else if (shape.kind == MessageShape::Kind::opaque && key.name.find_first_of("=<>!") != 0) {
-      check_condition(at.key(i), {}, reading);
-    } else {
-      reading.problem(key.place, at.pointer(), "unknown comparison " + quoted,
-                      "one of: " + join({kComparisonSigns.begin(), kComparisonSigns.end()}, ", "));
+// Checks the conditions against a type. With `rules` they are typed, and it collects their bounds.
+struct ConditionReader {
+  const PatternRules* rules = nullptr;
+  std::vector<std::string> path{};
+  std::vector<FieldBound> bounds{};
+
+  // Reads the conditions for the first type that they suit, if there is one.
+  bool read_for_any(const At& at, const std::vector<MessageShape>& types, const Groups& nodes) {
+    for (const MessageShape& type : types) {
+      Reading trial;
+      trial.set_nodes(nodes);
+      read(at, type, nullptr, trial);
+      if (trial.clean()) return true;
+      bounds.clear();
+    }
+    return false;
+  }
+
+  void read(const At& at, const MessageShape& shape, NumberPattern pattern, Reading& reading) {
+    if (!at.value.is(Kind::object))
+      return read_bound(at, shape, pattern, Comparison::equal, reading);
+    const bool is_open =
+        shape.kind == MessageShape::Kind::opaque &&
+        (rules == nullptr || shape.format == nullptr || shape.format->kind == FieldKind::other);
+    const std::vector<std::string> fields = field_names(shape);
+    for (size_t i = 0; i < at.value.keys.size(); ++i) {
+      const Key& key = at.value.keys[i];
+      const auto field = std::find(fields.begin(), fields.end(), key.name);
+      const std::string quoted = describe(Value::string(key.name));
+      if (const std::optional<Comparison> comparison = comparison_named(key.name)) {
+        read_bound(at.key(i), shape, pattern, *comparison, reading);
+      } else if (field != fields.end() || (is_open && key.name.find_first_of("=<>!") != 0)) {
+        path.push_back(key.name);
+        read(at.key(i), is_open ? MessageShape{key.name} : shape.fields[field - fields.begin()],
+             shape.number_pattern, reading);
+        path.pop_back();
+      } else if (shape.kind == MessageShape::Kind::object) {
+        reading.problem(key.place, at.pointer(),
+                        std::string(shape.name) + " has no field " + quoted,
+                        fields.empty() ? "it has no fields" : "fields: " + join(fields, ", "),
+                        key.name.find('.') == std::string::npos
+                            ? reading.suggest(key.name, fields)
+                            : R"(write a nested field as {"outer": {"inner": 1}})");
+      } else {
+        reading.problem(
+            key.place, at.pointer(), "unknown comparison " + quoted,
+            "one of: " + join({kComparisonSigns.begin(), kComparisonSigns.end()}, ", "));
+      }
     }
   }
-}
 
-// Several types may have the name, or be meant by "*". The conditions must suit one of them.
-void check_conditions(const At& where, const std::vector<MessageShape>& types, Reading& reading) {
-  for (const MessageShape& type : types) {
-    Reading trial;
-    trial.set_nodes(reading.nodes());
-    check_condition(where, type, trial);
-    if (trial.clean()) return;
+  void read_bound(const At& at, const MessageShape& shape, NumberPattern pattern,
+                  Comparison comparison, Reading& reading) {
+    const bool is_struct = shape.kind == MessageShape::Kind::object;
+    if (rules == nullptr ||
+        (is_struct && (shape.format == nullptr || shape.format->pattern().empty()))) {
+      return check_bound(at, shape, is_ordering(comparison), reading);
+    }
+    bounds.push_back(read_field_bound(at, {shape.name, shape.format, pattern, is_struct},
+                                      comparison, *rules, reading));
+    bounds.back().path = path;
   }
-  check_condition(where, types.empty() ? MessageShape{} : types.front(), reading);
+};
+
+// Returns the bounds, or none for untyped conditions. Several types may have the name, or be meant
+// by "*". The conditions must suit one of them.
+std::optional<std::vector<FieldBound>> read_conditions(const At& where,
+                                                       const std::vector<MessageShape>& types,
+                                                       MessageCatalog* catalog, Reading& reading) {
+  const PatternRules rules(where, catalog);
+  ConditionReader untyped, typed{&rules};
+  if (types.empty()) {
+    untyped.read(where, {}, nullptr, reading);
+    return std::nullopt;
+  }
+  if (!rules.is_typed && untyped.read_for_any(where, types, reading.nodes())) return std::nullopt;
+  if (!typed.read_for_any(where, types, reading.nodes()))
+    (rules.is_typed ? typed : untyped).read(where, types.front(), nullptr, reading);
+  return typed.bounds;
 }
 
 // Returns the known types that the name stands for.
@@ -199,11 +228,13 @@ MessagePattern read_message_pattern(const At& object, const std::string& type_ke
     reading.expected(conditions, R"(an object such as {"term": 2})");
     return out;
   }
-  message_pattern::check_conditions(conditions, types, reading);
+  const auto bounds = message_pattern::read_conditions(conditions, types, catalog, reading);
   out.where = write_value_inline(*where);
-  out.has_fields = [wanted = *where](const Payload& message, const NodeNames& names) {
+  out.has_fields = [bounds, wanted = *where](const Payload& message, const NodeNames& names) {
+    const auto json = [&](const NodeNames& used) { return to_json(message, &used); };
     try {
-      return message_pattern::satisfies(read_json(to_json(message, &names), "message"), wanted);
+      if (bounds) return meets_bounds(*bounds, names, json);
+      return message_pattern::satisfies(read_json(json(names), "message"), wanted);
     } catch (const InputError&) {
       return false;  // the message exceeds the reader's limits
     }

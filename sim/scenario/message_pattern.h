@@ -22,6 +22,8 @@ class MessageCatalog {
   const std::vector<MessageShape>& types();
   // Returns the names that a trigger's "step" may have; none if the types are unknown.
   const std::vector<std::string>& steps();
+  const Scenario& scenario() const { return scenario_; }
+  const Registry& registry() const { return registry_; }
 
  private:
   const Scenario& scenario_;

@@ -129,6 +129,12 @@ struct Demand {
   std::string suggestion;
 };
 
+// The nodes that can report a fact. Every node that is not a server counts as a client.
+enum class ReportedBy : uint8_t { servers, first_server, other_servers, clients };
+
+// What an unsigned field holds: a story's key or value, or a hash.
+enum class FieldMeaning : uint8_t { key, value, hash };
+
 struct Protocol {
   std::string name;
   std::string about;
@@ -231,6 +237,14 @@ struct Protocol {
   // Returns the shell commands that start its programs without Ordain, for a failure's start.sh.
   // `versions` has each server's name and installed version. Null: there is no such script.
   std::function<std::string(const std::map<std::string, std::string>& versions)> start_script{};
+  // The unsigned fields of its facts and messages that are not plain numbers, by their names.
+  // Empty: a condition may compare any of them with a story's words.
+  std::vector<std::pair<std::string, FieldMeaning>> field_meanings{};
+  std::vector<std::pair<const FactType*, ReportedBy>> reporters{};
+
+  // Declares who reports these facts, so that a story cannot wait for them at another node. A later
+  // declaration replaces an earlier one.
+  void declare_reporters(ReportedBy nodes, const std::vector<const FactType*>& types);
 
   // Declares that a server reports F when it becomes the leader. The report with the highest
   // `term` wins, and of equal terms the higher node's: declare_leader(&ViewStarted::view).

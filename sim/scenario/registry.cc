@@ -5,6 +5,13 @@
 
 namespace ordain {
 
+void Protocol::declare_reporters(ReportedBy nodes, const std::vector<const FactType*>& types) {
+  for (const FactType* type : types) {
+    std::erase_if(reporters, [&](const auto& earlier) { return earlier.first == type; });
+    reporters.emplace_back(type, nodes);
+  }
+}
+
 bool Protocol::has_leader() const {
   return std::any_of(facts.begin(), facts.end(),
                      [&](const FactType* fact) { return fact->tag == leader.tag; });

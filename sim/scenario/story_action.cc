@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
@@ -12,7 +13,7 @@ namespace {
 class StoryActionReader final : public ActionReader {
  public:
   StoryActionReader(const StorySource& source, const ClusterPlan& cluster, const ActionSpec& action,
-                    StorySpec& story, std::set<uint64_t>& numbered_keys, Reading& problems)
+                    StorySpec& story, NumberedKeys& numbered_keys, Reading& problems)
       : source_(source),
         plan_(cluster),
         action_(action),
@@ -57,20 +58,16 @@ class StoryActionReader final : public ActionReader {
   void set_text(std::string text) override { entry_.text = std::move(text); }
 
   uint64_t key(const At& at) override {
-    constexpr uint64_t kMostKeys = 1'000'000;
     const std::string& text = at.value.text;
-    std::optional<uint64_t> number = parse_u64(text.substr(text.starts_with('k') ? 1 : 0));
-    if (number ? *number >= kMostKeys : !is_word(at.value)) {
-      expected(at, "a key (a word of at most 40 bytes, or a number below a million)");
+    if (!is_word(at.value) && !parse_u64(text)) {
+      expected(at, "a key (a word of at most 40 bytes, or a whole number)");
       return 0;
     }
     entry_.arguments.push_back({"key", text});
-    if (is_playground_) number.reset();  // an earlier word may have that number
-    if (number) numbered_keys_.insert(*number);
-    if (!number) number = words_.find_key(text);
+    std::optional<uint64_t> number = words_.find_key(text);
+    if (!number) number = spelled_number(text);
     if (!number) {
-      number = words_.keys.empty() ? 0 : words_.keys.rbegin()->first + 1;
-      while (numbered_keys_.contains(*number)) ++*number;
+      number = unused_number();
       words_.keys[*number] = text;
     }
     entry_.keys.insert(*number);
@@ -109,6 +106,30 @@ class StoryActionReader final : public ActionReader {
   }
 
  private:
+  // Of several texts that spell a number, "k7" gets it, or else the first. The others are words.
+  std::optional<uint64_t> spelled_number(const std::string& text) {
+    constexpr uint64_t kMostKeys = 1'000'000;
+    const std::optional<uint64_t> number = parse_u64(text.substr(text.starts_with('k') ? 1 : 0));
+    // In a playground, an earlier word may have that number.
+    if (!number || *number >= kMostKeys || is_playground_) return std::nullopt;
+    std::vector<std::string>& texts = numbered_keys_[*number];
+    if (!is_listed(text, texts)) texts.push_back(text);
+    if (source_.rules.has(quirk::keys_compared_as_numbers)) return number;
+    const std::string printed = 'k' + std::to_string(*number);
+    if (text != (is_listed(printed, texts) ? printed : texts.front())) return std::nullopt;
+    // A word has the number only in the first reading, whose numbers are not used.
+    if (text != printed || texts.size() > 1) words_.keys.emplace(*number, text);
+    return number;
+  }
+
+  uint64_t unused_number() const {
+    auto last = words_.keys.rbegin();
+    while (last != words_.keys.rend() && numbered_keys_.contains(last->first)) ++last;
+    uint64_t out = last == words_.keys.rend() ? 0 : last->first + 1;
+    while (numbered_keys_.contains(out)) ++out;
+    return out;
+  }
+
   static bool is_word(const Value& word) {
     return word.is(Value::Kind::string) && !word.text.empty() && word.text.size() <= 40 &&
            single_line(word.text) == word.text;
@@ -186,7 +207,7 @@ class StoryActionReader final : public ActionReader {
   StoryEntry& entry_;
   StoryWords& words_;
   bool is_playground_;
-  std::set<uint64_t>& numbered_keys_;
+  NumberedKeys& numbered_keys_;
   Reading& reading_;
   At at_, argument_;
 };
@@ -194,7 +215,7 @@ class StoryActionReader final : public ActionReader {
 }  // namespace
 
 void read_story_action(const StorySource& source, const ClusterPlan& plan, const ActionSpec& action,
-                       StorySpec& story, std::set<uint64_t>& numbered_keys, Reading& reading) {
+                       StorySpec& story, NumberedKeys& numbered_keys, Reading& reading) {
   StoryActionReader(source, plan, action, story, numbered_keys, reading).read();
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
@@ -42,8 +43,8 @@ std::string condition_text(Value condition) {
 
 class EntryListReader {
  public:
-  EntryListReader(const StorySource& source, const ClusterPlan& plan,
-                  std::set<uint64_t>& numbered_keys, StorySpec& story, Reading& reading)
+  EntryListReader(const StorySource& source, const ClusterPlan& plan, NumberedKeys& numbered_keys,
+                  StorySpec& story, Reading& reading)
       : source_(source),
         plan_(plan),
         numbered_keys_(numbered_keys),
@@ -268,7 +269,7 @@ class EntryListReader {
 
   const StorySource& source_;
   const ClusterPlan& plan_;
-  std::set<uint64_t>& numbered_keys_;
+  NumberedKeys& numbered_keys_;
   Reading& reading_;
   ActionList actions_;
   uint32_t background_ = 0;  // clients
@@ -283,7 +284,7 @@ StorySpec read_offered(const StorySource& source, const ClusterPlan& plan, Readi
   out.is_playground = true;
   for (const std::string& key : text.keys) out.words.keys.emplace(out.words.keys.size(), key);
   const At list{text.offered, nullptr, "/playground/actions"};
-  std::set<uint64_t> unused;
+  NumberedKeys unused;
   EntryListReader({list, source.protocol, source.clients, source.parties}, plan, unused, out,
                   reading)
       .read();
@@ -384,17 +385,20 @@ std::optional<uint32_t> entry_named(const Value& events, size_t before, const st
 
 void read_last_entry(const StorySource& source, const ClusterPlan& plan, StorySpec& story,
                      Reading& reading) {
-  std::set<uint64_t> unused;
+  NumberedKeys unused;
   story_reader::EntryListReader(source, plan, unused, story, reading).read();
 }
 
 void read_story_entries(const StorySource& source, ClusterPlan& plan, Reading& reading) {
-  std::set<uint64_t> numbered_keys;
+  NumberedKeys numbered_keys;
   StorySpec story;
   if (source.playground != nullptr) story = story_reader::read_offered(source, plan, reading);
   story_reader::EntryListReader(source, plan, numbered_keys, story, reading).read();
-  if (!numbered_keys.empty() && reading.clean()) {  // a word may have taken a later entry's number
-    story = {};
+  // A word may have taken a later key's number, and an expected status may be a later value.
+  const bool has_words = !numbered_keys.empty() || !story.words.values.empty();
+  if (has_words && source.playground == nullptr && reading.clean()) {
+    std::vector<std::string> values = std::exchange(story, {}).words.values;
+    if (!source.rules.has(quirk::status_hides_later_value)) story.words.values = std::move(values);
     story_reader::EntryListReader(source, plan, numbered_keys, story, reading).read();
   }
   if (story.clients > 0) {

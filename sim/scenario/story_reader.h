@@ -28,6 +28,7 @@ struct StorySource {
   const Value* clients = nullptr;      // the scenario's key
   std::vector<std::string> parties{};  // the names of the servers, if they are groups
   const Value* playground = nullptr;   // the scenario's key
+  EngineRules rules{};
 };
 
 // The first pass sets the plan's story, and adds its clients.

@@ -25,6 +25,7 @@ struct Ballot {
   BOOST_DESCRIBE_CLASS(Ballot, (), (round, leader, life), (), ())
 };
 std::string display_name(const Ballot& ballot);
+inline std::string_view display_pattern(const Ballot* /*type*/) { return "#.n#|#.n#/restart#|0"; }
 
 // A value for each instance, by participant: "aborted" is a no, "prepared" any other vote.
 using Votes = std::map<NodeId, Vote>;

@@ -85,6 +85,7 @@ void register_protocol(Registry& registry) {
   out.mutants = mutant_entries(mutants(), "paxos_commit");
   for (const FactType* type : fact_types<BallotBegun, Promised, Accepted, Chosen>())
     out.facts.push_back(type);
+  out.declare_reporters(ReportedBy::servers, fact_types<BallotBegun, Promised, Accepted, Chosen>());
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;

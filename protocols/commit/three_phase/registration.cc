@@ -71,6 +71,8 @@ void register_protocol(Registry& registry) {
   for (const FactType* type :
        fact_types<PreCommitted, PreAborted, TookOver, Terminated, TotalFailure>())
     out.facts.push_back(type);
+  out.declare_reporters(ReportedBy::servers,
+                        fact_types<PreCommitted, PreAborted, TookOver, Terminated, TotalFailure>());
   out.tell = tell;
   out.build = build;
   out.key_facts =

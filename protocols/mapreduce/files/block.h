@@ -23,6 +23,7 @@ struct BlockId {
   BOOST_DESCRIBE_CLASS(BlockId, (), (attempt, number), (), ())
 };
 std::string display_name(const BlockId& id);
+std::string_view display_pattern(const BlockId* type);
 
 // Where a block is to be had: most of these have it.
 struct Block {

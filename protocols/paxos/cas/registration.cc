@@ -120,6 +120,8 @@ void register_protocol(Registry& registry) {
   cas.mutants = mutant_entries(mutants(), "cas_paxos");
   cas.facts =
       fact_types<Promised, Refused, Proposed, Accepted, Changed, BackedOff, Recovered, Halted>();
+  cas.declare_reporters(ReportedBy::servers, cas.facts);
+  cas.field_meanings = {{"key", FieldMeaning::key}, {"state_hash", FieldMeaning::hash}};
   cas.max_servers = paxos::kMaxAcceptors;
   cas.core = paxos::larger_quorum<Config>;
   cas.build = build;

@@ -90,6 +90,8 @@ void register_protocol(Registry& registry) {
   fast.facts = fact_types<paxos::BallotBegun, paxos::Promised, paxos::Refused, paxos::Proposed,
                           paxos::Accepted, paxos::Collided, paxos::Learned, paxos::BackedOff,
                           paxos::Recovered, paxos::Halted>();
+  fast.declare_reporters(ReportedBy::servers, fast.facts);
+  fast.field_meanings = {{"key", FieldMeaning::key}};
   fast.max_servers = paxos::kMaxAcceptors;
   fast.core = paxos::larger_quorum<Config>;
   fast.build = build;

@@ -207,6 +207,10 @@ void register_protocol(Registry& registry) {
                  Accepted, Chosen, Applied, CaughtUp, SnapshotTaken, SnapshotInstalled, ReadServed,
                  ReadConfirmed, ReadByReplica, LeaseAcquired, Reconfigured, Retired, Recovered,
                  DiskLost, Rejoined, Resigned>();
+  multi.declare_reporters(ReportedBy::servers, multi.facts);
+  multi.field_meanings = {{"key", FieldMeaning::key},
+                          {"value", FieldMeaning::hash},
+                          {"state_hash", FieldMeaning::hash}};
   multi.max_servers = kMaxServers;
   multi.build = build;
   multi.key_facts = fact_types<Chosen, Elected, Reconfigured, DiskLost, Preempted>();

@@ -106,6 +106,8 @@ void register_protocol(Registry& registry) {
   paxos.mutants = mutant_entries(mutants(), "paxos");
   paxos.facts = fact_types<BallotBegun, Promised, Refused, Proposed, Accepted, Learned, BackedOff,
                            Recovered, Halted>();
+  paxos.declare_reporters(ReportedBy::servers, paxos.facts);
+  paxos.field_meanings = {{"key", FieldMeaning::key}};
   paxos.max_servers = kMaxAcceptors;
   paxos.core = core;
   paxos.build = build;

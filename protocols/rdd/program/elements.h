@@ -16,6 +16,7 @@ namespace ordain::rdd {
 
 using Element = mapreduce::Pair;
 using mapreduce::display_number;
+using mapreduce::display_pattern;
 using mapreduce::number_of;
 
 // What functions count beside their output, by name: an accumulator's share.

@@ -22,6 +22,10 @@ std::string display_number(const Put* /*owner*/, std::string_view field, uint64_
   return field == "writer" ? writer_name(number) : "";
 }
 
+std::string_view display_pattern(const Put* /*owner*/, std::string_view field) {
+  return field == "writer" ? "c#|c#@#" : "";
+}
+
 std::string display_name(const Clock& clock) {
   std::string out;
   for (const auto& [writer, count] : clock.counts) {

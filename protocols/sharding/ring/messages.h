@@ -149,5 +149,6 @@ std::string display_summary(const Put& put);
 std::string display_summary(const Write& write);
 
 std::string display_number(const Put* owner, std::string_view field, uint64_t number);
+std::string_view display_pattern(const Put* owner, std::string_view field);
 
 }  // namespace ordain::ring_store

@@ -216,6 +216,9 @@ void register_protocol(Registry& registry) {
   out.facts = fact_types<RingAnnounced, RingSettled, RingAdopted, TookOver, Suspected, Trusted,
                          Held, HintKept, HandedOver, Repaired, Synchronised, Recovered, Halted,
                          Found, TokenPlaced, Full, HostsChosen, WriteRouted>();
+  out.declare_reporters(ReportedBy::servers, out.facts);
+  out.declare_reporters(ReportedBy::clients, fact_types<RingAnnounced, RingSettled, Found>());
+  out.field_meanings = {{"key", FieldMeaning::key}, {"tokens", FieldMeaning::hash}};
   out.max_servers = NodeBits::kMost;
   out.core = core;
   out.build = build;

@@ -140,6 +140,14 @@ void register_protocol(Registry& registry) {
                   ConfigurationTakenUp, ShardLeft, ShardArrived, Timestamped, Forwarded>())
     out.facts.push_back(type);
   add_operator_actions(out);
+  out.declare_reporters(ReportedBy::first_server,
+                        fact_types<ConfigurationMade, ConfigurationSettled, LoadUneven>());
+  out.declare_reporters(ReportedBy::other_servers,
+                        fact_types<commit::WorkBegan, commit::VotesRequested, commit::Voted,
+                                   commit::Decided, commit::KeyWritten, ConfigurationTakenUp,
+                                   ShardLeft, ShardArrived, Timestamped, Forwarded>());
+  out.field_meanings = {
+      {"key", FieldMeaning::key}, {"first", FieldMeaning::key}, {"end", FieldMeaning::key}};
   out.min_servers = 2;
   out.build = build;
   out.key_facts = fact_types<ShardArrived, ConfigurationMade, commit::Decided, ShardLeft,

@@ -20,6 +20,13 @@ inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
 // A seed token's hash of its scenario depends on the order of keys and the spelling of values.
 inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");
+// A story's keys "7", "007" and "k7" are the same, and its results call that key "k7".
+inline constexpr Quirk keys_compared_as_numbers = ended_by("0.12");
+// An expected "ok" is a status, even if a later entry writes it as a value.
+inline constexpr Quirk status_hides_later_value = ended_by("0.12");
+// A story's "where" compares the stored numbers, as that of "faults" does, and its "node" may be
+// one that cannot report the fact.
+inline constexpr Quirk untyped_conditions = ended_by("0.12");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

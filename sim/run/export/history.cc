@@ -56,7 +56,9 @@ void write_json_line(const HistoryLine& line, std::string& text) {
   if (!line.client.empty()) out.field("client", line.client);
   out.field("f", line.function);
   if (!line.group.empty()) out.field("group", line.group);
-  if (line.key) out.field("key", *line.key);
+  if (line.key) {
+    line.key_word != nullptr ? out.field("key", *line.key_word) : out.field("key", *line.key);
+  }
   out.key("value");
   write_value(out, line.value);
   if (line.is_final) out.field("final?", true);
@@ -88,7 +90,10 @@ void write_history_edn(const HistoryLine& line, std::string& out) {
   if (!line.client.empty()) out.append(", :client \"").append(line.client).append("\"");
   out += ", :f :" + std::string(line.function);
   if (!line.group.empty()) out += ", :group " + check::Value(line.group).edn();
-  if (line.key) out += ", :key " + std::to_string(*line.key);
+  if (line.key) {
+    out += ", :key " + (line.key_word != nullptr ? check::Value(*line.key_word).edn()
+                                                 : std::to_string(*line.key));
+  }
   out += ", :value " + line.value.edn();
   if (line.is_final) out += ", :final? true";
   if (!line.error.is_nil()) out += ", :error " + line.error.edn();

@@ -8,6 +8,7 @@
 #include "sim/check/named_call.h"
 #include "sim/check/recorded.h"
 #include "sim/core/group_names.h"
+#include "sim/core/story_words.h"
 
 namespace ordain {
 namespace {
@@ -67,7 +68,7 @@ class HistoryLines {
 
   HistoryLines(const std::vector<OpRecord>& history, const Groups& nodes,
                const std::vector<HistoryStore>& stores, const Write& write)
-      : history_(history), write_(write) {
+      : history_(history), write_(write), words_(nodes.words()) {
     std::set<Client> clients;
     for (const OpRecord& record : history) {
       clients.insert({record.group, record.client});
@@ -129,6 +130,32 @@ class HistoryLines {
     write_(line);
   }
 
+  // Returns null for a key that the story writes as its own number.
+  const std::string* key_word(uint64_t key) const {
+    const std::string* word = words_ != nullptr ? words_->key_word(key) : nullptr;
+    return word != nullptr && *word != std::to_string(key) ? word : nullptr;
+  }
+
+  check::Value key_of(int64_t key) const {
+    const std::string* word = key_word(static_cast<uint64_t>(key));
+    return word != nullptr ? check::Value(*word) : check::Value(key);
+  }
+
+  check::Value with_words(const check::Value& value, bool is_transaction = false) const {
+    if (const std::string* word = words_->value_word(value.number()))
+      return std::string_view(*word);
+    if (!value.is_map() && value.kind() != check::Value::Kind::Vector) return value;
+    std::vector<check::Value> items = value.items();
+    for (check::Value& item : items) {
+      const std::vector<check::Value>& part = item.items();
+      item = is_transaction
+                 ? check::Value::vector({part[0], key_of(part[1].number()), with_words(part[2])})
+                 : with_words(item);
+    }
+    return value.is_map() ? check::Value::map(std::move(items))
+                          : check::Value::vector(std::move(items));
+  }
+
   HistoryLine line_of(const OpRecord& record) {
     SurveyedStore& store = stores_.at(record.group);
     Processes& processes = processes_.at({record.group, record.client});
@@ -148,7 +175,9 @@ class HistoryLines {
       line.value = std::move(operation.value);
     } else {
       line.value = op.phase == OpPhase::ok ? check::result_of(op) : check::argument_of(op);
+      if (words_ != nullptr) line.value = with_words(line.value, op.function == Function::txn);
     }
+    if (line.key) line.key_word = key_word(*line.key);
     line.exact = store.observes(op);
     if (const check::NamedCall* call = check::named_call(record.op)) {
       line.function = call->f;
@@ -214,20 +243,21 @@ class HistoryLines {
 
   // A history of one object keeps its plain values, which Knossos reads without jepsen.independent.
   void move_key_into_value(const SurveyedStore& store, HistoryLine& line) const {
-    const auto qualified = [&](int64_t key) {
-      if (store.name.empty()) return check::Value(key);
-      return check::Value(std::string(store.name) + "/" + std::to_string(key));
+    const auto qualified = [&](const check::Value& key) {
+      if (store.name.empty()) return key;
+      return check::Value(std::string(store.name) + "/" +
+                          (key.is_int() ? key.edn() : std::string(key.text())));
     };
     if (store.transactions && !store.bank) {
       std::vector<check::Value> parts = line.value.items();
       for (check::Value& part : parts) {
         const std::vector<check::Value>& items = part.items();
-        part = check::Value::vector({items[0], qualified(items[1].number()), items[2]});
+        part = check::Value::vector({items[0], qualified(items[1]), items[2]});
       }
       line.value = check::Value::vector(std::move(parts));
     } else if (objects_ > 1) {
       const check::Value key =
-          line.key ? qualified(static_cast<int64_t>(*line.key)) : check::Value(store.name);
+          line.key ? qualified(key_of(static_cast<int64_t>(*line.key))) : check::Value(store.name);
       line.value = check::Value::vector({key, line.value});
     }
     line.key.reset();
@@ -236,6 +266,7 @@ class HistoryLines {
 
   const std::vector<OpRecord>& history_;
   const Write& write_;
+  const StoryWords* words_;                   // null without a story
   std::map<uint16_t, SurveyedStore> stores_;  // of the groups that have operations
   std::map<Client, Processes> processes_;
   size_t objects_ = 0;

@@ -47,8 +47,9 @@ struct HistoryLine {
   // These two are set only for a check::NamedCall.
   bool is_final = false;
   check::Value error{};
-  check::Value test{};        // only on the first event
-  std::string_view server{};  // the last of NamedCall::servers
+  check::Value test{};                    // only on the first event
+  std::string_view server{};              // the last of NamedCall::servers
+  const std::string* key_word = nullptr;  // a story's word for `key`
 };
 
 // Calls `write` for each event in order. The line's views are valid during the call only.
