@@ -40,6 +40,9 @@ std::string_view skip_blanks(std::string_view text) {
 bool is_porcupine_kv(std::string_view text) {
   const std::string_view line = text.substr(0, text.find('\n'));
   if (line.find(":key \"") == std::string_view::npos) return false;
+  // A story's history also has such keys, and Porcupine's files lack these two fields.
+  if (line.starts_with("{:index ") && line.find(", :client \"") != std::string_view::npos)
+    return false;
   for (const char* f : {":f :get,", ":f :put,", ":f :append,"})
     if (line.find(f) != std::string_view::npos) return true;
   return false;
