@@ -11,6 +11,7 @@
 
 #include "protocols/commit/config.h"
 #include "protocols/commit/transaction.h"
+#include "sim/core/state_shape.h"
 
 namespace ordain::commit {
 
@@ -48,5 +49,12 @@ struct Locks {
   // Who it waits for: holders, and those before it in a queue.
   std::vector<Txn> waits_for(Txn txn) const;
 };
+
+inline std::string display_number(const Locks* /*owner*/, std::string_view field, uint64_t number) {
+  return field == "by_key" ? "k" + std::to_string(number) : "";
+}
+inline std::string_view display_pattern(const Locks* /*owner*/, std::string_view field) {
+  return field == "by_key" ? kKeyPattern : "";
+}
 
 }  // namespace ordain::commit

@@ -28,6 +28,7 @@
 #include "protocols/kv/command.h"
 #include "sim/core/action_call.h"
 #include "sim/core/context.h"
+#include "sim/core/state_shape.h"
 
 namespace ordain::commit {
 
@@ -186,5 +187,12 @@ struct Site {
   void look_for_circles(Txn txn, Ctx ctx);
   void ask_holders(const Probe& probe, Ctx ctx);
 };
+
+inline std::string display_number(const Site* /*owner*/, std::string_view field, uint64_t number) {
+  return field == "values" ? "k" + std::to_string(number) : "";
+}
+inline std::string_view display_pattern(const Site* /*owner*/, std::string_view field) {
+  return field == "values" ? kKeyPattern : "";
+}
 
 }  // namespace ordain::commit

@@ -12,6 +12,7 @@
 #include "protocols/commit/placement.h"
 #include "protocols/commit/transaction.h"
 #include "sim/base/time.h"
+#include "sim/core/state_shape.h"
 
 namespace ordain::commit {
 
@@ -57,5 +58,13 @@ struct Versions {
 };
 
 std::string display_summary(const Versions& versions);
+
+inline std::string display_number(const Versions* /*owner*/, std::string_view field,
+                                  uint64_t number) {
+  return field == "by_key" ? "k" + std::to_string(number) : "";
+}
+inline std::string_view display_pattern(const Versions* /*owner*/, std::string_view field) {
+  return field == "by_key" ? kKeyPattern : "";
+}
 
 }  // namespace ordain::commit

@@ -15,6 +15,7 @@
 #include "protocols/kv/apps/registers.h"
 #include "protocols/kv/command.h"
 #include "protocols/kv/mutants.h"
+#include "sim/core/state_shape.h"
 
 namespace ordain::kv {
 
@@ -102,5 +103,13 @@ struct StateMachine {
   void remember(const Command& command, const Result& result, Session& session);
   void raise_floor(NodeId client, Session& session, uint64_t floor);
 };
+
+inline std::string display_number(const StateMachine* /*owner*/, std::string_view field,
+                                  uint64_t number) {
+  return field == "values" ? "k" + std::to_string(number) : "";
+}
+inline std::string_view display_pattern(const StateMachine* /*owner*/, std::string_view field) {
+  return field == "values" ? kKeyPattern : "";
+}
 
 }  // namespace ordain::kv

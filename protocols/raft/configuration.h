@@ -75,6 +75,7 @@ class ServerSet {
   void get(Reader& in) {
     in.get(words_);
   }
+  using JsonShape = std::set<NodeId>;
   void write_json(JsonWriter& out) const {
     out.begin_array();
     for_each([&](NodeId id) { out.node(id); });

@@ -74,6 +74,7 @@ class Log {
   uint64_t last_configuration(uint64_t up_to) const;      // its index; 0: the log holds none
 
   void encode(Encoder& out) const;
+  using JsonShape = std::vector<std::variant<Entry, ConfigEntry>>;
   void write_json(JsonWriter& out) const;
 
  private:

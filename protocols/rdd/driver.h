@@ -97,6 +97,7 @@ struct Backlog {
     if (!stages.empty()) ordain::encode(out, stages);
     if (submitted > 0) ordain::encode(out, submitted);
   }
+  using JsonShape = decltype(stages);
   void write_json(JsonWriter& out) const { ordain::write_json(out, stages); }
 };
 

@@ -37,6 +37,7 @@ struct HeldStep {
   bool settled = false;
   EffectList asked;
   void encode(Encoder& out) const;
+  using JsonShape = uint64_t;
   void write_json(JsonWriter& out) const { ordain::write_json(out, sequence); }
 };
 

@@ -39,6 +39,7 @@ class Bytes {
     out.word(size());
     out.refer(size());
   }
+  using JsonShape = std::string;
   void write_json(JsonWriter& out) const;  // how it begins, and its size
   template <class Writer>
   void put(Writer& out) const {

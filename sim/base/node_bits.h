@@ -4,6 +4,7 @@
 #include <bit>
 #include <compare>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "sim/base/describe.h"
@@ -48,6 +49,7 @@ struct NodeBits {
   friend constexpr NodeBits operator&(NodeBits a, NodeBits b) { return {a.bits & b.bits}; }
   friend constexpr auto operator<=>(const NodeBits&, const NodeBits&) = default;
 
+  using JsonShape = std::set<NodeId>;
   void write_json(JsonWriter& out) const {
     out.begin_array();
     for_each([&](NodeId node) { out.node(node); });

@@ -30,6 +30,7 @@ class PerServer : public std::vector<T> {
     in.get(static_cast<std::vector<T>&>(*this));
   }
   // A member for each under its name, where servers have names.
+  using JsonShape = std::map<NodeId, T>;
   void write_json(JsonWriter& out) const {
     if (!out.names_nodes()) {
       return ordain::write_json(out, static_cast<const std::vector<T>&>(*this));

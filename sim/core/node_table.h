@@ -38,6 +38,7 @@
 #include "sim/core/message_shape.h"
 #include "sim/core/mutant.h"
 #include "sim/core/node_hooks.h"
+#include "sim/core/state_shape.h"
 
 namespace ordain {
 
@@ -99,6 +100,8 @@ class NodeTable {
   virtual std::shared_ptr<const FileImage> program_folder(uint32_t /*slot*/) const { return {}; }
   // Returns how the node's latest program has used its sockets. Null if there is none.
   virtual std::shared_ptr<const SocketUse> sockets_used(uint32_t /*slot*/) const { return {}; }
+  // Describes what write_json() writes. Ask the inner_table().
+  virtual NodeShape shape() const { return {}; }
 
  protected:
   // At the end of each handler.
@@ -331,6 +334,7 @@ class TypedNodes final : public NodeTable {
   std::span<const MessageShape> message_shapes() const override {
     return kMessageShapes<typename N::Messages>;
   }
+  NodeShape shape() const override { return node_shape<N>(); }
   std::shared_ptr<const FileImage> program_folder([[maybe_unused]] uint32_t slot) const override {
     if constexpr (requires { nodes_[slot].program_folder(); }) return nodes_[slot].program_folder();
     return {};

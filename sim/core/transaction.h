@@ -57,6 +57,7 @@ class Transaction {
       if (count_ < kMaxParts) add(part);
     }
   }
+  using JsonShape = std::vector<TransactionPart>;
   void write_json(JsonWriter& out) const {
     out.begin_array();
     for (const TransactionPart& part : *this) ordain::write_json(out, part);

@@ -25,12 +25,6 @@ bool has_form(std::string_view text, std::string_view form) {
   return text.empty();
 }
 
-bool fits_pattern(std::string_view text, std::string_view pattern) {
-  const size_t bar = pattern.find('|');
-  return has_form(text, pattern.substr(0, bar)) ||
-         (bar != pattern.npos && fits_pattern(text, pattern.substr(bar + 1)));
-}
-
 class BoundReader {
  public:
   BoundReader(const At& at, const TypedField& field, const PatternRules& rules, Reading& reading)
@@ -374,6 +368,12 @@ std::optional<std::pair<bool, uint64_t>> ordinal_of(const Value& value) {
   const auto size = parse_u64(std::string_view(value.text).substr(negative ? 1 : 0));
   if (!size) return std::nullopt;
   return std::pair(!negative || *size == 0, negative ? 0 - *size : *size);
+}
+
+bool fits_pattern(std::string_view text, std::string_view pattern) {
+  const size_t bar = pattern.find('|');
+  return field_bound::has_form(text, pattern.substr(0, bar)) ||
+         (bar != pattern.npos && fits_pattern(text, pattern.substr(bar + 1)));
 }
 
 bool is_ordering(Comparison comparison) {

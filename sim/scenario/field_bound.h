@@ -44,6 +44,8 @@ FieldBound read_field_bound(const At& at, const TypedField& field, Comparison co
 bool meets_bounds(const std::vector<FieldBound>& bounds, const NodeNames& names,
                   const std::function<std::string(const NodeNames&)>& json);
 
+// Returns whether the text has one of the forms of a display_pattern() (field_format.h).
+bool fits_pattern(std::string_view text, std::string_view pattern);
 bool is_ordering(Comparison comparison);
 // Returns a whole number, or a duration's nanoseconds, as a pair that sorts as the number does.
 std::optional<std::pair<bool, uint64_t>> ordinal_of(const Value& value);

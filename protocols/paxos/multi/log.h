@@ -45,6 +45,7 @@ class Log {
   uint64_t first_record(uint64_t next) const;
 
   void encode(Encoder& out) const;
+  using JsonShape = std::vector<std::optional<PValue>>;
   void write_json(JsonWriter& out) const;
 
  private:

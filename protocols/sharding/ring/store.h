@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "protocols/sharding/ring/siblings.h"
 #include "protocols/sharding/ring/topology.h"
 #include "sim/core/payload.h"
 
@@ -18,6 +19,15 @@ struct Kept {
   Payload siblings;    // never empty
   NodeBits confirmed;  // owners that are known to have just this, where it is handed over to them
   BOOST_DESCRIBE_CLASS(Kept, (), (key, siblings, confirmed), (), ())
+
+  // For stories, which know keys and not their positions (sim/core/state_shape.h).
+  static constexpr bool kFoundByKey = true;
+  struct JsonShape {
+    uint64_t key = 0;
+    Siblings siblings;
+    NodeBits confirmed;
+    BOOST_DESCRIBE_CLASS(JsonShape, (), (key, siblings, confirmed), (), ())
+  };
 };
 
 using Store = std::map<uint64_t, Kept>;

@@ -37,6 +37,7 @@ class Topology {
 
   // It follows from the members and the configuration.
   void encode(Encoder&) const {}
+  using JsonShape = uint64_t;
   void write_json(JsonWriter& out) const { out.unsigned_integer(ring().size()); }
 
  private:

@@ -17,32 +17,6 @@ constexpr size_t kSmallValue = 40;  // bytes of JSON
 using JsonParts = std::vector<std::string_view>;
 using JsonMembers = std::vector<std::pair<std::string_view, std::string_view>>;
 
-// Splits an array into its elements, or an object into its keys and values in turn.
-JsonParts json_parts(std::string_view json) {
-  JsonParts out;
-  size_t depth = 0, begin = 1;
-  bool quoted = false;
-  for (size_t at = 1; at < json.size(); ++at) {
-    const char c = json[at];
-    if (quoted) {
-      at += c == '\\' ? 1 : 0;
-      quoted = c != '"';
-    } else if (c == '"') {
-      quoted = true;
-    } else if (c == '{' || c == '[') {
-      ++depth;
-    } else if (depth > 0) {
-      depth -= c == '}' || c == ']' ? 1 : 0;
-    } else if (c == ' ' && at == begin) {
-      ++begin;
-    } else if (c == ',' || c == ':' || c == '}' || c == ']') {
-      if (at > begin) out.push_back(json.substr(begin, at - begin));
-      begin = at + 1;
-    }
-  }
-  return out;
-}
-
 // Returns false unless the value is an object, or a map that was written as a list of pairs.
 bool read_members(std::string_view json, JsonMembers& out) {
   const JsonParts parts = json_parts(json);

@@ -124,6 +124,31 @@ std::string brief_value(std::string_view json, size_t limit) {
   return brief("{\"\":" + std::string(json) + "}", limit + 1).substr(1);
 }
 
+std::vector<std::string_view> json_parts(std::string_view json) {
+  std::vector<std::string_view> out;
+  size_t depth = 0, begin = 1;
+  bool quoted = false;
+  for (size_t at = 1; at < json.size(); ++at) {
+    const char c = json[at];
+    if (quoted) {
+      at += c == '\\' ? 1 : 0;
+      quoted = c != '"';
+    } else if (c == '"') {
+      quoted = true;
+    } else if (c == '{' || c == '[') {
+      ++depth;
+    } else if (depth > 0) {
+      depth -= c == '}' || c == ']' ? 1 : 0;
+    } else if (c == ' ' && at == begin) {
+      ++begin;
+    } else if (c == ',' || c == ':' || c == '}' || c == ']') {
+      if (at > begin) out.push_back(json.substr(begin, at - begin));
+      begin = at + 1;
+    }
+  }
+  return out;
+}
+
 bool is_label(std::string_view json) {
   return json.starts_with('"') && json.substr(1).starts_with(kLabelMark);
 }

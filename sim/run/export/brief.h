@@ -5,6 +5,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ordain {
 
@@ -14,5 +15,7 @@ std::string brief(std::string_view json, size_t limit);
 std::string brief_value(std::string_view json, size_t limit);
 // Returns whether the value is a display name or a summary (sim/base/json_writer.h).
 bool is_label(std::string_view json);
+// Splits an array into its elements, or an object into its keys and values in turn.
+std::vector<std::string_view> json_parts(std::string_view json);
 
 }  // namespace ordain

@@ -1,0 +1,24 @@
+// A story's condition on the state of a node (sim/scenario/state_pattern.h reads it).
+#pragma once
+
+#include <string>
+
+#include "sim/base/id.h"
+
+namespace ordain {
+
+class World;
+
+class StateCondition {
+ public:
+  virtual ~StateCondition() = default;
+
+  // Returns whether this node's kind has the fields. The other two functions require that.
+  virtual bool applies_to(const World& world, NodeId node) const = 0;
+  // Requires a node that is up.
+  virtual bool holds(const World& world, NodeId node) const = 0;
+  // Returns the values of the named fields, such as "role = follower", in bounded length.
+  virtual std::string actual(const World& world, NodeId node) const = 0;
+};
+
+}  // namespace ordain
