@@ -10,16 +10,12 @@ namespace ordain::kv {
 namespace {
 
 MemberRequest read_member_request(MemberChange change, ActionReader& in) {
-  MemberRequest out{change};
-  const At& at = in.argument();
-  if (change == MemberChange::transfer || !at.value.is(ordain::Value::Kind::array)) {
-    in.subject(at);
-    return out;
+  if (change == MemberChange::transfer) {
+    in.subject(in.argument());
+  } else {
+    in.subjects(in.argument());
   }
-  if (at.value.items.empty()) in.expected(at, "at least one server");
-  for (size_t i = 0; i < at.value.items.size(); ++i)
-    out.servers.push_back(in.server(at.element(i)));
-  return out;
+  return {change};
 }
 
 }  // namespace
@@ -36,7 +32,7 @@ ActionSpec member_action(MemberChange change, std::string about) {
 
 MemberRequest member_request(const ActionCall& call) {
   MemberRequest out = call.as<MemberRequest>();
-  if (call.subject.valid()) out.servers = {call.subject};
+  out.servers = call.subject.valid() ? std::vector{call.subject} : call.subjects;
   return out;
 }
 

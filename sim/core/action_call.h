@@ -27,9 +27,10 @@ enum class ActionReturns : uint8_t { nothing, values, named };
 // Nodes are in the group's numbers.
 struct ActionCall {
   std::string name{};
-  std::any argument{};  // from ActionSpec::read
-  NodeId to{};          // the entry's "to"; invalid if it has none
-  NodeId subject{};     // from ActionReader::subject()
+  std::any argument{};             // from ActionSpec::read
+  NodeId to{};                     // the entry's "to"; invalid if it has none
+  NodeId subject{};                // from ActionReader::subject()
+  std::vector<NodeId> subjects{};  // from ActionReader::subjects(), unless it has set `subject`
 
   template <class T>
   const T& as() const {

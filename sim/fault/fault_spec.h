@@ -23,7 +23,6 @@ struct FactCondition {
   uint32_t field = 0;
   Comparison comparison = Comparison::equal;
   uint64_t value = 0;
-  FieldKind kind = FieldKind::other;
   // If set, this decides instead of `value`: a name such as "t1" stands for no single word.
   std::function<bool(const FactEvent&)> test{};
   std::string text{};  // the bound of `test`, as JSON

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "sim/base/error.h"
 #include "sim/core/action_call.h"
 #include "sim/core/story_words.h"
 #include "sim/fault/fault_spec.h"
@@ -69,6 +70,7 @@ struct StoryEntry {
 
   // The rest describes an action.
   LateServer to{}, subject{};
+  ServerRefs subjects{};
   bool times_out = true;
   std::vector<ActionArgument> arguments{};
   ActionCall call{};
@@ -92,6 +94,7 @@ struct StorySpec {
   uint32_t first_client = 0, clients = 0;  // the story's own, in the last group's numbers
   // The loader adds the rest once the nodes are numbered, so a ClusterPlan lacks it.
   std::vector<FaultRule> rules{};
+  std::vector<Problem> warnings{};
   std::optional<Time> earliest_end{};  // none: the run ends at its duration
   bool is_exact = true;                // each entry must happen as written
   bool has_disk_budget = false;  // the scenario writes one, which therefore limits the entries

@@ -35,8 +35,11 @@ class ActionReader {
   virtual int64_t value(const At& at) = 0;
   // Reads a server's name, or a group's if the servers are groups.
   virtual NodeId server(const At& at) = 0;
-  // Also accepts a role or an earlier entry's name, and sets ActionCall::subject.
-  virtual void subject(const At& at) = 0;
+  // Also accepts a role or an earlier entry's name, and sets ActionCall::subject. Returns that,
+  // which is invalid until the run for a role or name.
+  virtual NodeId subject(const At& at) = 0;
+  // The same for one server or a list of them. It sets ActionCall::subject or ActionCall::subjects.
+  virtual void subjects(const At& at) = 0;
   // Replaces the entry's text in timelines, which by default is made from its JSON.
   virtual void set_text(std::string text) = 0;
 };

@@ -98,18 +98,26 @@ FactCondition read_typed_condition(const At& at, const FactType& type, FactCondi
   return out;
 }
 
+// A story may write a field's stored number, unless it looks like a printed one: 3 is not n3, and 1
+// is not t1.
+bool keeps_stored_number(const Value& given, const FieldFormat& format, const PatternRules& rules) {
+  constexpr uint64_t kFirstPacked = 1 << 16;
+  const std::optional<uint64_t> number = parse_u64(given.text);
+  if (!given.is(Value::Kind::number) || !number) return false;
+  const bool has_names = !is_listed(format.pattern(), {std::string_view(), kUndeclaredPattern});
+  if (has_names) return *number >= kFirstPacked;
+  if (format.kind == FieldKind::server) return rules.is_trigger || *number == 0;
+  if (format.kind == FieldKind::boolean) return *number <= 1;
+  if (format.kind == FieldKind::choice) return *number < format.choices().size();
+  return format.kind == FieldKind::servers || format.kind == FieldKind::other ||
+         format.kind == FieldKind::time;
+}
+
 // Where untyped bounds are allowed, they keep their meaning, and the type reads only the others.
 FactCondition read_comparison(const At& at, const FactType& type, FactCondition out,
                               const PatternRules& rules, Reading& reading) {
   if (const FieldFormat* format = type.formats[out.field]) {
-    out.kind = format->kind;
-    const bool is_stored_form =
-        at.value.is(Value::Kind::number) &&
-        (out.kind == FieldKind::servers
-             ? rules.takes_masks
-             : out.kind == FieldKind::other &&
-                   is_listed(format->pattern(), {std::string_view(), kUndeclaredPattern}));
-    if (rules.is_typed && !is_stored_form)
+    if (rules.is_typed && !keeps_stored_number(at.value, *format, rules))
       return read_typed_condition(at, type, out, rules, reading);
     Reading trial;
     trial.set_nodes(reading.nodes());
@@ -233,13 +241,8 @@ FactPattern read_fact_pattern(const At& at, const fault_text::When& text,
     read_where(text.where.at(), rules, out, reading);
   }
   if (catalog == nullptr || !rules.is_typed) return out;
-  if (!text.step.empty() && text.where.value != nullptr) {
-    reading.problem(text.where.at(), R"(a "step" has no fields)", "", R"(use "received")");
-  }
-  // In `at`, a server may stand in for an entry's name, so this asks the scenario's own text.
-  const Value* node = catalog->scenario().tree.at_pointer(at.pointer() + "/node");
-  if (rules.protocols.size() == 1 && node != nullptr &&
-      reading.nodes().find(node->text) == out.node) {
+  const Value* node = at.value.find("node");
+  if (rules.protocols.size() == 1 && node != nullptr && out.node.valid()) {
     check_reporter({*node, &at, "/node"}, out, *rules.protocols.front(), reading);
   }
   return out;

@@ -91,10 +91,12 @@ class BoundReader {
     if (is_ordering(out_.comparison) && !ordinal_of(given_)) return refuse_ordering();
     out_.printed = given_;
     if (!rules_.is_never || (given_.is(Kind::null) && !field_.is_struct)) return;
-    reading_.problem(at_,
-                     "cannot check that " + std::string(field_.name) + " may be " +
-                         describe(given_) + R"(, so "never" could pass by mistake)",
-                     "", "compare a single field, as run --verbose prints it");
+    const std::string doubt = "cannot check that " + std::string(field_.name) + " may be " +
+                              describe(given_) + R"(, so "never" could pass by mistake)";
+    const char* advice = "compare a single field, as run --verbose prints it";
+    // Released stories compare the parts of a payload.
+    const bool is_opaque = out_.kind == FieldKind::other && !field_.is_struct;
+    is_opaque ? reading_.warn(at_, doubt, advice) : reading_.problem(at_, doubt, "", advice);
   }
 
   // Returns false if the bound is for the field's kind to read.
@@ -329,7 +331,7 @@ PatternRules::PatternRules(const At& pattern, const MessageCatalog* catalog) {
   is_typed =
       steps.size() > 2 && steps[0] == "events" && !scenario.rules().has(quirk::untyped_conditions);
   if (!is_typed) return;
-  takes_masks = steps[2] == "when";
+  is_trigger = steps[2] == "when";
   is_never = steps[2] == "never";
   const StorySpec* story = scenario.groups.back().plan.story.get();
   if (story == nullptr || !is_never) return;

@@ -13,8 +13,8 @@ struct PatternRules {
   // `catalog` may be null.
   PatternRules(const At& pattern, const MessageCatalog* catalog);
 
-  bool is_typed = false;     // stored numbers, such as 2 for n3, are refused
-  bool takes_masks = true;   // except for a set of servers
+  bool is_typed = false;     // stored numbers that could be misread, such as 2 for n3, are refused
+  bool is_trigger = true;    // it takes those of servers, as the triggers of "faults" do
   bool is_never = false;     // a misspelt condition would pass, so each must be checkable
   bool writes_zero = false;  // the story has the value 0
   std::vector<const Protocol*> protocols;  // by group

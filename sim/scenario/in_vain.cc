@@ -364,16 +364,17 @@ std::vector<Problem> in_vain(const Scenario& scenario) {
         name.substr(1) + " is always checked, so this entry has no effect",
         name == "-no_crash" ? R"(the setting "restart" allows a program to exit)" : "remove it");
   }
-  if (faults == nullptr) return reading.problems();
-  const At list{*faults, nullptr, "/faults"};
-  for (size_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
+  for (size_t i = 0; faults && i < scenario.faults.size() && i < faults->items.size(); ++i) {
     if (!too_late(scenario.faults[i], scenario)) continue;
     reading.problem(
-        list.element(i),
+        At{*faults, nullptr, "/faults"}.element(i),
         "this fault is never injected: faults end at " + format_duration(scenario.duration),
         "a longer \"duration\" includes it");
   }
-  return reading.problems();
+  std::vector<Problem> out = reading.problems();
+  if (scenario.story)
+    out.insert(out.end(), scenario.story->warnings.begin(), scenario.story->warnings.end());
+  return out;
 }
 
 std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,

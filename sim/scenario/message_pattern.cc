@@ -66,13 +66,15 @@ struct ConditionReader {
   std::vector<FieldBound> bounds{};
 
   // Reads the conditions for the first type that they suit, if there is one.
-  bool read_for_any(const At& at, const std::vector<MessageShape>& types, const Groups& nodes) {
+  bool read_for_any(const At& at, const std::vector<MessageShape>& types, Reading& reading) {
     for (const MessageShape& type : types) {
       Reading trial;
-      trial.set_nodes(nodes);
+      trial.set_nodes(reading.nodes());
       read(at, type, nullptr, trial);
-      if (trial.clean()) return true;
       bounds.clear();
+      if (!trial.clean()) continue;
+      read(at, type, nullptr, reading);  // for its warnings
+      return true;
     }
     return false;
   }
@@ -134,8 +136,8 @@ std::optional<std::vector<FieldBound>> read_conditions(const At& where,
     untyped.read(where, {}, nullptr, reading);
     return std::nullopt;
   }
-  if (!rules.is_typed && untyped.read_for_any(where, types, reading.nodes())) return std::nullopt;
-  if (!typed.read_for_any(where, types, reading.nodes()))
+  if (!rules.is_typed && untyped.read_for_any(where, types, reading)) return std::nullopt;
+  if (!typed.read_for_any(where, types, reading))
     (rules.is_typed ? typed : untyped).read(where, types.front(), nullptr, reading);
   return typed.bounds;
 }

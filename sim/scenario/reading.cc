@@ -62,6 +62,12 @@ void Reading::problem(Place place, std::string pointer, std::string message, std
        std::move(pointer)});
 }
 
+void Reading::warn(const At& at, std::string message, std::string suggestion) {
+  Reading one(options_, option_names_);
+  one.problem(at, std::move(message), "", std::move(suggestion));
+  if (warnings_.size() < kListed) warnings_.push_back(one.problems().front());
+}
+
 bool Reading::has_problem_at(std::string_view pointer) const {
   return std::any_of(problems_.begin(), problems_.end(),
                      [&](const Located& one) { return one.pointer == pointer; });

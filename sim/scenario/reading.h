@@ -48,6 +48,10 @@ class Reading {
     problem(at, "expected " + std::move(what) + ", got " + describe(at.value));
   }
 
+  // Notes a doubt about input that is accepted.
+  void warn(const At& at, std::string message, std::string suggestion);
+  const std::vector<Problem>& warnings() const { return warnings_; }
+
   // Suggestions cost an edit distance each, which a hostile file must not ask for by the thousand.
   std::string suggest(std::string_view word, const std::vector<std::string>& known) const;
 
@@ -66,6 +70,7 @@ class Reading {
 
   std::vector<std::string> options_, option_names_;
   std::vector<Located> problems_;
+  std::vector<Problem> warnings_;
   size_t unlisted_ = 0;
   Groups nodes_;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/quirks/scenarios.h"
+#include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
@@ -100,9 +101,34 @@ class StoryActionReader final : public ActionReader {
     entry_.arguments.push_back({"server", at.value.text});
     return named_server(at, {});
   }
-  void subject(const At& at) override {
+  NodeId subject(const At& at) override {
     entry_.arguments.push_back({"server", at.value.text});
     entry_.call.subject = late_server(at, entry_.subject);
+    return entry_.call.subject;
+  }
+  void subjects(const At& at) override {
+    const bool is_list = at.value.is(Value::Kind::array);
+    if (is_list && at.value.items.empty()) expected(at, "at least one server");
+    for (size_t i = 0; i < (is_list ? at.value.items.size() : 1); ++i) {
+      const At item = is_list ? at.element(i) : at;
+      if (item.value.text == "followers" && source_.protocol->has_leader()) {
+        entry_.subject.role = TargetKind::followers;
+      } else {
+        subject(item);
+      }
+      const auto [role, named] = entry_.subject;
+      const bool may_be_several = named || (role && selection_of(*role) == Selects::every);
+      if (!is_list && (!may_be_several || source_.rules.has(quirk::entries_act_in_part))) return;
+      if (role || named) {
+        entry_.subjects.refs.push_back(
+            {item.value.text, named, {role.value_or(TargetKind::all), {}}});
+      } else {
+        entry_.call.subjects.push_back(entry_.call.subject);
+      }
+      entry_.subject = {};
+      entry_.call.subject = kNoNode;
+    }
+    entry_.subjects.written = entry_.call.subjects;
   }
 
  private:

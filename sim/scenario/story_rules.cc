@@ -297,6 +297,7 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
       std::all_of(story.entries.begin(), story.entries.end(),
                   [](const StoryEntry& entry) { return entry.kind == StoryEntry::Kind::fault; });
   story.is_exact = !has_only_faults && !context.rules().has(quirk::entries_act_in_part);
+  story.warnings = reading.warnings();
   story.has_disk_budget = scenario.tree.at_pointer("/disk/budget") != nullptr;
   if (!has_only_faults && scenario.tree.find("liveness") == nullptr) scenario.liveness.on = false;
   if (scenario.tree.find("duration") == nullptr) {

@@ -178,9 +178,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
   const uint32_t index = firing.index();
   const StoryEntry& entry = story_.entries[index];
   ActionCall call = entry.call;
-  if (!resolve(entry.to, firing, call.to) || !resolve(entry.subject, firing, call.subject)) {
-    return {"no server had the name or role that it addresses"};
-  }
+  if (Obstacle lack = address(firing, call); !lack.text.empty()) return lack;
   const NodeId node = idle_performer(entry, call);
   if (!node.valid()) return {"the node that executes it was down, paused or busy"};
   if (!world_.table(node).takes_actions()) {
@@ -188,6 +186,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
   }
   firing.performer = node;
   firing.incarnation = world_.population_.status(node).incarnation;
+  if (story_.is_exact && !call.subjects.empty()) note_servers(index, call.subjects);
   if (const NodeId server = call.subject.valid() ? call.subject : call.to; server.valid()) {
     note_servers(index, {world_.groups()[group_].outside(server)});
   }

@@ -116,6 +116,7 @@ class StoryDirector {
   NodeRoles roles_of(NodeId node) const;
   void note_servers(uint32_t index, std::vector<NodeId> servers);
   bool awaits_first_leader(TargetKind role) const;
+  Obstacle address(const Firing& firing, ActionCall& call) const;
   bool resolve(const LateServer& server, const Firing& firing, NodeId& out) const;
   // `fault` is null unless the part is one. Returns why some name or role has no server, or "".
   std::string resolve(const ServerRefs& part, const Firing& firing, const Action* fault,

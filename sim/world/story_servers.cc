@@ -31,6 +31,29 @@ bool StoryDirector::awaits_first_leader(TargetKind role) const {
   });
 }
 
+// Gives the call the servers of its names and roles.
+StoryDirector::Obstacle StoryDirector::address(const Firing& firing, ActionCall& call) const {
+  const StoryEntry& entry = story_.entries[firing.index()];
+  if (entry.subject.entry && progress_.entries[*entry.subject.entry].servers.size() > 1)
+    return {"it takes one server, but its name stood for several", true};
+  if (!resolve(entry.to, firing, call.to) || !resolve(entry.subject, firing, call.subject))
+    return {"no server had the name or role that it addresses"};
+  ServerSets late;
+  if (std::string lack = resolve(entry.subjects, firing, nullptr, late); !lack.empty())
+    return {lack};
+  for (const std::vector<NodeId>& nodes : late) {
+    for (const NodeId node : nodes) {
+      if (!world_.groups().is_server(node))
+        return {world_.groups().name(node) + " is no server", true};
+      const NodeId server = world_.groups()[group_].inside(node);
+      if (!is_listed(server, call.subjects)) call.subjects.push_back(server);
+    }
+  }
+  if (!late.empty() && call.subjects.size() == 1)
+    call.subject = std::exchange(call.subjects, {})[0];
+  return {};
+}
+
 // Leaves `out` as it is unless the server is chosen late. Returns false if there is none yet.
 bool StoryDirector::resolve(const LateServer& server, const Firing& firing, NodeId& out) const {
   if (!server.entry && !server.role) return true;

@@ -8,7 +8,7 @@ namespace {
 
 NodeId read_shard_group(const At& at, ActionReader& in) {
   const size_t before = in.reading().count();
-  const NodeId group = in.server(at);
+  const NodeId group = in.subject(at);
   if (group == kController && in.reading().count() == before)
     in.expected(at, "a group other than the controller");
   return group;
@@ -50,6 +50,7 @@ void add_operator_actions(Protocol& protocol) {
                       .about = about,
                       .example = example,
                       .read = [kind](ActionReader& in) { return read_change(kind, in); },
+                      .statuses = {"ok", "refused"},
                       .performer = Performer::last_node};
     if (kind == ChangeKind::move) action.options = {{"to", "the group that receives the shard"}};
     add_action(protocol.actions, std::move(action));

@@ -29,7 +29,9 @@ void Operator::begin(Ctx& ctx) {
 }
 
 void Operator::on_action(const ActionCall& call, Ctx& ctx) {
+  if (call.subject == kController) return finish_action(ctx, {"refused"});  // by a role or name
   request = {request.number + 1, call.as<Change>()};
+  request.change.to = call.subject;
   ask(ctx);
 }
 
