@@ -47,7 +47,8 @@ INSTANTIATE_TEST_SUITE_P(
         BadLine{"mistyped_option_before_a_verb", {"--verson"}, {"did you mean \"--version\"?"}},
         BadLine{"replay_of_a_seed", {"replay", "raft", "--seed", "7"}, {"run SCENARIO --seed"}},
         BadLine{"no_scenario", {"run"}, {"SCENARIO is required", "ordain run --help"}},
-        BadLine{"a_second_scenario", {"run", kHappy, kHappy}, {"not expected"}},
+        BadLine{
+            "a_second_scenario", {"run", kHappy, kHappy, "--why"}, {"--why", "single scenario"}},
         BadLine{
             "no_seed", {"run", kHappy, "--seed", "seven"}, {"--seed", "\"seven\" is not a seed"}},
         BadLine{"a_large_seed",

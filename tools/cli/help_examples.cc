@@ -21,6 +21,7 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain run raft --seed 7                     a system under random faults
   ordain run raft/leader_crash --nodes 3       a bundled scenario, changed
   ordain run my_scenario.json --seeds 1..100   your own file, with many seeds
+  ordain run rdd/crash mapreduce/lost_worker   several scenarios, a line each
   ordain run mutants/raft/fig8 --why           the steps that explain a failure
   ordain run raft --state n3 --at 200          a node's state at an event
   ordain run raft --report run.html            plots of latency and throughput

@@ -14,6 +14,7 @@
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/run_several.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/cli/sweep.h"
@@ -33,6 +34,7 @@ constexpr const char* kRunExamples =
 
 struct RunVerb {
   ScenarioOptions scenario;
+  std::vector<std::string> more_paths;
   ProgramOptions program;
   ToldRunOptions told;
   StateOptions state;
@@ -49,6 +51,7 @@ struct RunVerb {
   uint64_t outage_ms = 250;
 
   int execute() const;
+  int execute_several(const CLI::App& verb) const;
 
  private:
   uint64_t choose_seed(const Scenario& loaded) const;
@@ -208,6 +211,36 @@ int RunVerb::execute() const {
   return status;
 }
 
+// Loads all scenarios first, so that a mistake in the last one does not wait for the others' runs.
+int RunVerb::execute_several(const CLI::App& verb) const {
+  const auto refuse = [&](const std::string& option, const std::string& what) {
+    throw InputError(option, Problem{"",
+                                     what + " needs a single scenario, but \"" +
+                                         more_paths.front() + "\" is a second one",
+                                     "", "leave out " + option + ", or run each scenario alone"});
+  };
+  for (const char* option :
+       {"--trace", "--html", "--history", "--output", "--save-repro", "--report", "--state",
+        "--timeline", "--why", "--verbose", "--sweep", "--compare", "--time"}) {
+    if (verb.count(option) > 0) refuse(option, "this option");
+  }
+  if (told.output.format == "csv") refuse("--format", "a CSV table");
+  if (is_seed_token(seed)) refuse("--seed", "a seed token");
+  const BoundProgram bound(program);
+  SeveralScenarios several{{}, has_many_seeds(), verify, until_failure, jobs_or_default(jobs)};
+  std::vector<std::string> paths = more_paths;
+  paths.insert(paths.begin(), scenario.path);
+  for (const std::string& path : paths) {
+    const ScenarioOptions source{path, scenario.request, scenario.inputs};
+    Scenario loaded = source.load();
+    const auto [from, to] = span(choose_seed(loaded));
+    several.scenarios.push_back({source, std::move(loaded), {from, to}});
+  }
+  SummaryFiles files("", junit);
+  catch_interrupts();
+  return run_several(several, told.output, files);
+}
+
 int RunVerb::simulate(const Scenario& loaded) const {
   const bool is_many = has_many_seeds() || !sweep.empty() || told.output.format == "csv";
   if (is_seed_token(seed) && !is_many && contenders.empty()) return run_token(loaded);
@@ -253,6 +286,10 @@ void add_run_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<RunVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO",
                        "a scenario file, or a name such as raft or raft/leader_crash");
+  // SCENARIO itself takes one word, because with --bin the others are the program's arguments.
+  verb->add_option("MORE", options->more_paths,
+                   "further scenarios; the report then has a line for each")
+      ->option_text("FILE...");
   add_nemesis_option(*verb, options->scenario.request);
   add_seed_option(*verb, options->seed, "the scenario's, or a new one");
   verb->add_option("--runs", options->runs, "run N seeds, starting at --seed")
@@ -294,7 +331,9 @@ void add_run_verb(CLI::App& app, int& status) {
           "json prints one object; csv prints a row for each seed, protocol or swept value")
       ->check(CLI::IsMember({"text", "json", "csv"}))
       ->option_text("text|json|csv");
-  verb->callback([options, &status] { status = options->execute(); });
+  verb->callback([options, verb, &status] {
+    status = options->more_paths.empty() ? options->execute() : options->execute_several(*verb);
+  });
 }
 
 }  // namespace ordain::cli
