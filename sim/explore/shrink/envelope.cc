@@ -6,6 +6,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/scenario/story_reader.h"
 #include "sim/world/driver_node.h"
 
 namespace ordain::shrinking {
@@ -147,6 +148,25 @@ bool is_within(const std::map<std::string, T>& values, const std::map<std::strin
   });
 }
 
+// Returns the actions for which a story's cluster is built, and their options, such as a job's
+// text. The protocol would replace a missing one with a generated job or text.
+std::set<std::string> prepared_inputs(const Scenario& scenario, const Registry& registry) {
+  const ScenarioGroup& group = scenario.groups.back();
+  if (!group.plan.story || is_playground(group.plan)) return {};
+  const ActionList actions = all_actions(*registry.find(group.protocol));
+  std::set<std::string> out;
+  for (const Value& entry : scenario.tree.find("events")->items) {
+    const ActionSpec* action = action_in(entry, actions);
+    if (action == nullptr || !action->is_prepared) continue;
+    out.insert(action->name);
+    for (const NamedEntry& option : action->options) {
+      if (const Value* value = entry.find(option.name))
+        out.insert(option.name + "=" + write_value_inline(*value));
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& result, Timing timing,
@@ -189,6 +209,7 @@ bool Envelope::allows(const Scenario& candidate) const {
     if (is_changeable(key) || (key == "inputs" && job_ && timing_ != Timing::deadline)) continue;
     if (!is_same_value(&start_.tree.items[i], candidate.tree.find(key))) return false;
   }
+  if (prepared_inputs(candidate, registry_) != prepared_inputs(start_, registry_)) return false;
   const bool single = candidate.tree.find("groups") == nullptr;
   for (const ScenarioGroup& group : candidate.groups) {
     const auto comes_from = [&](const ScenarioGroup& before) {
