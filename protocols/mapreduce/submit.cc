@@ -17,12 +17,15 @@ std::shared_ptr<const void> config_with_submission(const ClusterPlan& plan) {
   out->awaits_submission = true;
   out->job = all.front().lines.front();
   out->argument = all.front().argument.value_or(out->argument);
-  if (!has_short_text(plan)) return out;
-  const Config usual;
-  if (out->block == usual.block) out->block = 1;
-  if (out->map_speed == usual.map_speed) out->map_speed = kShortTextSpeed;
-  if (out->reduce_speed == usual.reduce_speed) out->reduce_speed = kShortTextSpeed;
   return out;
+}
+
+Value short_text_defaults(const ClusterPlan& plan) {
+  if (!has_short_text(plan)) return Value::object();
+  return Value::object()
+      .with("block", Value::number(1))
+      .with("map_speed", Value::number(kShortTextSpeed))
+      .with("reduce_speed", Value::number(kShortTextSpeed));
 }
 
 }  // namespace
@@ -49,7 +52,8 @@ void add_submit_action(Protocol& protocol, const std::vector<std::string>& jobs)
               .performer = Performer::last_node,
               .options = {text_option(), {"argument", "the job's parameter, such as grep's text"}},
               .timeout = kSubmitTimeout,
-              .is_prepared = true});
+              .is_prepared = true,
+              .defaults = short_text_defaults});
   protocol.config_for_story = config_with_submission;
 }
 

@@ -38,6 +38,8 @@ class ActionReader {
   virtual void subject(const At& at) = 0;
   // Replaces the entry's text in timelines, which by default is made from its JSON.
   virtual void set_text(std::string text) = 0;
+  // Replaces ActionSpec::performer for this entry.
+  virtual void set_performer(Performer /*performer*/) {}
 };
 
 struct ActionSpec {
@@ -52,6 +54,8 @@ struct ActionSpec {
   Duration timeout = kStoryTimeout;
   // The cluster is built for its argument, so a playground takes only the offered ones, in order.
   bool is_prepared = false;
+  // Returns an object with the settings that the plan's story gets unless "config" has them.
+  Value (*defaults)(const ClusterPlan&) = nullptr;
 };
 
 // The list is a protocol's, or a workload's if the action needs that workload.

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/requested_mutants.h"
+#include "sim/scenario/standard_form.h"
 #include "sim/scenario/story_reader.h"
 
 namespace ordain {
@@ -23,6 +26,7 @@ class GroupReader {
     parties_ > 0 ? take_parties() : read_nodes();
     read_clients();
     if (text_.events.value != nullptr && protocol_ != nullptr) {
+      if (parties_ == 0) rules_of_tree(at_.value).store_in(plan());  // its actions may ask for them
       read_story_entries({text_.events.at(), protocol_, text_.clients.value, text_.parties,
                           text_.playground.value},
                          plan(), reading_);
@@ -39,6 +43,11 @@ class GroupReader {
 
  private:
   ClusterPlan& plan() { return out_.plan; }
+  bool in_story() const {
+    const At* root = &at_;
+    while (root->parent != nullptr) root = root->parent;
+    return root->value.find("events") != nullptr;
+  }
   void read_protocol();
   void read_nodes();
   void take_parties();
@@ -166,10 +175,8 @@ void GroupReader::read_config() {
   const size_t before = reading_.count();
   Value empty = Value::object();  // stands for an absent one, so that required keys are reported
   empty.place = at_.value.place;
-  plan().config =
-      protocol_->config->parse(given ? text_.config.at() : At{empty, &at_, "/config"}, reading_);
-  if (plan().story && protocol_->config_for_story != nullptr && reading_.clean())
-    plan().config = protocol_->config_for_story(plan());
+  read_plan_config(given ? text_.config.at() : At{empty, &at_, "/config"}, *protocol_, plan(),
+                   reading_);
   if (reading_.count() == before && text_.nodes + parties_ > 0) check_config();
 }
 
@@ -189,7 +196,8 @@ void GroupReader::read_mutants() {
   if (text_.mutants.value == nullptr) return;
   const At list = text_.mutants.at();
   if (!codec::is_list(list, reading_)) return;
-  const bool plan_is_final = reading_.clean() && !text_.has_ranges;
+  // A mutant's conditions describe generated workloads. A story may trigger it in another way.
+  const bool checks_arming = reading_.clean() && !text_.has_ranges && !in_story();
   for (size_t i = 0; i < list.value.items.size(); ++i) {
     const At at = list.element(i);
     if (!at.value.is(Value::Kind::string)) {
@@ -199,19 +207,40 @@ void GroupReader::read_mutants() {
     const MutantEntry* mutant =
         known_entry(at, at.value.text, protocol_->mutants, "mutant", protocol_->name, reading_);
     if (mutant == nullptr) continue;
-    const std::string reason =
-        plan_is_final && mutant->refuse ? mutant->refuse(plan()) : std::string();
-    if (!reason.empty()) {
-      reading_.problem(at,
-                       "this scenario cannot trigger the mutant " + mutant->name + ": " + reason,
-                       mutant->armed_by.empty() ? "" : "it needs: " + mutant->armed_by);
-    }
+    if (const auto hidden = checks_arming ? why_hidden(*mutant, plan()) : std::nullopt)
+      reading_.problem(at, hidden->message, hidden->allowed);
     auto& on = plan().mutants;
     if (std::find(on.begin(), on.end(), mutant->name) == on.end()) on.push_back(mutant->name);
   }
 }
 
+// Requires that the plan's configuration was parsed from `config`.
+Value with_story_defaults(Value config, const Protocol& protocol, const ClusterPlan& plan) {
+  const auto is_written = [&](const std::string& key) {
+    if (!plan.rules().has(quirk::stories_ignore_written_defaults))
+      return config.find(key) != nullptr;
+    const Field* field = protocol.config->find(key);
+    SIM_ASSERT(field != nullptr);
+    return write_value(field->write(plan.config.get())) != write_value(field->fallback);
+  };
+  for (const auto& action : all_actions(protocol)) {
+    const Value defaults = action->defaults != nullptr ? action->defaults(plan) : Value();
+    for (size_t i = 0; i < defaults.keys.size(); ++i) {
+      if (!is_written(defaults.keys[i].name)) config.set(defaults.keys[i].name, defaults.items[i]);
+    }
+  }
+  return config;
+}
+
 }  // namespace
+
+void read_plan_config(const At& at, const Protocol& protocol, ClusterPlan& plan, Reading& reading) {
+  plan.config = protocol.config->parse(at, reading);
+  if (!plan.story || !reading.clean()) return;
+  const Value config = with_story_defaults(at.value, protocol, plan);
+  plan.config = protocol.config->parse({config, at.parent, at.step}, reading);
+  if (protocol.config_for_story != nullptr) plan.config = protocol.config_for_story(plan);
+}
 
 ScenarioGroup read_group(const At& at, const scenario_text::GroupText& text, std::string name,
                          const Registry& registry, Reading& reading, uint32_t parties) {

@@ -12,6 +12,9 @@ namespace ordain {
 ScenarioGroup read_group(const At& at, const scenario_text::GroupText& text, std::string name,
                          const Registry& registry, Reading& reading, uint32_t parties = 0);
 
+// Sets the plan's configuration from the object `at`, and from the plan's story.
+void read_plan_config(const At& at, const Protocol& protocol, ClusterPlan& plan, Reading& reading);
+
 // The entry of that name, or null.
 template <class Entry>
 const Entry* find_entry(const std::vector<Entry>& entries, std::string_view name) {

@@ -76,4 +76,22 @@ Scenario with_named_mutant(const Scenario& scenario, const std::string& word,
   }
 }
 
+std::optional<Problem> why_hidden(const MutantEntry& mutant, const ClusterPlan& plan) {
+  const std::string reason = mutant.refuse ? mutant.refuse(plan) : "";
+  if (reason.empty()) return std::nullopt;
+  return Problem{"", "this scenario cannot trigger the mutant " + mutant.name + ": " + reason,
+                 mutant.armed_by.empty() ? "" : "it needs: " + mutant.armed_by, ""};
+}
+
+void require_armed_story(const Scenario& scenario, const Registry& registry) {
+  if (!scenario.story) return;
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const MutantEntry& mutant : registry.find(group.protocol)->mutants) {
+      if (!is_listed(mutant.name, group.plan.mutants)) continue;
+      if (const auto hidden = why_hidden(mutant, group.plan))
+        throw InputError(scenario.source, *hidden);
+    }
+  }
+}
+
 }  // namespace ordain

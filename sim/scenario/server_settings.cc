@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/scenario/group_reader.h"
 #include "sim/scenario/mixed_nodes.h"
 
 namespace ordain {
@@ -80,9 +81,7 @@ class GroupSettings {
     const At last = at_.key(entries.back());
     merged.place = last.value.place;
     ClusterPlan plan = group_.plan;
-    plan.config = protocol_.config->parse({merged, &at_, last.step}, reading_);
-    if (plan.story && protocol_.config_for_story != nullptr && reading_.clean())
-      plan.config = protocol_.config_for_story(plan);
+    read_plan_config({merged, &at_, last.step}, protocol_, plan, reading_);
     if (reading_.count() == before) check_plan(last, plan);
     group_.server_configs.push_back({servers, plan.config});
     return reading_.count() == before;

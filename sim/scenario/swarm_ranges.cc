@@ -10,6 +10,7 @@
 #include "sim/scenario/drawn_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
+#include "sim/scenario/requested_mutants.h"
 #include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/settings.h"
 
@@ -233,13 +234,15 @@ std::optional<size_t> recursive_range(const Value& ranges) {
 
 // The first valid draw among the attempts from `first` to before `end`.
 std::optional<Scenario> valid_draw(const Scenario& scenario, const Registry& registry,
-                                   const Choices& choices, uint64_t first, uint64_t end) {
+                                   const Choices& choices, uint64_t first, uint64_t end,
+                                   bool must_arm = true) {
   const Value& ranges = *scenario.tree.at_pointer(kPlace);
   const DrawnReader reader(scenario, registry);
   for (uint64_t attempt = first; attempt < end; ++attempt) {
     Drawn drawn = draw_settings(scenario, ranges, choices, attempt);
     try {
       Scenario out = reader.read(drawn.settings);
+      if (must_arm) require_armed_story(out, registry);
       prepare_groups(out, registry);
       out.drawn = std::move(drawn.told);
       return out;
@@ -267,12 +270,16 @@ std::optional<Scenario> first_valid_draw(const Scenario& scenario, const Registr
                                          const Choices& choices) {
   if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts)) return out;
   try {
-    return read_scenario(without_ranges(scenario), scenario.source, registry);
+    Scenario out = read_scenario(without_ranges(scenario), scenario.source, registry);
+    require_armed_story(out, registry);
+    return out;
   } catch (const InputError&) {  // a mutant needs a setting that only a draw provides
     if (auto out = valid_draw(scenario, registry, choices, kAttempts, kArmingAttempts)) return out;
     if (auto out = spare_draw(scenario, registry)) return out;
-    throw;
+    if (!scenario.story) throw;
   }
+  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts, false)) return out;
+  return read_scenario(without_ranges(scenario), scenario.source, registry);
 }
 
 }  // namespace

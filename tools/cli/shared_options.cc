@@ -89,19 +89,21 @@ void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& run
 
 void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& request,
                                 const std::string& remedy) {
-  if (passed.expect.verdict != Verdict::pass || request.mutants.empty()) return;
+  if (passed.expect.verdict != Verdict::pass) return;
   std::set<std::string> seen;
   for (const ScenarioGroup& group : passed.groups) {
     const std::vector<std::string>& enabled = group.plan.mutants;
     for (const MutantEntry& mutant : bound_registry().find(group.protocol)->mutants) {
       if (std::count(enabled.begin(), enabled.end(), mutant.name) == 0) continue;
+      const std::string obstacle = passed.story && mutant.refuse ? mutant.refuse(group.plan) : "";
+      if (request.mutants.empty() && obstacle.empty()) continue;
       if (!seen.insert(mutant.name).second) continue;
-      report_warning("the mutant " + mutant.name + " was not detected in " + passed.name +
-                     (mutant.armed_by.empty() ? "" : "; it needs: " + mutant.armed_by) + "; try " +
-                     (!remedy.empty() ? remedy
-                                      : std::string("`fuzz` with ") +
-                                            (passed.tree.find("swarm") == nullptr ? "--nemesis auto"
-                                                                                  : "more runs")));
+      std::string text = "the mutant " + mutant.name + " was not detected in " + passed.name;
+      if (!mutant.armed_by.empty()) text += "; it needs: " + mutant.armed_by;
+      const std::string more =
+          passed.tree.find("swarm") == nullptr ? "--nemesis auto" : "more runs";
+      const std::string advice = "try " + (remedy.empty() ? "`fuzz` with " + more : remedy);
+      report_warning(text + "; " + (obstacle.empty() ? advice : obstacle));
     }
   }
 }

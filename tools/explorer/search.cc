@@ -1,6 +1,7 @@
 #include <ordain/run.h>
 
 #include "sim/base/json_writer.h"
+#include "sim/scenario/requested_mutants.h"
 #include "sim/scenario/scenario.h"
 #include "tools/explorer/catalogue.h"
 
@@ -9,6 +10,7 @@ namespace ordain::explorer {
 void write_searched(const Question& question, const Registry& registry, std::string& text) {
   const Scenario scenario = load_scenario(question.text("scenario"), "scenario.json", registry,
                                           question.texts("settings"));
+  if (question.yes("armed")) require_armed_story(scenario, registry);
   const uint64_t runs = question.number("runs");
   const uint64_t first = question.number("from");
   const api::Seeds seeds{first, first + std::min(runs - 1, UINT64_MAX - first)};

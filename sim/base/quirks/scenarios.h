@@ -15,6 +15,8 @@ inline constexpr Quirk groups_without_clients = ended_by("0.11");
 inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");
 // `--nemesis process-kill` gives a C++ protocol power losses.
 inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
+// A story's default replaces a written setting that equals the protocol's default.
+inline constexpr Quirk stories_ignore_written_defaults = ended_by("0.12");
 // A key that both a fault's trigger and its action accept belongs to the action, and "drop": 1
 // means every message.
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");

@@ -274,6 +274,7 @@ export interface AskSchema {
 export interface AskSearch {
   do: 'search'; // the next seed whose run violates something
   scenario: string;
+  armed?: boolean; // refuses even a story that does not meet its mutants' conditions
   settings?: string[];
   from: string;
   runs: number; // at most so many in this slice

@@ -19,8 +19,8 @@ export interface Source {
 }
 
 // Returns why the loader refuses a scenario with these settings, if it does. It runs nothing.
-export function refusalOf(core: Core, scenario: string, settings: string[]): Promise<Failed | undefined> {
-  return core.ask({do: 'search', scenario, settings, from: '0', runs: 0}).then(() => undefined, error => ({error: String(error), ...error}));
+export function refusalOf(core: Core, scenario: string, settings: string[], armed?: boolean): Promise<Failed | undefined> {
+  return core.ask({do: 'search', scenario, settings, armed, from: '0', runs: 0}).then(() => undefined, error => ({error: String(error), ...error}));
 }
 
 const latest = new WeakMap<Core, Open>(); // the request whose run each core holds

@@ -49,3 +49,9 @@ it('gives the reason if mutants exclude each other, or if there is no example', 
   expect(both.refused).toMatch(/set pipeline to true/);
   expect((await armer.arm({scenario: textOf('raft/leader_crash'), changes: []}, ['rf.fig8'])).refused).toMatch(/set no_op to false/);
 });
+
+it('arms a mutant in a story if it can, and never refuses one', async () => {
+  const scenario = '{"protocol": "raft", "nodes": 3, "events": [{"put": {"x": 1}}]}';
+  expect((await inRaft(['rf.next_le_match'], [], scenario)).needs).toEqual(['/config/pipeline=false']);
+  expect((await armer.arm({scenario, changes: []}, ['rf.fig8'])).needs).toEqual([]);
+});

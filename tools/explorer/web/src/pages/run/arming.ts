@@ -24,13 +24,14 @@ export class Armer {
   async arm({scenario, changes}: {scenario: string; changes: Change[]}, names: string[], example?: string): Promise<Armed> {
     const base = [...changes.filter(c => !isMutants(c) && !c.needed), mutants(names)].map(c => c.setting);
     const earlier = changes.filter(c => c.needed).map(c => c.setting);
-    const refusal = (settings: string[]) => refusalOf(this.core, scenario, [...base, ...settings]);
+    const refusal = (settings: string[]) => refusalOf(this.core, scenario, [...base, ...settings], true);
     const refused = await refusal(earlier);
     if (!refused) return {needs: await prune(earlier, refusal)};
     const offers = example ? await this.differences(parseScenario(scenario), parseScenario(example)) : [];
     const fresh = offers.filter(offer => !earlier.includes(offer));
     for (const attempt of attempts(fresh))
       if (!(await refusal([...earlier, ...attempt]))) return {needs: await prune([...earlier, ...attempt], refusal)};
+    if (!(await refusalOf(this.core, scenario, [...base, ...earlier]))) return {needs: earlier}; // a story may try any mutant
     return {refused: refused.error.replace(/^this scenario cannot trigger the mutant /, '')};
   }
 
