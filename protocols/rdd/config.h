@@ -1,4 +1,4 @@
-// The settings: those of a scenario's "config". Node 0 is the driver, all others are executors.
+// The settings: those of a scenario's "config". Node 0 is the driver, and the executors follow.
 #pragma once
 
 #include <algorithm>
@@ -65,12 +65,14 @@ struct Config : Planted<Mutant> {
   bool before_0_8 = false;        // ClusterPlan's
   EngineRules stored_rules{};
   std::map<std::string, size_t> submitted_lines{};  // of `program`, up to each entry of a story
+  bool has_client = false;                          // which submits those entries
   EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
   bool expects_identity(const Durable& disk) const {
     return identity && (rules().has(quirk::unused_disk_counts_as_lost) || !disk.unused());
   }
 
+  NodeId client() const { return NodeId(executors + 1); }
   uint32_t copies() const { return std::min(replicas, executors); }
   // The i-th of the executors that have a block of the input from the beginning.
   NodeId holder(uint64_t block_number, uint32_t i) const {

@@ -79,6 +79,14 @@ std::string display_summary(const FileWritten& written) {
          partition_name(written.stage, written.partition);
 }
 
+std::string display_summary(const JobReply& reply) {
+  return "the result of job " + std::to_string(reply.job);
+}
+
+std::string display_summary(const JobSubmitted& submitted) {
+  return "submits job " + std::to_string(submitted.action);
+}
+
 std::string display_summary(const TaskStarted& started) {
   return "starts " + partition_name(started.stage, started.partition) + " on " +
          name_of(started.executor);

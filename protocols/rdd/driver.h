@@ -91,11 +91,13 @@ struct StageTry {
 // The stages that each long job still needs, by action. An empty backlog adds nothing to a digest.
 struct Backlog {
   std::map<uint32_t, std::set<uint32_t>> stages;
-  uint32_t submitted = 0;  // in a story, only so many actions may start
+  uint32_t submitted = 0;               // in a story, only so many actions may start
+  std::map<uint32_t, Bytes> results{};  // of a story's finished jobs, in case a reply is lost
 
   void encode(Encoder& out) const {
     if (!stages.empty()) ordain::encode(out, stages);
     if (submitted > 0) ordain::encode(out, submitted);
+    if (!results.empty()) ordain::encode(out, results);
   }
   void write_json(JsonWriter& out) const { ordain::write_json(out, stages); }
 };
@@ -103,7 +105,7 @@ struct Backlog {
 struct Driver {
   using Ctx = Context<Driver>;
   using Config = rdd::Config;
-  using Messages = std::variant<ExecutorReport, FetchBlocks, FetchedBlocks>;
+  using Messages = std::variant<ExecutorReport, FetchBlocks, FetchedBlocks, SubmitJob>;
   using Timer = DriverTimer;
   using Area = DriverArea;
   using Records = std::variant<Start, Directory, Submitted>;
@@ -148,6 +150,7 @@ struct Driver {
   void on(const ExecutorReport& report, NodeId from, Ctx& ctx);
   void on(const FetchBlocks& fetch, NodeId from, Ctx& ctx);
   void on(const FetchedBlocks& fetched, NodeId from, Ctx& ctx);
+  void on(const SubmitJob& request, NodeId from, Ctx& ctx);
   void on_action(const ActionCall& call, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
 
@@ -212,7 +215,8 @@ struct Driver {
   void show_if_read(uint32_t action, Ctx& ctx);
 
   // --- submit.cc
-  void finish_submission(uint32_t action, const Bytes& elements, Ctx& ctx) const;
+  void accept_jobs(uint32_t end, Ctx& ctx);
+  void finish_submission(uint32_t action, const Bytes& elements, Ctx& ctx);
 };
 
 }  // namespace ordain::rdd

@@ -110,6 +110,11 @@ struct StageRolledBack {
   uint32_t stage = 0;
   BOOST_DESCRIBE_CLASS(StageRolledBack, (), (stage), (), ())
 };
+// A story's client has asked for all jobs up to this one.
+struct JobSubmitted {
+  uint32_t action = 0;
+  BOOST_DESCRIBE_CLASS(JobSubmitted, (), (action), (), ())
+};
 struct JobStarted {
   uint32_t action = 0;
   BOOST_DESCRIBE_CLASS(JobStarted, (), (action), (), ())
@@ -195,6 +200,7 @@ std::string partition_name(uint32_t stage, uint32_t partition);  // "partition 1
 
 std::string display_summary(const StageDefined& defined);
 std::string display_summary(const FileWritten& written);
+std::string display_summary(const JobSubmitted& submitted);
 std::string display_summary(const TaskStarted& started);
 std::string display_summary(const TaskGivenUp& given_up);
 std::string display_summary(const TaskEnded& ended);

@@ -112,6 +112,18 @@ struct BlockStored {
   BOOST_DESCRIBE_CLASS(BlockStored, (), (block), (), ())
 };
 
+// A story's client asks the driver to run the program up to this job, and for the job's result.
+struct SubmitJob {
+  uint32_t job = 0;
+  BOOST_DESCRIBE_CLASS(SubmitJob, (), (job), (), ())
+};
+struct JobReply {
+  uint32_t job = 0;
+  Bytes elements;
+  BOOST_DESCRIBE_CLASS(JobReply, (), (job, elements), (), ())
+};
+
+std::string display_summary(const JobReply& reply);
 std::string display_summary(const TaskOrder& order);
 std::string display_summary(const TaskOrders& orders);
 std::string display_summary(const TaskResult& result);

@@ -210,6 +210,12 @@ bool ProgramEnds::core_suffices(const std::vector<NodeId>& core) const {
   });
 }
 
+// A story may end before it has submitted the whole program.
+bool ProgramEnds::reached() const {
+  const bool is_partial = config.has_client && submitted < config.plan->actions.size();
+  return done || excused || (is_partial && jobs >= submitted);
+}
+
 std::string ProgramEnds::pending() const {
   if (reached()) return "";
   return "the program's results; " + number(jobs) + " of " + number(config.plan->actions.size()) +

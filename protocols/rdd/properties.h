@@ -180,9 +180,10 @@ struct EndsInTime : Hears<EndsInTime, ProgramEnded> {
 
 // While the driver and one executor are left, and a copy of each block that nobody can make again.
 // A node that has halted is not left.
-struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, PartitionKept,
-                           FileWritten, TaskEnded, LineageCut, TaskStarted, Computing, Serving,
-                           ExecutorLost, ExecutorReturned, DataLimitExceeded, Halted> {
+struct ProgramEnds
+    : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, PartitionKept, FileWritten,
+            TaskEnded, LineageCut, TaskStarted, Computing, Serving, ExecutorLost, ExecutorReturned,
+            DataLimitExceeded, Halted, JobSubmitted> {
   static constexpr PropertyText kText{
       "program_ends", "all actions finish as long as the driver and one executor survive",
       PropertyKind::eventually};
@@ -202,6 +203,9 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
     for (uint32_t i = 0; i < config.plan->datasets[cut.dataset].partitions; ++i)
       need({BlockKind::kept, cut.dataset, i, 0}, cut.since);
   }
+  void on(const JobSubmitted& job, const FactEvent&, Report&) {
+    submitted = std::max(submitted, job.action + 1);
+  }
   void on(const JobEnded&, const FactEvent&, Report&) { ++jobs; }
   void on(const ProgramEnded&, const FactEvent&, Report&) { done = true; }
   void on(const TaskStarted& started, const FactEvent& at, Report&);
@@ -215,7 +219,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   void on(const Halted&, const FactEvent& at, Report&);
   void on_heal(const std::vector<NodeId>& core) override;
   bool core_suffices(const std::vector<NodeId>& core) const override;
-  bool reached() const override { return done || excused; }
+  bool reached() const override;
   std::string pending() const override;
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
@@ -234,6 +238,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   std::set<NodeId> halted;
   std::vector<NodeId> healed;  // empty before healing
   bool excused = false;        // the program cannot end, through no fault of the protocol
+  uint32_t submitted = 0;      // jobs, by a story's client
 };
 
 }  // namespace ordain::rdd

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/mapreduce/registration.h"
+#include "protocols/rdd/client.h"
 #include "protocols/rdd/driver.h"
 #include "protocols/rdd/executor.h"
 #include "protocols/rdd/prepare.h"
@@ -184,6 +185,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Driver>(shared, 1, out);
   add_nodes<Executor>(shared, shared->executors, out);
+  add_nodes<Client>(shared, shared->has_client ? 1 : 0, out);
   return out;
 }
 
@@ -267,7 +269,7 @@ Protocol protocol(std::string name, const Functions& functions) {
                  OutputLost, ExecutorLost, FetchFailed, StageRolledBack, JobStarted, JobEnded,
                  ProgramEnded, InputRead, PartitionKept, PartitionEvicted, FileWritten, FileDeleted,
                  LineageCut, OutputRead, ProgramGenerated, ExecutorReturned, ExclusionChanged,
-                 Computing, Serving, DataLimitExceeded, Halted>();
+                 Computing, Serving, DataLimitExceeded, Halted, JobSubmitted>();
   out.min_servers = 2;
   out.max_servers = 10'000;
   out.core = [](const ClusterPlan&) { return 2U; };  // the driver and one executor

@@ -1,14 +1,15 @@
 #include "protocols/rdd/submit.h"
 
+#include "protocols/rdd/client.h"
 #include "protocols/rdd/driver.h"
 #include "protocols/rdd/program/parse.h"
-#include "protocols/rdd/result_lines.h"
 
 namespace ordain::rdd {
 namespace {
 
 mapreduce::Submission read_statements(ActionReader& in) {
   in.subject(At{Value::string("n1")});  // the driver
+  if (in.plan().rules().has(quirk::rdd_jobs_without_client)) in.set_performer(Performer::subject);
   mapreduce::Submission out =
       mapreduce::read_submission(mapreduce::read_lines(in.argument(), in), in);
   if (in.argument().value.text == "word_count")
@@ -26,11 +27,16 @@ std::shared_ptr<const void> config_with_statements(const ClusterPlan& plan) {
     out->program.insert(out->program.end(), each.lines.begin(), each.lines.end());
     out->submitted_lines[each.entry] = out->program.size();
   }
-  if (!mapreduce::has_short_text(plan)) return out;
-  if (out->block == usual.block) out->block = 1;
-  if (out->parse_speed == usual.parse_speed) out->parse_speed = mapreduce::kShortTextSpeed;
-  if (out->speed == usual.speed) out->speed = 10 * mapreduce::kShortTextSpeed;
+  out->has_client = !plan.rules().has(quirk::rdd_jobs_without_client);
   return out;
+}
+
+Value short_text_defaults(const ClusterPlan& plan) {
+  if (!mapreduce::has_short_text(plan)) return Value::object();
+  return Value::object()
+      .with("block", Value::number(1))
+      .with("parse_speed", Value::number(mapreduce::kShortTextSpeed))
+      .with("speed", Value::number(10 * mapreduce::kShortTextSpeed));
 }
 
 }  // namespace
@@ -48,10 +54,11 @@ void add_submit_action(Protocol& protocol) {
        .example = R"j({"submit": "text().count()", "text": ["a", "b"], "expect": {"count": 2}})j",
        .read = read_statements,
        .returns = ActionReturns::named,
-       .performer = Performer::subject,
+       .performer = Performer::last_node,
        .options = {mapreduce::text_option()},
        .timeout = mapreduce::kSubmitTimeout,
-       .is_prepared = true});
+       .is_prepared = true,
+       .defaults = short_text_defaults});
   protocol.config_for_story = config_with_statements;
 }
 
@@ -78,29 +85,34 @@ std::string submitting_entry(const ClusterPlan& plan, const std::string& place) 
   return "";
 }
 
+void Driver::on(const SubmitJob& request, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
+  if (request.job >= backlog.submitted) return accept_jobs(request.job + 1, ctx);
+  const auto result = backlog.results.find(request.job);
+  if (result != backlog.results.end()) ctx.send(from, JobReply{request.job, result->second});
+}
+
+// Only quirk::rdd_jobs_without_client leads here.
 void Driver::on_action(const ActionCall& call, Ctx& ctx) {
   if (damage != DiskDamage::none) return;
-  const Config& config = ctx.config();
-  const uint32_t actions =
-      config.plan
-          ->actions_before[config.submitted_lines.at(call.as<mapreduce::Submission>().entry)];
-  if (actions <= backlog.submitted) return finish_action(ctx);  // it only defines datasets
-  backlog.submitted = actions;
-  ctx.put(Area::submitted, Submitted{actions});
+  const uint32_t end = jobs_of(call, ctx.config()).end;
+  end <= backlog.submitted ? finish_action(ctx) : accept_jobs(end, ctx);
+}
+
+void Driver::accept_jobs(uint32_t end, Ctx& ctx) {
+  backlog.submitted = end;
+  ctx.put(Area::submitted, Submitted{end});
   start_jobs(ctx);
   end_program_if_done(ctx);
   go_on(kNoNode, ctx);
 }
 
-void Driver::finish_submission(uint32_t action, const Bytes& elements, Ctx& ctx) const {
-  if (action + 1 != backlog.submitted) return;
-  const Program& program = *ctx.config().plan;
-  const ActionKind kind = program.actions[action].kind;
-  if (kind == ActionKind::checkpoint || kind == ActionKind::sample_keys) return finish_action(ctx);
-  std::string lines(lines_of(elements, program).view());
-  if (kind == ActionKind::count || kind == ActionKind::reduce)
-    lines.insert(0, std::string(enum_name(kind)) + '\t');
-  finish_action(ctx, mapreduce::counts_of(lines));
+void Driver::finish_submission(uint32_t action, const Bytes& elements, Ctx& ctx) {
+  const Config& config = ctx.config();
+  if (config.has_client) backlog.results[action] = elements;
+  if (action + 1 != backlog.submitted) return;  // the client gets an earlier job's when it retries
+  if (config.has_client) return ctx.send(config.client(), JobReply{action, elements});
+  finish_action(ctx, action_result({action, elements}, *config.plan));
 }
 
 }  // namespace ordain::rdd

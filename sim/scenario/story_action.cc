@@ -55,6 +55,7 @@ class StoryActionReader final : public ActionReader {
                      "for example " + action_.example);
   }
   void set_text(std::string text) override { entry_.text = std::move(text); }
+  void set_performer(Performer performer) override { entry_.performer = performer; }
 
   uint64_t key(const At& at) override {
     constexpr uint64_t kMostKeys = 1'000'000;

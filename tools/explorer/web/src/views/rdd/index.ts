@@ -8,12 +8,13 @@ import Made from './Made.svelte';
 
 function node({state}: NodeAt): NodeLook {
   const s = (state ?? {}) as Fields;
-  return {shape: 'ring', tone: 0, role: 'seats' in s ? 'Driver' : 'Executor'};
+  return {shape: 'ring', tone: 0, role: 'seats' in s ? 'Driver' : 'pending' in s ? 'Client' : 'Executor'};
 }
 
 const kSays: {[type: string]: [shape: MessageLook['shape'], says: string]} = {
   TaskOrders: ['cell', 'task assignments'], ExecutorReport: ['hollow dot', 'a status report'], FetchBlocks: ['ask', 'a fetch request'],
   FetchedBlocks: ['dot', 'fetched blocks'], StoreBlock: ['dot', 'a block replica'],
+  SubmitJob: ['ask', 'a job submission'], JobReply: ['dot', 'a job result'],
 };
 function message({type = ''}: TraceEvent): MessageLook {
   const [shape, says] = kSays[type] ?? ['dot', type];
