@@ -10,7 +10,15 @@ void UserProgram::on_start(Ctx& ctx) {
 }
 
 // The first request for the output submits the job.
-void UserProgram::on_action(const ActionCall&, Ctx& ctx) { on_timer(Timer::repeat, ctx); }
+void UserProgram::on_action(const ActionCall&, Ctx& ctx) {
+  submitted.is_sent = true;
+  on_timer(Timer::repeat, ctx);
+}
+
+// The liveness check waits for the job, even if the story has ended before its entry.
+void UserProgram::on_liveness_phase(Ctx& ctx) {
+  if (ctx.config().awaits_submission && !submitted.is_sent) on_action({}, ctx);
+}
 
 void UserProgram::on_timer(Timer, Ctx& ctx) {
   if (!done) ctx.send(kMaster, AskOutput{});

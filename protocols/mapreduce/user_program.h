@@ -15,6 +15,14 @@ namespace ordain::mapreduce {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(UserTimer, uint8_t, repeat)
 
+// Whether a story has submitted the job. The timer and `done` imply it, so digests leave it out.
+struct JobRequest {
+  bool is_sent = false;
+
+  void encode(Encoder& /*out*/) const {}
+  void write_json(JsonWriter& out) const { ordain::write_json(out, is_sent); }
+};
+
 struct UserProgram {
   using Ctx = Context<UserProgram>;
   using Config = mapreduce::Config;
@@ -25,12 +33,14 @@ struct UserProgram {
   std::vector<File> files;
   std::map<BlockId, Bytes> texts;
   Requests<BlockId> reading;
-  BOOST_DESCRIBE_CLASS(UserProgram, (), (done, files, texts, reading), (), ())
+  JobRequest submitted;
+  BOOST_DESCRIBE_CLASS(UserProgram, (), (done, files, texts, reading, submitted), (), ())
 
   UserProgram(const Config&, NodeId) {}
 
   void on_start(Ctx& ctx);
   void on_action(const ActionCall&, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
   void on(const OutputFiles& output, NodeId from, Ctx& ctx);
   void on(const BlockText& text, NodeId from, Ctx& ctx);
   void on_timer(Timer, Ctx& ctx);
