@@ -6,6 +6,7 @@
 // Include only the table that you use, so that a new row recompiles only its own area.
 #pragma once
 
+#include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/protocols.h"

@@ -11,6 +11,7 @@
 #include "sim/scenario/default_ranges.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
+#include "sim/scenario/paced_clients.h"
 #include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/story_reader.h"
@@ -112,7 +113,7 @@ class Expansion {
       if (!applies(row.kind, row.needs) || is_set(row.setting)) continue;
       if (std::optional<Value> values = range(row)) out.set(row.key, std::move(*values));
     }
-    out.set("faults", rules(scales_.main, Value::array()));
+    out.set("faults", rules(scales_.main));
     return out;
   }
 
@@ -178,8 +179,12 @@ class Expansion {
     Value sets = Value::array();
     for (const TimeScale scale : scales_.others) {
       Value& settings = sets.items.emplace_back(settings_at(scale));
-      decode_with(settings);
-      settings.set("/swarm/faults", rules(scale, first));
+      const Scenario slow = decode_with(settings);
+      Value faults = rules(scale);
+      if (applies(&Tolerance::client_pauses, Needs::clients))
+        pace_clients(scaled_ ? *scaled_ : scenario_, slow, registry_, faults, settings);
+      faults.items.insert(faults.items.begin(), first.items.begin(), first.items.end());
+      settings.set("/swarm/faults", std::move(faults));
     }
     return Value::object().with("any", std::move(sets)).with("chance", Value::string("25%"));
   }
@@ -206,8 +211,8 @@ class Expansion {
            !scenario_.rules().has(quirk::atomic_broadcasts);
   }
 
-  // Appends the rules of a time scale to `out`.
-  Value rules(TimeScale scale, Value out) const {
+  Value rules(TimeScale scale) const {
+    Value out = Value::array();
     Value usual = usual_rules(scale);
     for (Value& each : usual.items) {
       if (kills_ && each.find("crash") != nullptr) {

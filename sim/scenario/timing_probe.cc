@@ -271,7 +271,48 @@ class TimingProbe {
   std::map<uint32_t, Duration> known_;                 // the longest length, by timer
 };
 
+struct CountLimits {
+  uint64_t steps = 0;
+  uint64_t operations = UINT64_MAX;
+  Duration silence = kForever;  // without an invocation
+};
+
+uint64_t count_operations(const RunSpec& spec, const CountLimits& limits, void (*note_progress)()) {
+  TimerWatch watch(spec, note_progress);
+  uint64_t out = 0;
+  Time latest;
+  for (uint64_t left = limits.steps; left > 0 && out < limits.operations && watch.step(); --left) {
+    const Time now = watch.world().now();
+    if (now > Time{} + spec.duration || now - latest > limits.silence) break;
+    for (const TraceEvent& event : watch.events()) {
+      if (event.kind != EventKind::operation || event.op.phase != OpPhase::invoke) continue;
+      ++out;
+      latest = now;
+    }
+  }
+  return out;
+}
+
 }  // namespace
+
+bool operations_grow(const Scenario& usual, const Scenario& longer, const Registry& registry) {
+  constexpr uint64_t kFewOperations = 100;
+  bool out = false;
+  const auto measure = [&](std::span<std::byte> result, void (*note_progress)()) {
+    try {
+      const uint64_t before =
+          count_operations(calm_spec(usual, registry), {kMostSteps}, note_progress);
+      const CountLimits limits{kMostSteps * 4, std::max(before, kFewOperations) * 2 + 1,
+                               usual.duration};
+      const uint64_t after = count_operations(calm_spec(longer, registry), limits, note_progress);
+      result[0] = static_cast<std::byte>(after >= limits.operations);
+    } catch (const std::exception&) {
+      return;  // a real run reports the error
+    }
+  };
+  platform::call_isolated(std::as_writable_bytes(std::span(&out, 1)), measure);
+  return out;
+}
 
 Timing measure_timing(const Scenario& scenario, const Registry& registry) {
   Timing out;

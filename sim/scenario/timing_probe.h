@@ -39,4 +39,8 @@ struct Timing {
 // has only the earlier runs; the campaign then reports the failure.
 Timing measure_timing(const Scenario& scenario, const Registry& registry);
 
+// Returns whether the clients issue over twice as many operations in `longer` as in `usual`, and
+// at least some hundreds. It runs the beginning of both without faults.
+bool operations_grow(const Scenario& usual, const Scenario& longer, const Registry& registry);
+
 }  // namespace ordain::default_swarm

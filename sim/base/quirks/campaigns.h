@@ -1,0 +1,16 @@
+// Old behaviours of long runs in campaigns; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// Clients that do not follow a slower time scale stay active throughout its long runs. Only a seed
+// token depends on this, because a repro holds its expanded swarm.
+inline constexpr Quirk unpaced_clients = ended_by("0.12");
+// A run that exceeds its CPU time violates no_hang, even if its handlers keep returning.
+inline constexpr Quirk slow_runs_hang = ended_by("0.12");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)
