@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <random>
 
 #include "sim/base/error.h"
 #include "tools/files/file_kinds.h"
@@ -33,7 +34,9 @@ OutputFile::OutputFile(std::string option, std::string path, std::string replace
   if (exists && !fs::is_regular_file(path_, none)) return;
   if (exists && !fs::equivalent(path_, replaceable_, none)) require_kind_of_option(option_, path_);
   target_ = resolved_path(path_).string();
-  temporary_ = target_ + "." + std::to_string(getpid()) + ".part";
+  // Commands in several containers may share both a folder and a process id.
+  constexpr unsigned kNames = 10'000'000;
+  temporary_ = target_ + "." + std::to_string(std::random_device()() % kNames) + ".part";
   open(temporary_, "wb");
   file_.reset();
   std::remove(temporary_.c_str());

@@ -9,6 +9,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/core/job_result.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/input_files.h"
 #include "tools/files/output_file.h"
 #include "tools/files/own_files.h"
@@ -137,6 +138,7 @@ OutputFolder::OutputFolder(std::string path) : path_(std::move(path)) {
 
 void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
   if (files.empty()) return;
+  const FolderLock lock(path_);  // the parts of two jobs must not mix
   const fs::path root = path_, real_root = resolved_path(root);
   std::set<fs::path> paths, folders;
   for (const auto& [name, contents] : files) {

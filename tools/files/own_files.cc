@@ -5,12 +5,14 @@
 #endif
 
 #include <fstream>
+#include <optional>
 #include <set>
 
 #include "sim/base/encode.h"
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/warnings.h"
 #include "tools/process/file_hash.h"
@@ -152,8 +154,10 @@ void vacate_path(const fs::path& path, Backup kind) {
 }
 
 void close_own_file(OutputFile& file, Backup kind) {
+  std::optional<FolderLock> lock;
   if (const std::string& draft = file.flush(); !draft.empty()) {
     const fs::path target = resolved_path(file.path());
+    lock.emplace(target.parent_path());
     std::error_code missing;
     if (!fs::is_empty(target, missing) && !missing && !is_own_file(target) &&
         hash_of_file(target) != hash_of_file(draft)) {

@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/measure.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/program_folder.h"
 #include "tools/programs/crash_evidence.h"
@@ -55,6 +56,7 @@ class EvidenceRecorder {
   }
 
   void write(const Registry& registry, const api::RunOutcome& run, const std::string& path) const {
+    const FolderLock lock(std::filesystem::path(path).parent_path());
     clear_evidence_folder(path);
     ResultsFolder folder(path);
     write_history_file(registry, run, meter_.fault_events(), folder);

@@ -34,6 +34,7 @@ std::string local_timestamp() {
 
 ResultsFolder::ResultsFolder(std::string store, const std::string& name)
     : store_(std::move(store)) {
+  constexpr uint64_t kMostAttempts = 100;
   if (store_.empty()) return;
   const fs::path parent = store_ / safe_file_name(name);
   std::error_code error;
@@ -46,6 +47,9 @@ ResultsFolder::ResultsFolder(std::string store, const std::string& name)
   for (uint64_t n = 1; !error && path_.empty(); ++n) {
     const std::string path = stem + (n == 1 ? "" : "-" + std::to_string(n));
     if (fs::create_directory(path, error)) path_ = path;
+    // Another test removes the parent that it has created, if it stores nothing.
+    if (error == std::errc::no_such_file_or_directory && n < kMostAttempts)
+      fs::create_directories(parent, error);
   }
   if (!error) return;
   remove_created();

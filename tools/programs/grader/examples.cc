@@ -12,8 +12,10 @@
 #include "sim/explore/repeated_runs.h"
 #include "sim/program/host_resources.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
 #include "sim/world/driver_node.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
@@ -120,6 +122,19 @@ std::string unused_name(const std::string& folder, const std::string& stem, cons
     std::error_code ignored;
     const bool exists = is_regular_file(std::filesystem::symlink_status(path, ignored));
     if (!exists || holds_same_run(path, repro)) return name;
+  }
+}
+
+// Another command may have taken the name since it was chosen. Returns whether it can be used.
+bool keep_other_example(const Example& example) {
+  std::error_code ignored;
+  if (!is_regular_file(std::filesystem::symlink_status(example.repro, ignored))) return true;
+  try {
+    back_up_other_repro(example.repro, read_json(example.repro_text, example.repro));
+    return true;
+  } catch (const InputError& error) {
+    report_warning(error.what());
+    return false;
   }
 }
 
@@ -251,7 +266,12 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
 }
 
 void Examples::save(Example& example) const {
-  if (!write(example.repro, example.repro_text)) example.repro.clear();
+  if (example.repro.empty()) return example.page.clear();
+  std::error_code ignored;
+  std::filesystem::create_directories(options_.folder, ignored);
+  const FolderLock lock(options_.folder);
+  if (!keep_other_example(example) || !write(example.repro, example.repro_text))
+    example.repro.clear();
   if (example.repro.empty() || !write(example.page, example.page_text)) example.page.clear();
 }
 
@@ -260,7 +280,6 @@ bool Examples::write(const std::string& path, const std::string& text) const {
   if (path.empty()) return false;
   try {
     std::error_code ignored;
-    std::filesystem::create_directories(options_.folder, ignored);
     // The folder may be a student's, and a link in it must not redirect root's write.
     if (std::filesystem::is_symlink(path, ignored)) std::filesystem::remove(path, ignored);
     write_own_file("--out", path, text);

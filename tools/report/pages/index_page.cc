@@ -11,6 +11,7 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
 #include "tools/report/html_page.h"
 #include "tools/report/pages/failure_page.h"
@@ -251,6 +252,7 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
 std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder,
                                  const TestScope& scope) {
   const std::string path = std::filesystem::path(folder) / "index.html";
+  const FolderLock lock(folder);  // the page also lists the failures of other commands
   bool is_due = is_result_page(path);
   for (const api::SavedFailure& saved : campaign.failures) is_due |= !saved.repro.empty();
   return is_due && save_result_page(path, index_page(campaign, folder, scope)) ? path : "";
