@@ -7,6 +7,7 @@
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/step_hook.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/check/timed_property.h"
@@ -188,6 +189,8 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
 
 bool Run::step() {
   if (phase_ == Phase::ended) return false;
+  if (step_hook != nullptr)
+    step_hook({world_.now(), world_.trace().count(), result_.operations.invoked});
   try {
     take_step();
   } catch (const std::bad_alloc& error) {

@@ -218,23 +218,6 @@ TEST(Fuzz, PrintsItsReportThoughADiskIsFull) {
   EXPECT_TRUE(has(run.err, "\"/dev/full\" cannot be written")) << run.err;
 }
 
-// A run that has no end within its limit is saved, too, and has none when it is replayed.
-TEST(Fuzz, SavesARunThatHangs) {
-  TemporaryFolder folder;
-  const json report = json::parse(
-      ordain({"fuzz", "scenarios/raft/happy_path.json", "--set", "/duration=3600s", "--runs", "1",
-              "--run-time", "10ms", "--format", "json", "--out", folder.path("out")})
-          .out);
-  ASSERT_EQ(report["failures"].size(), 1u);
-  EXPECT_EQ(report["failures"][0]["property"], "no_hang");
-  const std::string repro = report["failures"][0]["repro"];
-  const Finished replay = ordain({"replay", repro});
-  EXPECT_EQ(replay.status, 0) << replay.err;
-  EXPECT_TRUE(has(replay.out, "REPRODUCED: the saved violation of no_hang")) << replay.out;
-  EXPECT_EQ(ordain({"replay", repro, "--set", "/duration=1ms"}).status, 1);
-  EXPECT_EQ(ordain({"shrink", repro, "--out", folder.path("small.json")}).status, 1);
-}
-
 TEST(Fuzz, SaysWhatShowsAFailureThatAStrategyFound) {
   TemporaryFolder folder;
   const auto told = [&](const char* strategy, const char* more) {

@@ -95,11 +95,12 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
 }
 
 void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
-                       FuzzOutcome& out) {
+                       Duration time, FuzzOutcome& out) {
   repros.workers = out.options.workers;
   if (out.options.report.empty()) {
     control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
-    out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);
+    out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control,
+                                 limit_after_runs(time, repros, out.campaign.wall_ms));
   }
   set_seed_commands(out);
   out.campaign.interrupted |= control.stopped();
@@ -123,7 +124,7 @@ FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
   early.remove_uncited(out.campaign);
   out.options.strategy = out.campaign.strategy;
   out.options.first_run = nullptr;
-  conclude_campaign(registry, options.repros, options.control, out);
+  conclude_campaign(registry, options.repros, options.control, campaign.time, out);
   return out;
 }
 
@@ -192,7 +193,7 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   const ReproFolder folder(options.repros.folder);
   FuzzOutcome out{
       {}, std::move(merged.scenarios), std::move(merged.options), std::move(merged.outcome), {}};
-  conclude_campaign(registry, options.repros, options.control, out);
+  conclude_campaign(registry, options.repros, options.control, {}, out);
   return out;
 }
 

@@ -18,11 +18,13 @@
 #include "sim/explore/shrink/shrink.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/file_kinds.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
+#include "tools/process/run_deadline.h"
 
 namespace ordain::api {
 namespace {
@@ -45,15 +47,28 @@ std::string plain_name(const std::string& path) {
   return path.substr(0, path.size() - kOriginalEnding.size()) + ".json";
 }
 
+// Another command may have found the same run, and shares its files.
+bool is_shrunk_by_another(const std::string& path, const Value& found) {
+  return holds_same_run(original_of(path), found) && !holds_same_run(path, found);
+}
+
+fs::file_time_type time_of_write(const std::string& path) {
+  std::error_code missing;
+  return fs::last_write_time(path, missing);
+}
+
 void set_repro(SavedFailure& saved, const std::string& path) {
   saved.repro = path;
   saved.failure.again = command_of("replay") + shell_word(path);
 }
 
 // Each replay of a storm lasts until its limit. `ordain shrink` accepts any length.
-bool is_worth_shrinking(const RunSummary& undecided) {
+bool can_shrink(const SavedFailure& saved) {
   constexpr uint64_t kMostEvents = 1'000'000;
-  return undecided.counts.events <= kMostEvents && undecided.can_shrink_undecided;
+  const RunSummary& run = saved.failure.first;
+  if (saved.repro.empty() || is_lost(run)) return false;
+  return !saved.failure.is_undecided() ||
+         (run.counts.events <= kMostEvents && run.can_shrink_undecided);
 }
 
 class Saver {
@@ -68,6 +83,7 @@ class Saver {
       return false;
     }
     const Value found = found_tree(scenario, saved);
+    const FolderLock lock(options_.folder);
     const std::string taken = take_path(scenario.scenario, saved.failure.violation, found);
     const std::string path = options_.shrink ? taken : plain_name(taken);
     const bool is_new = !path_exists(taken);
@@ -78,6 +94,8 @@ class Saver {
         save_repro_as_found(file, found, scenario.path, registry_);
         stamp_as_own(path);
       }
+      std::error_code ignored;  // the new time tells the file's writer that it is cited here too
+      fs::last_write_time(path, fs::file_time_type::clock::now(), ignored);
       if (path != taken) remove_if_own(taken);  // `path` now has the same run
       set_repro(saved, saved.original_repro = path);
     } catch (const InputError& error) {
@@ -114,11 +132,12 @@ class Saver {
     }
   }
 
+  void limit_shrinking(Duration time) { share_ = TimeLimit(std::max(time, Duration{1})); }
+
   // The smallest story found within the budget takes its place. What shrinking cannot repeat, or is
   // not allowed to go on with, stays as it was saved.
   void shrink(const CampaignScenario& scenario, SavedFailure& saved) {
-    if (saved.repro.empty() || is_lost(saved.failure.first) || control_.stopped()) return;
-    if (saved.failure.is_undecided() && !is_worth_shrinking(saved.failure.first)) return;
+    if (!can_shrink(saved) || control_.stopped()) return;
     save_shrunk(scenario, shrunk_run(scenario, saved), saved);
   }
 
@@ -128,7 +147,7 @@ class Saver {
     std::vector<SavedFailure> out;
     for (DistinctFailure::Variant& variant : std::exchange(saved.failure.variants, {})) {
       const std::shared_ptr<const FaultNeeds>& own = saved.steps.needs;
-      if (!own || own->is_upper_bound || control_.stopped()) break;
+      if (!own || own->is_upper_bound || stops_shrinking()) break;
       SavedFailure other;
       other.scenario = saved.scenario;
       other.failure = {variant.violation, variant.first, 0, saved.failure.expected, ""};
@@ -151,13 +170,17 @@ class Saver {
   }
 
  private:
+  bool stops_shrinking() const {
+    return control_.stopped() || share_.has_ended(TimeLimit::Work::new_runs);
+  }
+
   ShrinkOutcome shrunk_run(const CampaignScenario& scenario, const SavedFailure& saved) const {
     ordain::ShrinkOptions how;
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
     how.exact_replays = options_.exact_replays;
     how.jobs = options_.shrinks_on_threads ? options_.workers.jobs : 1;
-    how.stop = control_.stop;
+    how.stop = [this] { return stops_shrinking(); };
     return ordain::shrink(read_scenario(found_tree(scenario, saved), scenario.path, registry_),
                           registry_, how);
   }
@@ -208,7 +231,12 @@ class Saver {
     try {
       OutputFile file("--out", saved.repro);
       std::string why = write_repro(file, found, scenario.path, registry_);
-      close_own_file(file);
+      const FolderLock lock(options_.folder);
+      if (is_shrunk_by_another(saved.repro, found)) {
+        set_repro(saved, saved.original_repro = original_of(saved.repro));
+      } else {
+        close_own_file(file);
+      }
       if (!why.empty()) saved.trouble = "the repro does not replay: " + why;
       return why;
     } catch (const InputError& error) {
@@ -224,9 +252,9 @@ class Saver {
       OutputFile file("--out", path);
       const std::string why = write_repro(file, shrunk, scenario.path, registry_);
       if (why.empty()) {
-        if (path != saved.repro) {
-          back_up_other_repro(path, shrunk);
-        } else {
+        const FolderLock lock(options_.folder);
+        if (!holds_same_run(path, found)) back_up_other_repro(path, shrunk);
+        if (!path_exists(original_of(path))) {
           OutputFile original("--out", original_of(path));
           save_repro_as_found(original, found, scenario.path, registry_);
           stamp_as_own(original.path());
@@ -246,6 +274,7 @@ class Saver {
   const Registry& registry_;
   const ReproOptions& options_;
   const Control& control_;
+  TimeLimit share_;  // for shrinking the current failure
   std::set<std::string> taken_;
   std::set<std::pair<size_t, uint64_t>> verified_;  // by scenario and run
 };
@@ -287,19 +316,31 @@ void EarlyRepros::save(const std::vector<CampaignScenario>& scenarios, size_t sc
   SavedFailure saved;
   saved.scenario = scenario;
   saved.failure = failure;
-  if (Saver(registry_, options_, {}).save(scenarios[scenario], saved)) created_.push_back(saved);
+  if (const FolderLock lock(options_.folder);
+      Saver(registry_, options_, {}).save(scenarios[scenario], saved)) {
+    created_.emplace_back(saved, time_of_write(saved.repro));
+  }
   if (options_.on_found) options_.on_found(saved);
 }
 
 void EarlyRepros::remove_uncited(const CampaignOutcome& outcome) const {
-  for (const SavedFailure& saved : created_) {
+  for (const auto& file : created_) {
+    const SavedFailure& saved = file.first;
     const auto is_same = [&](const DistinctFailure& cited) {
       return cited.first.index() == saved.failure.first.index() &&
              cited.violation.fingerprint == saved.failure.violation.fingerprint;
     };
     const auto& failures = outcome.scenarios[saved.scenario].failures;
-    if (std::none_of(failures.begin(), failures.end(), is_same)) remove_if_own(saved.repro);
+    if (std::any_of(failures.begin(), failures.end(), is_same)) continue;
+    const FolderLock lock(options_.folder);
+    if (time_of_write(saved.repro) == file.second) remove_if_own(saved.repro);
   }
+}
+
+TimeLimit limit_after_runs(Duration time, const ReproOptions& options, int64_t spent_ms) {
+  const bool has_budget = options.shrink_time != kNoShrinkTimeLimit || options.exact_replays ||
+                          options.shrink_replays != ReproOptions{}.shrink_replays;
+  return options.shrink && has_budget ? TimeLimit() : TimeLimit(time, milliseconds(spent_ms));
 }
 
 std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,
@@ -322,8 +363,10 @@ std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& sce
 
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
-                                        const ReproOptions& options, const Control& control) {
+                                        const ReproOptions& options, const Control& control,
+                                        const TimeLimit& time) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
+  const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
   Saver saver(registry, options, control);
   const RepeatedRuns repeated;
   try {
@@ -333,6 +376,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
     for (auto next = out.begin(); next != out.end(); ++next) {
       try {
         if (options.shrink && !next->shrunk && !next->failure.prevents_start) {
+          if (time.is_set())
+            saver.limit_shrinking(time.left_for(TimeLimit::Work::shrinking) / (out.end() - next));
           saver.shrink(scenarios[next->scenario], *next);
           const auto others = saver.split_by_needs(scenarios[next->scenario], *next);
           next = out.insert(next + 1, others.begin(), others.end()) - 1;
@@ -344,7 +389,11 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
       }
     }
   } catch (const Interrupted&) {
-    outcome.interrupted = true;
+    outcome.interrupted |= !RunDeadline::has_passed();
+    for (SavedFailure& saved : out) {
+      const bool was_due = options.shrink && !saved.shrunk && can_shrink(saved);
+      saved.shrinking_cut_short |= was_due && !outcome.interrupted;
+    }
   }
   for (ScenarioOutcome& each : outcome.scenarios) each.failures.clear();
   for (const SavedFailure& saved : out)

@@ -4,9 +4,12 @@
 #include <dirent.h>
 #include <ordain/fuzz.h>
 
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <vector>
+
+#include "sim/explore/campaign/time_limit.h"
 
 namespace ordain::api {
 
@@ -32,7 +35,12 @@ class ReproFolder {
 // command, and each verification of a program, in the outcome.
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
-                                        const ReproOptions& options, const Control& control);
+                                        const ReproOptions& options, const Control& control,
+                                        const TimeLimit& time = {});
+
+// Returns the limit for the work that follows a campaign's runs. An explicit budget for shrinking
+// replaces it.
+TimeLimit limit_after_runs(Duration time, const ReproOptions& options, int64_t spent_ms);
 
 // Does only the first step of save_failures(), which may follow and then uses the same files.
 std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,
@@ -49,12 +57,13 @@ class EarlyRepros {
   void save(const std::vector<CampaignScenario>& scenarios, size_t scenario,
             const DistinctFailure& failure);
   // Removes the new files whose runs the outcome does not cite, as they depend on workers' speed.
+  // A file stays if another command has saved the same run since.
   void remove_uncited(const CampaignOutcome& outcome) const;
 
  private:
   const Registry& registry_;
   ReproOptions options_;
-  std::vector<SavedFailure> created_;
+  std::vector<std::pair<SavedFailure, std::filesystem::file_time_type>> created_;
 };
 
 // Throws InputError for an unknown strategy, or for seeds beyond 64 bits.

@@ -93,7 +93,14 @@ SeedsOutcome run_planned_seeds(const Registry& registry, const Scenario& scenari
   SeedsOutcome out;
   out.seeds = {seeds.first, seeds.first};
   Tally tally(scenario, Tally::Kind::seeds);
-  RunSeries series{.count = count_runs(seeds), .stop = control.stop, .place = plan.place};
+  RunSeries series{.count = count_runs(seeds), .place = plan.place};
+  series.is_closing = [&] { return plan.time.has_ended(TimeLimit::Work::new_runs); };
+  series.stop = [&] {
+    return control.stopped() || plan.time.has_ended(TimeLimit::Work::begun_runs);
+  };
+  series.on_abandoned = [&](uint64_t i) {
+    if (plan.on_abandoned && !control.stopped()) plan.on_abandoned(seeds.first + i);
+  };
   RunResult latest;
   series.make = [&](uint64_t i) {
     const PreparedRun prepared = prepare(registry, scenario, seeds.first + i);
@@ -119,9 +126,7 @@ SeedsOutcome run_planned_seeds(const Registry& registry, const Scenario& scenari
     control.report({"runs", ++out.runs, seeds.last == UINT64_MAX ? 0 : series.count,
                     std::to_string(out.unexpected) + " failed"});
   };
-  series.is_done = [&] {
-    return (options.until_failure && has_found) || (plan.is_out_of_time && plan.is_out_of_time());
-  };
+  series.is_done = [&] { return options.until_failure && has_found; };
   try {
     repeat(series, tally);
   } catch (const Interrupted&) {  // the unfinished run does not count

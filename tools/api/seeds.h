@@ -5,14 +5,16 @@
 
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/series.h"
+#include "sim/explore/campaign/time_limit.h"
 
 namespace ordain::api {
 
 struct SeedPlan {
   // In workers, a failure's result has only its seed, verdict, digest and violations.
   RunPlace place{};
-  std::function<bool()> is_out_of_time{};                    // asked after each run
+  TimeLimit time{};                                          // requires workers
   std::function<JudgedRun(const PreparedRun&)> execution{};  // by default, without an observer
+  std::function<void(uint64_t seed)> on_abandoned{};         // at the time limit
 };
 
 SeedsOutcome run_planned_seeds(const Registry& registry, const Scenario& scenario, Seeds seeds,

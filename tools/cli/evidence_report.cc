@@ -104,6 +104,17 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
   return out + coverage_lines(evidence, missed, palette);
 }
 
+std::string unfinished_row(const std::vector<std::string>& seeds, const Palette& palette) {
+  if (seeds.empty()) return "";
+  return labelled(palette, "unfinished",
+                  "--time ended " + count(seeds.size(), "run") + " without a verdict: " +
+                      (seeds.size() == 1 ? "seed " : "seeds ") + join(seeds, ", "));
+}
+
+void write_unfinished(JsonWriter& out, const std::vector<std::string>& seeds) {
+  if (!seeds.empty()) out.field("unfinished_seeds", seeds);
+}
+
 void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   if (evidence.cluster_sizes.size() > 1) {
     out.key("cluster_sizes");

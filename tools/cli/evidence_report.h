@@ -10,6 +10,10 @@ namespace ordain::cli {
 std::string evidence_text(const Evidence& evidence, uint64_t runs,
                           const std::map<std::string, uint64_t>& probes, const Palette& palette);
 
+// These two name the runs that --time abandoned, if there are any.
+std::string unfinished_row(const std::vector<std::string>& seeds, const Palette& palette);
+void write_unfinished(JsonWriter& out, const std::vector<std::string>& seeds);
+
 // Writes the members "operations" and "liveness".
 void write_evidence_members(JsonWriter& out, const Evidence& evidence);
 void write_probes(JsonWriter& out, const std::map<std::string, uint64_t>& probes,

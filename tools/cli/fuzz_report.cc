@@ -123,6 +123,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
              (outcome.span > outcome.runs ? " with gaps" : "");
   }
   std::string out = labelled(palette, "scenario", about) + old_rules_row(scenario, palette);
+  out += unfinished_row(outcome.unfinished_seeds, palette);
   if (report.scenarios.size() > 1) {
     out += labelled(palette, "result", conclude(outcome).summary);
   }
@@ -212,6 +213,7 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
   out.field("failures", static_cast<uint64_t>(outcome.failures.size()));
   out.field("as_expected", outcome.as_expected);
   if (outcome.span > outcome.runs) out.field("skipped_seeds", outcome.span - outcome.runs);
+  write_unfinished(out, outcome.unfinished_seeds);
   if (!scenario.scenario.reach.empty()) {
     out.field("unreached", outcome.unreached);
     out.field("reach_missed", outcome.reach_missed);
@@ -274,7 +276,8 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
   if (!several && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && report.conclusion.status() == api::Status::failed &&
       report.outcome.resumed_runs == 0 && report.outcome.scenarios[0].nondeterministic.empty()) {
-    return out + old_rules_row(report.scenarios[0].scenario, palette);
+    return out + old_rules_row(report.scenarios[0].scenario, palette) +
+           unfinished_row(report.outcome.scenarios[0].unfinished_seeds, palette);
   }
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     out += "\n" + scenario_text(report, i, palette);
@@ -301,6 +304,7 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
            " in " + count(failure.count, "run") + (failure.expected ? ", as expected" : "") + ": " +
            (saved.repro.empty() ? saved.trouble : failure.again) + "\n";
+    if (is_unfinished(failure.first)) out += "  " + failure.violation.reason + "\n";
     if (saved.steps.needs) out += "  needs " + saved.steps.needs->text() + "\n";
     if (!failure.expected && !failure.seed_command.empty())
       out += "  " + seed_line(failure, palette);
@@ -315,6 +319,7 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     for (const auto& [seed, what] : outcome.nondeterministic) {
       out += scenario.name + ": nondeterminism, seed " + std::to_string(seed) + "\n";
     }
+    out += unfinished_row(outcome.unfinished_seeds, palette);
   }
   return out;
 }

@@ -69,7 +69,7 @@ void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
 }
 
 std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcome,
-                       int64_t wall_ms) {
+                       const std::vector<std::string>& unfinished, int64_t wall_ms) {
   return json_line([&](JsonWriter& out) {
     out.field("scenario", scenario.name);
     out.field("protocol", scenario.protocol);
@@ -79,6 +79,7 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
     out.field("last_seed", std::to_string(outcome.seeds.last));
     out.field("expected", outcome.runs - outcome.unexpected);
     write_failed_seeds(out, outcome);
+    write_unfinished(out, unfinished);
     out.field("events", outcome.events);
     outcome.conclusion.write_members(out);
     write_evidence_members(out, outcome.conclusion.evidence);
@@ -110,14 +111,17 @@ int run_many(const ManyRuns& many) {
     write_to(many.output.people(),
              wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
-  api::SeedPlan plan{in_jobs(many.jobs)};
-  if (many.time.ns > 0)
-    plan.is_out_of_time = [&] { return many.time <= milliseconds(stopwatch.ms()); };
+  const TimeLimit time(many.time);
+  api::SeedPlan plan{in_jobs(many.jobs, time), time};
+  std::vector<std::string> unfinished;
+  plan.on_abandoned = [&](uint64_t seed) { unfinished.push_back(std::to_string(seed)); };
   const api::SeedsOutcome outcome = api::run_planned_seeds(bound_registry(), many.scenario,
                                                            {many.first, many.last}, options, plan);
   display.finish();
-  write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
-                                      : seeds_text(many, outcome, stopwatch.ms()));
+  write_to(stdout, many.output.json()
+                       ? seeds_json(many.scenario, outcome, unfinished, stopwatch.ms())
+                       : seeds_text(many, outcome, stopwatch.ms()) +
+                             unfinished_row(unfinished, many.output.palette()));
   warn(many.scenario, outcome.warnings);
   if (many.files != nullptr && many.files->wants_junit()) {
     many.files->write_junit({junit_suite(many.scenario, outcome.conclusion, outcome.runs,

@@ -13,6 +13,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/api/requests.h"
 #include "tools/cli/campaign_end.h"
+#include "tools/cli/evidence_report.h"
 #include "tools/cli/fuzz_notices.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/ignored_options.h"
@@ -130,15 +131,18 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
                        const std::vector<std::string>& variables, bool json) {
   const bool empty = is_empty_shard(options, outcome.scenarios.size(), outcome.block_size);
   uint64_t runs = 0, failures = 0;
+  std::vector<std::string> unfinished;
   for (const ScenarioOutcome& each : outcome.scenarios) {
     runs += each.runs;
     failures += each.failures.size();
+    unfinished.insert(unfinished.end(), each.unfinished_seeds.begin(), each.unfinished_seeds.end());
   }
   const Shard& shard = options.shard;
   if (!json) {
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
            "\n  report for `merge`: " + options.report + "\n" +
+           (unfinished.empty() ? "" : "  unfinished seeds: " + join(unfinished, ", ") + "\n") +
            (outcome.resumed_runs == 0 ? ""
                                       : "  " + std::to_string(outcome.resumed_runs) +
                                             " of these runs came from that file\n") +
@@ -151,6 +155,7 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
     out.field("of", uint64_t{shard.of});
     out.field("runs", runs);
     out.field("failures", failures);
+    write_unfinished(out, unfinished);
     out.field("report", options.report);
     out.field("interrupted", outcome.interrupted);
     out.field("wall_ms", outcome.wall_ms);
@@ -238,7 +243,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
                    "report, and `merge` gives the result")
       ->option_text("FILE");
   verb->add_option("--run-time", options->run_time,
-                   "CPU time after which a run counts as hung; default: 60s (10m for programs)")
+                   "CPU time after which a run is abandoned; default: 60s (10m for programs)")
       ->option_text("TIME");
   verb->add_option("--run-memory", options->memory_mb,
                    "memory limit for a run; default: 2048, or less in a smaller cgroup")

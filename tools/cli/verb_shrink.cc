@@ -25,6 +25,7 @@
 #include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
+#include "tools/process/run_deadline.h"
 
 namespace ordain::cli {
 namespace {
@@ -33,7 +34,8 @@ constexpr const char* kShrinkExamples =
     R"(The result depends on neither --jobs nor the machine, unless --time is given.
 
 Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input,
-3 nondeterministic, 130 interrupted (the smallest run so far is saved).)";
+3 nondeterministic, 4 no result within --time, 130 interrupted (the smallest run
+so far is saved).)";
 
 struct ShrinkVerb {
   ScenarioOptions scenario;
@@ -53,7 +55,8 @@ struct ShrinkVerb {
 
  private:
   Scenario load() const;
-  ShrinkOutcome work(const Scenario& failing) const;
+  std::optional<ShrinkOutcome> work(const Scenario& failing) const;  // nothing: out of time
+  int tell_out_of_time(const Scenario& failing) const;
   std::string file_for(const Scenario& failing) const;
   void tell(const ShrinkOutcome& outcome, const std::string& path) const;
   void tell_json(const ShrinkOutcome& outcome, const Scenario& failing, const std::string& path,
@@ -71,12 +74,32 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
   return file.empty() ? safe_file_name(failing.name) + ".shrunk.json" : file;
 }
 
-ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
+std::optional<ShrinkOutcome> ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
   const Duration limit = time ? read_duration("--time", *time) : kNoShrinkTimeLimit;
-  return api::shrink(bound_registry(), failing,
-                     {replays.value_or(ShrinkOptions{}.max_replays), limit, jobs, file_for(failing),
-                      display.control(), steps, replays.has_value()});
+  // The search may add a quarter of its time for its last steps.
+  const TimeLimit whole(time ? std::min(limit, kNoShrinkTimeLimit) * 5 / 4 : Duration{});
+  const RunDeadline deadline(whole.left_for(TimeLimit::Work::any));
+  try {
+    return api::shrink(bound_registry(), failing,
+                       {replays.value_or(ShrinkOptions{}.max_replays), limit, jobs,
+                        file_for(failing), display.control(), steps, replays.has_value()});
+  } catch (const Interrupted&) {
+    if (interrupted()) throw;
+    return std::nullopt;
+  }
+}
+
+int ShrinkVerb::tell_out_of_time(const Scenario& failing) const {
+  Conclusion ended;
+  ended.add(VerdictReason{VerdictRule::limits,
+                          "--time ended before a smaller run was found, so nothing is saved"});
+  const auto members = [&](JsonWriter& out) {
+    out.field("scenario", failing.name);
+    ended.write_members(out);
+  };
+  write_to(stdout, output.json() ? json_line(members) : result_line(ended, output.palette()));
+  return static_cast<int>(ended.status());
 }
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
@@ -162,7 +185,9 @@ int ShrinkVerb::execute() const {
   std::optional<OutputFile> page_file;
   if (!page.empty()) page_file.emplace("--report", page);
   catch_interrupts();
-  const ShrinkOutcome outcome = work(failing);
+  const std::optional<ShrinkOutcome> in_time = work(failing);
+  if (!in_time) return tell_out_of_time(failing);
+  const ShrinkOutcome& outcome = *in_time;
   if (page_file && outcome.recurs && !interrupted()) {
     write_failure_page(*page_file,
                        read_scenario(outcome.scenario, failing.source, bound_registry()),

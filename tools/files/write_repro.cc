@@ -14,12 +14,15 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
 #include "tools/files/file_kinds.h"
+#include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
+#include "tools/files/path_claims.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
+#include "tools/process/run_deadline.h"
 
 namespace ordain {
 namespace {
@@ -48,8 +51,9 @@ std::string read_back(OutputFile& file, const std::string& text) {
 std::string replayed(const Scenario& saved, const Registry& registry) {
   const Repro repro = read_repro(saved);
   if (is_lost(repro)) {
-    const auto again = replay_lost(saved, registry, repro, interrupted);
-    const bool same = interrupted() || (again && again->property == repro.property);
+    const auto stop = [] { return interrupted() || RunDeadline::has_passed(); };
+    const auto again = replay_lost(saved, registry, repro, stop);
+    const bool same = stop() || (again && again->property == repro.property);
     return same ? "" : "the run does not hang or crash when it is replayed";
   }
   if (repro.engine != kEngineVersion) {  // from the resume file or shard of an older engine
@@ -83,6 +87,8 @@ std::set<std::string> program_hashes_in(const Value& repro) {
 }
 
 void close_repro(OutputFile& file, const Value& tree, const std::string& source) {
+  if (file.flush().empty()) return file.close();  // a pipe or a device
+  const FolderLock lock(resolved_path(file.path()).parent_path());
   std::error_code none;
   if (!fs::equivalent(file.path(), source, none)) back_up_other_repro(file.path(), tree);
   file.close();

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "sim/base/strings.h"
+#include "tools/process/run_deadline.h"
 
 namespace ordain {
 namespace {
@@ -82,7 +83,7 @@ void heartbeat() {
   if (pressed == 0 && now < next) return;
   next = now + std::chrono::milliseconds(100);
   if (::getpid() != kMainProcess) return;
-  if (interrupted()) throw Interrupted{};
+  if (interrupted() || RunDeadline::has_passed()) throw Interrupted{};
   if (heartbeat_listener) heartbeat_listener();
 }
 

@@ -15,6 +15,7 @@
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/tally.h"
+#include "sim/explore/campaign/time_limit.h"
 #include "sim/explore/campaign/time_shares.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_runs.h"
@@ -56,6 +57,7 @@ struct Track {
   bool has_gap = false;  // the campaign was stopped, and a run before others had no time to end
   std::set<uint64_t> reported;                   // blocks, by their numbers
   std::set<std::pair<Verdict, uint64_t>> found;  // fingerprints, also of runs not yet counted
+  std::map<uint64_t, std::string> abandoned;     // the values of --seed, by run
   // Of the block under way:
   std::unique_ptr<SearchStrategy> strategy;
   KnownStates seen;  // by any run
@@ -132,7 +134,10 @@ class Campaign {
     out.resumed_runs = resumed_runs_;
     out.block_size = block_size_;
     out.strategy = options_.strategy;
-    for (Track& track : tracks_) out.scenarios.push_back(track.tally.finish());
+    for (Track& track : tracks_) {
+      auto& seeds = out.scenarios.emplace_back(track.tally.finish()).unfinished_seeds;
+      for (const auto& [index, seed] : track.abandoned) seeds.push_back(seed);
+    }
     out.wall_ms = elapsed_ms();
     return out;
   }
@@ -141,9 +146,12 @@ class Campaign {
   int64_t elapsed_ms() const {
     return std::chrono::duration_cast<std::chrono::milliseconds>(WallClock::now() - start_).count();
   }
-  bool stopped() const {
-    return !trouble_.empty() || (options_.stop && options_.stop()) ||
-           (options_.time.ns > 0 && elapsed_ms() >= options_.time.ns / 1'000'000);
+  bool is_aborted() const { return !trouble_.empty() || (options_.stop && options_.stop()); }
+  bool stopped() const { return is_aborted() || limit_.has_ended(TimeLimit::Work::new_runs); }
+  std::string seed_of_unfinished(const Track& track, uint64_t index) const {
+    const bool is_plain = options_.strategy == "random" || !track.given.is_as_given;
+    return is_plain ? std::to_string(options_.first_seed + index)
+                    : token_of_run(order(track, index), {});
   }
   bool is_saved() const { return resume_ || report_; }
   const Protocol& protocol(const Track& track) const {
@@ -180,6 +188,7 @@ class Campaign {
   const Registry& registry_;
   const CampaignOptions& options_;
   WallClock::time_point start_;
+  TimeLimit limit_{options_.time};
   BlockSize block_size_ = BlockSize::many_runs;
   int64_t batch_began_ms_ = 0;
   std::vector<Track> tracks_;
@@ -339,10 +348,18 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     // Once stopped, what lies beyond a run that had no time to end counts, but is not remembered:
     // a resumed campaign goes on from there.
     track.has_gap |= i != counted++;
+    track.abandoned.erase(runs[i]);
     note_run(track, made.summary, !track.has_gap);
   };
   series.is_done = [&] { return track.done; };
-  series.stop = [&] { return stopped() || elapsed_ms() - batch_began_ms_ >= turn.deadline_ms; };
+  series.is_closing = [&] { return limit_.has_ended(TimeLimit::Work::new_runs); };
+  series.stop = [&] {
+    return is_aborted() || limit_.has_ended(TimeLimit::Work::begun_runs) ||
+           elapsed_ms() - batch_began_ms_ >= turn.deadline_ms;
+  };
+  series.on_abandoned = [&](uint64_t i) {
+    if (!is_aborted()) track.abandoned[runs[i]] = seed_of_unfinished(track, runs[i]);
+  };
   series.place = workers_for(track, runs);
   repeat(series, track.tally);
   announce(track, track.tally);
@@ -415,26 +432,21 @@ void Campaign::note_run(Track& track, RunSummary& summary, bool record) {
 }
 
 RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& result) const {
-  RunSummary out = lost_run(index, seed_of_run(order(track, index)), result);
-  if (protocol(track).runs_programs) {  // the program's own processes have limits of their own
-    out.verdict = Verdict::undecided;
-    out.violations.clear();
-    if (options_.strategy != "random") out.token = token_of_run(order(track, index), {});
-    out.undecided = "the simulator itself could not finish the run: " + result.answer;
-    if (result.end == WorkResult::End::exhausted) {
-      out.undecided += "; shorten the test, or raise --run-memory";
-    } else if (result.end == WorkResult::End::hung) {
-      out.undecided += "; shorten the test, or raise --run-time";
-    }
-    return out;
+  // A program's own processes have limits of their own.
+  if (protocol(track).runs_programs || result.was_advancing) {
+    RunSummary unfinished = unfinished_run(order(track, index), result);
+    unfinished.token = seed_of_unfinished(track, index);
+    return unfinished;
   }
+  RunSummary out = lost_run(index, seed_of_run(order(track, index)), result);
   out.token = token_of_run(order(track, index), options_.workers);
   out.settings = settings_of_run(order(track, index));
   const auto& known = track.block.outcome().failures;
   const bool first = std::none_of(known.begin(), known.end(), [&](const DistinctFailure& f) {
     return f.violation.property == out.violations.front().property;
   });
-  if (first) recover_choices(order(track, index), options_.workers, out);
+  const auto is_late = [this] { return limit_.has_ended(TimeLimit::Work::shrinking); };
+  if (first) recover_choices(order(track, index), options_.workers, out, is_late);
   return out;
 }
 

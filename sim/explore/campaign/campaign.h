@@ -94,6 +94,8 @@ struct ScenarioOutcome {
   bool reach_missed = false;
   Evidence evidence{};
   std::vector<VerdictReason> objections{};  // to the runs together, beyond their failures
+  // The values of --seed for the runs that the time limit abandoned. They are not among `runs`.
+  std::vector<std::string> unfinished_seeds{};
 };
 
 // A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.

@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include "sim/base/quirks/campaigns.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/prepared_run.h"
@@ -28,7 +30,9 @@ Violation violation_of(const WorkResult& result) {
                                     : result.end == WorkResult::End::exhausted ? kNoExhaustion
                                                                                : kNoCrash;
   Report report;
-  report.violated(property, result.answer, 0, Time{}, kNoNode);
+  const bool is_stuck = property == kNoHang && !result.was_advancing;
+  report.violated(property, result.answer + (is_stuck ? ": a handler did not return" : ""), 0,
+                  Time{}, kNoNode);
   return report.violations().front();
 }
 
@@ -41,9 +45,43 @@ RunSummary lost_run(uint64_t index, uint64_t seed, const WorkResult& result) {
   return out;
 }
 
+RunSummary unfinished_run(const RunOrder& order, const WorkResult& result) {
+  const GuidedRun guided(order);
+  const Scenario& drawn = guided.scenario();
+  RunSummary out;
+  out.learned.index = order.index;
+  out.learned.seed = guided.seed();
+  out.verdict = Verdict::undecided;
+  if (order.registry.find(drawn.protocol)->runs_programs) {
+    out.undecided = "the simulator itself could not finish the run: " + result.answer;
+    if (result.end == WorkResult::End::exhausted) {
+      out.undecided += "; shorten the test, or raise --run-memory";
+    } else if (result.end == WorkResult::End::hung) {
+      out.undecided += "; shorten the test, or raise --run-time";
+    }
+    return out;
+  }
+  out.undecided_signature = "slow run";
+  out.swarm = drawn.drawn;
+  out.undecided = "the run kept advancing, but " + result.answer + "; " + result.progress +
+                  ". Its /duration is " + format_duration(drawn.duration);
+  if (drawn.duration > order.scenario.duration) {
+    out.undecided += ", which the swarm raised from " + format_duration(order.scenario.duration);
+    if (!drawn.long_settings.empty())
+      out.undecided += "; the longest setting is " + drawn.long_settings.back().text();
+  }
+  out.undecided += ". Shorten the run, or raise --run-time";
+  return out;
+}
+
 namespace {
 
 constexpr uint64_t kAnswerNote = 0, kSettingsNote = 1;
+
+bool is_lost_again(const std::vector<WorkResult>& results, const Scenario& scenario) {
+  if (results.empty() || results.front().end == WorkResult::End::answered) return false;
+  return !results.front().was_advancing || scenario.rules().has(quirk::slow_runs_hang);
+}
 
 std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits limits,
                                            const std::function<bool()>& stop, RunSummary& choices) {
@@ -99,15 +137,16 @@ Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
   return out.answered;
 }
 
-void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost) {
-  run_noting_answers(order, limits, {}, lost);
+void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost,
+                     const std::function<bool()>& stop) {
+  run_noting_answers(order, limits, stop, lost);
 }
 
 std::optional<RunSummary> rerun_lost(const RunOrder& order, const WorkerLimits& limits,
                                      const std::function<bool()>& stop) {
   RunSummary choices;
   const std::vector<WorkResult> results = run_noting_answers(order, limits, stop, choices);
-  if (results.empty() || results.front().end == WorkResult::End::answered) return std::nullopt;
+  if (!is_lost_again(results, order.scenario)) return std::nullopt;
   RunSummary out = lost_run(order.index, seed_of_run(order), results.front());
   out.settings = std::move(choices.settings);
   out.answered = std::move(choices.answered);
@@ -124,7 +163,7 @@ std::optional<Violation> replay_lost(const Scenario& scenario, const Registry& r
   };
   tasks.stop = stop;
   const std::vector<WorkResult> results = run_forked(tasks, {1, repro.time, repro.memory});
-  if (results.empty() || results.front().end == WorkResult::End::answered) return std::nullopt;
+  if (!is_lost_again(results, scenario)) return std::nullopt;
   return violation_of(results.front());
 }
 

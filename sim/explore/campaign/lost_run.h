@@ -11,8 +11,8 @@
 namespace ordain {
 
 // What no run may do to the process that runs it.
-inline constexpr std::string_view kNoCrash = "no_crash";  // it ends by a signal or exit
-inline constexpr std::string_view kNoHang = "no_hang";    // it takes longer than its limit
+inline constexpr std::string_view kNoCrash = "no_crash";            // it ends by a signal or exit
+inline constexpr std::string_view kNoHang = "no_hang";              // a handler does not return
 inline constexpr std::string_view kNoExhaustion = "no_exhaustion";  // it takes more memory
 
 // Whether a violation of the property leaves no process, and so neither a digest nor a trace.
@@ -20,18 +20,21 @@ bool is_lost(std::string_view property);
 // A program that crashes violates no_crash too, but its run has events and a digest.
 bool is_lost(const RunSummary& summary);
 bool is_lost(const Repro& repro);
-// Whether the simulator's process was lost in a run of a program. That run is undecided.
+// Whether the run was too slow, or was a program's and lost its process. That run is undecided.
 bool is_unfinished(const RunSummary& summary);
 
 // requires that the work was not answered
 Violation violation_of(const WorkResult& result);
 RunSummary lost_run(uint64_t index, uint64_t seed, const WorkResult& result);
+// Returns the undecided summary of a program's run, or of a protocol's that was advancing.
+RunSummary unfinished_run(const RunOrder& order, const WorkResult& result);
 
 // What its strategy had answered: from the run made once more, in a worker that writes down each
 // answer before it goes on, up to its end.
 Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits);
 // Does the same, and also updates the settings, because a strategy may add faults during a run.
-void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost);
+void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost,
+                     const std::function<bool()>& stop = {});
 // Does the same, and returns a summary with these answers, or nothing if the run ends or is
 // stopped.
 std::optional<RunSummary> rerun_lost(const RunOrder& order, const WorkerLimits& limits,

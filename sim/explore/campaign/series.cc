@@ -18,6 +18,7 @@ void repeat(const RunSeries& series, std::span<Tally> tallies) {
     } else {
       sink(next, series.make(next));
     }
+    if (series.is_closing && series.is_closing()) break;
   }
 }
 

@@ -28,6 +28,9 @@ struct RunSeries {
   std::function<bool()> is_done{};                     // asked after a run is counted
   std::function<bool()> stop{};                        // also polled while workers run
   RunPlace place{};                                    // by default, this process
+  // These two are as in PoolTasks: no run but the first begins, and a stop names the begun ones.
+  std::function<bool()> is_closing{};
+  std::function<void(uint64_t number)> on_abandoned{};
 };
 
 // Adds the runs to the tallies, which take turns. If a run throws, the earlier ones stay counted.

@@ -4,10 +4,10 @@
 #include <poll.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
-#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
@@ -16,11 +16,12 @@
 #include <new>
 #include <set>
 #include <stdexcept>
+#include <utility>
 
 #include "sim/base/text.h"
-#include "sim/check/checker_time.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/wire.h"
+#include "sim/explore/campaign/worker_alarm.h"
 #include "sim/explore/campaign/worker_watch.h"
 #include "sim/platform/platform.h"
 
@@ -42,6 +43,7 @@ bool is_from_outside(int signal) {
 struct Shared {
   std::atomic<uint32_t> next{0};
   std::atomic<uint32_t> at[256];  // by worker: the number it is at
+  std::array<WorkerPulse, 256> pulses;
 };
 static_assert(std::atomic<uint32_t>::is_always_lock_free);
 
@@ -52,20 +54,6 @@ void write_all(int pipe, const std::string& bytes) {
     if (wrote <= 0) _exit(1);  // the campaign is gone
     done += static_cast<size_t>(wrote);
   }
-}
-
-// A number's work may take so much processor time: the signal's default is to end the process.
-void set_alarm(Duration after) {
-  itimerval value{};
-  value.it_value.tv_sec = after.ns / 1'000'000'000;
-  value.it_value.tv_usec = after.ns % 1'000'000'000 / 1000;
-  setitimer(ITIMER_PROF, &value, nullptr);
-}
-
-void suspend_alarm(bool suspends) {
-  static itimerval left{};
-  const itimerval next = suspends ? itimerval{} : left;
-  setitimer(ITIMER_PROF, &next, &left);
 }
 
 class Pool {
@@ -85,7 +73,11 @@ class Pool {
   std::vector<WorkResult> run() {
     const auto jobs = std::min<uint32_t>({limits_.jobs, tasks_.count, 256});
     for (uint32_t i = 0; i < jobs; ++i) start(workers_.emplace_back(), i);
-    while (done_.size() < tasks_.count && !has_last() && !(tasks_.stop && tasks_.stop())) {
+    while (done_.size() < wanted() && !has_last()) {
+      if (tasks_.stop && tasks_.stop()) {
+        report_abandoned();
+        break;
+      }
       listen();
       watch();
       pass_on_results();
@@ -108,11 +100,16 @@ class Pool {
     std::string received;
     WorkerWatch watch;
     std::optional<WorkResult> killed_for;
+    uint64_t steps = 0;
+    std::chrono::steady_clock::time_point advanced{};  // when `steps` last changed
   };
 
   // The worker begins with the number `retry`, if there is one.
   void start(Worker& worker, uint32_t slot, uint32_t retry = kNone);
   [[noreturn]] void serve(const Worker& worker, int pipe) noexcept;  // what escapes is a crash
+  uint32_t wanted() const;  // how many numbers are to be done
+  uint32_t take_number();   // in a worker; returns kNone if there is no more work
+  void report_abandoned() const;
   bool has_last();
   void pass_on_results();
   void listen();
@@ -133,6 +130,25 @@ class Pool {
   std::map<uint32_t, int> kills_;  // by number
   uint32_t asked_ = 0;             // how many results are known not to be the last
 };
+
+uint32_t Pool::wanted() const {
+  if (!tasks_.is_closing || !tasks_.is_closing()) return tasks_.count;
+  return std::min(std::max<uint32_t>(shared_->next, 1), tasks_.count);
+}
+
+uint32_t Pool::take_number() {
+  for (uint32_t number = shared_->next; number < wanted();) {
+    if (shared_->next.compare_exchange_weak(number, number + 1)) return number;
+  }
+  return kNone;
+}
+
+void Pool::report_abandoned() const {
+  const uint32_t begun = shared_->next;
+  for (uint32_t number = 0; tasks_.on_abandoned && number < begun; ++number) {
+    if (!done_.contains(number)) tasks_.on_abandoned(number);
+  }
+}
 
 bool Pool::has_last() {
   for (; tasks_.is_last && done_.contains(asked_); ++asked_) {
@@ -155,6 +171,8 @@ void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   worker.slot = slot;
   worker.complaints = platform::make_anonymous_file();
   shared_->at[slot] = retry;
+  shared_->pulses[slot].left_at_limit = false;
+  worker.steps = shared_->pulses[slot].steps;
   worker.pid = fork();
   if (worker.pid < 0) throw std::runtime_error("cannot start a worker process");
   if (worker.pid == 0) {
@@ -170,8 +188,6 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   std::signal(SIGINT, SIG_IGN);  // these are for the campaign, which ends its workers itself
   std::signal(SIGTERM, SIG_IGN);
   std::signal(SIGPIPE, SIG_IGN);
-  std::signal(SIGPROF, SIG_DFL);
-  check::CheckerTime::on_change = suspend_alarm;
   platform::exit_with_parent();  // nobody else would end one that sleeps
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
@@ -179,10 +195,10 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   dup2(worker.complaints, STDERR_FILENO);
   for (;;) {
     uint32_t number = shared_->at[worker.slot];
-    if (number == kNone) number = shared_->next.fetch_add(1);
-    if (number >= tasks_.count) _exit(0);
+    if (number == kNone) number = take_number();
+    if (number == kNone) _exit(0);
     shared_->at[worker.slot] = number;
-    set_alarm(limits_.time);
+    start_worker_alarm(limits_.time, shared_->pulses[worker.slot]);
     WireWriter message;
     try {
       const std::string answer = tasks_.work(number);
@@ -192,7 +208,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
       message.number(kAbortedMark);
       message.text(error.what());
     }
-    set_alarm({});
+    stop_worker_alarm();
     write_all(pipe, message.take());
     shared_->at[worker.slot] = kNone;
   }
@@ -242,6 +258,9 @@ void Pool::watch() {
   for (Worker& worker : workers_) {
     any |= worker.pid > 0;
     if (worker.pid <= 0 || worker.killed_for) continue;
+    const uint64_t steps = shared_->pulses[worker.slot].steps;
+    if (std::exchange(worker.steps, steps) != steps)
+      worker.advanced = std::chrono::steady_clock::now();
     worker.killed_for = worker.watch.look(worker.pid, shared_->at[worker.slot], limits_);
     if (worker.killed_for) kill(worker.pid, SIGKILL);
   }
@@ -250,7 +269,7 @@ void Pool::watch() {
 
 // A worker that was ended from outside just after it took a number, and before it said so.
 void Pool::miss_nobody() {
-  for (uint32_t number = 0; number < tasks_.count; ++number) {
+  for (uint32_t number = 0; number < wanted(); ++number) {
     if (done_.count(number) == 0) return start(workers_.front(), 0, number);
   }
 }
@@ -282,8 +301,14 @@ void Pool::bury(Worker& worker) {
   const bool retry = killed && ++kills_[number] < kMostKills;
   if (unfinished && !retry) {
     WorkResult& result = done_[number];
-    if (worker.killed_for) {
-      result = *worker.killed_for;
+    const WorkerPulse& pulse = shared_->pulses[worker.slot];
+    const auto idle = std::chrono::steady_clock::now() - worker.advanced;
+    if (pulse.left_at_limit) {
+      result = slow_work(limits_.time, pulse);
+    } else if (worker.killed_for) {
+      const bool sleeps_in_many_steps = worker.killed_for->end == WorkResult::End::hung &&
+                                        idle / 5 < std::chrono::nanoseconds(limits_.time.ns);
+      result = sleeps_in_many_steps ? slow_work(limits_.time * 10, pulse) : *worker.killed_for;
     } else if (killed) {
       result = {WorkResult::End::exhausted,
                 "killed from outside in each of " + std::to_string(kMostKills) +
@@ -291,7 +316,7 @@ void Pool::bury(Worker& worker) {
     } else if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) {
       result = out_of_memory(limits_);
     } else if (signal == SIGPROF) {
-      result = {WorkResult::End::hung, "did not finish within " + format_duration(limits_.time)};
+      result = stuck_work(limits_.time);
     } else {
       const std::string how = signal != 0 ? std::string("signal ") + strsignal(signal)
                                           : "exit " + std::to_string(WEXITSTATUS(status));
@@ -301,7 +326,7 @@ void Pool::bury(Worker& worker) {
   close(worker.answers);
   close(worker.complaints);
   if (retry) return start(worker, worker.slot, number);
-  if (shared_->next < tasks_.count && done_.size() < tasks_.count) start(worker, worker.slot);
+  if (shared_->next < wanted()) start(worker, worker.slot);
 }
 
 void Pool::end(Worker& worker) {

@@ -28,6 +28,8 @@ struct WorkResult {
   End end = End::answered;
   std::string answer;  // or how the worker died, in words
   uint32_t number = 0;
+  bool was_advancing = false;  // if `hung`: its run was slow, but its handlers kept returning
+  std::string progress{};      // of such a run, in words
 };
 
 struct PoolTasks {
@@ -39,6 +41,10 @@ struct PoolTasks {
   std::function<bool(const WorkResult&)> is_last{};
   // Receives each result as soon as it arrives, in any order.
   std::function<void(const WorkResult&)> on_result{};
+  // Once this is true, no number but 0 is begun. Workers ask it too, so it may only read a clock.
+  std::function<bool()> is_closing{};
+  // Receives each number that was in progress when `stop` ended the work.
+  std::function<void(uint32_t number)> on_abandoned{};
 };
 
 // The results in the order of their numbers: all of them, or those that there were when it was

@@ -36,6 +36,10 @@ class WorkerBatch {
         std::min(series_.count - first_, kRunsPerWorker * options_.limits.jobs));
     out.work = [this](uint32_t i) { return options_.lost ? answer(i) : answer_or_nothing(i); };
     out.stop = series_.stop;
+    out.is_closing = series_.is_closing;
+    if (series_.on_abandoned) {
+      out.on_abandoned = [this](uint32_t i) { series_.on_abandoned(first_ + i); };
+    }
     if (options_.progress) {
       out.progress = [this](uint32_t done) { options_.progress(done - counted_); };
     }
@@ -107,9 +111,11 @@ RunPlace in_workers(WorkerRuns options) {
   };
 }
 
-RunPlace in_jobs(unsigned jobs) {
-  if (jobs <= 1) return {};
-  return in_workers({.limits = {jobs, seconds(86'400), UINT64_MAX}, .ends_at_lost_run = true});
+RunPlace in_jobs(unsigned jobs, const TimeLimit& time) {
+  if (jobs <= 1 && !time.is_set()) return {};
+  return in_workers({.limits = {jobs, seconds(86'400), UINT64_MAX},
+                     .ends_at_lost_run = true,
+                     .allows_gaps = [time] { return time.has_ended(TimeLimit::Work::new_runs); }});
 }
 
 }  // namespace ordain

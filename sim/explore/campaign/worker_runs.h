@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/explore/campaign/series.h"
+#include "sim/explore/campaign/time_limit.h"
 #include "sim/explore/campaign/worker_pool.h"
 
 namespace ordain {
@@ -20,7 +21,8 @@ struct WorkerRuns {
 };
 
 RunPlace in_workers(WorkerRuns options);
-// Returns a place without limits of time or memory, which is this process for a single job.
-RunPlace in_jobs(unsigned jobs);
+// Returns a place without limits for a run. That is this process for a single job, unless the
+// series has a time limit: only a worker can be stopped inside a handler.
+RunPlace in_jobs(unsigned jobs, const TimeLimit& time = {});
 
 }  // namespace ordain

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #ifdef __STDCPP_THREADS__
-#include <thread>
+#include <future>
 #endif
 
 #include "sim/base/text.h"
@@ -97,10 +97,11 @@ std::vector<Trial> Search::try_all(const std::vector<const Value*>& candidates) 
       allows_longer_ ? ~uint64_t{0} : std::max(original_.events * kMostGrowth, kLeastEvents);
   const auto work = [&](size_t i) { out[i] = judge_.try_out(*candidates[i], most); };
 #ifdef __STDCPP_THREADS__
-  std::vector<std::thread> others;
-  for (size_t i = 1; i < candidates.size(); ++i) others.emplace_back(work, i);
+  std::vector<std::future<void>> others;  // a run may throw Interrupted
+  for (size_t i = 1; i < candidates.size(); ++i)
+    others.push_back(std::async(std::launch::async, work, i));
   if (!candidates.empty()) work(0);
-  for (std::thread& other : others) other.join();
+  for (std::future<void>& other : others) other.get();
 #else  // in a page: one after the other, with the same outcome
   for (size_t i = 0; i < candidates.size(); ++i) work(i);
 #endif

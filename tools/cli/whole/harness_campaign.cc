@@ -15,6 +15,7 @@
 #include "tools/cli/whole/harness_report.h"
 #include "tools/cli/whole/harness_software.h"
 #include "tools/cli/whole/setup_report.h"
+#include "tools/process/run_deadline.h"
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/store_files.h"
 
@@ -73,6 +74,24 @@ SeedReport TestCommand::describe_seed(const api::FuzzOutcome& campaign) {
   return report_seed(test, again);
 }
 
+std::optional<SeedReport> TestCommand::describe_in_time(api::FuzzOutcome& campaign,
+                                                        int64_t spent_ms) {
+  const ScenarioOutcome& tally = campaign.campaign.scenarios.front();
+  if (tally.runs == 0) return std::nullopt;
+  TimeLimit limit(time_, milliseconds(spent_ms));
+  if (tally.span == tally.runs || !campaign.failures.empty()) {  // the run is known to end
+    limit = options_.files.any() ? TimeLimit() : api::limit_after_runs(time_, repros_, spent_ms);
+  }
+  const RunDeadline deadline(limit.left_for(TimeLimit::Work::any));
+  try {
+    if (!RunDeadline::has_passed()) return describe_seed(campaign);
+  } catch (const Interrupted&) {
+    campaign.campaign.interrupted = interrupted();
+  }
+  if (interrupted()) return std::nullopt;
+  return SeedReport{.warnings = {"--time ended before a run's logs and history were stored"}};
+}
+
 SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::string& again) const {
   const RunResult& result = test.run.result;
   std::string text = stack_paragraphs(test, results_->path(), palette_);
@@ -127,7 +146,7 @@ RunWatch TestCommand::watch_first_run(FirstRun& first) {
 api::FuzzOutcome TestCommand::search(FirstRun& first) {
   constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
-  if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
+  how.time = time_;
   how.repros.on_found = [&](const api::SavedFailure& saved) {
     results_->keep();
     if (!output_.quiet && !until_failure_) display_.note(notices_.while_searching(saved));
@@ -155,6 +174,7 @@ api::FuzzOutcome TestCommand::search(FirstRun& first) {
 
 int TestCommand::many_runs() {
   FirstRun first(results_->path());
+  const Stopwatch since_first_run;
   api::FuzzOutcome outcome = search(first);
   api::set_seed_commands(outcome, typed_);
   display_.finish();
@@ -164,11 +184,7 @@ int TestCommand::many_runs() {
   if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.report;
   if (shown) results_->take_files_of(first.folder);
   first.clear();
-  try {
-    if (!shown && !interrupted()) shown = describe_seed(outcome);
-  } catch (const Interrupted&) {
-    outcome.campaign.interrupted = true;
-  }
+  if (!shown && !interrupted()) shown = describe_in_time(outcome, since_first_run.ms());
   const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
   const SeedReport seed = shown.value_or(SeedReport{});
   for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);

@@ -15,6 +15,7 @@
 #include "tools/cli/whole/harness_execution.h"
 #include "tools/cli/whole/harness_software.h"
 #include "tools/files/warnings.h"
+#include "tools/process/run_deadline.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/nemesis.h"
 #include "tools/programs/store_files.h"
@@ -119,6 +120,19 @@ void TestCommand::settle_scenario() {
   scenario_file_->close();
 }
 
+// If the start-up alone takes longer than a run may, the campaign gets no time and checks nothing.
+void TestCommand::settle_in_time() {
+  const RunDeadline deadline(TimeLimit(time_).left_for(TimeLimit::Work::any));
+  try {
+    settle_scenario();
+  } catch (const Interrupted&) {
+    if (interrupted() || !RunDeadline::has_passed()) throw;
+    display_.finish();
+    write_lines(stderr, "warning", "--time ended before the nodes had started");
+    time_ = Duration{1};
+  }
+}
+
 bool TestCommand::is_logged(EventKind kind) const {
   return (kind == EventKind::log && options_.log_stderr) ||
          (kind == EventKind::send && options_.log_net_send) ||
@@ -187,7 +201,7 @@ void TestCommand::finish(const std::string& json, const std::string& text) {
 int TestCommand::execute() {
   set_deadline("");
   try {
-    settle_scenario();
+    settle_in_time();
     return options_.is_campaign() ? many_runs() : one_run();
   } catch (const Interrupted&) {
     display_.finish();

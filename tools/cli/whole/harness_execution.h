@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "tools/cli/fuzz_notices.h"
+#include "tools/cli/options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/story.h"
@@ -36,6 +37,7 @@ class TestCommand {
   // harness_campaign.cc
   int many_runs();
   api::FuzzOutcome search(FirstRun& first);
+  std::optional<SeedReport> describe_in_time(api::FuzzOutcome& campaign, int64_t spent_ms);
   SeedReport describe_seed(const api::FuzzOutcome& campaign);
   SeedReport report_seed(const programs::TestRun& test, const std::string& again) const;
   RunWatch watch_first_run(FirstRun& first);
@@ -44,6 +46,7 @@ class TestCommand {
   // harness_command.cc
   report::TestScope scope_of(const Evidence& evidence) const;
   void settle_scenario();
+  void settle_in_time();
   void isolate_failed_start();
   std::vector<std::string> warnings_of(const programs::TestRun& test) const;
   api::TestRuns test_runs();
@@ -64,6 +67,7 @@ class TestCommand {
   const std::string typed_;  // the command, without its seed
   const programs::TestPlan plan_;
   bool until_failure_ = options_.until_failure;
+  Duration time_ = options_.time.empty() ? Duration{} : read_duration("--time", options_.time);
   Scenario scenario_;
   RunOutputs files_;
   SummaryFiles junit_;

@@ -1,0 +1,28 @@
+// Limits a worker's CPU time for one number, and tells a slow run from a handler that hangs.
+//
+// At the limit, the worker exits before its next step. If that step does not begin within a quarter
+// of the limit, the handler counts as hung, and SIGPROF ends the worker.
+#pragma once
+
+#include <atomic>
+
+#include "sim/base/step_hook.h"
+#include "sim/explore/campaign/worker_pool.h"
+
+namespace ordain {
+
+// A worker writes this to shared memory. Only `steps` may be read while it lives.
+struct alignas(64) WorkerPulse {
+  std::atomic<uint64_t> steps{0};
+  RunPosition position{};
+  bool left_at_limit = false;
+};
+
+// These two are called in a worker. The second does not return if the limit has passed.
+void start_worker_alarm(Duration limit, WorkerPulse& pulse);
+void stop_worker_alarm();
+
+WorkResult slow_work(Duration limit, const WorkerPulse& pulse);
+WorkResult stuck_work(Duration limit);
+
+}  // namespace ordain
