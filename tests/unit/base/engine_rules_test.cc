@@ -14,13 +14,14 @@ TEST(EngineRules, EachReleasedEngineHasItsRules) {
                                      {"0.7", "0.4"},
                                      {"0.8", "0.8"},
                                      {"0.10", "0.10"},
-                                     {"0.11", "0.11"}}) {
+                                     {"0.11", "0.11"},
+                                     {"0.12", "0.12"}}) {
     const EngineRules rules = EngineRules::of_engine(engine);
     EXPECT_EQ(rules.name(), name);
     EXPECT_EQ(rules.has(quirk::faults_end_together), rules.name() == "0.3");
     EXPECT_EQ(rules.has(quirk::no_grace_period), rules.name() == "0.3" || rules.name() == "0.4");
-    EXPECT_EQ(rules.has(quirk::snapshot_loops), rules.name() != "0.10" && rules.name() != "0.11");
-    EXPECT_EQ(rules.has(quirk::overrides_limit_sampling), rules.name() != "0.11");
+    EXPECT_EQ(rules.has(quirk::snapshot_loops), is_earlier_engine(engine, "0.10"));
+    EXPECT_EQ(rules.has(quirk::overrides_limit_sampling), is_earlier_engine(engine, "0.11"));
     EXPECT_EQ(EngineRules(rules.stored()).name(), name);
   }
   EXPECT_FALSE(EngineRules::of_engine("").are_old());
