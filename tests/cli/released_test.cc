@@ -104,10 +104,11 @@ TEST(EngineVersions, AreComparedByTheirNumbers) {
 
 TEST(ReleasedRepros, ShowTheirViolation) {
   int repros = 0;
-  for (const auto& entry : fs::recursive_directory_iterator(source_dir() + "/tests/released")) {
+  const fs::path root = source_dir() + "/tests/released";
+  for (const auto& entry : fs::recursive_directory_iterator(root)) {
     if (entry.path().parent_path().filename() != "repros") continue;
     ++repros;
-    const std::string engine = entry.path().parent_path().parent_path().filename();
+    const std::string engine = *entry.path().lexically_relative(root).begin();
     const bool inexact = EngineRules::of_engine(engine).has(quirk::inexact_rules);
     std::vector<std::string> command{"replay", entry.path().string(), "--quiet"};
     if (!inexact) command.emplace_back("--strict");
@@ -115,7 +116,7 @@ TEST(ReleasedRepros, ShowTheirViolation) {
     EXPECT_EQ(replay.status, 0) << entry.path() << replay.out << replay.err;
     EXPECT_EQ(has(replay.out, "the digest was not compared"), inexact) << replay.out;
   }
-  EXPECT_GE(repros, 112);
+  EXPECT_GE(repros, 123);
 }
 
 TEST_F(Released, AResumeFileKeepsItsRunsAndTakesMore) {
