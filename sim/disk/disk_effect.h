@@ -22,7 +22,7 @@ BOOST_DESCRIBE_STRUCT(DiskEffect, (), (name, is_damage))
 
 // Returns whether the entry counts such an effect, and not an injected fault.
 inline bool is_disk_effect(const std::string& name) {
-  return name == kDiskError || name == kStuckWrite;
+  return name == kDiskError || name == kStuckWrite || name.starts_with("damage:");
 }
 
 inline uint64_t count_of_effect(const std::map<std::string, uint64_t>& faults,

@@ -8,6 +8,7 @@
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/check/timed_property.h"
 #include "sim/core/node_error.h"
@@ -447,8 +448,8 @@ RunResult Run::finish() {
   out.events = world_.trace().count();
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
-  out.faults = world_.fault_counts();
   out.damage = world_.damage_counts();
+  out.faults = listed_faults(world_.fault_counts(), out.damage);
   out.power_losses = world_.power_losses();
   out.last_data_loss = world_.last_data_loss();
   out.swarm = swarm_;

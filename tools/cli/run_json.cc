@@ -99,7 +99,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
     for (const auto& [name, contents] : files) sizes[name] = contents.size();
     out.field("outputs", sizes);
   }
-  out.field("faults", listed_faults(result.faults, result.damage));
+  out.field("faults", result.faults);
   out.field("probes",
             listed_probes(result.probes, result.known_failures, result.lacks_model ? 1 : 0));
   if (!result.known_failures.empty()) out.field("known_failures", result.known_failures);

@@ -243,7 +243,7 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
     failure.violation = violation;
     failure.count = 1;
   }
-  const NamedCounts faults = listed_faults(run.result.faults, run.result.damage);
+  const NamedCounts& faults = run.result.faults;
   return result_page(run.scenario.name,
                      body + coverage_cards(run.scenario, outcome, faults, "time", scope));
 }
