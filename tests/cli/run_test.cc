@@ -134,11 +134,11 @@ TEST(Run, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   const Finished run = ordain({"run", kCorrupted, "--format", "json"});
   const ordered_json report = ordered_json::parse(run.out);
   EXPECT_EQ(keys_of(report),
-            (std::vector<std::string>{"scenario",   "protocol",        "seed",   "digest",
-                                      "verdict",    "expected",        "status", "reasons",
-                                      "violations", "virtual_time_ns", "events", "messages",
-                                      "operations", "faults",          "probes", "liveness",
-                                      "swarm",      "verified",        "replay", "wall_ms"}));
+            (std::vector<std::string>{
+                "scenario",   "protocol", "seed",       "digest",          "verdict", "expected",
+                "status",     "reasons",  "violations", "virtual_time_ns", "events",  "messages",
+                "operations", "faults",   "probes",     "liveness",        "swarm",   "verified",
+                "replay",     "wall_ms",  "engine"}));
   EXPECT_EQ(keys_of(report["violations"][0]),
             (std::vector<std::string>{"property", "reason", "event", "virtual_time_ns", "node",
                                       "fingerprint"}));

@@ -1,6 +1,7 @@
 #include "tools/cli/compare_report.h"
 
 #include "sim/base/text.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
@@ -91,7 +92,7 @@ std::string compare_text(const CompareReport& report, const Palette& palette) {
 }
 
 std::string compare_json(const CompareReport& report) {
-  return json_line([&](JsonWriter& out) {
+  return report_line([&](JsonWriter& out) {
     out.field("scenario", report.scenario);
     out.field("first_seed", std::to_string(report.first));
     out.field("last_seed", std::to_string(report.last));

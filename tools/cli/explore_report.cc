@@ -7,6 +7,7 @@
 #include "tools/api/explore_verdict.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
@@ -130,7 +131,7 @@ uint64_t ExploreReport::bytes_per_state() const {
 
 std::string explore_json(const ExploreReport& report, const Names& names) {
   const ExploreResult& result = report.result;
-  return json_line([&](JsonWriter& out) {
+  return report_line([&](JsonWriter& out) {
     out.field("scenario", report.scenario.name);
     out.field("protocol", report.scenario.protocol);
     out.field("states", result.states);

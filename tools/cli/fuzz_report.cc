@@ -12,6 +12,7 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/failure_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
@@ -320,7 +321,7 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
 }
 
 std::string fuzz_json(const FuzzReport& report) {
-  return json_line([&](JsonWriter& out) { write_members(out, report); });
+  return report_line([&](JsonWriter& out) { write_members(out, report); });
 }
 
 void write_members(JsonWriter& out, const FuzzReport& report) {

@@ -5,6 +5,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/api/seeds.h"
 #include "tools/cli/evidence_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
@@ -70,7 +71,7 @@ void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
 
 std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcome,
                        int64_t wall_ms) {
-  return json_line([&](JsonWriter& out) {
+  return report_line([&](JsonWriter& out) {
     out.field("scenario", scenario.name);
     out.field("protocol", scenario.protocol);
     write_old_rules(out, scenario);

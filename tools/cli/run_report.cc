@@ -14,6 +14,7 @@
 #include "tools/cli/failure_report.h"
 #include "tools/cli/fault_words.h"
 #include "tools/cli/job_results.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/result_line.h"
 #include "tools/files/typed_command.h"
@@ -341,7 +342,7 @@ void tell(const RunReport& report, const OutputOptions& output, std::chrono::nan
     return write_to(stdout,
                     output.quiet ? quiet_text(report, palette) : report_text(report, palette));
   }
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
     out.field("wall_ms", std::chrono::duration_cast<std::chrono::milliseconds>(spent).count());
   });

@@ -4,6 +4,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/compare_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
@@ -61,7 +62,7 @@ class SweepPrinter {
   }
 
   std::string json(int64_t wall_ms) const {
-    return json_line([&](JsonWriter& out) {
+    return report_line([&](JsonWriter& out) {
       out.field("scenario", command_.scenario.name);
       out.field("first_seed", std::to_string(command_.seeds.first));
       out.field("last_seed", std::to_string(command_.seeds.last));

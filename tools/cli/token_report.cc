@@ -1,6 +1,7 @@
 #include "tools/cli/token_report.h"
 
 #include "sim/explore/campaign/seed_token.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
@@ -31,7 +32,7 @@ int report_lost_run(const api::RunOutcome& run, const Scenario& repro,
                  "`run` that file in a debugger or with --verbose.");
   }
   if (options.output.json()) {
-    text = json_line([&](JsonWriter& out) { write_members(out, report_of(run, command, "")); });
+    text = report_line([&](JsonWriter& out) { write_members(out, report_of(run, command, "")); });
   }
   write_to(stdout, text);
   RunOutputOptions others = options.files;

@@ -16,6 +16,7 @@
 #include "tools/cli/fuzz_notices.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/ignored_options.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/shared_options.h"
@@ -146,7 +147,7 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
            (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
                   : "");
   }
-  return json_line([&](JsonWriter& out) {
+  return report_line([&](JsonWriter& out) {
     out.field("shard", uint64_t{shard.number});
     out.field("of", uint64_t{shard.of});
     out.field("runs", runs);

@@ -13,6 +13,7 @@
 #include "sim/run/engine_version.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/ignored_options.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
@@ -226,7 +227,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
         (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
     return write_to(stdout, outcome.in_worker ? report.headline : report_text(report, palette));
   }
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
     out.field("recurs", recurs);
     out.field("mode", expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");

@@ -15,6 +15,7 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -126,7 +127,7 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
 
 void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing,
                            const std::string& path, int64_t wall_ms) const {
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     out.field("scenario", failing.name);
     out.field("recurs", outcome.recurs);
     if (outcome.recurs) {

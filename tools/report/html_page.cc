@@ -1,6 +1,7 @@
 #include "tools/report/html_page.h"
 
 #include "sim/base/utf8.h"
+#include "sim/run/engine_version.h"
 
 namespace ordain::report {
 namespace {
@@ -8,7 +9,7 @@ namespace {
 constexpr const char* kHead = R"(<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="icon" href="data:,"><title>)";
+<link rel="icon" href="data:,"><meta name="ordain-engine" content=")";
 
 constexpr const char* kStyle = R"(</title><style>
 :root{color-scheme:light;--gap:24px;
@@ -148,7 +149,8 @@ std::string html(std::string_view text) {
 }
 
 std::string html_page(std::string_view title, const std::string& body) {
-  return kHead + html(title) + kStyle + html(title) + kMain + body + kEnd;
+  return kHead + std::string(kEngineVersion) + "\"><title>" + html(title) + kStyle + html(title) +
+         kMain + body + kEnd;
 }
 
 std::string hue(uint32_t n) {

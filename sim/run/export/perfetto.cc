@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/core/vector_clock.h"
+#include "sim/run/engine_version.h"
 #include "sim/run/export/chrome_events.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/exact_integers.h"
@@ -300,7 +301,7 @@ void Perfetto::count_in_flight(const TraceEvent& event) {
 void export_perfetto(const RecordedRun& run, const ExportOptions& options, TextSink& out) {
   out.text() += "{\"displayTimeUnit\":\"ns\",\"otherData\":{\"scenario\":" + to_json(run.scenario) +
                 ",\"seed\":\"" + std::to_string(run.seed) + "\",\"digest\":\"" + run.digest +
-                "\"},\n\"traceEvents\":[\n";
+                "\",\"engine\":\"" + std::string(kEngineVersion) + "\"},\n\"traceEvents\":[\n";
   Perfetto(run, options, out).write();
   out.text() += "\n]}\n";
   out.flush();

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "sim/run/engine_version.h"
 #include "tests/unit/run_export/sample_run.h"
 
 namespace ordain::test {
@@ -30,8 +31,10 @@ int64_t ns(const json& us) { return static_cast<int64_t>(us.get<double>() * 1000
 TEST(Perfetto, SaysWhichRunItIs) {
   const json trace = exported();
   EXPECT_EQ(trace["displayTimeUnit"], "ns");
-  EXPECT_EQ(trace["otherData"],
-            json::parse(R"({"scenario":"sample","seed":"42","digest":"00ff"})"));
+  EXPECT_EQ(
+      trace["otherData"],
+      (json{
+          {"scenario", "sample"}, {"seed", "42"}, {"digest", "00ff"}, {"engine", kEngineVersion}}));
 }
 
 TEST(Perfetto, NamesAProcessANodeAndOneForTheNetwork) {

@@ -9,6 +9,7 @@
 #include "tools/api/save_failures.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/whole/harness_execution.h"
@@ -174,7 +175,7 @@ int TestCommand::many_runs() {
   for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);
   const bool passed = outcome.conclusion.passed();
   const report::TestScope scope = scope_of(tally.evidence);
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
     write_software_members(out, plan_.cluster);
     if (passed) out.field("untried_faults", scope.untried);

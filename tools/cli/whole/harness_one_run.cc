@@ -9,6 +9,7 @@
 #include "tools/api/save_failures.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/token_report.h"
@@ -164,7 +165,7 @@ int TestCommand::one_run() {
                                continue_lines(saved, palette_) +
                                cited_history_line(saved, run.scenario, palette_);
   const report::TestScope scope = scope_of(run.conclusion.evidence);
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
     write_repro_members(out, saved);
     write_software_members(out, plan_.cluster);

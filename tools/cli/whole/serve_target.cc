@@ -7,6 +7,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/systems.h"
 #include "tools/explorer/server/public_files.h"
@@ -30,7 +31,7 @@ std::string run_fragment(const std::string& file) {
         std::isalnum(byte) != 0 || std::string_view("/._-").find(letter) != std::string_view::npos;
     out += plain ? std::string(1, letter) : "%" + hex64(byte).substr(14);
   }
-  return out;
+  return out + "&engine=" + std::string(kEngineVersion);
 }
 
 ServeTarget single_file_target(const std::string& path) {
