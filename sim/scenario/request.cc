@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/pinned_settings.h"
@@ -24,6 +23,10 @@ void require_scenario_tree(const Value& tree, const std::string& source) {
   if (const Value* engine = tree.at_pointer("/repro/engine")) {
     refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
   }
+  if (const Value* rules = tree.find("fault_semantics");
+      rules != nullptr && rules->text.find_first_not_of("0123456789.") == std::string::npos) {
+    refuse_newer_engine(source, rules->text);
+  }
   if (tree.find("protocol") == nullptr && tree.at_pointer("/clients/command") != nullptr) {
     throw InputError(source, Problem{"1:1", "this is a cluster file, not a scenario", "",
                                      "run it with `ordain test --cluster FILE`"});
@@ -31,12 +34,17 @@ void require_scenario_tree(const Value& tree, const std::string& source) {
 }
 
 // A run that was saved by an earlier engine keeps that engine's rules. The choice goes
-// into the tree, so that it survives when the run is shrunk or saved again.
+// into the tree, so that it survives when the run is shrunk or saved again. Every playground
+// thus names its rules, and so do the links and downloads that are made from it.
 void keep_old_semantics(Value& tree) {
+  constexpr std::string_view kUnmarkedPlaygrounds = "0.11";  // that engine did not record itself
   const Value* engine = tree.at_pointer("/repro/engine");
-  if (engine == nullptr || tree.find("fault_semantics") != nullptr) return;
-  const EngineRules rules = EngineRules::of_engine(engine->text);
-  if (rules.are_old()) tree.set("fault_semantics", Value::string(std::string(rules.name())));
+  if (tree.find("fault_semantics") != nullptr) return;
+  if (engine == nullptr && tree.find("playground") == nullptr) return;
+  const EngineRules rules =
+      EngineRules::of_engine(engine != nullptr ? engine->text : kUnmarkedPlaygrounds);
+  if (rules.are_old() || tree.find("playground") != nullptr)
+    tree.set("fault_semantics", Value::string(std::string(rules.name())));
 }
 
 bool mentions_crash_point(const Value& tree) {
@@ -98,7 +106,8 @@ void ScenarioRequest::add_settings(const std::vector<std::string>& texts,
 }
 
 Scenario resolve_request(Value tree, const std::string& source, const Registry& registry,
-                         const ScenarioRequest& request, InputSource* files) {
+                         const ScenarioRequest& request, InputSource* files,
+                         std::vector<Problem>* warnings) {
   require_scenario_tree(tree, source);
   const FaultSelection faults(request.faults, TestSubject::protocol);
   std::vector<Ambiguity> ambiguities;
@@ -111,8 +120,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);
-  if (request.saved_rules.has(quirk::ambiguous_faults_accepted)) ambiguities.clear();
-  refuse_ambiguities(tree, source, request.settings, ambiguities);
+  if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);
   enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
   enable_host_setting(tree, registry, "stalls", mentions_thread_stall);
   drop_foreign_reach(tree);

@@ -13,8 +13,8 @@ struct ScenarioRequest {
   SettingList settings{};              // those within "overrides" take effect after sampling
   std::vector<std::string> mutants{};  // full or short names
   std::vector<std::string> faults{};   // words of --nemesis (named_faults.h)
-  // Those of the seed token or the saved campaign for which the scenario is read. The spellings
-  // that their engine accepted stay valid.
+  // Those of the seed token or the saved campaign for which the scenario is read. A bundled name
+  // keeps the meaning that it had in their engine.
   EngineRules saved_rules{};
 
   // Appends settings of the form "KEY=VALUE".
@@ -23,7 +23,9 @@ struct ScenarioRequest {
 
 // Rewrites the tree into its standard form, applies the faults, the settings and the mutants in
 // that order, and decodes it. Throws InputError. The other arguments are read_scenario()'s.
+// `warnings` receives those about spellings, which the scenario no longer has.
 Scenario resolve_request(Value tree, const std::string& source, const Registry& registry,
-                         const ScenarioRequest& request, InputSource* files = nullptr);
+                         const ScenarioRequest& request, InputSource* files = nullptr,
+                         std::vector<Problem>* warnings = nullptr);
 
 }  // namespace ordain

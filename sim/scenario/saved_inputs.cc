@@ -25,7 +25,14 @@ bool is_same_entry(const Value& first, const Value& second) {
 }
 
 SavedComparison compare_saved_trees(Value first, Value second) {
-  for (Value* tree : {&first, &second}) tree->erase("reach");  // it changes no run
+  // The loader gives rules to a playground or a repro that was saved without them.
+  const bool has_implied_rules =
+      (first.find("playground") != nullptr || first.find("repro") != nullptr) &&
+      (first.find("fault_semantics") == nullptr || second.find("fault_semantics") == nullptr);
+  for (Value* tree : {&first, &second}) {
+    for (const char* key : {"$schema", "about", "reach"}) tree->erase(key);  // they change no run
+    if (has_implied_rules) tree->erase("fault_semantics");
+  }
   std::string differs;
   const Value* ours = first.find("inputs");
   Value* theirs = second.find("inputs");

@@ -354,6 +354,7 @@ void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambi
   }
   Value* expect = member(tree, "expect", Kind::string);
   if (expect != nullptr && is_listed(expect->text, {"pass", "violation"})) wrap(*expect, "verdict");
+  if (Value* version = member(tree, "fault_semantics", Kind::number)) version->kind = Kind::string;
   if (Value* network = tree.find("network")) rename_link_keys(*network);
   rewrite_faults(member(tree, "faults", Kind::array), "/faults/", ambiguities);
   if (Value* swarm = tree.find("swarm"))
@@ -369,19 +370,19 @@ void to_standard_form(Value& tree, std::string_view source, const Registry& regi
   standard_form::rewrite(tree, registry, ambiguities);
 }
 
-void refuse_ambiguities(const Value& tree, const std::string& source, const SettingList& settings,
-                        const std::vector<Ambiguity>& ambiguities) {
-  if (ambiguities.empty() || rules_of_tree(tree).has(quirk::ambiguous_faults_accepted)) return;
+std::vector<Problem> ambiguity_warnings(const Value& tree, const SettingList& settings,
+                                        const std::vector<Ambiguity>& ambiguities) {
+  if (ambiguities.empty() || rules_of_tree(tree).has(quirk::ambiguous_faults_accepted)) return {};
   Reading reading = reading_with(settings);
   for (const auto& [pointer, place, message, forms] : ambiguities) {
     const Value* fault = tree.at_pointer(pointer);
     if (fault != nullptr && fault->place.line == place.line &&
         fault->place.column == place.column) {
       reading.problem(place, pointer, message, "",
-                      "write " + forms + " (Ordain 0.10 read the second)");
+                      "write " + forms + " (this run uses the second)");
     }
   }
-  if (!reading.clean()) throw InputError(source, reading.problems());
+  return reading.problems();
 }
 
 EngineRules rules_of_tree(const Value& tree) {

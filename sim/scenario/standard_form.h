@@ -23,9 +23,9 @@ struct Ambiguity {
 void to_standard_form(Value& tree, std::string_view source, const Registry& registry,
                       std::vector<Ambiguity>& ambiguities);
 
-// Throws InputError for the ambiguous faults that the tree still has, unless its rules accept them.
-void refuse_ambiguities(const Value& tree, const std::string& source, const SettingList& settings,
-                        const std::vector<Ambiguity>& ambiguities);
+// Returns a warning for each ambiguous fault that the tree still has.
+std::vector<Problem> ambiguity_warnings(const Value& tree, const SettingList& settings,
+                                        const std::vector<Ambiguity>& ambiguities);
 
 // Returns the rules that the tree's "fault_semantics" selects.
 EngineRules rules_of_tree(const Value& tree);

@@ -2,6 +2,10 @@
 // versions would change its meaning when the next version is added.
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <set>
+
+#include "sim/base/rule_versions.h"
 #include "tests/support/paths.h"
 #include "tests/tidy/source_tree.h"
 
@@ -29,10 +33,11 @@ const std::vector<VersionSpelling> kVersionSpellings{
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
-      "sim/explore/campaign/tally.cc", "tools/programs/grader/lab.cc",
+      "sim/explore/campaign/tally.cc", "tools/api/with_seed.cc", "tools/programs/grader/lab.cc",
       "tools/programs/grader/check_lab_tests.cc"}},
     {".are_old()",
-     {"sim/scenario/", kTokenReader, "tools/programs/grader/check_lab_tests.cc", "tools/cli/"}}};
+     {"sim/scenario/", kTokenReader, "tools/programs/grader/check_lab_tests.cc", "tools/cli/",
+      "tools/api/fuzz.cc"}}};
 
 bool declares_released_field(std::string_view line) {
   return line.ends_with("semantics = FaultSemantics::current;") ||
@@ -80,6 +85,42 @@ TEST(Versions, CodeUsesEveryQuirkAndComparesNoVersions) {
     line.remove_prefix(kRow.size());
     const std::string use = "has(quirk::" + std::string(line.substr(0, line.find(' '))) + ")";
     EXPECT_NE(product.find(use), std::string::npos) << "no code calls " << use;
+  }
+}
+
+// Returns the names in a release's folder of quirks, each up to its first dot.
+std::set<std::string> saved_quirks(const std::string& folder) {
+  std::set<std::string> out;
+  std::error_code missing;
+  for (const auto& entry :
+       std::filesystem::directory_iterator(test::source_dir() + "/" + folder, missing)) {
+    const std::string name = entry.path().filename();
+    out.insert(name.substr(0, name.find('.')));
+  }
+  return out;
+}
+
+std::set<std::string> quirks_ended_by(std::string_view version, const std::string& tables) {
+  constexpr std::string_view kRow = "constexpr Quirk ";
+  const std::string end = "ended_by(\"" + std::string(version) + "\")";
+  std::set<std::string> out;
+  for (size_t at = tables.find(end); at != tables.npos; at = tables.find(end, at + 1)) {
+    const size_t name = tables.rfind(kRow, at) + kRow.size();
+    out.insert(tables.substr(name, tables.find(' ', name) - name));
+  }
+  return out;
+}
+
+TEST(Versions, EachNewQuirkHasASavedFile) {
+  std::string tables;
+  for (const SourceFile& file : read_cpp(test::source_dir())) {
+    if (file.path.starts_with("sim/base/quirks/")) tables += file.text;
+  }
+  for (size_t i = 1; i < kRuleVersions.size(); ++i) {
+    if (is_earlier_engine(kRuleVersions.at(i), "0.12")) continue;
+    const std::string folder = "tests/released/" + std::string(kRuleVersions.at(i - 1)) + "/quirks";
+    EXPECT_EQ(quirks_ended_by(kRuleVersions.at(i), tables), saved_quirks(folder))
+        << "each quirk needs a file of its name in " << folder << ", saved by that release";
   }
 }
 

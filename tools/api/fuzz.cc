@@ -2,7 +2,6 @@
 
 #include <optional>
 
-#include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/same_campaign.h"
@@ -18,6 +17,7 @@
 #include "tools/files/input_origins.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/portable_scenario.h"
+#include "tools/files/replaced_scenarios.h"
 #include "tools/files/report_folder.h"
 #include "tools/files/typed_command.h"
 
@@ -40,7 +40,9 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
         out.back().arguments =
             shell_word(path) + request_words(request) + input_option_words(inputs);
       }
-      out.back().is_as_given = decoding == Decoding::text;
+      const bool may_differ =
+          request.saved_rules.are_old() && has_two_versions(out.back().scenario.source);
+      out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
     } catch (const InputError& error) {
       for (Problem problem : error.problems()) {
@@ -52,6 +54,15 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
   if (!problems.empty()) throw InputError("", std::move(problems));
   given.check_all_used();
   return out;
+}
+
+EngineRules rules_of_saved_campaign(CampaignOptions options) {
+  try {
+    options.peer_report = peer_report_of(options.report);
+    return saved_campaign(options).rules();
+  } catch (const InputError&) {  // run_campaign() refuses the file
+    return {};
+  }
 }
 
 // A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs, which
@@ -157,17 +168,11 @@ FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string
                          const FuzzOptions& options) {
   const PathClaimScope claims;
   ScenarioRequest continued = request;
+  continued.saved_rules = rules_of_saved_campaign(options.campaign);
   const auto read = [&](Decoding decoding) {
     return load_campaign(registry, paths, continued, inputs, decoding);
   };
-  Scenarios scenarios;
-  try {
-    scenarios = read(Decoding::text);
-  } catch (const InputError&) {  // the engine that began the campaign may have accepted them
-    continued.saved_rules = saved_campaign(options.campaign).rules();
-    if (!continued.saved_rules.has(quirk::ambiguous_faults_accepted)) throw;
-    scenarios = read(Decoding::text);
-  }
+  Scenarios scenarios = read(Decoding::text);
   return fuzz_scenarios(registry, std::move(scenarios), options,
                         [&] { return read(Decoding::none); });
 }

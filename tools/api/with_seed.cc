@@ -50,15 +50,21 @@ Scenario with_seed(const Registry& registry, const Scenario& scenario, const std
 }
 
 void set_seed_commands(FuzzOutcome& outcome, const std::string& command) {
-  const auto set = [&](DistinctFailure& failure) {
+  const auto set = [&](DistinctFailure& failure, size_t scenario) {
     const RunSummary& run = failure.first;
     if (run.token.empty() || (command.empty() && run.arguments.empty())) return;
     failure.seed_command =
         (command.empty() ? command_of("run") + run.arguments : command) + " --seed " + run.token;
+    // Unlike a token, a number does not select the rules of the engine that made its run.
+    if (!run.engine.empty() && !is_seed_token(run.token) &&
+        outcome.scenarios[scenario].scenario.tree.find("fault_semantics") == nullptr) {
+      failure.seed_command +=
+          " --set /fault_semantics=" + std::string(EngineRules::of_engine(run.engine).name());
+    }
   };
-  for (SavedFailure& saved : outcome.failures) set(saved.failure);
-  for (ScenarioOutcome& each : outcome.campaign.scenarios) {
-    for (DistinctFailure& failure : each.failures) set(failure);
+  for (SavedFailure& saved : outcome.failures) set(saved.failure, saved.scenario);
+  for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
+    for (DistinctFailure& failure : outcome.campaign.scenarios[i].failures) set(failure, i);
   }
 }
 

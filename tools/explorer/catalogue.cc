@@ -3,7 +3,8 @@
 #include "sim/base/json_writer.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/in_vain.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/request.h"
 
 namespace ordain::explorer {
 namespace {
@@ -66,7 +67,10 @@ void write_catalogue(const Registry& registry, std::string& text) {
 void write_validated(const std::string& scenario, const Registry& registry, std::string& text) {
   std::vector<Problem> problems;
   try {
-    problems = in_vain(load_scenario(scenario, "scenario.json", registry));
+    const std::string source = "scenario.json";
+    const Scenario loaded =
+        resolve_request(read_json(scenario, source), source, registry, {}, nullptr, &problems);
+    for (Problem& problem : in_vain(loaded)) problems.push_back(std::move(problem));
   } catch (const InputError& error) {
     problems = error.problems();
   }

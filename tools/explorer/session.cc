@@ -6,9 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/documents.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
-#include "sim/scenario/request.h"
 #include "tools/explorer/answer_play.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/catalogue.h"
@@ -35,8 +33,7 @@ Scenario load_token_run(const Question& question, const Registry& registry) {
   }
   std::vector<std::string> settings = question.texts("settings"), changes;
   const auto load = [&] {
-    return resolve_request(read_json(question.text("scenario"), kScenario), kScenario, registry,
-                           {.settings = parse_settings(settings), .saved_rules = token.rules});
+    return load_scenario(question.text("scenario"), kScenario, registry, settings);
   };
   for (; !settings.empty(); settings.pop_back()) {
     try {

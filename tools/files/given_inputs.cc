@@ -180,11 +180,13 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
   std::exception_ptr error;
-  for (const auto& [file, text, first] : scenario_candidates(registry_, path, expanded, options_)) {
+  for (const auto& [file, text, first, warning] :
+       scenario_candidates(registry_, path, expanded, options_)) {
     ScenarioRequest all = expanded;
     all.settings.insert(all.settings.begin(), first.begin(), first.end());
     try {
       Scenario out = load(text.empty() ? read_text_file(file, kMaxFileBytes) : text, file, all);
+      if (!warning.empty()) report_warning(warning);
       if (!is_sweep_point(request)) {
         warn_of_sampled_settings(out, request.settings);
       } else if (error && !text.empty()) {
@@ -208,7 +210,11 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   ScenarioRequest resolved = request;
   resolved.settings = resolve_setting_names(std::move(resolved.settings), tree, registry_);
   Source source(*this, tree, path, kind, resolved.settings);
-  return resolve_request(std::move(tree), path, registry_, resolved, &source);
+  std::vector<Problem> warnings;
+  Scenario out = resolve_request(std::move(tree), path, registry_, resolved, &source, &warnings);
+  if (!warnings.empty() && !is_sweep_point(request))
+    report_warning(InputError(path, warnings).what());
+  return out;
 }
 
 Scenario GivenInputs::load_reported(std::string_view text, const std::string& path,

@@ -5,6 +5,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/setting_names.h"
 #include "sim/scenario/systems.h"
+#include "tools/files/replaced_scenarios.h"
 #include "tools/files/scenario_files.h"
 #include "tools/files/scenario_names.h"
 #include "tools/files/starter_scenario.h"
@@ -46,8 +47,9 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
   if (!named.text.empty()) return {{word, named.text}};
   if (named.files.empty()) {
     refuse_unknown_name(registry, word);
-    return {{shipped_file(word)}};
+    return versions_to_try(registry, shipped_file(word), request);
   }
+  if (has_two_versions(named.files[0])) return versions_to_try(registry, named.files[0], request);
   const Protocol* system = registry.find(protocol_called(registry, word));
   const Value starter = system != nullptr ? starter_scenario(*system) : Value();
   bool has_mutants = !request.mutants.empty(), has_inputs = false, pins = false, resizes = false;

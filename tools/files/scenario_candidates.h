@@ -12,6 +12,7 @@ struct ScenarioCandidate {
   std::string path;
   std::string text{};      // of a generated scenario; empty: read the path
   SettingList settings{};  // these come before the command's
+  std::string warning{};   // reported if this one is used
 };
 
 // Returns the scenarios to try for a path or name, in order; the first that loads is meant.

@@ -15,9 +15,12 @@ inline constexpr Quirk groups_without_clients = ended_by("0.11");
 inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");
 // `--nemesis process-kill` gives a C++ protocol power losses.
 inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
-// A key that both a fault's trigger and its action accept belongs to the action, and "drop": 1
-// means every message.
+// A fault whose spelling has two readings gets no warning.
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
+// Seven bundled names stand for the files in scenarios/until_0_10.
+inline constexpr Quirk scenarios_before_stories = ended_by("0.11");
+// No setting selects one of those files in place of its story.
+inline constexpr Quirk replaced_scenarios_unused = ended_by("0.12");
 // A seed token's hash of its scenario depends on the order of keys and the spelling of values.
 inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");
 

@@ -250,7 +250,6 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
     out.can_shrink_undecided = in.number() != 0;
   }
   if (!in.at_end()) boost::describe::enum_from_string(in.text().c_str(), out.loss_context);
-  if (!out.engine.empty()) out.token.clear();
   return out;
 }
 

@@ -48,7 +48,7 @@ struct RunSummary {
   ProgramHashes program{};  // in a resume file: those that no earlier record has
   VerdictRule undecided_by = VerdictRule::limits;  // also for a lost run, and in older files
   // Of a failing run: the value of --seed that repeats it, a number or a token (seed_token.h). It
-  // is empty if there is none, as for a run of an earlier engine.
+  // is empty if there is none, as for a run of an engine before 0.10.
   std::string token{};
   std::string arguments{};            // of a failing run: CampaignScenario::arguments
   std::string undecided_signature{};  // empty for a lost run, and in older files

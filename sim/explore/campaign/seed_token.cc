@@ -138,9 +138,25 @@ Value tree_as_written(const Scenario& scenario, EngineRules rules = {}) {
   return tree;
 }
 
+// Returns the tree that the token has hashed, if the scenario differs from it only in its rules.
+std::optional<Value> tree_of_token(const SeedToken& token, const Scenario& scenario) {
+  Value tree = tree_as_written(scenario, token.rules);
+  const auto matches = [&] { return mark_of_tree(tree, token.rules) == token.scenario; };
+  if (matches()) return tree;
+  // The key may have been added to keep the token's rules. A bundled playground names the newest.
+  const bool may_differ = scenario.rules() == token.rules || tree.find("playground") != nullptr;
+  if (!may_differ) return std::nullopt;
+  tree.erase("fault_semantics");
+  if (matches()) return tree;
+  if (!token.rules.are_old()) return std::nullopt;
+  tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
+  return matches() ? std::optional(tree) : std::nullopt;
+}
+
 Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,
                            const SeedToken& token) {
-  if (!belongs_to(token, scenario)) {
+  std::optional<Value> tree = tree_of_token(token, scenario);
+  if (!tree) {
     const std::string spelling =
         token.rules.has(quirk::tokens_hash_spelling) ? ", without reordering any keys" : "";
     throw InputError(
@@ -149,10 +165,9 @@ Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,
                               "; to vary the run, save it with --save-repro and change that file"});
   }
   if (!token.rules.are_old()) return scenario;
-  Value tree = tree_as_written(scenario, token.rules);
-  if (tree.find("fault_semantics") == nullptr)
-    tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
-  return read_scenario(std::move(tree), scenario.source, registry);
+  if (tree->find("fault_semantics") == nullptr)
+    tree->set("fault_semantics", Value::string(std::string(token.rules.name())));
+  return read_scenario(std::move(*tree), scenario.source, registry);
 }
 
 }  // namespace
@@ -213,10 +228,7 @@ uint64_t scenario_mark(const Scenario& scenario) {
 }
 
 bool belongs_to(const SeedToken& token, const Scenario& scenario) {
-  Value tree = tree_as_written(scenario, token.rules);
-  if (mark_of_tree(tree, token.rules) == token.scenario) return true;
-  tree.erase("fault_semantics");  // it may have been added to keep the rules of the token's engine
-  return scenario.rules() == token.rules && mark_of_tree(tree, token.rules) == token.scenario;
+  return tree_of_token(token, scenario).has_value();
 }
 
 TokenRun::TokenRun(const Scenario& scenario, const Registry& registry, const SeedToken& token)

@@ -14,9 +14,10 @@
 namespace ordain {
 namespace {
 
-Scenario requested(const std::string& keys, const ScenarioRequest& request = {}) {
+Scenario requested(const std::string& keys, const ScenarioRequest& request = {},
+                   std::vector<Problem>* warnings = nullptr) {
   return resolve_request(read_json(R"({"protocol": "raft", "nodes": 3)" + keys + "}", "s.json"),
-                         "s.json", builtin_registry(), request);
+                         "s.json", builtin_registry(), request, nullptr, warnings);
 }
 
 TEST(Request, AnOverrideAppliesToTheSamplesThatHaveItsNodes) {
@@ -73,18 +74,22 @@ TEST(Request, TheFaultTableNamesRealActionsAndSettings) {
   }
 }
 
-TEST(Request, AnAmbiguousFaultIsRefusedUnlessOldRulesApply) {
+TEST(Request, AnAmbiguousFaultGetsAWarningUnlessOldRulesApply) {
+  const auto warnings = [](const std::string& keys, const ScenarioRequest& request) {
+    std::vector<Problem> out;
+    requested(keys, request, &out);
+    return out.size();
+  };
   for (const char* fault : {R"("when": "elected", "nth": 2, "drop": "AppendEntries")",
                             R"("when": "elected", "times": 2, "hold": "AppendEntries")",
                             R"("when": {"sent": "*"}, "from": "n1", "drop": "AppendEntries")",
                             R"("at": "1s", "drop": 1, "message": "AppendEntries")"}) {
     const std::string keys = std::string(R"(, "faults": [{)") + fault + "}]";
-    EXPECT_THROW(requested(keys), InputError) << fault;
-    EXPECT_NO_THROW(requested(keys, {parse_settings({R"(/fault_semantics="0.10")"})})) << fault;
-    EXPECT_NO_THROW(requested(keys, {.saved_rules = EngineRules::of_engine("0.10")})) << fault;
-    EXPECT_TRUE(requested(keys, {.faults = {"none"}}).faults.empty());
+    EXPECT_EQ(warnings(keys, {}), 1U) << fault;
+    EXPECT_EQ(warnings(keys, {parse_settings({"/fault_semantics=0.10"})}), 0U) << fault;
+    EXPECT_EQ(warnings(keys, {.faults = {"none"}}), 0U) << fault;
   }
-  EXPECT_NO_THROW(requested(R"(, "faults": [{"when": "elected", "to": "n1", "drop": "*"}])"));
+  EXPECT_EQ(warnings(R"(, "faults": [{"when": "elected", "to": "n1", "drop": "*"}])", {}), 0U);
 }
 
 }  // namespace

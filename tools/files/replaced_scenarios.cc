@@ -1,0 +1,70 @@
+#include "tools/files/replaced_scenarios.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/quirks/scenarios.h"
+#include "sim/base/strings.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/setting_names.h"
+#include "sim/scenario/standard_form.h"
+#include "tools/files/read_file.h"
+#include "tools/files/scenario_files.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kReplacedFolder = "until_0_10/";
+
+// Returns "raft/membership_single" for either version of that scenario, or "" if there is only one.
+std::string replaced_name(const fs::path& file) {
+  const fs::path root = bundled_folder();
+  fs::path name = file.parent_path().filename() / file.filename();
+  const fs::path old = root / kReplacedFolder / name;
+  std::error_code error;
+  if (root.empty() || !fs::is_regular_file(old, error)) return "";
+  if (!fs::equivalent(file, root / name, error) && !fs::equivalent(file, old, error)) return "";
+  return name.replace_extension().string();
+}
+
+// The stories have no random workload, and their expectations do not hold under one.
+bool sets_workload(const TreeSetting& setting) {
+  return setting.is_within("clients") &&
+         !is_listed(setting.pointer, {"/clients", "/clients/count", "/clients/timeout"});
+}
+
+EngineRules rules_of_settings(SettingList settings) {
+  std::erase_if(settings,
+                [](const TreeSetting& each) { return each.pointer != "/fault_semantics"; });
+  Value tree = Value::object();
+  apply_setting_list(tree, settings);
+  return rules_of_tree(tree);
+}
+
+}  // namespace
+
+bool has_two_versions(const std::string& file) { return !replaced_name(file).empty(); }
+
+std::vector<ScenarioCandidate> versions_to_try(const Registry& registry, const std::string& file,
+                                               const ScenarioRequest& request) {
+  const ScenarioCandidate given{file};
+  const std::string name = replaced_name(file), old_name = kReplacedFolder + name;
+  if (name.empty() || file.ends_with(old_name + ".json")) return {given};
+  const ScenarioCandidate old{.path = bundled_folder() + "/" + old_name + ".json",
+                              .warning = name + " is now a story; these options fit only its " +
+                                         "earlier version, so Ordain uses " + old_name};
+  const Value tree = read_json(read_text_file(old.path, kMaxFileBytes), old.path);
+  const SettingList settings = resolve_setting_names(request.settings, tree, registry);
+  const auto sets_story = [](const TreeSetting& setting) { return setting.is_within("events"); };
+  if (std::any_of(settings.begin(), settings.end(), sets_story)) return {given};
+  for (const EngineRules rules : {request.saved_rules, rules_of_settings(settings)}) {
+    if (rules.has(quirk::scenarios_before_stories)) return {old};
+    if (rules.has(quirk::replaced_scenarios_unused)) return {given};
+  }
+  if (std::any_of(settings.begin(), settings.end(), sets_workload)) return {old};
+  return {given, old};
+}
+
+}  // namespace ordain
