@@ -1,13 +1,14 @@
 <!-- Which page is shown: what the address says. -->
 <script lang="ts">
-  import {type Address, readAddress} from './model/address';
+  import {type Address, isOfNewerEngine, readAddress} from './model/address';
   import {acceptAddress} from './model/history';
   import type {Library} from './model/library';
   import {kPages} from './pages';
+  import NewerPage from './pages/NewerPage.svelte';
 
   const {library}: {library: Library} = $props();
   let address = $state.raw(readAddress(acceptAddress()));
-  const Page = $derived(kPages[address.page] ?? kPages['']);
+  const Page = $derived(isOfNewerEngine(address.about) ? NewerPage : (kPages[address.page] ?? kPages['']));
 
   const subject = ({page, about}: Address) => [page, about.get('scenario'), about.get('text'), about.get('file')].join();
   function turn() {

@@ -2,6 +2,15 @@
 // gets the link sees the same place in the same run. What is in no folder travels in the address itself.
 import {change, type Change, needed} from './changes';
 
+export const kEngine = '0.12'; // as in sim/run/engine_version.h; every address names it
+
+export function engineOf(about: URLSearchParams): string | undefined {
+  return /^\d+(\.\d+)+/.exec(about.get('engine') ?? '')?.[0];
+}
+export function isOfNewerEngine(about: URLSearchParams): boolean {
+  return (engineOf(about) ?? kEngine).localeCompare(kEngine, 'en', {numeric: true}) > 0;
+}
+
 export interface Address {
   page: string; // "run", "lesson", "editor"; "" is the first page
   about: URLSearchParams;
@@ -13,10 +22,10 @@ export function readAddress(hash: string): Address {
 }
 export function writeAddress(page: string, about: {[key: string]: string | string[] | undefined}): string {
   const out = new URLSearchParams();
-  for (const [key, value] of Object.entries(about))
+  for (const [key, value] of Object.entries<string | string[] | undefined>({...about, engine: kEngine}))
     for (const one of Array.isArray(value) ? value : value === undefined ? [] : [value]) out.append(key, one);
   const query = out.toString().replaceAll('%2F', '/').replaceAll('%3A', ':');
-  return `#/${page}${query && `?${query}`}`;
+  return `#/${page}?${query}`;
 }
 
 export interface Place {

@@ -26,6 +26,7 @@ export const cut = (side: string[], rest: string[], time: number) =>
 export const isFault = ({setting}: Change) => setting.startsWith('/faults/-=');
 // The liveness phase would end the reader's faults, and stop other servers.
 export const kNoHealing = '/liveness=false';
+export const kRules = '/fault_semantics=';
 
 // `choice` is a message's name in a scenario: "n1>n2#17".
 const override = (choice: string, what: string) =>
@@ -98,6 +99,7 @@ function otherWords(place: string, value: string): string {
   const timer = /^\/overrides\/clock (.+)#(\d+) after$/.exec(place);
   if (timer) return `${timer[1]}\u2019s timer ${timer[2]} fires after ${milliseconds(String(parse(value)))}`;
   if (`${place}=${value}` === kNoHealing) return 'No automatic healing';
+  if (`${place}=` === kRules) return `Rules of engine ${value}`;
   if (place === '/mutants') {
     const names = parse(value) as string[];
     return names?.length ? `Mutant${names.length > 1 ? 's' : ''}: ${names.join(', ')}` : 'No mutants';

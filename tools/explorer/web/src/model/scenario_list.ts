@@ -9,6 +9,7 @@ const kTitles = new Map(Object.entries({
 }));
 const kCollections = new Map(Object.entries({
   explore: 'Model checking', groups: 'Clusters of several groups', legends: 'Incident case studies', mutants: 'Mutants (known bugs)',
+  until_0_10: 'Earlier versions',
 }));
 // Other terms under which readers look for a protocol.
 const kAliases = new Map(Object.entries({

@@ -4,10 +4,11 @@
   import {onDestroy, untrack} from 'svelte';
   import {startCore} from '../core/client';
   import type {Failed} from '../core/protocol';
-  import {type Place, readPlace, unpack, writePlace} from '../model/address';
+  import {engineOf, type Place, readPlace, unpack, writePlace} from '../model/address';
   import {Explorer} from '../model/explorer.svelte';
   import {asFailed, type Plan} from '../model/experiment.svelte';
   import {recordAddress} from '../model/history';
+  import {plansOfLink} from '../model/links';
   import Header from '../ui/Header.svelte';
   import type {PageProps} from '.';
   import Layout from './run/Layout.svelte';
@@ -22,11 +23,13 @@
   let opening = $state(true), shown = $state(false);
   let left: Plan | null | undefined; // the run that was shown when the address changed
   let listed = $state.raw<Plan | null>(null); // the run of the current history entry
+  let other = $state.raw<Place>(); // another run that the address may mean
   let core: ReturnType<typeof startCore> | undefined;
   onDestroy(() => explorer?.close());
 
-  async function open(asked: URLSearchParams) {
-    const mine = readPlace(String(asked) ? asked : (library.first ?? asked)), {seed, changes, text: packed, step} = mine;
+  async function open(given: URLSearchParams) {
+    const asked = String(given) ? given : (library.first ?? given);
+    const mine = readPlace(asked), {seed, changes, text: packed, step} = mine;
     let refused: Failed | null;
     place = mine;
     opening = true;
@@ -34,11 +37,13 @@
     try {
       const file = mine.scenario ?? (packed ? undefined : kFirst);
       const scenario = packed ? await unpack(packed) : await library.text(file!), started = await (core ??= startCore());
+      const [meant, second] = await plansOfLink({file, packed, scenario, seed, changes}, {engine: engineOf(asked), step}, library, startCore);
       if (place !== mine) return;
+      other = second && {...mine, scenario: second.file, changes: second.changes};
       explorer ??= new Explorer(started);
       explorer.lastingFaults = true;
       left = explorer.experiment.plan; // an earlier address may have opened meanwhile
-      listed = {file, packed, scenario, seed, changes};
+      listed = meant;
       if (await explorer.open(listed, step)) await explorer.restore(mine);
       refused = explorer.experiment.failed;
     } catch (error) {
@@ -77,7 +82,7 @@
     </p>
   </main>
 {:else if explorer?.focus.at && shown}
-  <Layout {explorer} {library} />
+  <Layout {explorer} {library} {other} />
 {:else}
   <Header />
   <p class="waiting" role="status">Simulating…</p>

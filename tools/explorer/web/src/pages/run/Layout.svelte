@@ -1,7 +1,9 @@
 <!-- One run, whole: the cluster, the sentence with what stands under it, the panel, and the time line. -->
 <script lang="ts">
+  import {type Place, writePlace} from '../../model/address';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
+  import {kReplacedFolder} from '../../model/links';
   import {protocolTitle} from '../../model/scenario_list';
   import {title} from '../../model/story';
   import Actions from '../../ui/Actions.svelte';
@@ -27,7 +29,7 @@
   import Setup from './Setup.svelte';
   import Tools from './Tools.svelte';
 
-  const {explorer, library}: {explorer: Explorer; library: Library} = $props();
+  const {explorer, library, other}: {explorer: Explorer; library: Library; other?: Place} = $props();
   let dialog = $state<'keys' | 'cut' | 'setup' | 'search' | null>(null);
   const close = () => (dialog = null);
   const scenario = $derived(explorer.experiment.plan?.scenario);
@@ -75,7 +77,15 @@
       <Sentence {explorer} />
       {#if Below}<div class="below"><Below {explorer} /></div>{/if}
     </section>
-    <aside class="panel" aria-label="Details"><Recorded {explorer} /><Panel {explorer} /></aside>
+    <aside class="panel" aria-label="Details">
+      {#if other}
+        <p role="note">
+          This scenario changed in Ordain 0.11, and the link fits both versions.
+          <a href={writePlace(other)}>Open the {other.scenario!.startsWith(kReplacedFolder) ? 'earlier' : 'current'} version</a>
+        </p>
+      {/if}
+      <Recorded {explorer} /><Panel {explorer} />
+    </aside>
     <section class="time" aria-label="Timeline">
       <Transport {explorer}>
         {#if views.length > 1}
@@ -113,6 +123,7 @@
   .stage { grid-area: stage; display: flex; flex-direction: column; min-height: 0; padding: 12px 0 0 var(--gap); }
   .story { grid-area: story; padding: 28px 12px 0; min-width: 0; min-height: 0; overflow: auto; }
   .panel { grid-area: panel; border-left: 1px solid var(--line); padding: 22px var(--gap) 12px 22px; min-height: 0; overflow: auto; margin-left: 12px; }
+  .panel > :global(p[role=note]) { margin-bottom: 14px; padding: 8px 10px; border-radius: 7px; background: var(--sunken); font-size: 12.5px; line-height: 17px; color: var(--ink-2); }
   .line { max-height: 50vh; overflow-y: auto; }
   .views { display: flex; gap: 4px; }
   .time { grid-area: time; border-top: 1px solid var(--line); padding: 0 var(--gap) 10px; min-width: 0; }

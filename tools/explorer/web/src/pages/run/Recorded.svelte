@@ -22,6 +22,5 @@
 {/if}
 
 <style>
-  p { margin-bottom: 14px; padding: 8px 10px; border-radius: 7px; background: var(--sunken); font-size: 12.5px; line-height: 17px; color: var(--ink-2); }
   b { color: var(--ink); font-weight: 560; }
 </style>

@@ -1,0 +1,77 @@
+// A link names its engine, and keeps its run in later ones.
+import {readFileSync} from 'node:fs';
+import {join} from 'node:path';
+import type {Page} from 'playwright-core';
+import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
+import {kEngine, pack, readAddress} from '../src/model/address';
+import {copied, digests, kRoot, Reader, toldRun} from './browser';
+
+let reader: Reader, page: Page;
+beforeAll(async () => void (page = await (reader = await Reader.start()).open('#/')));
+afterAll(() => reader.close());
+afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
+
+const kReplaced = 'raft/membership_single.json';
+const released = (name: string) => readFileSync(join(kRoot, 'tests/released/0.11/more/playground', name), 'utf8').trim();
+const link = async () => Object.fromEntries(readAddress(new URL(await copied(page, 'Copy link')).hash).about);
+const offer = () => page.getByRole('note').getByRole('link');
+
+async function go(hash: string) {
+  await page.evaluate(() => void (location.hash = '#/'));
+  await page.getByRole('link', {name: 'Play Raft'}).waitFor();
+  await page.evaluate(to => void (location.hash = to), hash);
+}
+async function download() {
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', {name: 'Download'}).click()]);
+  return JSON.parse(readFileSync(await file.path(), 'utf8'));
+}
+
+it('records the program’s engine in links and downloads', async () => {
+  expect(toldRun(['ping/happy.json'])).toMatchObject({engine: kEngine});
+  await go('#/run?scenario=ping/happy.json');
+  expect(await link()).toMatchObject({engine: kEngine});
+  for (const fresh of ['system=raft', 'lesson=lessons/paxos.md']) {
+    await go(`#/play?${fresh}`);
+    expect(await link()).toMatchObject({engine: kEngine});
+    expect(await download()).toMatchObject({fault_semantics: kEngine});
+  }
+});
+
+it.each(released('links.txt').split('\n').map(line => line.split(' ')))('keeps the playground %s of 0.11', async (file, digest, hash) => {
+  const {events, duration} = JSON.parse(released(file));
+  await go(hash);
+  expect(await download()).toMatchObject({events, duration, fault_semantics: '0.11'});
+  await page.getByText(digest).waitFor();
+});
+
+it('refuses a link or a story of a newer engine', async () => {
+  const story = await pack(JSON.stringify({...JSON.parse(released('raft.json')), fault_semantics: '0.100', later_key: 1}));
+  for (const hash of ['#/run?scenario=ping/happy.json&engine=0.100', '#/lesson?file=lessons/paxos.md&engine=0.100', `#/play?text=${story}`]) {
+    await go(hash);
+    await page.getByText('newer version of Ordain (engine 0.100)').waitFor();
+  }
+});
+
+it('adds the rules of the link’s engine only if they change the run', async () => {
+  await go('#/run?scenario=raft/leader_crash.json&step=5');
+  expect(await link()).not.toHaveProperty('set');
+  await go('#/run?scenario=raft/leader_crash.json&step=5&engine=0.4');
+  await page.getByRole('button', {name: 'Undo: Rules of engine 0.4'}).waitFor();
+  const {digest} = toldRun(['raft/leader_crash.json', '--set', 'fault_semantics=0.4']);
+  expect(await digests(page)).toEqual({page: digest, command: digest});
+});
+
+it.each(['step=4000', 'set=/config/admin/0/after%3D1s', 'set=/clients/operations%3D20'])('opens a replaced scenario’s old file for %s', async rest => {
+  await go(`#/run?scenario=${kReplaced}&${rest}`);
+  expect(await link()).toMatchObject({scenario: `until_0_10/${kReplaced}`, ...Object.fromEntries(new URLSearchParams(rest))});
+});
+
+it('offers the old file if a link without an engine fits both', async () => {
+  await go(`#/run?scenario=${kReplaced}&step=20&engine=${kEngine}`);
+  expect(await link()).toMatchObject({scenario: kReplaced});
+  expect(await offer().count()).toBe(0);
+  await go(`#/run?scenario=${kReplaced}&step=20`);
+  expect(await link()).toMatchObject({scenario: kReplaced});
+  await offer().click();
+  await expect.poll(link, {timeout: 60_000}).toMatchObject({scenario: `until_0_10/${kReplaced}`, step: '20'});
+});
