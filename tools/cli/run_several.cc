@@ -97,7 +97,7 @@ Conclusion conclude_listed(const std::vector<ListedResult>& results, size_t list
 }
 
 std::string listed_json(const std::vector<ListedResult>& results, const Conclusion& whole) {
-  return json_line([&](JsonWriter& out) {
+  return report_line([&](JsonWriter& out) {
     out.key("scenarios");
     out.begin_array();
     for (const ListedResult& result : results) {

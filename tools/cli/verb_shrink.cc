@@ -15,6 +15,7 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -98,7 +99,7 @@ int ShrinkVerb::tell_out_of_time(const Scenario& failing) const {
     out.field("scenario", failing.name);
     ended.write_members(out);
   };
-  write_to(stdout, output.json() ? json_line(members) : result_line(ended, output.palette()));
+  write_to(stdout, output.json() ? report_line(members) : result_line(ended, output.palette()));
   return static_cast<int>(ended.status());
 }
 
@@ -149,7 +150,7 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
 
 void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing,
                            const std::string& path, int64_t wall_ms) const {
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     out.field("scenario", failing.name);
     out.field("recurs", outcome.recurs);
     if (outcome.recurs) {
