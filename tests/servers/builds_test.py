@@ -26,7 +26,7 @@ class Builds(unittest.TestCase):
     def start(self, script, text, inputs=(), verb=("test",), **env):
         """Builds with this source. In a test, `init` prints the file `out` and fails on purpose."""
         (self.home / "src/text").write_text(text)
-        role = {"command": ["sh"]}
+        role = {"command": ["sh", "-c", 'cat "$0"; false', "{{build}}/out"]}
         if verb == ("test",):
             role["init"] = ["sh", "-c", 'echo "got $(cat "$0")."; false', "{{build}}/out"]
         (self.home / "c.json").write_text(json.dumps({
@@ -34,7 +34,7 @@ class Builds(unittest.TestCase):
             "servers": {"db": role}, "clients": {"command": ["sh"]}}))
         env.update(PATH="/usr/bin:/bin", HOME=self.home)
         return subprocess.Popen([ORDAIN, *verb, "--cluster", "c.json"], cwd=self.home, text=True,
-                                env=env, stderr=subprocess.PIPE)
+                                env=env, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
 
     def build(self, *arguments, **options):
         output = " ".join(self.start(*arguments, **options).communicate()[1].split())
@@ -51,20 +51,33 @@ class Builds(unittest.TestCase):
             for text in "abc":
                 self.assertIn(f"got {text}.", self.build(script, text), script)
 
-    def results_of(self, script, *changes):
-        """Builds with a time stamp, before and after each change. Numbers the distinct results."""
-        seen = []
-        for change in (":", *changes):
-            subprocess.run(["sh", "-ec", change], cwd=self.home, check=True)
-            seen.append(re.search(r"got [^.]*\d\.", self.build(script + STAMP, "a")).group())
-        return "".join(str(list(dict.fromkeys(seen)).index(each)) for each in seen)
+    def stamped(self, script, *verb, **env):
+        """Builds with a time stamp, and returns the result that the nodes get."""
+        self.build(script + STAMP, "a", verb=verb, **env)
+        return max(self.cache.glob("clusters/*/out"), key=os.path.getmtime).read_text()
 
-    def test_a_date_changes_the_result_only_with_a_file_that_the_build_uses(self):
+    def save(self, script):
+        shutil.rmtree(self.home / "found", ignore_errors=True)
+        return self.stamped(script, "test", "--no-shrink", "--no-store", "--out", "found")
+
+    def results_of(self, script, *changes):
+        """Replays after each change. Counts how often the saved build could not be used so far."""
+        shutil.rmtree(self.cache, ignore_errors=True)
+        saved, counts = self.save(script), [0]
+        for change in changes:
+            subprocess.run(["sh", "-ec", change], cwd=self.home, check=True)
+            is_new = self.stamped(script, "replay", "found") != saved
+            counts.append(counts[-1] + is_new)
+            if is_new:
+                saved = self.save(script)
+        return "".join(map(str, counts))
+
+    def test_a_repro_keeps_its_build_until_a_source_changes(self):
         (self.home / "src/a.h").write_text("a")
         script = 'ls "$0"; (cd "$0/src" && cat *.h) >out; [ ! -e "$0/flag" ] || echo flag >>out'
         for change in ("echo b >src/a.h", "echo c >src/b.h", "rm src/a.h", "touch flag", "rm flag",
-                       "chmod +x src/b.h", "rm .cache/ordain/clusters/*/out"):
-            unrelated = "touch src/*.h; mkdir -p store; echo x >>notes"
+                       "truncate -s 1 .cache/ordain/builds/*.kept/files/*"):
+            unrelated = "touch src/*; chmod +x src/*; echo x >>notes; rm -r .cache/ordain/clusters"
             self.assertEqual(self.results_of(script, change, unrelated), "011", change)
 
     def test_a_file_that_the_build_looks_up_links_or_touches_is_an_input(self):
@@ -76,15 +89,28 @@ class Builds(unittest.TestCase):
             (self.home / "src/size").write_text("a")
             self.assertEqual(self.results_of(script, ":", change, ":"), "0011", script)
 
-    def test_a_variable_is_an_input_unless_it_names_the_terminal(self):
-        first, second, third = (self.build(": >out" + STAMP, "a", **env).split("got")[1]
-                                for env in ({"TERM": "vt100"}, {"TERM": "xterm"}, {"CC": "gcc"}))
-        self.assertEqual((first == second, second == third), (True, False))
+    def test_only_a_variable_that_the_build_names_empties_its_folder(self):
+        (self.home / "src/script").write_text('printf %s "$WINDOW" >>out')
+        for expected, env in (("a", {}), ("aa", {"BUILD_NUMBER": "2", "OLDPWD": "/usr"}),
+                              ("b", {"WINDOW": "b"})):
+            output = self.build('sh "$0/src/script"', "", **{"WINDOW": "a", **env})
+            self.assertIn(f"got {expected}.", output)
+
+    def test_keeps_only_recently_used_builds(self):
+        saved = self.save(": >out")
+        for _ in range(2):
+            for _ in range(30):
+                self.assertNotEqual(self.stamped(": >out", "test"), saved)
+            self.assertEqual(self.stamped(": >out", "replay", "found"), saved)
+        for part in "files", "records":
+            self.assertEqual(len(list(self.cache.glob(f"builds/*.kept/{part}/*"))), 50)
 
     def test_a_source_that_a_failed_build_has_compiled_is_not_missed(self):
-        script = '[ -z "$EDIT" ] || { cp "$0/src/text" object; exit 1; }; cat object >out || :'
-        for env in {}, {}, {"EDIT": "1"}:
-            self.build(script, "new", **env)
+        script = '! rmdir ~/edit || { cp "$0/src/text" object; exit 1; }; cat object >out || :'
+        for _ in range(2):
+            self.build(script, "new")
+        (self.home / "edit").mkdir()
+        self.assertIn("failed", self.build(script, "new"))
         self.assertIn("got new.", self.build(script, "new"))
 
     def test_a_build_that_cannot_be_traced_always_gives_its_newest_result(self):

@@ -40,6 +40,18 @@ FAKES = {
           l=$3/usr/lib/x-linux-gnu; mkdir "$l"; ln -s ../../sbin/mydb "$l/ld-linux.so.2"
         fi\n""" + PROGRAM,
 }
+# A conda in which `oldlib` lowers mydb from 10 to 9. The modules `plugin` and `pymod` need mydb and
+# Python.
+SOLVER = """#!/bin/sh
+b=$4/bin m=$4/conda-meta v=10; mkdir -p "$b" "$m"; shift 7
+case $* in *oldlib*) v=9 ;; esac
+for p; do
+  case $p in plugin) d=mydb ;; pymod) d=python ;; mydb) d=oldlib ;; *) d=libc ;; esac
+  [ $p = mydb ] && f=bin/mydb || f=lib/$p
+  printf '{"depends": ["%s >=1"], "files": ["%s"]}' $d $f >"$m/$p-$v-h0.json"
+done
+[ $1 = mydb ] || exit 0
+""" + PROGRAM
 
 
 class Packages(unittest.TestCase):
@@ -88,6 +100,27 @@ class Packages(unittest.TestCase):
         self.assertEqual(log.count("conda create"), 1)
         output, _ = self.run_with(["conda-forge:mydb=1", "conda-forge:rival"])
         self.assertRegex(output, "each has its own environment.*ran mydb=1")
+
+    def test_sharing_lowers_a_version_only_for_a_module(self):
+        (self.bin / "conda").write_text(SOLVER)
+        for others, version, warns in (("lib", 10, False), ("oldlib", 10, False),
+                                       ("oldlib plugin", 9, False), ("oldlib pymod", 9, True)):
+            output, _ = self.run_with(["conda-forge:" + p for p in ["mydb", *others.split()]])
+            self.assertIn(f"ran {version}", output, others)
+            self.assertEqual("lower mydb from 10 to 9" in output, warns, output)
+
+    def test_a_repro_keeps_its_conda_environments(self):
+        def replay(packages, **repro):
+            (self.home / "r.json").write_text(json.dumps({"repro": repro}))
+            return self.run_with(packages, verb=("replay", "r.json", "--cluster"))[0]
+
+        (self.bin / "conda").write_text(SOLVER)
+        packages = ["conda-forge:mydb", "conda-forge:oldlib"]
+        self.run_with(packages)
+        own, shared = sorted(self.home.glob(".cache/*/*/*/root/bin/mydb"), key=Path.read_text)
+        self.assertIn("ran 9", replay(packages, files={str(shared): ""}))
+        self.assertIn("ran 9", replay(packages, versions={"mydb": "9", "oldlib": "9"}))
+        self.assertIn("ran 10", replay(packages + ["conda-forge:plugin"], files={str(own): ""}))
 
     def test_another_list_reuses_a_download_unless_it_is_damaged(self):
         self.assertIn("transfer", self.run_with(["debian:mydb"])[1])

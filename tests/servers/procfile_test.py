@@ -7,7 +7,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 from pathlib import Path
 
@@ -263,7 +262,7 @@ class Building(Project):
         self.assertEqual(self.log("a"), ["zwei"])
         self.assertEqual(contents(self.project), before)
 
-    def test_only_files_that_the_build_uses_renew_it(self):
+    def test_the_nodes_get_the_newest_results_and_files(self):
         def outputs():
             self.run_lines("build: (date +%N; cat src/*; test ! -e flag || echo flag) >out\n"
                            "a: cat out notes/*; sleep 99")
@@ -276,7 +275,8 @@ class Building(Project):
         os.remove(self.project / "notes/1")
         self.write("notes/2", "edited\n")
         self.write("notes/3", "added\n")
-        self.assertEqual(outputs(), [date, "one", "edited", "added"])
+        self.assertEqual(outputs()[1:], ["one", "edited", "added"])
+        self.assertNotIn(date, self.log("a"))
         self.write("src/2", "two\n")
         self.assertIn("two", outputs())
         self.write("flag", "")
@@ -295,7 +295,6 @@ class Building(Project):
 
     def test_an_edit_that_keeps_the_size_and_the_time_is_noticed(self):
         for word in "one", "ten":
-            time.sleep(1)  # the time of a change of status counts in seconds
             self.write("source", word + "\n")
             os.utime(self.project / "source", (1, 1))
             self.run_lines("build: cp source out\na: cat out; echo $PORT; sleep 99")

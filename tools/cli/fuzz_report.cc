@@ -12,6 +12,7 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/failure_report.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
@@ -153,6 +154,8 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
     out += labelled(palette, "resumed",
                     std::to_string(resumed) + " of these runs came from " + report.options.resume);
   }
+  if (runs_earlier_build())
+    out += labelled(palette, "build", "an earlier one, which the saved runs recorded");
   const uint64_t repeated = totals.verified + totals.nondeterministic.size();
   if (repeated == 0) return out;
   return out + labelled(palette, "verified",
@@ -354,6 +357,7 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);
   if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
+  if (runs_earlier_build()) out.field("earlier_build", true);
 }
 
 }  // namespace ordain::cli

@@ -7,6 +7,7 @@
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -15,6 +16,7 @@ namespace {
 constexpr std::string_view kClusterProtocol = "cluster";
 
 const Registry* current_binding = nullptr;
+bool is_bound_to_earlier_build = false;
 
 // Makes each scenario of the protocol fail to load, with this problem.
 void make_unusable(Registry& registry, const Protocol& protocol, const Problem& problem) {
@@ -145,9 +147,15 @@ std::vector<std::string> with_program_arguments(const CLI::App& app,
 }
 
 std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
-                                                       Registry& registry) {
+                                                       Registry& registry, const SavedRuns& saved) {
   if (!options.cluster.empty()) {
-    programs::BoundCluster bound = whole_program().bind_cluster(options.cluster, options.variables);
+    programs::BoundCluster bound =
+        whole_program().bind_cluster(options.cluster, options.variables, read_saved_program(saved));
+    if (bound.defaults.has_earlier_build) {
+      report_warning(
+          "using the earlier build that the saved run recorded; the new build has the same sources "
+          "but other results, so test it with `replay --expect-pass` or a new campaign");
+    }
     registry.replace(std::move(bound.protocol));
     return std::move(bound.defaults);
   }
@@ -164,7 +172,8 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
   return std::nullopt;
 }
 
-BoundProgram::BoundProgram(const ProgramOptions& options) : registry_(builtin_registry()) {
+BoundProgram::BoundProgram(const ProgramOptions& options, const SavedRuns& saved)
+    : registry_(builtin_registry()) {
   for (const Protocol& protocol : builtin_registry().protocols()) {
     if (!protocol.runs_programs && !options.names_programs()) continue;
     make_unusable(registry_, protocol, mismatch_of(protocol, options));
@@ -172,7 +181,8 @@ BoundProgram::BoundProgram(const ProgramOptions& options) : registry_(builtin_re
   if (options.names_programs()) {
     catch_all_signals();  // the launcher has a folder to remove
     survive_failed_writes();
-    cluster_ = bind_programs(options, registry_);
+    cluster_ = bind_programs(options, registry_, saved);
+    is_bound_to_earlier_build = cluster_ && cluster_->has_earlier_build;
     set_program_options(typed_options(options));
   }
   current_binding = &registry_;
@@ -187,11 +197,14 @@ BoundProgram::BoundProgram(const char* refusal) : registry_(builtin_registry()) 
 
 BoundProgram::~BoundProgram() {
   current_binding = nullptr;
+  is_bound_to_earlier_build = false;
   set_program_options("");
 }
 
 const Registry& bound_registry() {
   return current_binding != nullptr ? *current_binding : builtin_registry();
 }
+
+bool runs_earlier_build() { return is_bound_to_earlier_build; }
 
 }  // namespace ordain::cli

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "tools/files/saved_program.h"
 #include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
@@ -34,16 +35,19 @@ std::vector<std::string> with_program_arguments(const CLI::App& app,
                                                 const std::vector<std::string>& words);
 
 // Binds what the options name, if anything, to its protocol. Without a cluster file, loading a
-// cluster's scenario fails, because the file names its nodes. Throws InputError.
+// cluster's scenario fails, because the file names its nodes. The `saved` runs may select an
+// earlier build, with a warning. Throws InputError.
 std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
-                                                       Registry& registry);
+                                                       Registry& registry,
+                                                       const SavedRuns& saved = {});
 
 // While it exists, bound_registry() runs the program of these options and the printed commands name
 // it. Loading a scenario then fails if it needs a program and there is none, or the reverse.
 class BoundProgram {
  public:
-  explicit BoundProgram(const ProgramOptions& options);  // throws InputError
-  explicit BoundProgram(const char* refusal);            // for a subcommand that never runs one
+  explicit BoundProgram(const ProgramOptions& options,
+                        const SavedRuns& saved = {});  // throws InputError
+  explicit BoundProgram(const char* refusal);          // for a subcommand that never runs one
   ~BoundProgram();
   BoundProgram(const BoundProgram&) = delete;
   BoundProgram& operator=(const BoundProgram&) = delete;
@@ -57,5 +61,7 @@ class BoundProgram {
 
 // Returns the registry of the BoundProgram, or the built-in one if there is none.
 const Registry& bound_registry();
+// Returns whether that registry runs an earlier build than the one that was just made.
+bool runs_earlier_build();
 
 }  // namespace ordain::cli

@@ -9,6 +9,7 @@
 #include "tools/cli/verb_run.h"
 #include "tools/cli/whole/debug_node.h"
 #include "tools/cli/whole/live_replay.h"
+#include "tools/files/saved_program.h"
 #include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
@@ -23,7 +24,8 @@ struct WholeProgram {
   Protocol (*bind_program)(const std::string& path, const Words& arguments,
                            const Words& environment);
   Protocol (*bind_driver)(const Protocol& program, const std::string& path);
-  programs::BoundCluster (*bind_cluster)(const std::string& path, const Words& variables);
+  programs::BoundCluster (*bind_cluster)(const std::string& path, const Words& variables,
+                                         const SavedProgram& saved);
   void (*validate_lab)(const std::string& path);
   void (*validate_cluster)(const std::string& path, const Words& variables);
   decltype(&cli::replay_live) replay_live;

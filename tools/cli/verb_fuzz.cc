@@ -20,6 +20,7 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/shared_options.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/report_folder.h"
 #include "tools/files/shard_of_job.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
@@ -164,6 +165,8 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
   const JobShard job = shard_of_job(shard, campaign.report);
   campaign.shard = job.shard;
   campaign.report = job.report;
+  const BoundProgram bound(program, {.campaigns = {job.report, peer_report_of(job.report)}});
+  programs::ReadyClusters ready;
   warn_if_given(verb, "--junit --out --no-shrink --shrink-time --shrink-replays",
                 "in a shard; pass this option to `merge`");
   if (names_html_file(campaign.report)) {
@@ -184,9 +187,9 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
 
 int FuzzVerb::execute(const CLI::App& verb) {
   read_options();
-  const BoundProgram bound(program);
-  programs::ReadyClusters ready;
   if (!campaign.report.empty()) return run_shard(verb);
+  const BoundProgram bound(program, {.campaigns = {campaign.resume}});
+  programs::ReadyClusters ready;
   for (const std::string& path : paths) note_input(path);  // before --junit is opened
   end.tests_programs = program.names_programs();
   CampaignEnd ending(end, campaign.workers);

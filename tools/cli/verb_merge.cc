@@ -7,6 +7,7 @@
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/program_options.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/report_folder.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/lies_in.h"
 
@@ -31,7 +32,9 @@ struct MergeVerb {
 };
 
 int MergeVerb::execute() {
-  const BoundProgram bound(program);
+  SavedRuns saved;
+  if (!program.cluster.empty()) saved.campaigns = find_shard_reports(paths);
+  const BoundProgram bound(program, saved);
   for (const std::string& path : paths) {  // the reports are read only after --junit is opened
     for (const std::string& output : {end.junit, end.page}) {
       const bool is_inside = lies_in(resolved_path(path), resolved_path(output));

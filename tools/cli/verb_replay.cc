@@ -212,10 +212,12 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     report.timeline.insert(0, whole_program().stack_lines(*replayed.stack, again, palette) + "\n");
   }
   const std::string summary =
-      expect_pass ? fix_outcome(outcome)
-                  : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
-                                                          : strict_outcome(outcome)) +
-                        passes_now(outcome) + version_text(outcome, lenient);
+      expect_pass
+          ? fix_outcome(outcome)
+          : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
+                                                  : strict_outcome(outcome)) +
+                passes_now(outcome) + version_text(outcome, lenient) +
+                (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "");
   const bool reproduced = recurs && !expect_pass;
   const std::string line = reproduced
                                ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
@@ -240,6 +242,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
       const std::string processor = other_processor(bound_registry(), run.scenario);
       out.field("saved_on_processor", processor.empty() ? own_processor() : processor);
       out.field("changed_files", changed_files);
+      if (runs_earlier_build()) out.field("earlier_build", true);
     }
     if (replayed.stack) whole_program().write_stacks(out, {*replayed.stack});
     out.field("wall_ms", wall_ms);
@@ -256,7 +259,7 @@ void ReplayVerb::open_debugger() const {
     throw InputError("--debug", Problem{"", "it needs a file, not a folder", "",
                                         "name a repro of `ordain test`, or its scenario.json"});
   }
-  const BoundProgram bound(program);
+  const BoundProgram bound(program, {expect_pass ? "" : scenario.path});
   const PreparedRun prepared = api::prepare(bound_registry(), scenario.load());
   if (!program.names_programs()) throw InputError("--debug", built_in);
   if (prepared.scenario.tree.find("repro") != nullptr && api::needs_worker(prepared.scenario)) {
@@ -332,7 +335,7 @@ int ReplayVerb::execute(const CLI::App& verb) {
 Conclusion ReplayVerb::replay_file() const {
   const Stopwatch stopwatch;
   programs::restarts_are_cold = true;
-  const BoundProgram bound(program);
+  const BoundProgram bound(program, {expect_pass ? "" : scenario.path});
   const PreparedRun prepared = api::prepare(bound_registry(), scenario.load());
   const Scenario& loaded = prepared.scenario;
   const bool lost = api::needs_worker(loaded);

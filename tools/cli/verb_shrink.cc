@@ -156,7 +156,7 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
 
 int ShrinkVerb::execute() const {
   const Stopwatch stopwatch;
-  const BoundProgram bound(program);
+  const BoundProgram bound(program, {seed.empty() ? scenario.path : ""});
   const Scenario failing = load();
   const std::string path = file_for(failing);
   std::optional<OutputFile> page_file;

@@ -36,6 +36,7 @@ struct ClusterDefaults {
   };
   std::vector<Software> server_programs{};  // named by role
   std::vector<Software> fetched_packages{};
+  bool has_earlier_build = false;  // which a saved run has selected
 };
 
 struct BoundCluster {

@@ -95,7 +95,7 @@ void ServeVerb::serve(const std::string& page, const ServeTarget& served) const 
   Registry registry = builtin_registry();
   explorer::HttpLimits limits;
   const bool runs_program = program.names_programs();
-  bind_programs(program, registry);
+  bind_programs(program, registry, {scenarios});
   if (runs_program) limits.threads = 1;  // only the thread that has started a process can trace it
   const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
   std::optional<explorer::ResultPages> results;

@@ -288,11 +288,12 @@ cluster::Layout layout_for_all_engines(const std::shared_ptr<const ClusterFile>&
 }  // namespace
 
 programs::BoundCluster bind_cluster(const std::string& path,
-                                    const std::vector<std::string>& variables) {
+                                    const std::vector<std::string>& variables,
+                                    const SavedProgram& saved) {
   const auto file = std::make_shared<ClusterFile>(read_cluster_file(path, variables));
   check_placeholders(*file);
-  fetch_packages(*file);
-  if (!file->build_command.empty()) file->build_folder = build_natively(*file);
+  fetch_packages(*file, saved);
+  if (!file->build_command.empty()) build_natively(*file, saved);
   if (file->has_procfile_rules && !file->build_folder.empty()) file->folder = file->build_folder;
   if (!file->cache_leases.empty()) prune_cache();
   check_programs(*file);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/files/saved_program.h"
 #include "tools/programs/launcher.h"
 #include "tools/programs/prepared_cluster.h"
 
@@ -14,7 +15,8 @@ namespace ordain::clusters {
 // Runs the file's build step if that is needed. `variables` are the values of --var. Throws
 // InputError.
 programs::BoundCluster bind_cluster(const std::string& path,
-                                    const std::vector<std::string>& variables);
+                                    const std::vector<std::string>& variables,
+                                    const SavedProgram& saved = {});
 
 // Returns a protocol whose scenarios can be read but not run. A lab's cluster file may neither
 // build nor fetch anything, since that would happen as the grader's own user. Throws InputError.

@@ -1,59 +1,55 @@
 #include "tools/programs/clusters/build_inputs.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <filesystem>
+#include <cctype>
+#include <ctime>
+#include <fstream>
 #include <iomanip>
-#include <istream>
-#include <ostream>
+#include <iterator>
 #include <set>
+#include <sstream>
 #include <utility>
 
 #include "sim/base/hash.h"
-#include "tools/process/file_hash.h"
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "tools/process/lies_in.h"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): POSIX has no header for it
 
 namespace ordain::clusters {
-namespace {
 
 namespace fs = std::filesystem;
 
-// A tracer cannot see which variables a program reads, so all count but those that only identify a
-// shell, a terminal, a login or a CI job.
-uint64_t hash_of_environment() {
-  constexpr std::string_view kStarts[] = {
-      "_=",       "PWD=",         "OLDPWD=", "SHLVL=",  "COLUMNS=",       "LINES=",
-      "TERM",     "COLORTERM=",   "TMUX",    "STY=",    "WINDOW",         "GNOME_TERMINAL_",
-      "KONSOLE_", "VSCODE_",      "WT_",     "WSL_",    "GPG_TTY=",       "SSH_",
-      "DISPLAY=", "XDG_SESSION_", "DBUS_",   "ORDAIN_", "HOSTNAME=",      "XAUTHORITY=",
-      "GITHUB_",  "RUNNER_",      "CI_",     "SLURM_",  "INVOCATION_ID=", "JOURNAL_STREAM="};
-  std::set<std::string> settings;
+namespace {
+
+std::map<std::string, uint64_t> hashes_of_variables() {
+  std::map<std::string, uint64_t> out;
   for (char** each = environ; *each != nullptr; ++each) {
-    const std::string_view setting = *each;
-    if (std::none_of(std::begin(kStarts), std::end(kStarts),
-                     [&](std::string_view start) { return setting.starts_with(start); })) {
-      settings.emplace(setting);
-    }
+    const std::string setting = *each, name = setting.substr(0, setting.find('='));
+    if (!is_listed(name, BuildInputs::kShellVariables)) out[name] = hash_of(setting);
   }
-  return hash_of(settings);
+  return out;
 }
 
-// Describes the properties of a file that such a use can see. A build that only looks a file up may
-// take its contents from a cache. A folder's entries count only when they are used themselves.
-std::string input_state(const std::string& path, FileUse use) {
-  std::error_code ignored;
-  const fs::file_status status = fs::status(path, ignored);
-  const std::string target = fs::read_symlink(path, ignored).string();
-  if (!fs::exists(status)) return target;
-  if (!fs::is_regular_file(status)) return "other " + target;
-  const std::string start =
-      "file " + std::to_string(int(status.permissions())) + ' ' + target + ' ';
-  if (use != FileUse::lookup) return start + hash_of_file(path);
-  const auto time = int64_t(fs::last_write_time(path, ignored).time_since_epoch().count());
-  return start + std::to_string(fs::file_size(path, ignored)) + ' ' + std::to_string(time);
+// Returns one of the names that is a whole word in the stream, or "".
+std::string mentioned_name(std::istream& in, const std::set<std::string>& names) {
+  constexpr size_t kBlock = 1 << 16, kOverlap = 1 << 9;
+  const auto is_in_word = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  for (std::string text = " ", block(kBlock, ' '); in;) {
+    in.read(block.data(), kBlock);
+    text.erase(0, text.size() - std::min(text.size(), kOverlap));
+    text.append(block, 0, in.gcount());
+    for (const std::string& name : names) {
+      for (size_t at = 0; (at = text.find(name, at + 1)) != text.npos;) {
+        if (!is_in_word(text[at - 1]) && !is_in_word(text[at + name.size()])) return name;
+      }
+    }
+  }
+  return "";
 }
 
 bool is_kernel_path(std::string_view path) {
@@ -61,10 +57,17 @@ bool is_kernel_path(std::string_view path) {
          (path.starts_with("/dev/") && !path.starts_with("/dev/shm/"));
 }
 
+// Many projects ask Git for their version once. A commit is no reason to build them from scratch.
+bool is_file_of_git(const std::string& path) { return path.find("/.git/") != path.npos; }
+
 }  // namespace
 
 BuildInputs::BuildInputs(const std::string& build_folder, std::string project)
-    : project_(std::move(project)), environment_(hash_of_environment()) {
+    : project_(std::move(project)),
+      is_complete_(true),
+      start_time_(file_time_now()),
+      start_second_(std::time(nullptr)),
+      variables_(hashes_of_variables()) {
   std::error_code ignored;
   build_folder_ = fs::weakly_canonical(build_folder, ignored).string();
 }
@@ -73,80 +76,200 @@ void BuildInputs::add(const std::string& path, FileUse use) {
   if (is_kernel_path(path)) return;
   record(path, use);
   if (project_.empty()) return;
-  // Both a link and its target count. A write changes only the copy, which a later build may read.
+  // Both a link and its target count. An update keeps some of the original's contents.
   std::error_code ignored;
   for (const fs::path& each :
        {fs::path(path).lexically_normal(), fs::weakly_canonical(path, ignored)}) {
     if (!lies_in(build_folder_, each)) continue;
-    record((project_ / each.lexically_relative(build_folder_)).string(),
-           use == FileUse::lookup ? use : FileUse::read);
+    const std::string original = project_ / each.lexically_relative(build_folder_);
+    if (use == FileUse::update) record(original, FileUse::read);
+    record(original, use);
   }
-}
-
-void BuildInputs::note_late_edit(const std::string& source) {
-  if (files_.contains((fs::path(project_) / source).string())) mark_incomplete();
 }
 
 // A source is hashed at once, because the user may edit it before the build ends.
 void BuildInputs::record(const std::string& path, FileUse use) {
   File& file = files_[path];
+  file.is_written |= use == FileUse::write || use == FileUse::update;
   if (file.use == FileUse::read || file.use == FileUse::write || use == FileUse::lookup) return;
   std::error_code ignored;
   if (use != FileUse::read) {
     file.use = use;
   } else if (fs::is_regular_file(path, ignored) &&
              !lies_in(build_folder_, fs::canonical(path, ignored))) {
-    file = {use, input_state(path, use)};
+    file.use = use;
+    file.state = state_of_file(path);
   }
 }
 
-void BuildInputs::finish() {
+const BuildInputs::File* BuildInputs::find(const std::string& path) const {
+  const auto found = files_.find(path);
+  return found == files_.end() ? nullptr : &found->second;
+}
+
+bool BuildInputs::is_created_later(const std::string& path) const {
+  struct stat status {};
+  return lstat(path.c_str(), &status) == 0 && status.st_ctime >= start_second_;
+}
+
+// A build that only looks a file up may take its contents from a cache, so they count too.
+void BuildInputs::finish(const Snapshot& copied, const BuildInputs& earlier) {
+  std::error_code ignored;
   std::erase_if(files_, [&](const auto& entry) {
-    std::error_code ignored;
     return entry.second.use != FileUse::read &&
            lies_in(build_folder_, fs::weakly_canonical(entry.first, ignored));
   });
   for (auto& [path, file] : files_) {
-    if (file.use != FileUse::read) file.state = input_state(path, file.use);
+    if (file.use == FileUse::read && !fs::exists(path, ignored)) file.is_written = true;
+    if (file.is_result() || (file.use == FileUse::read && !file.is_written)) continue;
+    const File* known = earlier.find(path);
+    file.state = state_of_file(path, known != nullptr ? known->state : FileState{});
+  }
+  for (const auto& [name, state] : copied) {
+    const auto found = files_.find(fs::path(project_) / name);
+    if (found == files_.end() || state.kind != FileState::Kind::file) continue;
+    if (!found->second.state.has_contents_of(state)) found->second.state = state;
   }
 }
 
-bool BuildInputs::are_same_as(const BuildInputs& earlier, bool has_new_results) const {
-  if (!is_complete_ || !earlier.is_complete_ || environment_ != earlier.environment_) return false;
-  for (const auto& [path, file] : files_) {
-    const auto found = earlier.files_.find(path);
-    const bool is_new = found == earlier.files_.end();
-    if (file.use == FileUse::read && (is_new || found->second.state != file.state)) return false;
-    if (file.use == FileUse::lookup && is_new && has_new_results && !file.state.empty())
-      return false;
+void BuildInputs::inherit(const BuildInputs& earlier) {
+  for (const auto& [path, old] : earlier.files_) {
+    if (const auto found = files_.find(path); found != files_.end()) {
+      File& file = found->second;
+      // A failed build may stop before it reads a changed source, which the next one must read.
+      if (file.use == FileUse::lookup && old.use != FileUse::lookup) file = old;
+      file.is_written |= old.is_written;
+      continue;
+    }
+    // Temporary files have new names in each build, and would accumulate.
+    std::error_code ignored;
+    if (fs::exists(old.is_written ? fs::path(path) : fs::path(path).parent_path(), ignored))
+      files_.emplace(path, old);
   }
-  return std::all_of(earlier.files_.begin(), earlier.files_.end(), [&](const auto& entry) {
+}
+
+// A tracer cannot see which variables a program reads, but the program or its input names them.
+std::string BuildInputs::changed_variable(const std::vector<std::string>& command) const {
+  const std::map<std::string, uint64_t> now = hashes_of_variables();
+  std::vector<std::pair<std::string, uint64_t>> differences;
+  std::set_symmetric_difference(now.begin(), now.end(), variables_.begin(), variables_.end(),
+                                std::back_inserter(differences));
+  std::set<std::string> names;
+  for (const auto& each : differences) names.insert(each.first);
+  if (names.empty()) return "";
+  std::istringstream words(join(command, " "));
+  std::string name = mentioned_name(words, names);
+  for (auto at = files_.begin(); at != files_.end() && name.empty(); ++at) {
+    std::error_code ignored;
+    if (at->second.use != FileUse::read || !fs::is_regular_file(at->first, ignored)) continue;
+    std::ifstream in(at->first, std::ios::binary);
+    name = mentioned_name(in, names);
+  }
+  return name.empty() ? "" : '$' + name;
+}
+
+std::string BuildInputs::removed_source() const {
+  for (const auto& [path, file] : files_) {
+    std::error_code ignored;
+    const bool is_source = file.use == FileUse::read && !file.is_written && !is_file_of_git(path);
+    if (is_source && !fs::exists(path, ignored)) return path;
+  }
+  return "";
+}
+
+std::string BuildInputs::change_missed_by(const BuildInputs& later) const {
+  if (!later.is_complete_) return "";
+  for (const auto& [path, file] : files_) {
+    if (file.is_written || is_file_of_git(path)) continue;
+    const File* again = later.find(path);
+    if (file.use == FileUse::read) {
+      const bool is_used = again != nullptr && again->use != FileUse::lookup;
+      if (!is_used && !state_of_file(path, file.state).is_same_as(file.state)) return path;
+    } else if (again == nullptr && file.state.kind == FileState::Kind::missing) {
+      // A new file, such as a header, may hide the one that the build has found instead.
+      if (state_of_file(path).kind != FileState::Kind::missing) return path;
+    }
+  }
+  // A file that was moved or linked into place looks older than the results.
+  for (const auto& [path, file] : later.files_) {
+    if (file.use != FileUse::lookup || file.state.kind != FileState::Kind::file) continue;
+    const File* old = find(path);
+    const bool is_new = old == nullptr ? is_complete_ && is_created_later(path)
+                                       : !old->is_written && old->state.kind != file.state.kind;
+    if (is_new && file.state.time < start_time_) return path;
+  }
+  return "";
+}
+
+bool BuildInputs::has_sources_of(const BuildInputs& later, const std::string& folder,
+                                 bool has_new_results) const {
+  const auto is_unchanged = [](const auto& entry) {
     const auto& [path, file] = entry;
-    const auto found = files_.find(path);
-    const bool is_compared = found != files_.end() && found->second.use == FileUse::read;
-    const bool is_result = file.use == FileUse::write || file.use == FileUse::update;
-    return is_compared || is_result || input_state(path, file.use) == file.state;
-  });
+    return file.is_result() || state_of_file(path, file.state).has_contents_of(file.state);
+  };
+  // A build that has more to do than this one had also reads more of the system's files.
+  const auto is_new_source = [&](const auto& entry) {
+    const auto& [path, file] = entry;
+    const bool is_used =
+        file.use == FileUse::read || (has_new_results && file.state.kind == FileState::Kind::file);
+    return is_used && !file.is_written && !files_.contains(path) &&
+           (lies_in(folder, path) || is_created_later(path));
+  };
+  return is_complete_ && later.is_complete_ &&
+         std::all_of(files_.begin(), files_.end(), is_unchanged) &&
+         std::none_of(later.files_.begin(), later.files_.end(), is_new_source);
+}
+
+uint64_t BuildInputs::hash_of_sources() const {
+  std::map<std::string, std::string> hashes;
+  for (const auto& [path, file] : files_) {
+    if (!file.is_result() && !file.state.contents.empty()) hashes[path] = file.state.contents;
+  }
+  return hash_of(hashes);
 }
 
 std::ostream& operator<<(std::ostream& out, const BuildInputs& inputs) {
-  out << inputs.is_complete_ << ' ' << inputs.environment_ << ' ' << inputs.files_.size() << '\n';
+  out << inputs.is_complete_ << ' ' << inputs.start_time_ << ' ' << inputs.start_second_ << ' '
+      << inputs.variables_.size() << ' ' << inputs.files_.size() << '\n';
+  for (const auto& [name, hash] : inputs.variables_)
+    out << std::quoted(name) << ' ' << hash << '\n';
   for (const auto& [path, file] : inputs.files_) {
-    out << int(file.use) << ' ' << std::quoted(path) << ' ' << std::quoted(file.state) << '\n';
+    out << std::quoted(path) << ' ' << int(file.use) << ' ' << file.is_written << ' ' << file.state;
   }
   return out;
 }
 
 std::istream& operator>>(std::istream& in, BuildInputs& inputs) {
-  size_t left = 0;
-  in >> inputs.is_complete_ >> inputs.environment_ >> left;
+  size_t variables = 0, files = 0;
+  in >> inputs.is_complete_ >> inputs.start_time_ >> inputs.start_second_ >> variables >> files;
+  std::string name;
+  for (; variables > 0 && in >> std::quoted(name); --variables) in >> inputs.variables_[name];
+  for (int use = 0; files > 0 && in >> std::quoted(name) >> use; --files) {
+    BuildInputs::File& file = inputs.files_[name];
+    file.use = FileUse(use);
+    in >> file.is_written >> file.state;
+  }
+  return in;
+}
+
+// A state ends with the file's hash if the build has read the file, and otherwise with its time.
+BuildInputs BuildInputs::read_format_of_0_11(std::istream& in) {
+  BuildInputs out;
+  out.start_second_ = std::time(nullptr);
+  uint64_t environment = 0, left = 0;
+  in >> out.is_complete_ >> environment >> left;
   int use = 0;
   for (std::string path, state; left > 0 && in >> use >> std::quoted(path) >> std::quoted(state);
        --left) {
-    inputs.files_[path] = {FileUse(use), state};
+    File& file = out.files_[path] = {FileUse(use), false, state_of_file(path)};
+    const std::string now =
+        file.use == FileUse::read ? file.state.contents : std::to_string(file.state.time);
+    const bool is_file = file.state.kind == FileState::Kind::file;
+    if (!file.is_result() && (is_file ? !state.ends_with(' ' + now) : state.starts_with("file ")))
+      out.mark_incomplete();
   }
-  if (!in) inputs.mark_incomplete();
-  return in;
+  if (!in) out.mark_incomplete();
+  return out;
 }
 
 }  // namespace ordain::clusters

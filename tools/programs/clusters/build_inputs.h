@@ -1,49 +1,69 @@
-// Records the files and variables on which a build depends, to decide whether two builds had the
-// same sources. Their results may still differ, as by a date.
+// Records the files and variables from which the contents of a build's folder were made. They show
+// whether an incremental build has missed a change, and whether two builds had the same sources.
 #pragma once
 
-#include <iosfwd>
-#include <map>
-#include <string>
+#include <vector>
 
 #include "tools/programs/clusters/file_tracer.h"
+#include "tools/programs/clusters/snapshot.h"
 
 namespace ordain::clusters {
 
 class BuildInputs {
  public:
-  // The files in the build's own folder are no inputs. If that folder has a copy of a `project`,
-  // each path in it stands for the same path in the project.
+  // A shell rewrites these between commands. The build's own shell sets them afresh.
+  static constexpr const char* kShellVariables[] = {"_", "OLDPWD", "PWD", "SHLVL"};
+
+  BuildInputs() = default;  // for reading
+  // Begins a build. The files in its own folder are no inputs. If that folder has a copy of a
+  // `project`, each path in it stands for the same path in the project.
   BuildInputs(const std::string& build_folder, std::string project);
 
   // The first read or write decides whether a file is a source or a result.
   void add(const std::string& path, FileUse use);
-  // Takes a relative path that has changed since it was copied. The build may have seen old
-  // contents.
-  void note_late_edit(const std::string& source);
   void mark_incomplete() { is_complete_ = false; }
-  // Must be called after the build, and before the functions below.
-  void finish();
+  // Ends the build, which has seen the project's files as `copied`.
+  void finish(const Snapshot& copied, const BuildInputs& earlier);
+  // Adds the inputs of the results that this build has reused.
+  void inherit(const BuildInputs& earlier);
 
-  // An incremental build reads only some of the earlier build's inputs, so this function examines
-  // the others itself. A new file that was only listed, such as a saved failure, counts only if the
-  // build has made new files too.
-  bool are_same_as(const BuildInputs& earlier, bool has_new_results) const;
+  // Each of these names a change that a build tool may not notice, or returns "".
+  std::string changed_variable(const std::vector<std::string>& command) const;
+  std::string removed_source() const;
+  std::string change_missed_by(const BuildInputs& later) const;
+
+  // Returns whether the sources still have their contents, and `later` has no new one. `folder` is
+  // that of the cluster file. A new file that was only listed, such as a saved failure, counts only
+  // if the later build has made new files too.
+  bool has_sources_of(const BuildInputs& later, const std::string& folder,
+                      bool has_new_results) const;
+  uint64_t hash_of_sources() const;
+  bool contains(const std::string& path) const { return files_.contains(path); }
+  bool is_complete() const { return is_complete_; }
+  int64_t start_time() const { return start_time_; }
 
   friend std::ostream& operator<<(std::ostream& out, const BuildInputs& inputs);
   friend std::istream& operator>>(std::istream& in, BuildInputs& inputs);
+  static BuildInputs read_format_of_0_11(std::istream& in);
 
  private:
   struct File {
     FileUse use = FileUse::lookup;
-    std::string state{};
+    bool is_written = false;
+    FileState state{};
+
+    bool is_result() const { return use == FileUse::write || use == FileUse::update; }
   };
 
   void record(const std::string& path, FileUse use);
+  const File* find(const std::string& path) const;
+  bool is_created_later(const std::string& path) const;
 
   std::string build_folder_, project_;
-  uint64_t environment_ = 0;  // a hash
-  bool is_complete_ = true;
+  bool is_complete_ = false;
+  int64_t start_time_ = 0;                     // as in FileState
+  int64_t start_second_ = 0;                   // as in `struct stat`
+  std::map<std::string, uint64_t> variables_;  // the hashes of their values
   std::map<std::string, File> files_;
 };
 

@@ -59,7 +59,7 @@ std::error_code remove_cache_tree(const std::string& folder) {
 // The empty lock file stays, because another process may be waiting for it.
 void remove_cache_entry(const std::string& folder) {
   if (has_lease(folder)) return;
-  for (const char* suffix : {".state", "", ".old", ".log", ".used"}) {
+  for (const char* suffix : {".state", "", ".kept", ".old", ".log", ".used"}) {
     if (remove_cache_tree(folder + suffix)) return;  // a later command tries again
   }
 }

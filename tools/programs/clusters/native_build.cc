@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <iomanip>
 #include <map>
 
 #include "sim/base/hash.h"
@@ -10,6 +11,7 @@
 #include "tools/files/write_repro.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/folder_mirror.h"
+#include "tools/programs/clusters/kept_builds.h"
 #include "tools/programs/clusters/native_command.h"
 #include "tools/programs/clusters/packages.h"
 #include "tools/programs/clusters/project_copy.h"
@@ -19,20 +21,6 @@ namespace ordain::clusters {
 namespace {
 
 namespace fs = std::filesystem;
-
-// It is saved beside the build's folder, and absent while the command runs or after it was killed.
-struct BuildState {
-  uint64_t hash = 0;            // of the command and its inputs
-  bool is_incremental = false;  // the command has worked on top of its own results
-};
-
-// The copy that the nodes got last, and the inputs of the build that made it. It follows the state
-// in the same file, and only a successful build saves it again: any other may have compiled a
-// changed source, which the next one would then not read.
-struct BuildCopy {
-  BuildInputs inputs;
-  uint64_t slot = 0, stamp = 0;
-};
 
 // The files among the command's words count as inputs too.
 uint64_t hash_of_build(const ClusterFile& file) {
@@ -57,26 +45,6 @@ uint64_t hash_of_build(const ClusterFile& file) {
   return mix64(hash_of(words)) ^ hash_of(hashes);
 }
 
-std::optional<BuildState> take_build_state(const CacheEntry& entry, BuildCopy& copy) {
-  const std::string path = entry.folder() + ".state";
-  BuildState state;
-  std::ifstream in(path);
-  in >> state.hash >> state.is_incremental;
-  const bool is_saved = !in.fail();
-  in >> copy.slot >> copy.stamp >> copy.inputs;
-  fs::remove(path);
-  return is_saved && fs::exists(entry.folder()) ? std::optional(state) : std::nullopt;
-}
-
-void save_build_state(const CacheEntry& entry, BuildState state) {
-  std::ofstream(entry.folder() + ".state") << state.hash << ' ' << state.is_incremental << '\n';
-}
-
-void save_build_copy(const CacheEntry& entry, const BuildCopy& copy) {
-  std::ofstream(entry.folder() + ".state", std::ios::app) << copy.slot << ' ' << copy.stamp << '\n'
-                                                          << copy.inputs;
-}
-
 size_t count_subfolders(const std::string& folder) {
   size_t out = 0;
   for (const fs::directory_entry& each : fs::recursive_directory_iterator(folder)) {
@@ -85,103 +53,190 @@ size_t count_subfolders(const std::string& folder) {
   return out;
 }
 
-void run_build(ClusterFile file, const CacheEntry& entry, uint64_t hash,
-               const std::optional<BuildState>& last, BuildInputs& inputs) {
-  file.build_folder = entry.folder();
-  std::vector<std::string> words = absolute_command(file.build_command, file, {}), env{"env"};
-  // A script that builds in its own folder must do so in the copy.
-  if (file.has_procfile_rules && words.front().starts_with(file.folder + '/'))
-    words.front().replace(0, file.folder.size(), entry.folder());
-  add_search_paths(file, env);
-  if (env.size() > 1) words.insert(words.begin(), env.begin(), env.end());
-  const std::string packages = packages_to_install(file);
-  const std::string failure =
-      "the build failed" + (packages.empty() ? "" : " (it may need the packages " + packages + ")");
-  std::fputs(("building the programs of " + file.path + "\n").c_str(), stderr);
-  const auto copy_sources = [&] {
-    if (file.has_procfile_rules) update_project_copy(file.folder, entry.folder());
-  };
-  if (last && last->hash == hash) copy_sources();
-  if (last && last->hash == hash && last->is_incremental) {
-    const CommandEnd end = run_in_entry(entry, words, &inputs);
-    if (end != CommandEnd::killed) save_build_state(entry, *last);
-    if (end == CommandEnd::succeeded) return;
-    refuse_with_output(entry, failure, "for a clean build, remove " + entry.folder());
-  }
-  if (last && last->hash == hash) {
-    // A command that needs an empty folder fails, as `mkdir out` does, or nests its new results in
-    // the old ones, as `cp -r` does.
-    const size_t before = count_subfolders(entry.folder());
-    if (run_in_entry(entry, words, &inputs) == CommandEnd::succeeded &&
-        count_subfolders(entry.folder()) <= before) {
-      return save_build_state(entry, {hash, true});
+// Runs the command, on top of its last results if they can be trusted.
+class Builder {
+ public:
+  Builder(ClusterFile file, const CacheEntry& entry, uint64_t hash)
+      : file_(std::move(file)), entry_(entry), state_path_(entry.folder() + ".state"), made_{hash} {
+    file_.build_folder = entry.folder();
+    words_ = absolute_command(file_.build_command, file_, {});
+    // A script that builds in its own folder must do so in the copy.
+    if (file_.has_procfile_rules && words_.front().starts_with(file_.folder + '/'))
+      words_.front().replace(0, file_.folder.size(), entry.folder());
+    std::vector<std::string> env{"env"};
+    add_search_paths(file_, env);
+    if (env.size() > 1) words_.insert(words_.begin(), env.begin(), env.end());
+    std::ifstream in(state_path_);
+    std::string format;
+    if (!(in >> format) || format != kFormat || !fs::exists(entry.folder()) ||
+        !(in >> last_.hash >> is_incremental_ >> last_.inputs >> last_.sources >> last_.files)) {
+      last_ = {};
     }
   }
-  entry.clear();
-  copy_sources();
-  if (run_in_entry(entry, words, &inputs) != CommandEnd::succeeded)
-    refuse_with_output(entry, failure);
-  save_build_state(entry, {hash, false});
+
+  uint64_t last_hash() const { return last_.hash; }  // 0: there is none
+
+  const Build& build() {
+    std::fputs(("building the programs of " + file_.path + "\n").c_str(), stderr);
+    fs::remove(state_path_);  // a killed build leaves no state
+    is_incremental_ = last_.hash == made_.hash && build_incrementally();
+    if (!is_incremental_) {
+      entry_.clear();
+      begin();
+      copy_sources({});
+      if (run() != CommandEnd::succeeded) refuse("");
+    }
+    made_.files = take_snapshot(entry_.folder(), last_.files);
+    save();
+    return made_;
+  }
+
+ private:
+  static constexpr const char* kFormat = "build-state-2";
+
+  void begin() {
+    made_.inputs = BuildInputs(entry_.folder(), file_.has_procfile_rules ? file_.folder : "");
+    if (file_.has_procfile_rules) made_.sources = snapshot_of_project(file_.folder, last_.sources);
+  }
+
+  void copy_sources(const Snapshot& copied) {
+    made_.sources =
+        update_project_copy(file_.folder, entry_.folder(), copied, std::move(made_.sources));
+  }
+
+  CommandEnd run() {
+    const CommandEnd end = run_in_entry(entry_, words_, &made_.inputs);
+    made_.inputs.finish(made_.sources, last_.inputs);
+    return end;
+  }
+
+  // Says so if there is a change, which then requires an empty folder.
+  bool reports(const std::string& change) const {
+    if (change.empty()) return false;
+    const std::string start = file_.folder + '/';
+    const std::string name = change.substr(change.starts_with(start) ? start.size() : 0);
+    std::fputs(("building from scratch, because " + name + " has changed\n").c_str(), stderr);
+    return true;
+  }
+
+  // Returns false if the command must run in an empty folder.
+  bool build_incrementally() {
+    const BuildInputs& earlier = last_.inputs;
+    if (reports(earlier.removed_source()) || reports(earlier.changed_variable(words_)))
+      return false;
+    begin();
+    if (reports(conflicting_source(entry_.folder(), last_.sources, earlier.start_time(),
+                                   made_.sources))) {
+      return false;
+    }
+    copy_sources(last_.sources);
+    // A command that needs an empty folder fails, as `mkdir out` does, or nests its new results in
+    // the old ones, as `cp -r` does.
+    const size_t before = is_incremental_ ? 0 : count_subfolders(entry_.folder());
+    const CommandEnd end = run();
+    const bool succeeded = end == CommandEnd::succeeded;
+    if (!is_incremental_ && (!succeeded || count_subfolders(entry_.folder()) > before))
+      return false;
+    if (succeeded && reports(earlier.change_missed_by(made_.inputs))) return false;
+    made_.inputs.inherit(earlier);
+    if (end == CommandEnd::failed) save();
+    if (!succeeded) refuse("for a clean build, remove " + entry_.folder());
+    return true;
+  }
+
+  void save() const {
+    std::ofstream(state_path_) << kFormat << ' ' << made_.hash << ' ' << is_incremental_ << '\n'
+                               << made_.inputs << made_.sources << made_.files;
+  }
+
+  [[noreturn]] void refuse(const std::string& suggestion) const {
+    const std::string packages = packages_to_install(file_);
+    const std::string hint = packages.empty() ? "" : " (it may need the packages " + packages + ")";
+    refuse_with_output(entry_, "the build failed" + hint, suggestion);
+  }
+
+  ClusterFile file_;
+  const CacheEntry& entry_;
+  std::string state_path_;
+  std::vector<std::string> words_;
+  bool is_incremental_ = false;  // the command has worked on top of its own results
+  Build last_, made_;
+};
+
+std::string name_of_copies(const ClusterFile& file) {
+  return "clusters/" + safe_file_name(file.defaults.name);
+}
+
+CacheEntry copy_of_build(const ClusterFile& file, uint64_t slot) {
+  return {file, file.build_command.front(), name_of_copies(file), slot};
+}
+
+// Release 0.11 kept one earlier build, as the nodes' copy. Its campaigns may still need it.
+void keep_build_of_0_11(const ClusterFile& file, const CacheEntry& work) {
+  std::ifstream in(work.folder() + ".state");
+  Build old;
+  uint64_t slot = 0, unused = 0;
+  if (!(in >> old.hash >> unused >> slot >> unused)) return;
+  const CacheEntry copy = copy_of_build(file, slot);
+  if (!fs::exists(copy.folder())) return;
+  old.inputs = BuildInputs::read_format_of_0_11(in);
+  old.files = take_snapshot(copy.folder(), {});
+  // A result may have replaced one of the listed sources, but only if the build has used that.
+  std::ifstream list(copy.folder() + "/.ordain-sources");
+  for (std::string name, stamp; list >> std::quoted(name) >> std::quoted(stamp);) {
+    if (!old.inputs.contains(fs::path(file.folder) / name))
+      old.sources[name] = state_in(old.files, name);
+  }
+  KeptBuilds(work.folder()).keep(old, copy.folder());
+}
+
+// Returns the hashes of the saved files that were in a copy of the build, by their relative paths.
+std::map<std::string, std::string> recorded_files(const ClusterFile& file,
+                                                  const SavedProgram& saved) {
+  const std::string start = '/' + name_of_copies(file) + '-';
+  std::map<std::string, std::string> out;
+  for (const auto& [path, hash] : saved.files) {
+    const size_t at = path.find(start);
+    if (at != path.npos) out[path.substr(path.find('/', at + start.size()) + 1)] = hash;
+  }
+  return out;
 }
 
 }  // namespace
 
-std::string build_natively(ClusterFile& file) {
+void build_natively(ClusterFile& file, const SavedProgram& saved) {
   file.build_folder = ".";  // a hash cannot depend on the folder that it names
-  const Template& place = file.build_command.front();
-  const std::string name = safe_file_name(file.defaults.name);
   std::vector<std::string> identity = absolute_command(file.build_command, file, {});
   identity.push_back(file.folder);
   for (const auto& entry : file.search_paths) identity.push_back(join(entry.second, ":"));
   identity.push_back(cache_folder());  // build tools save absolute paths
-  const CacheEntry work(file, place, "builds/" + name, hash_of(identity));
+  const CacheEntry work(file, file.build_command.front(),
+                        "builds/" + safe_file_name(file.defaults.name), hash_of(identity));
   work.require_lock();
   file.cache_leases.push_back(work.lease());
   const uint64_t hash = hash_of_build(file);
   try {
-    BuildCopy earlier{BuildInputs(work.folder(), file.has_procfile_rules ? file.folder : "")},
-        made = earlier;
-    const std::optional<BuildState> last = take_build_state(work, earlier);
-    if (last && last->hash != hash) {
-      CacheEntry(file, place, "clusters/" + name, last->hash).remove_unless_leased();
-    }
-    const SourceStamps before = stamps_of_copies(work.folder());
-    run_build(file, work, hash, last, made.inputs);
-    made.inputs.finish();
-    const SourceStamps copied = stamps_of_copies(work.folder());
-    const std::set<std::string> edited = changed_sources(before, copied);
-    if (file.has_procfile_rules) {
-      for (const std::string& source : changed_sources(copied, stamps_of_sources(file.folder)))
-        made.inputs.note_late_edit(source);
-    }
-    const auto use = [&](const CacheEntry& copy, const BuildCopy& record) {
-      save_build_copy(work, record);
-      file.cache_leases.push_back(copy.lease());
-      return copy.folder();
+    keep_build_of_0_11(file, work);
+    Builder builder(file, work, hash);
+    if (const uint64_t last = builder.last_hash(); last != 0 && last != hash)
+      copy_of_build(file, last).remove_unless_leased();
+    const Build& made = builder.build();
+    const KeptBuilds kept(work.folder());
+    kept.keep(made, work.folder());
+    const auto earlier = kept.select(made, file.folder, recorded_files(file, saved));
+    file.defaults.has_earlier_build = earlier.has_value();
+    const Snapshot& wanted = earlier ? *earlier : made.files;
+    const auto original_of = [&](const std::string& name) {
+      const bool is_current = wanted.at(name).has_contents_of(state_in(made.files, name));
+      return is_current ? fs::path(work.folder()) / name : kept.path_of(wanted.at(name));
     };
-    if (last && last->hash == hash && earlier.stamp != 0) {
-      const CacheEntry copy(file, place, "clusters/" + name, earlier.slot);
-      if (stamp_of_mirror(copy.folder()) == earlier.stamp &&
-          (edited.empty() || !copy.is_leased())) {
-        // The nodes also need the files that the build does not use, such as the client's script.
-        if (!edited.empty()) {
-          update_mirror(work.folder(), copy.folder(), &edited);
-          earlier.stamp = stamp_of_mirror(copy.folder());
-        }
-        const bool has_new_results = has_unmirrored_names(work.folder(), copy.folder());
-        if (made.inputs.are_same_as(earlier.inputs, has_new_results)) return use(copy, earlier);
-      }
-    }
     // The first copy has the path on which the repros of engines up to 0.9 depend.
-    for (made.slot = hash;; ++made.slot) {
-      const CacheEntry copy(file, place, "clusters/" + name, made.slot);
-      if (!copy.is_leased()) {
-        update_mirror(work.folder(), copy.folder());
-      } else if (!is_mirror_current(work.folder(), copy.folder())) {
-        continue;
-      }
-      made.stamp = stamp_of_mirror(copy.folder());
-      return use(copy, made);
+    for (uint64_t slot = hash;; ++slot) {
+      const CacheEntry copy = copy_of_build(file, slot);
+      if (!update_mirror(copy, wanted, original_of)) continue;
+      file.cache_leases.push_back(copy.lease());
+      file.build_folder = copy.folder();
+      return kept.prune();
     }
   } catch (const fs::filesystem_error& error) {
     work.refuse("the build's file " + error.path1().string() +

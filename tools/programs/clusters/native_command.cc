@@ -21,9 +21,9 @@ namespace ordain::clusters {
 namespace {
 
 // The pipe's first line starts the command. The watchdog kills the process group if the pipe closes
-// without a second one.
+// without a second one. The command inherits none of BuildInputs::kShellVariables.
 constexpr const char* kWatchedCommand =
-    R"(read -r _ <&8 || exit; (read -r _ <&8 || kill -9 0) & "$@" 8<&-)";
+    R"(read -r _ <&8 || exit; (read -r _ <&8 || kill -9 0) & unset _ OLDPWD SHLVL; "$@" 8<&-)";
 constexpr int kWatchdogDescriptor = 8, kLockDescriptor = 9;
 
 // Owns a descriptor, and moves it above those that a child gets. Throws std::system_error.

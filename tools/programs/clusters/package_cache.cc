@@ -24,9 +24,12 @@ namespace {
 namespace fs = std::filesystem;
 
 struct PackageRequest {
-  std::string source;
+  std::string source, cache_name;
   std::vector<std::string> packages{};
 
+  uint64_t first_slot() const {
+    return hash_of(source + join(packages, " ") + hash_of_file("/etc/os-release"));
+  }
   std::vector<std::string> command(const char* verb) const {
     std::vector<std::string> words{"/bin/sh", "-c", fetch_script(), "packages", verb, source};
     words.insert(words.end(), packages.begin(), packages.end());
@@ -115,16 +118,23 @@ void apply_description(const std::string& description, ClusterFile& file,
   }
 }
 
+PackageRequest request_for(const std::vector<Package*>& group) {
+  PackageRequest out{group.front()->source, "packages/" + safe_file_name(group.front()->name)};
+  for (const Package* each : group) out.packages.push_back(each->request);
+  return out;
+}
+
 }  // namespace
 
+std::string usual_cache_name(const std::vector<Package*>& group) {
+  const PackageRequest request = request_for(group);
+  return request.cache_name + '-' + hex64(request.first_slot());
+}
+
 void fetch_together(ClusterFile& file, const std::vector<Package*>& group) {
-  const Package& first = *group.front();
-  PackageRequest request{first.source};
-  for (const Package* each : group) request.packages.push_back(each->request);
-  const std::string key =
-      first.source + join(request.packages, " ") + hash_of_file("/etc/os-release");
-  for (uint64_t slot = hash_of(key);; ++slot) {
-    const CacheEntry entry(file, first.entry, "packages/" + safe_file_name(first.name), slot);
+  const PackageRequest request = request_for(group);
+  for (uint64_t slot = request.first_slot();; ++slot) {
+    const CacheEntry entry(file, group.front()->entry, request.cache_name, slot);
     const QueryResult found = check_packages(entry, request);
     if (!found.succeeded && entry.is_leased()) continue;
     apply_description(

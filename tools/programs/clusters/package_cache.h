@@ -11,4 +11,7 @@ namespace ordain::clusters {
 // to the file's search paths. Throws InputError and Interrupted.
 void fetch_together(ClusterFile& file, const std::vector<Package*>& group);
 
+// Returns the path of that folder within the cache, unless it had to be fetched again while in use.
+std::string usual_cache_name(const std::vector<Package*>& group);
+
 }  // namespace ordain::clusters

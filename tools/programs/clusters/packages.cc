@@ -4,8 +4,8 @@
 #include <cstdlib>
 
 #include "sim/base/text.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/clusters/codecs.h"
+#include "tools/programs/clusters/conda_groups.h"
 #include "tools/programs/clusters/package_cache.h"
 #include "tools/programs/clusters/placeholders.h"
 
@@ -53,20 +53,6 @@ bool shares_folder(const Package& a, const Package& b) {
   return a.source == b.source && a.alias == a.name && b.alias == b.name;
 }
 
-// Older files may list packages of conda-forge that conflict, because each had its own environment.
-void fetch_group(ClusterFile& file, const std::vector<Package*>& group) {
-  try {
-    fetch_together(file, group);
-  } catch (const InputError&) {
-    if (group.size() == 1 || group.front()->source != kCondaForge) throw;
-    for (Package* each : group) fetch_together(file, {each});
-    report_warning(
-        "the packages of conda-forge could not be fetched together, so each has its own "
-        "environment and cannot use the others' libraries; choose versions that fit, or separate a "
-        "package with \" as NAME\"");
-  }
-}
-
 }  // namespace
 
 void resolve_packages(ClusterFile& file) {
@@ -84,7 +70,7 @@ void resolve_packages(ClusterFile& file) {
   }
 }
 
-void fetch_packages(ClusterFile& file) {
+void fetch_packages(ClusterFile& file, const SavedProgram& saved) {
   std::vector<std::vector<Package*>> groups;
   for (Package& package : file.packages) {
     if (package.source.empty()) continue;
@@ -93,7 +79,13 @@ void fetch_packages(ClusterFile& file) {
     });
     (found == groups.end() ? groups.emplace_back() : *found).push_back(&package);
   }
-  for (const std::vector<Package*>& group : groups) fetch_group(file, group);
+  for (const std::vector<Package*>& group : groups) {
+    if (group.size() > 1 && group.front()->source == kCondaForge) {
+      fetch_conda_group(file, group, saved);
+    } else {
+      fetch_together(file, group);
+    }
+  }
 }
 
 void add_search_paths(const ClusterFile& file, std::vector<std::string>& environment) {

@@ -2,26 +2,24 @@
 // sources. The functions throw std::filesystem::filesystem_error and Interrupted.
 #pragma once
 
-#include <filesystem>
-#include <map>
-#include <set>
-#include <string>
+#include "tools/programs/clusters/snapshot.h"
 
 namespace ordain::clusters {
 
-// By relative path, a text that changes with the file. A folder precedes its entries.
-using SourceStamps = std::map<std::string, std::string>;
+// Returns the project's files, as a new copy would have them.
+Snapshot snapshot_of_project(const std::filesystem::path& project, const Snapshot& known);
 
-// Copies the files that have changed since the last call, and removes the copies of those that are
-// gone. The build's own files stay. The first call keeps the files' times. Later, a new or edited
-// file gets the current time, so that it is newer than the build's results.
-void update_project_copy(const std::string& project, const std::string& copy);
+// Returns a changed source that requires a new copy, or "". Such a source would replace one of the
+// build's own files, or is older than the last update, at `copied_at`. It may then be an outdated
+// result of a native build, which only its original time reveals.
+std::string conflicting_source(const std::filesystem::path& copy, const Snapshot& copied,
+                               int64_t copied_at, const Snapshot& sources);
 
-SourceStamps stamps_of_sources(const std::filesystem::path& project);
-// Returns the sources' stamps as of the copy's last update.
-SourceStamps stamps_of_copies(const std::filesystem::path& copy);
-
-// Returns the paths that were added, edited or removed.
-std::set<std::string> changed_sources(SourceStamps before, const SourceStamps& after);
+// Updates a copy of the files `copied` to `sources`, and returns what it has copied. The build's
+// own files stay. A new copy keeps the files' times. Later, a new or edited file gets the current
+// time, so that it is newer than the build's results.
+Snapshot update_project_copy(const std::filesystem::path& project,
+                             const std::filesystem::path& copy, const Snapshot& copied,
+                             Snapshot sources);
 
 }  // namespace ordain::clusters

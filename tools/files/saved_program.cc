@@ -1,0 +1,59 @@
+#include "tools/files/saved_program.h"
+
+#include <filesystem>
+#include <stdexcept>
+
+#include "sim/explore/campaign/campaign_header.h"
+#include "sim/explore/campaign/record_file.h"
+#include "sim/explore/campaign/shard_report.h"
+#include "sim/scenario/json_reader.h"
+#include "tools/files/read_file.h"
+
+namespace ordain {
+namespace {
+
+SavedProgram program_of_repro(const std::string& path) {
+  const Value tree = read_json(read_text_file(path, kMaxFileBytes), path);
+  const auto texts_at = [&](const char* pointer) {
+    std::map<std::string, std::string> out;
+    const Value* object = tree.at_pointer(pointer);
+    for (size_t i = 0; object != nullptr && i < object->keys.size(); ++i)
+      out[object->keys[i].name] = object->items[i].text;
+    return out;
+  };
+  return {texts_at("/repro/files"), texts_at("/repro/versions")};
+}
+
+SavedProgram program_of_campaign(const std::string& path) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return {};
+  const Records records = read_records(path);
+  ProgramHashes hashes;
+  if (const ResumeHeader header(records.head); header.is_resume_file) {
+    for (const std::string& record : records.items) {
+      WireReader fields(record);
+      fields.number();  // the scenario
+      hashes.merge(decode_summary(fields.text(), header.engine).program);
+    }
+  } else if (const auto shard = read_shard_header(path, records.head)) {
+    for (const std::string& record : records.items)
+      hashes.merge(decode_block(record, shard->engine).program);
+  }
+  return {{hashes.begin(), hashes.end()}};
+}
+
+}  // namespace
+
+SavedProgram read_saved_program(const SavedRuns& runs) {
+  try {
+    SavedProgram out = runs.repro.empty() ? SavedProgram{} : program_of_repro(runs.repro);
+    for (const std::string& path : runs.campaigns) out.files.merge(program_of_campaign(path).files);
+    return out;
+  } catch (const InputError&) {
+    return {};
+  } catch (const std::out_of_range&) {
+    return {};
+  }
+}
+
+}  // namespace ordain

@@ -1,0 +1,25 @@
+// What saved runs have recorded of their programs. It is read before the programs are bound, to
+// choose among the builds and packages that the command line leads to. No path in it is opened.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace ordain {
+
+struct SavedProgram {
+  std::map<std::string, std::string> files{};     // hashes, by path
+  std::map<std::string, std::string> versions{};  // by package
+};
+
+// The files whose runs a command repeats or continues.
+struct SavedRuns {
+  std::string repro{};
+  std::vector<std::string> campaigns{};  // resume files and shard reports, which need not exist
+};
+
+// The result is empty if a file is damaged. The code that loads the file reports that.
+SavedProgram read_saved_program(const SavedRuns& runs);
+
+}  // namespace ordain

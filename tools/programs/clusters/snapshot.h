@@ -1,0 +1,55 @@
+// Describes files by their contents. The functions throw filesystem_error and Interrupted.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <iosfwd>
+#include <map>
+#include <string>
+
+namespace ordain::clusters {
+
+struct FileState {
+  enum class Kind : uint8_t { missing, file, folder, link, other };
+
+  Kind kind = Kind::missing;
+  std::string contents{};  // a file's hash, or a link's target
+  uint32_t mode = 0;       // this and the following are only for regular files
+  int64_t time = 0;        // of the last modification
+  uint64_t stamp = 0;      // while it is unchanged, so is the file; 0: unknown
+
+  bool has_contents_of(const FileState& other) const {
+    return kind == other.kind && contents == other.contents;
+  }
+  bool is_same_as(const FileState& other) const {
+    return has_contents_of(other) && mode == other.mode;
+  }
+};
+
+// By relative path. A folder precedes its entries.
+using Snapshot = std::map<std::string, FileState>;
+
+// Returns the present time, in the unit of FileState::time.
+int64_t file_time_now();
+
+// Follows links. It reads the file only if `known` may be outdated.
+FileState state_of_file(const std::filesystem::path& path, const FileState& known = {});
+
+// Returns the state of a missing file if the snapshot lacks the name.
+const FileState& state_in(const Snapshot& snapshot, const std::string& name);
+
+// Leaves out devices, pipes and sockets. A link into the folder gets a relative target.
+Snapshot take_snapshot(const std::filesystem::path& folder, const Snapshot& known,
+                       const std::function<bool(const std::filesystem::path&)>& is_left_out = {});
+
+// Replaces `path` with a folder, a link, or a copy of `original` with that file's time.
+void create_from_state(const std::filesystem::path& path, const FileState& state,
+                       const std::filesystem::path& original);
+
+std::ostream& operator<<(std::ostream& out, const FileState& state);
+std::istream& operator>>(std::istream& in, FileState& state);
+std::ostream& operator<<(std::ostream& out, const Snapshot& snapshot);
+std::istream& operator>>(std::istream& in, Snapshot& snapshot);
+
+}  // namespace ordain::clusters
