@@ -97,6 +97,9 @@ struct StorySpec {
   bool has_disk_budget = false;  // the scenario writes one, which therefore limits the entries
   // Other faults disturb the run. An entry that cannot happen is skipped, and none is a violation.
   bool is_workload = false;
+  // Set for a workload, which also skips the faults that its protocol does not tolerate. They are
+  // harmless only if the story goes as written.
+  std::function<bool(const StoryEntry&)> is_tolerated{};
 
   // A playground's cluster is built for the actions that it offers, and not for its entries. An
   // entry with "at" follows all other events of its instant. No entry can therefore change the

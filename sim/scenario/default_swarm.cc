@@ -14,6 +14,7 @@
 #include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/story_reader.h"
+#include "sim/scenario/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/time_scales.h"
 #include "sim/scenario/tree_edits.h"
@@ -410,6 +411,7 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
   default_swarm::overlay(request, swarm);
   out.set("swarm", std::move(swarm));
   expansion.add_settings(out);
+  if (can_be_workload(scenario)) confine_default_limits(out, written);
   if (overrides != nullptr) out.set("overrides", *overrides);
   return out;
 }
@@ -417,7 +419,8 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
 Value without_default_ranges(const Scenario& scenario) {
   Value tree = scenario.tree;
   Value* swarm = tree.find("swarm");
-  if (!scenario.unexpanded || swarm == nullptr) return tree;
+  // A story's default ranges change neither of them, and hold the swarm's limits.
+  if (!scenario.unexpanded || swarm == nullptr || can_be_workload(scenario)) return tree;
   swarm->erase("config");
   if (const Value* own = scenario.unexpanded->at_pointer("/swarm/config"))
     swarm->set("config", *own);

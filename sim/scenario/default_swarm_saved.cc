@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/scenario/default_swarm.h"
+#include "sim/scenario/story_swarm.h"
 
 namespace ordain {
 namespace {
@@ -70,7 +71,8 @@ std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value&
   for (const char* pointer : {"/max_down", "/liveness", "/network/fifo", "/disk/budget"})
     copy_saved(saved, pointer, tree);
   for (const char* scaled : {"/duration", "/disk/stall_for"}) {
-    if (scenario.tree.at_pointer(scaled) != nullptr) copy_saved(saved, scaled, tree);
+    if (scenario.tree.at_pointer(scaled) != nullptr || has_default_limit(scenario.tree, scaled))
+      copy_saved(saved, scaled, tree);
   }
   return tree;
 }

@@ -21,6 +21,7 @@
 #include "sim/scenario/setting_times.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/story_reader.h"
+#include "sim/scenario/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -58,6 +59,7 @@ class Loader {
       read_explore();
     }
     if (!reading_.clean()) throw InputError(out_.source, reading_.problems());
+    if (top_.disturbed) make_workload(out_, registry_);
   }
 
  private:

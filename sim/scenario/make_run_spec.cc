@@ -9,6 +9,7 @@
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
+#include "sim/scenario/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -182,6 +183,7 @@ PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint
   std::optional<Scenario> drawn = draw_ranges(scenario, registry, seed);
   PreparedRun out{drawn ? std::move(*drawn) : Scenario(scenario), {}};
   out.scenario.seed = seed;
+  decide_disturbance(out.scenario, scenario, registry);
   prepare_groups(out.scenario, registry);
   out.spec = make_run_spec(out.scenario, registry);
   return out;

@@ -85,6 +85,7 @@ struct Scenario {
   std::vector<Key> absent_overrides{};
   std::shared_ptr<const StorySpec> story{};  // null without "events"
   std::vector<SettingTime> long_settings{};  // see setting_times.h
+  bool leaves_out_swarm = false;             // see story_swarm.h
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

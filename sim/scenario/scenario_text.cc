@@ -199,6 +199,9 @@ void add_world(Table<Top>& table) {
       .field("events", &Top::events,
              "a story: actions, faults and expected results, in their order")
       .with_schema(events_schema(), "list of entries: a fault, or one of the protocol's actions")
+      .field("disturbed", &Top::disturbed,
+             "the story is only a workload, and its expectations do not apply; a run that is saved "
+             "with a swarm's faults has this")
       .later("playground", &Top::playground, NestedAs::object, playground_table(),
              "makes the cluster independent of `events`, so that the explorer can add entries as "
              "it runs")

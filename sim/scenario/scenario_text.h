@@ -76,6 +76,7 @@ struct Top {
   Raw repro;
   Ratio buggify{};
   Raw events{}, playground{};
+  bool disturbed = false;
 };
 
 std::shared_ptr<const Table<Top>> top_table();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 
@@ -140,6 +141,8 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
 StoryDirector::Obstacle StoryDirector::begin(Firing& firing) {
   const uint32_t index = firing.index();
   const StoryEntry& entry = story_.entries[index];
+  if (story_.is_workload && !story_.is_tolerated(entry))
+    return {"the protocol does not declare that it tolerates this fault", true};
   if (entry.kind == StoryEntry::Kind::fault) return begin_fault(firing);
   if (entry.kind == StoryEntry::Kind::action) return begin_action(firing);
   if (entry.kind == StoryEntry::Kind::intervention) return begin_intervention(firing);
@@ -216,6 +219,16 @@ void StoryDirector::note_begin(Firing& firing) {
   if (entry.times_out) set_alarm(firing.deadline);
 }
 
+void StoryDirector::take_invocation(NodeId node, uint16_t channel, const OpEvent& operation) {
+  if (channel != group_ || world_.engine_rules_.has(quirk::expectations_judge_swarms)) return;
+  for (Firing& firing : progress_.firings) {
+    if (firing.performer == node) firing.operation = operation;
+  }
+  const uint32_t client = world_.groups()[group_].inside(node).value;
+  if (client < story_.first_client && action_of(node) == nullptr)
+    progress_.background.add(operation);
+}
+
 void StoryDirector::take_result(NodeId node, const ActionResult& result) {
   for (size_t i = 0; i < progress_.firings.size() && !world_.faults_.stopped(); ++i) {
     const Firing& firing = progress_.firings[i];
@@ -240,12 +253,17 @@ void StoryDirector::end_action(const Firing& firing, const ActionResult& result)
   if (is_met) progress_.note(index, StoryNote::Kind::held);
   if (entry.expected && !is_met) {
     const ActionResult& wanted = *entry.expected;
-    fail(index,
-         {"expected " + (entry.expects_data ? result_text(story_, entry, wanted) : wanted.status) +
-              ", but got " + text,
-          premises_of(story_, index) + outcome, here(firing.performer),
-          wanted.status == result.status && !progress_.has_unsuccessful_action});
+    text = "expected " + (entry.expects_data ? result_text(story_, entry, wanted) : wanted.status) +
+           ", but got " + text;
+    if (progress_.background.explain(entry, firing.operation, result)) {
+      progress_.note(index, StoryNote::Kind::excused,
+                     ": " + text + ", after a background client's write");
+    } else {
+      fail(index, {text, premises_of(story_, index) + outcome, here(firing.performer),
+                   wanted.status == result.status && !progress_.has_unsuccessful_action});
+    }
   }
+  progress_.background.note_result(entry, firing.operation, result);
   note_end(index);
 }
 

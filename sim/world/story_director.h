@@ -28,6 +28,7 @@ class StoryDirector {
   void advance();
   // Follows each event. Returns whether that event lets an entry begin or end, which is a step.
   bool wake();
+  void take_invocation(NodeId node, uint16_t channel, const OpEvent& operation);
   void take_result(NodeId node, const ActionResult& result);
   // Lets the entry of StoryProgress::next_time() fire now. It may be newer than the world.
   void begin_timed();

@@ -40,7 +40,10 @@ void StoryProgress::note_unfinished() {
 void StoryProgress::note_unfinished(uint32_t index) {
   const Entry& state = entries[index];
   std::string reason = state.obstacle;
-  if (reason.empty() && spec->entries[index].when.example && state.after_trigger == kNotYet) {
+  const bool lacks_trigger = spec->entries[index].when.example && state.after_trigger == kNotYet;
+  if (reason.empty() && spec->is_workload) {
+    reason = lacks_trigger ? R"(nothing matched its "when")" : "the run ended first";
+  } else if (reason.empty() && lacks_trigger) {
     reason = R"(nothing matched its "when" in time; it must stand directly after the entry that )"
              "causes the match";
   } else if (reason.empty()) {

@@ -6,6 +6,7 @@
 #include "sim/fault/story.h"
 #include "sim/fault/story_note.h"
 #include "sim/fault/targets.h"
+#include "sim/world/background_writes.h"
 
 namespace ordain {
 
@@ -43,6 +44,7 @@ struct StoryProgress {
     NodeId performer{};
     uint32_t incarnation = 0;  // of the performer
     bool is_cancelled = false;
+    OpEvent operation{};  // the latest that the performer has invoked
 
     uint32_t index() const { return entry_of_rule(id.rule); }
   };
@@ -70,6 +72,7 @@ struct StoryProgress {
   bool has_unsuccessful_action = false;
   std::optional<Mismatch> mismatch{};  // the first
   std::vector<StoryNote> notes{};
+  BackgroundWrites background{};
 
   // Returns when the run should end, unless a further entry fires.
   Time end() const;

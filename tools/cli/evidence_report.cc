@@ -7,6 +7,7 @@
 #include "sim/check/conclusion/listed_names.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/story_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -51,7 +52,7 @@ std::string coverage_lines(const Evidence& evidence, const std::string& missed,
 
 std::string evidence_text(const Evidence& evidence, uint64_t runs,
                           const std::map<std::string, uint64_t>& probes, const Palette& palette) {
-  std::string out;
+  std::string out = story_rows(evidence.story, palette);
   if (evidence.cluster_sizes.size() > 1) {
     std::string text;
     for (const auto& [servers, times] : evidence.cluster_sizes) {

@@ -14,6 +14,7 @@
 #include "tools/cli/failure_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/story_report.h"
 #include "tools/files/typed_command.h"
 #include "tools/report/pages/failure_page.h"
 
@@ -217,6 +218,7 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
     out.field("reach_missed", outcome.reach_missed);
   }
   write_evidence_members(out, outcome.evidence);
+  write_story(out, outcome.evidence.story);
   out.field("faults_without_effect", outcome.evidence.faults_without_effect());
   out.end_object();
 }

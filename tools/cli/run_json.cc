@@ -4,6 +4,7 @@
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/story_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -105,6 +106,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   if (!result.known_failures.empty()) out.field("known_failures", result.known_failures);
   if (!report.live) write_liveness(out, result.liveness);
   out.field("swarm", drawn_of(report));
+  write_story(out, report);
   if (!report.by_hand.empty()) out.field("by_hand", report.by_hand);
   if (report.prediction != nullptr) {
     out.key("simulated");

@@ -10,6 +10,7 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/story_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -82,6 +83,7 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
     out.field("events", outcome.events);
     outcome.conclusion.write_members(out);
     write_evidence_members(out, outcome.conclusion.evidence);
+    write_story(out, outcome.conclusion.evidence.story);
     out.field("faults_without_effect", outcome.conclusion.evidence.faults_without_effect());
     write_probes(out, outcome.probes, outcome.conclusion.evidence);
     out.field("interrupted", outcome.interrupted);

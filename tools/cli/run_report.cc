@@ -16,6 +16,7 @@
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/result_line.h"
+#include "tools/cli/story_report.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -150,6 +151,7 @@ std::string brief_statistics(const RunReport& report, const Palette& palette) {
                              ", including any after the job)";
   add("faults", faults + (outlasts_job && !faults.empty() ? period : ""));
   add("clients", brief_operations_text(result));
+  out += story_rows(report, palette);
   add("checked", safety_text(report));
   add("liveness", liveness_text(report));
   add("known", known_failures_text(result.known_failures, "time"));
@@ -159,7 +161,7 @@ std::string brief_statistics(const RunReport& report, const Palette& palette) {
 
 std::string statistics_text(const RunReport& report, const Palette& palette) {
   const RunResult& result = report.result;
-  std::string out = old_rules_row(report.scenario, palette);
+  std::string out = story_rows(report, palette) + old_rules_row(report.scenario, palette);
   if (report.shows_other_run)
     return out + report.workload_statistics + verified_row(report, palette);
   if (report.is_brief || (report.shown != nullptr && !report.verbose))

@@ -13,6 +13,7 @@ inline constexpr Quirk patterns_count_from_cause = ended_by("0.12");
 // and an action outlives the crash of its performer.
 inline constexpr Quirk entries_act_in_part = ended_by("0.12");
 // Under a swarm, a wrong value is a violation, and any other unmet expectation is undecided.
+// Every seed has the swarm, and background clients excuse nothing.
 inline constexpr Quirk expectations_judge_swarms = ended_by("0.12");
 
 }  // namespace ordain::quirk

@@ -25,7 +25,18 @@ std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& co
   return out;
 }
 
+void StoryEvidence::add(const StoryEvidence& more) {
+  runs += more.runs;
+  disturbed += more.disturbed;
+  as_written += more.as_written;
+  for (const auto& [index, check] : more.checks) {
+    Check& sum = checks[index];
+    sum = {check.label, sum.held + check.held, sum.excused + check.excused};
+  }
+}
+
 void Evidence::add(const Evidence& more) {
+  story.add(more.story);
   for (const auto member : kEvidenceCounts) this->*member += more.*member;
   longest_recovery = std::max(longest_recovery, more.longest_recovery);
   watched_runs += more.watched_runs;
@@ -58,7 +69,10 @@ api::Status Conclusion::status() const {
 
 void Conclusion::add(const VerdictReason& reason) {
   const api::Status before = status();
-  const auto is_later = [&](const VerdictReason& known) { return known.rule > reason.rule; };
+  const auto rank = [](const VerdictReason& one) {
+    return std::pair(row_of(one.rule).status == api::Status::passed, one.rule);
+  };
+  const auto is_later = [&](const VerdictReason& known) { return rank(known) > rank(reason); };
   reasons.insert(std::find_if(reasons.begin(), reasons.end(), is_later), reason);
   if (status() != before) summary = reason.text;
 }

@@ -33,6 +33,20 @@ class JsonWriter;
 // Returns the names whose count is 0.
 std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& counts);
 
+// How far the runs of one scenario have followed its story. Each number counts runs.
+struct StoryEvidence {
+  struct Check {
+    std::string label{};
+    uint64_t held = 0, excused = 0;
+  };
+
+  uint64_t runs = 0, disturbed = 0;
+  uint64_t as_written = 0;             // each entry happened, and each expectation held
+  std::map<uint64_t, Check> checks{};  // by the index of the entry
+
+  void add(const StoryEvidence& more);
+};
+
 // How much one or several runs exercised: without it, a pass may only mean that nothing happened.
 struct Evidence {
   uint64_t runs = 0;  // that it covers: files of engines before 0.8 and lost runs have none
@@ -66,6 +80,7 @@ struct Evidence {
   // which it made each pick. A BUGGIFY point is a pick that counts only if it fires.
   uint64_t runs_with_step_counts = 0;
   std::map<std::string, uint64_t> messages{}, timers{}, picks{};
+  StoryEvidence story{};
 
   void add(const Evidence& more);
   std::vector<std::string> faults_without_effect() const;

@@ -154,6 +154,20 @@ std::string faults(const RuleInput& in) {
          (in.subject == TestSubject::protocol ? " (try --nemesis auto)" : "");
 }
 
+// The saved runs of an older engine do not say what held in them.
+std::string story(const RuleInput& in) {
+  const StoryEvidence& sum = in.evidence->story;
+  if (in.is_single_run || sum.runs < in.evidence->runs) return "";
+  std::vector<std::string> labels;
+  for (const auto& [index, check] : sum.checks) {
+    if (check.held == 0) labels.push_back(check.label);
+  }
+  if (labels.empty()) return "";
+  return (labels.size() == 1 ? "the expectation of " : "the expectations of ") +
+         join(labels, ", ") + " held in no run" +
+         (sum.disturbed == sum.runs ? ", and every run was disturbed" : "");
+}
+
 using Id = VerdictRule;
 using At = RuleScope;
 using Lack = RunLack;
@@ -195,6 +209,7 @@ constexpr RuleRow kRules[] = {
     {Id::time_scales, undecided, At::campaign, protocol, Lack::nothing, time_scales},
     {Id::activity, passed, At::campaign, all, Lack::nothing, activity},
     {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
+    {Id::story, undecided, At::campaign, all, Lack::results, story},
 };
 
 bool applies(const RuleRow& row, const RuleInput& in) {

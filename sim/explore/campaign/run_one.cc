@@ -1,10 +1,12 @@
 #include "sim/explore/campaign/run_one.h"
 
+#include "sim/base/quirks/stories.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/run/verify.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/story_swarm.h"
 
 namespace ordain {
 namespace {
@@ -94,7 +96,10 @@ void note_answers(const RunOrder& order, const std::function<void(const Site&, u
 Value make_campaign_repro(const Scenario& original, const Registry& registry,
                           const RunSummary& summary, uint64_t fingerprint,
                           const WorkerLimits& limits) {
-  const PreparedRun prepared = prepare_run(original, registry, summary.seed());
+  Scenario as_run = original;
+  if (EngineRules::of_engine(summary.engine).has(quirk::expectations_judge_swarms))
+    make_workload(as_run, registry);  // so that every seed keeps the swarm
+  const PreparedRun prepared = prepare_run(as_run, registry, summary.seed());
   const Scenario& scenario = prepared.scenario;
   Value tree = make_repro(scenario, result_of(summary), fingerprint);
   write_choices(tree, prepared, summary);

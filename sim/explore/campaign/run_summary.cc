@@ -132,6 +132,26 @@ void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes
   for (const auto member : kStepCounts) out.*member = in.counts();
 }
 
+void write_story_evidence(WireWriter& out, const StoryEvidence& story) {
+  for (const uint64_t runs : {story.runs, story.disturbed, story.as_written}) out.number(runs);
+  out.list(story.checks, [&](const auto& entry) {
+    out.number(entry.first);
+    out.text(entry.second.label);
+    out.number(entry.second.held);
+    out.number(entry.second.excused);
+  });
+}
+
+StoryEvidence read_story_evidence(WireReader& in) {
+  if (in.at_end()) return {};
+  StoryEvidence out{in.number(), in.number(), in.number()};
+  in.list([&] {
+    const uint64_t index = in.number();
+    out.checks[index] = {in.text(), in.number(), in.number()};
+  });
+  return out;
+}
+
 void write_hashes(WireWriter& out, const ProgramHashes& hashes) {
   out.list(hashes, [&](const auto& entry) {
     out.text(entry.first);
@@ -213,6 +233,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.text(summary.undecided_signature);
   out.number(summary.can_shrink_undecided ? 1 : 0);
   out.text(enum_name(summary.loss_context));
+  write_story_evidence(out, summary.evidence.story);
   return out.take();
 }
 
@@ -250,6 +271,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
     out.can_shrink_undecided = in.number() != 0;
   }
   if (!in.at_end()) boost::describe::enum_from_string(in.text().c_str(), out.loss_context);
+  out.evidence.story = read_story_evidence(in);
   if (!out.engine.empty()) out.token.clear();
   return out;
 }

@@ -82,6 +82,9 @@ Evidence read_evidence(WireReader& in, ProgramHashes& program,
 // The part that engine 0.11 appended to both kinds of record.
 void write_later_evidence(WireWriter& out, const Evidence& evidence);
 void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes, Evidence& out);
+// Likewise for engine 0.12.
+void write_story_evidence(WireWriter& out, const StoryEvidence& story);
+StoryEvidence read_story_evidence(WireReader& in);
 
 void write_violation(WireWriter& out, const Violation& violation);
 Violation read_violation(WireReader& in);

@@ -301,6 +301,7 @@ std::string encode_block(const BlockReport& block) {
       out.number(variant.count);
     });
   }
+  write_story_evidence(out, outcome.evidence.story);
   return out.take();
 }
 
@@ -341,6 +342,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
       variant.count = in.number();
     });
   }
+  outcome.evidence.story = read_story_evidence(in);
   return out;
 }
 

@@ -9,6 +9,7 @@
 #include "sim/fault/story.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/story_swarm.h"
 
 namespace ordain {
 namespace {
@@ -67,6 +68,20 @@ void count_fault_rates(const Scenario& scenario, const RunResult& result, Eviden
   note("bit_rot", disk.bit_rot, swarm.bit_rot, result.faults.contains("bit_rot"));
 }
 
+StoryEvidence story_evidence_of(const StorySpec& story, const RunResult& result) {
+  StoryEvidence out{1, story.is_workload ? 1U : 0U, result.verdict == Verdict::pass ? 1U : 0U};
+  for (size_t i = 0; i < story.entries.size(); ++i) {
+    if (story.entries[i].is_check()) out.checks[i].label = story.entries[i].label();
+  }
+  for (const StoryNote& note : result.story_notes) {
+    const bool is_excused = note.kind == StoryNote::Kind::excused;
+    if (note.kind == StoryNote::Kind::held) out.checks[note.entry].held = 1;
+    if (is_excused) out.checks[note.entry].excused = 1;
+    if (is_excused || note.kind == StoryNote::Kind::missed) out.as_written = 0;
+  }
+  return out;
+}
+
 Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aimed) {
   Evidence out{.runs = 1, .invoked = result.operations.invoked, .ok = result.operations.ok};
   bool has_clients = out.invoked > 0;
@@ -88,6 +103,7 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   }
   count_fault_rules(scenario, result, aimed, out);
   count_fault_rates(scenario, result, out);
+  if (can_be_workload(scenario)) out.story = story_evidence_of(*scenario.story, result);
   return out;
 }
 

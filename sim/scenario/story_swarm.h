@@ -1,0 +1,24 @@
+// Decides which runs of a story a swarm disturbs. In those the story is only a workload, which the
+// scenario's key "disturbed" records. The others run as if the scenario had no swarm.
+#pragma once
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+// Returns false for a story of faults alone, and under the rules of an old engine.
+bool can_be_workload(const Scenario& scenario);
+
+// Does what "disturbed": true does. It has no effect unless can_be_workload().
+void make_workload(Scenario& scenario, const Registry& registry);
+
+// Turns `sample`, which has the seed and the sampled ranges of `scenario`, into one of the two
+// kinds of run. Doing that again changes nothing.
+void decide_disturbance(Scenario& sample, const Scenario& scenario, const Registry& registry);
+
+// Moves the limits that the default swarm has added to `written` into a range of that swarm, so
+// that a run without the swarm lacks them too.
+void confine_default_limits(Value& expanded, const Value& written);
+bool has_default_limit(const Value& expanded, const std::string& pointer);
+
+}  // namespace ordain
