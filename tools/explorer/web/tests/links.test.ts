@@ -61,9 +61,14 @@ it('adds the rules of the link’s engine only if they change the run', async ()
   expect(await digests(page)).toEqual({page: digest, command: digest});
 });
 
-it.each(['step=4000', 'set=/config/admin/0/after%3D1s', 'set=/clients/operations%3D20'])('opens a replaced scenario’s old file for %s', async rest => {
+it.each(['step=2000', 'set=/config/admin/0/after%3D1s', 'set=/clients/operations%3D20'])('opens a replaced scenario’s old file for %s', async rest => {
   await go(`#/run?scenario=${kReplaced}&${rest}`);
   expect(await link()).toMatchObject({scenario: `until_0_10/${kReplaced}`, ...Object.fromEntries(new URLSearchParams(rest))});
+});
+
+it('opens the longer version for a step beyond both', async () => {
+  await go(`#/run?scenario=${kReplaced}&step=4000`);
+  expect(await link()).toMatchObject({scenario: `until_0_10/${kReplaced}`});
 });
 
 it('offers the old file if a link without an engine fits both', async () => {
@@ -71,7 +76,7 @@ it('offers the old file if a link without an engine fits both', async () => {
   expect(await link()).toMatchObject({scenario: kReplaced});
   expect(await offer().count()).toBe(0);
   await go(`#/run?scenario=${kReplaced}&step=20`);
-  expect(await link()).toMatchObject({scenario: kReplaced});
-  await offer().click();
-  await expect.poll(link, {timeout: 60_000}).toMatchObject({scenario: `until_0_10/${kReplaced}`, step: '20'});
+  await offer().filter({hasText: 'earlier version'}).click();
+  await page.getByText('c3', {exact: true}).first().waitFor(); // the story has two clients
+  await expect.poll(() => page.url(), {timeout: 60_000}).toContain(`scenario=until_0_10/${kReplaced}&step=20`);
 });

@@ -49,8 +49,8 @@ export async function plansOfLink(
     const all = [await underRules(core, plan, engine)];
     if (file) all.push(await underRules(core, {...plan, file, scenario: await library.text(file)}, '0.10'));
     if (selectsOldFile(plan, library)) all.reverse();
-    const fitting = all.filter(({steps}) => steps >= (link.step ?? 0));
-    return (fitting.length ? fitting : [all.find(({steps}) => steps >= 0) ?? all[0]]).map(one => one.plan);
+    const step = Math.min(link.step ?? 0, Math.max(...all.map(({steps}) => steps)));
+    return all.filter(({steps}) => steps >= step).map(one => one.plan);
   } finally {
     core.close();
   }
