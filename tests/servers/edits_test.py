@@ -101,6 +101,10 @@ class Project:
         for path in self.pick("server*"):
             os.link(path, self.home / f"link{self.number()}")
 
+    def edit_time(self):
+        for path in self.pick("server*"):
+            path.touch()
+
     def edit_new_source(self):
         self.write(f"part{self.number()}.c", PART % self.number(), self.random.random() < 0.5)
 

@@ -300,6 +300,15 @@ class Building(Project):
             self.run_lines("build: cp source out\na: cat out; echo $PORT; sleep 99")
             self.assertEqual(self.log("a"), [word, "5000"])
 
+    @unittest.skipUnless(shutil.which("make"), "no make")
+    def test_a_native_binary_is_remade_if_possible(self):
+        for recipe, log in ("cp /bin/echo tool", "a/b"), ("no-compiler", "b"):
+            self.write("Makefile", f"tool: Makefile\n\t{recipe}\n")
+            shutil.copy("/usr/bin/basename", self.project / "tool")
+            output = self.run_lines(f"build: make # {log}\na: ./tool a/b; sleep 99")
+            self.assertEqual(self.log("a"), [log])
+            self.assertEqual("tested as they are" in output, log == "b")
+
     def test_go_run_is_built_once(self):
         self.write("../bin/go", '#!/bin/sh\necho "$*" >>"$HOME/calls"; cp show "$3"\n')
         self.run_lines("a: go run -tags x a.go b.go -id 1\nb: go run -tags x a.go b.go -id 2")

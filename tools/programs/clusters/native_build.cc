@@ -8,6 +8,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/folder_mirror.h"
@@ -80,14 +81,9 @@ class Builder {
     std::fputs(("building the programs of " + file_.path + "\n").c_str(), stderr);
     fs::remove(state_path_);  // a killed build leaves no state
     is_incremental_ = last_.hash == made_.hash && build_incrementally();
-    if (!is_incremental_) {
-      entry_.clear();
-      begin();
-      copy_sources({});
-      if (run() != CommandEnd::succeeded) refuse("");
-    }
+    if (!is_incremental_) build_from_scratch();
     made_.files = take_snapshot(entry_.folder(), last_.files);
-    save();
+    if (!uses_native_results_) save();  // otherwise the next build tries again
     return made_;
   }
 
@@ -125,11 +121,11 @@ class Builder {
     if (reports(earlier.removed_source()) || reports(earlier.changed_variable(words_)))
       return false;
     begin();
-    if (reports(conflicting_source(entry_.folder(), last_.sources, earlier.start_time(),
-                                   made_.sources))) {
+    if (reports(conflicting_source(entry_.folder(), last_.sources, earlier, made_.sources))) {
       return false;
     }
     copy_sources(last_.sources);
+    backdate_binaries(entry_.folder(), last_.sources, made_.sources);
     // A command that needs an empty folder fails, as `mkdir out` does, or nests its new results in
     // the old ones, as `cp -r` does.
     const size_t before = is_incremental_ ? 0 : count_subfolders(entry_.folder());
@@ -142,6 +138,26 @@ class Builder {
     if (end == CommandEnd::failed) save();
     if (!succeeded) refuse("for a clean build, remove " + entry_.folder());
     return true;
+  }
+
+  // A machine may have a project's binaries, but not the tools that make them.
+  void build_from_scratch() {
+    const auto reset = [&] {
+      entry_.clear();
+      begin();
+      copy_sources({});
+    };
+    reset();
+    const bool has_binaries = backdate_binaries(entry_.folder(), {}, made_.sources);
+    const CommandEnd end = run();
+    if (end == CommandEnd::succeeded) return;
+    if (!has_binaries || end == CommandEnd::killed) refuse("");
+    reset();
+    if (run() != CommandEnd::succeeded) refuse("");
+    uses_native_results_ = true;
+    report_warning(
+        "the build cannot remake the binaries in the project's folder, so they are tested as they "
+        "are; remove them to see its error");
   }
 
   void save() const {
@@ -160,6 +176,7 @@ class Builder {
   std::string state_path_;
   std::vector<std::string> words_;
   bool is_incremental_ = false;  // the command has worked on top of its own results
+  bool uses_native_results_ = false;
   Build last_, made_;
 };
 

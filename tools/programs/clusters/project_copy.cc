@@ -1,5 +1,8 @@
 #include "tools/programs/clusters/project_copy.h"
 
+#include <algorithm>
+#include <fstream>
+
 #include "tools/programs/clusters/cache_entry.h"
 #include "tools/programs/runner/project_view.h"
 
@@ -23,6 +26,13 @@ fs::path target_in_copy(const fs::path& link, const fs::path& project) {
   const fs::path target = (link.parent_path() / fs::read_symlink(link)).lexically_normal();
   const bool is_outside = *target.lexically_relative(project).begin() == "..";
   return is_outside ? target : target.lexically_relative(link.parent_path());
+}
+
+bool is_binary(const fs::path& path) {
+  std::string start(8, ' ');
+  if (fs::is_regular_file(fs::symlink_status(path)))
+    std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+  return start.starts_with("\177ELF") || start == "!<arch>\n";
 }
 
 bool is_replaced_by_build(const fs::path& path, const FileState& copied) {
@@ -51,12 +61,17 @@ Snapshot snapshot_of_project(const fs::path& project, const Snapshot& known) {
   return out;
 }
 
-std::string conflicting_source(const fs::path& copy, const Snapshot& copied, int64_t copied_at,
-                               const Snapshot& sources) {
+std::string conflicting_source(const fs::path& copy, const Snapshot& copied,
+                               const BuildInputs& last, const Snapshot& sources) {
   for (const auto& [name, state] : sources) {
     const FileState& old = state_in(copied, name);
     if (state.has_contents_of(old)) continue;
-    const bool is_recent = state.kind == FileState::Kind::file && state.time >= copied_at;
+    // The trace shows whether the build remakes a binary, or else reads it again.
+    if (state.kind == FileState::Kind::file && is_binary(copy / name)) {
+      if (last.is_complete()) continue;
+      return name;
+    }
+    const bool is_recent = state.kind == FileState::Kind::file && state.time >= last.start_time();
     if ((copied.contains(name) && !is_recent) || is_replaced_by_build(copy / name, old))
       return name;
   }
@@ -85,7 +100,7 @@ Snapshot update_project_copy(const fs::path& project, const fs::path& copy, cons
       // A new mode or time never applies to a file of the build.
       if ((state.mode == old.mode && !is_edited) || is_replaced_by_build(path, old)) continue;
       fs::permissions(path, fs::perms(state.mode));
-      if (is_edited) edited.emplace(state.time, path);
+      if (is_edited && !is_binary(path)) edited.emplace(state.time, path);
       continue;
     }
     create_from_state(path, state, project / name);
@@ -97,6 +112,20 @@ Snapshot update_project_copy(const fs::path& project, const fs::path& copy, cons
   for (const auto& each : edited)
     fs::last_write_time(each.second, fs::file_time_type::clock::now());
   return sources;
+}
+
+bool backdate_binaries(const fs::path& copy, const Snapshot& copied, const Snapshot& sources) {
+  int64_t oldest = file_time_now();
+  std::vector<fs::path> binaries;
+  for (const auto& [name, state] : sources) {
+    if (state.kind != FileState::Kind::file) continue;
+    oldest = std::min(oldest, state.time);
+    if (!state.has_contents_of(state_in(copied, name)) && is_binary(copy / name))
+      binaries.push_back(copy / name);
+  }
+  const fs::file_time_type time(fs::file_time_type::duration{oldest});
+  for (const fs::path& each : binaries) fs::last_write_time(each, time - std::chrono::seconds(1));
+  return !binaries.empty();
 }
 
 }  // namespace ordain::clusters
