@@ -152,6 +152,6 @@ def difference(kind, tool, seed):
 if __name__ == "__main__":
     if not all(shutil.which(tool, path="/usr/bin:/bin") for tool in ("cc", "make")):
         sys.exit(77)
-    results = [difference(kind, "script" if seed % 4 == 3 else "make", seed) for seed in map(int, SEEDS)
-               for kind in ("Procfile", "cluster.json")]
+    results = [difference(kind, "script" if seed % 4 == 3 else "make", seed)
+               for seed in map(int, SEEDS) for kind in ("Procfile", "cluster.json")]
     sys.exit("\n".join(filter(None, results)) or 0)

@@ -117,7 +117,7 @@ class Packages(unittest.TestCase):
         (self.bin / "conda").write_text(SOLVER)
         packages = ["conda-forge:mydb", "conda-forge:oldlib"]
         self.run_with(packages)
-        own, shared = sorted(self.home.glob(".cache/*/*/*/root/bin/mydb"), key=Path.read_text)
+        own, shared = sorted(self.home.glob(".cache/*/*/*/*/bin/mydb"), key=Path.read_text)
         self.assertIn("ran 9", replay(packages, files={str(shared): ""}))
         self.assertIn("ran 9", replay(packages, versions={"mydb": "9", "oldlib": "9"}))
         self.assertIn("ran 10", replay(packages + ["conda-forge:plugin"], files={str(own): ""}))

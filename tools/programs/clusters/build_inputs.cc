@@ -264,8 +264,9 @@ BuildInputs BuildInputs::read_format_of_0_11(std::istream& in) {
     File& file = out.files_[path] = {FileUse(use), false, state_of_file(path)};
     const std::string now =
         file.use == FileUse::read ? file.state.contents : std::to_string(file.state.time);
+    const bool is_removed = file.state.kind == FileState::Kind::missing && !state.empty();
     const bool is_file = file.state.kind == FileState::Kind::file;
-    if (!file.is_result() && (is_file ? !state.ends_with(' ' + now) : state.starts_with("file ")))
+    if (!file.is_result() && (is_file ? !state.ends_with(' ' + now) : is_removed))
       out.mark_incomplete();
   }
   if (!in) out.mark_incomplete();
