@@ -101,6 +101,10 @@ class Project:
         for path in self.pick("server*"):
             os.link(path, self.home / f"link{self.number()}")
 
+    def edit_time(self):
+        for path in self.pick("server*"):
+            path.touch()
+
     def edit_new_source(self):
         self.write(f"part{self.number()}.c", PART % self.number(), self.random.random() < 0.5)
 
@@ -148,6 +152,6 @@ def difference(kind, tool, seed):
 if __name__ == "__main__":
     if not all(shutil.which(tool, path="/usr/bin:/bin") for tool in ("cc", "make")):
         sys.exit(77)
-    results = [difference(kind, "script" if seed % 4 == 3 else "make", seed) for seed in map(int, SEEDS)
-               for kind in ("Procfile", "cluster.json")]
+    results = [difference(kind, "script" if seed % 4 == 3 else "make", seed)
+               for seed in map(int, SEEDS) for kind in ("Procfile", "cluster.json")]
     sys.exit("\n".join(filter(None, results)) or 0)
