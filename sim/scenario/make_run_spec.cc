@@ -103,13 +103,18 @@ class NothingToCheck final : public PropertyOf<NothingToCheck> {
 };
 
 // The world checks a story's expectations. They have timeouts, of which this notifies searches.
+// A workload needs no progress, so the shrinker may move its faults.
 class StoryTimeouts final : public PropertyOf<StoryTimeouts> {
  public:
+  explicit StoryTimeouts(bool is_workload) : is_workload_(is_workload) {}
   std::string_view name() const override { return kStoryProperty; }
   std::vector<const FactType*> facts() const override { return {}; }
   void on_fact(const FactEvent&, Report&) override {}
-  bool asks_for_progress() const override { return true; }
+  bool asks_for_progress() const override { return !is_workload_; }
   bool measures_time() const override { return true; }
+
+ private:
+  bool is_workload_;
 };
 
 }  // namespace
@@ -164,7 +169,11 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.clocks = scenario.clocks;
   out.faults = scenario.faults;
   out.story = scenario.story;
-  if (out.story) out.group().properties.push_back([] { return std::make_unique<StoryTimeouts>(); });
+  if (out.story) {
+    out.group().properties.push_back([is_workload = out.story->is_workload] {
+      return std::make_unique<StoryTimeouts>(is_workload);
+    });
+  }
   out.swarm = scenario.swarm;
   out.buggify = scenario.buggify;
   out.duration = scenario.duration;

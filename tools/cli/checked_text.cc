@@ -115,7 +115,8 @@ std::string safety_text(const RunReport& report) {
   parts.resize(std::min(parts.size(), kMostNamed));
   if (const size_t more = names.size() - parts.size(); more > 0)
     parts.push_back("and " + count(more, "more invariant"));
-  if (report.scenario.story && report.scenario.story->has_checks())
+  if (report.scenario.story && report.scenario.story->has_checks() &&
+      !report.scenario.story->is_workload)
     parts.insert(parts.begin(), "the story's expectations");
   const bool is_partial = report.result.verdict == Verdict::undecided && !parts.empty();
   return (is_partial ? "only in part: " : "") + join(parts, ", ");
