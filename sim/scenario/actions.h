@@ -27,17 +27,23 @@ class ActionReader {
   // Reports "expected WHAT, got ...", with the action's example.
   virtual void expected(const At& at, const std::string& what) = 0;
 
-  // "k3" and 3 are key 3. Other words get the unused keys from 0, in the order of their first use.
+  // Different texts are different keys. "k3" is key 3, and so is 3 in a story without "k3". Other
+  // words get the unused keys from 0, in the order of their first use.
   virtual uint64_t key(const At& at) = 0;
   virtual uint64_t member_key(const At& object, size_t index) = 0;
   // A word gets a large number. Ordain prints the words for such numbers, and for "k0".
   virtual int64_t value(const At& at) = 0;
   // Reads a server's name, or a group's if the servers are groups.
   virtual NodeId server(const At& at) = 0;
-  // Also accepts a role or an earlier entry's name, and sets ActionCall::subject.
-  virtual void subject(const At& at) = 0;
+  // Also accepts a role or an earlier entry's name, and sets ActionCall::subject. Returns that,
+  // which is invalid until the run for a role or name.
+  virtual NodeId subject(const At& at) = 0;
+  // The same for one server or a list of them. It sets ActionCall::subject or ActionCall::subjects.
+  virtual void subjects(const At& at) = 0;
   // Replaces the entry's text in timelines, which by default is made from its JSON.
   virtual void set_text(std::string text) = 0;
+  // Replaces ActionSpec::performer for this entry.
+  virtual void set_performer(Performer /*performer*/) {}
 };
 
 struct ActionSpec {
@@ -52,6 +58,8 @@ struct ActionSpec {
   Duration timeout = kStoryTimeout;
   // The cluster is built for its argument, so a playground takes only the offered ones, in order.
   bool is_prepared = false;
+  // Returns an object with the settings that the plan's story gets unless "config" has them.
+  Value (*defaults)(const ClusterPlan&) = nullptr;
 };
 
 // The list is a protocol's, or a workload's if the action needs that workload.

@@ -12,6 +12,8 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/failure_report.h"
+#include "tools/cli/json_report.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/story_report.h"
@@ -124,6 +126,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
              (outcome.span > outcome.runs ? " with gaps" : "");
   }
   std::string out = labelled(palette, "scenario", about) + old_rules_row(scenario, palette);
+  out += unfinished_row(outcome.unfinished_seeds, palette);
   if (report.scenarios.size() > 1) {
     out += labelled(palette, "result", conclude(outcome).summary);
   }
@@ -154,6 +157,8 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
     out += labelled(palette, "resumed",
                     std::to_string(resumed) + " of these runs came from " + report.options.resume);
   }
+  if (runs_earlier_build())
+    out += labelled(palette, "build", "an earlier one, which the saved runs recorded");
   const uint64_t repeated = totals.verified + totals.nondeterministic.size();
   if (repeated == 0) return out;
   return out + labelled(palette, "verified",
@@ -213,6 +218,7 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
   out.field("failures", static_cast<uint64_t>(outcome.failures.size()));
   out.field("as_expected", outcome.as_expected);
   if (outcome.span > outcome.runs) out.field("skipped_seeds", outcome.span - outcome.runs);
+  write_unfinished(out, outcome.unfinished_seeds);
   if (!scenario.scenario.reach.empty()) {
     out.field("unreached", outcome.unreached);
     out.field("reach_missed", outcome.reach_missed);
@@ -276,7 +282,8 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
   if (!several && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && report.conclusion.status() == api::Status::failed &&
       report.outcome.resumed_runs == 0 && report.outcome.scenarios[0].nondeterministic.empty()) {
-    return out + old_rules_row(report.scenarios[0].scenario, palette);
+    return out + old_rules_row(report.scenarios[0].scenario, palette) +
+           unfinished_row(report.outcome.scenarios[0].unfinished_seeds, palette);
   }
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     out += "\n" + scenario_text(report, i, palette);
@@ -303,6 +310,7 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
            " in " + count(failure.count, "run") + (failure.expected ? ", as expected" : "") + ": " +
            (saved.repro.empty() ? saved.trouble : failure.again) + "\n";
+    if (is_unfinished(failure.first)) out += "  " + failure.violation.reason + "\n";
     if (saved.steps.needs) out += "  needs " + saved.steps.needs->text() + "\n";
     if (!failure.expected && !failure.seed_command.empty())
       out += "  " + seed_line(failure, palette);
@@ -317,12 +325,13 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     for (const auto& [seed, what] : outcome.nondeterministic) {
       out += scenario.name + ": nondeterminism, seed " + std::to_string(seed) + "\n";
     }
+    out += unfinished_row(outcome.unfinished_seeds, palette);
   }
   return out;
 }
 
 std::string fuzz_json(const FuzzReport& report) {
-  return json_line([&](JsonWriter& out) { write_members(out, report); });
+  return report_line([&](JsonWriter& out) { write_members(out, report); });
 }
 
 void write_members(JsonWriter& out, const FuzzReport& report) {
@@ -356,6 +365,7 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);
   if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
+  if (runs_earlier_build()) out.field("earlier_build", true);
 }
 
 }  // namespace ordain::cli

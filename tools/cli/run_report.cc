@@ -14,6 +14,7 @@
 #include "tools/cli/failure_report.h"
 #include "tools/cli/fault_words.h"
 #include "tools/cli/job_results.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/story_report.h"
@@ -238,7 +239,8 @@ std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
   if (scenario.tree.find("fault_semantics") != nullptr || scenario.repro() != nullptr) return "";
   return labelled(palette, "hint",
                   "A scenario for an earlier release may need that release's rules: add the key "
-                  R"("fault_semantics" with "0.10" for Ordain 0.10, "0.8" for Ordain 0.9, )"
+                  R"("fault_semantics" with "0.11" for Ordain 0.11, "0.10" for Ordain 0.10, )"
+                  R"("0.8" for Ordain 0.9, )"
                   R"("0.4" for Ordain 0.4 to 0.8, or "0.3" for older ones.)");
 }
 
@@ -342,7 +344,7 @@ void tell(const RunReport& report, const OutputOptions& output, std::chrono::nan
     return write_to(stdout,
                     output.quiet ? quiet_text(report, palette) : report_text(report, palette));
   }
-  const std::string json = json_line([&](JsonWriter& out) {
+  const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
     out.field("wall_ms", std::chrono::duration_cast<std::chrono::milliseconds>(spent).count());
   });

@@ -13,13 +13,16 @@
 #include "sim/run/export/event_text.h"
 #include "tools/api/requests.h"
 #include "tools/cli/campaign_end.h"
+#include "tools/cli/evidence_report.h"
 #include "tools/cli/fuzz_notices.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/ignored_options.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/shared_options.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/report_folder.h"
 #include "tools/files/shard_of_job.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
@@ -130,15 +133,18 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
                        const std::vector<std::string>& variables, bool json) {
   const bool empty = is_empty_shard(options, outcome.scenarios.size(), outcome.block_size);
   uint64_t runs = 0, failures = 0;
+  std::vector<std::string> unfinished;
   for (const ScenarioOutcome& each : outcome.scenarios) {
     runs += each.runs;
     failures += each.failures.size();
+    unfinished.insert(unfinished.end(), each.unfinished_seeds.begin(), each.unfinished_seeds.end());
   }
   const Shard& shard = options.shard;
   if (!json) {
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
            "\n  report for `merge`: " + options.report + "\n" +
+           (unfinished.empty() ? "" : "  unfinished seeds: " + join(unfinished, ", ") + "\n") +
            (outcome.resumed_runs == 0 ? ""
                                       : "  " + std::to_string(outcome.resumed_runs) +
                                             " of these runs came from that file\n") +
@@ -146,11 +152,12 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
            (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
                   : "");
   }
-  return json_line([&](JsonWriter& out) {
+  return report_line([&](JsonWriter& out) {
     out.field("shard", uint64_t{shard.number});
     out.field("of", uint64_t{shard.of});
     out.field("runs", runs);
     out.field("failures", failures);
+    write_unfinished(out, unfinished);
     out.field("report", options.report);
     out.field("interrupted", outcome.interrupted);
     out.field("wall_ms", outcome.wall_ms);
@@ -164,6 +171,8 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
   const JobShard job = shard_of_job(shard, campaign.report);
   campaign.shard = job.shard;
   campaign.report = job.report;
+  const BoundProgram bound(program, {.campaigns = {job.report, peer_report_of(job.report)}});
+  programs::ReadyClusters ready;
   warn_if_given(verb, "--junit --out --no-shrink --shrink-time --shrink-replays",
                 "in a shard; pass this option to `merge`");
   if (names_html_file(campaign.report)) {
@@ -184,9 +193,9 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
 
 int FuzzVerb::execute(const CLI::App& verb) {
   read_options();
-  const BoundProgram bound(program);
-  programs::ReadyClusters ready;
   if (!campaign.report.empty()) return run_shard(verb);
+  const BoundProgram bound(program, {.campaigns = {campaign.resume}});
+  programs::ReadyClusters ready;
   for (const std::string& path : paths) note_input(path);  // before --junit is opened
   end.tests_programs = program.names_programs();
   CampaignEnd ending(end, campaign.workers);
@@ -238,7 +247,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
                    "report, and `merge` gives the result")
       ->option_text("FILE");
   verb->add_option("--run-time", options->run_time,
-                   "CPU time after which a run counts as hung; default: 60s (10m for programs)")
+                   "CPU time after which a run is abandoned; default: 60s (10m for programs)")
       ->option_text("TIME");
   verb->add_option("--run-memory", options->memory_mb,
                    "memory limit for a run; default: 2048, or less in a smaller cgroup")

@@ -15,11 +15,23 @@ inline constexpr Quirk groups_without_clients = ended_by("0.11");
 inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");
 // `--nemesis process-kill` gives a C++ protocol power losses.
 inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
-// A key that both a fault's trigger and its action accept belongs to the action, and "drop": 1
-// means every message.
+// A story's default replaces a written setting that equals the protocol's default.
+inline constexpr Quirk stories_ignore_written_defaults = ended_by("0.12");
+// A fault whose spelling has two readings gets no warning.
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
+// Seven bundled names stand for the files in scenarios/until_0_10.
+inline constexpr Quirk scenarios_before_stories = ended_by("0.11");
+// No setting selects one of those files in place of its story.
+inline constexpr Quirk replaced_scenarios_unused = ended_by("0.12");
 // A seed token's hash of its scenario depends on the order of keys and the spelling of values.
 inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");
+// A story's keys "7", "007" and "k7" are the same, and its results call that key "k7".
+inline constexpr Quirk keys_compared_as_numbers = ended_by("0.12");
+// An expected "ok" is a status, even if a later entry writes it as a value.
+inline constexpr Quirk status_hides_later_value = ended_by("0.12");
+// A story's "where" compares the stored numbers, as that of "faults" does, and its "node" may be
+// one that cannot report the fact.
+inline constexpr Quirk untyped_conditions = ended_by("0.12");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -272,7 +272,6 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   }
   if (!in.at_end()) boost::describe::enum_from_string(in.text().c_str(), out.loss_context);
   out.evidence.story = read_story_evidence(in);
-  if (!out.engine.empty()) out.token.clear();
   return out;
 }
 
