@@ -1,0 +1,55 @@
+"""Says which rule explains a verdict that differs from that of release 0.11.0."""
+from evaluator import START, Evaluator
+from recording import FIRST_LINE, words_of
+
+WINDOW = 'rule 1, the events that an expectation counts'
+
+
+class OldWindows(Evaluator):
+    """Counts all events since the latest action or fault without `when`, as 0.11.0 did."""
+
+    def origin(self, step):
+        if 'since' in step.entry:
+            return super().origin(step)
+        return next((s.begin for s in reversed(self.steps)
+                     if s.verb not in ('wait', 'expect', 'never') and 'when' not in s.entry), START)
+
+    def taken(self, step):
+        return set()
+
+
+def classify(old, new):
+    """Takes the Evaluators of both runs, and returns None if no rule explains the change."""
+    verdict = old.run.verdict, old.run.line
+    windows = OldWindows(old.run)
+    if verdict not in old.verdicts() and verdict in windows.verdicts():
+        return WINDOW
+    reasons = {'distinct keys': 'rule 3, two keys were one',
+               'name': 'rule 3, a name without a server',
+               'target': 'rule 2, an entry cannot affect its target',
+               'other targets': 'rule 2, an entry missed some targets',
+               'an earlier beginning': 'rule 2, an entry began late or never',
+               'an earlier end': "rule 2, an action outlived its performer's crash"}
+    for finding in sorted(windows.findings)[:1] + sorted(new.findings)[:1]:
+        if finding.why in reasons:
+            return reasons[finding.why]
+    if old.run.verdict == 'failed' and any(kind == 'undecided' for kind, _ in windows.verdicts()):
+        return 'rule 2, an entry above still waits'
+    lines = {old.run.line, new.run.line, *(finding.line for finding in windows.findings)} - {None}
+    for step in [new.steps[line - FIRST_LINE] for line in sorted(lines)]:
+        patterns = [step.entry[key] for key in ('when', step.verb)
+                    if key in ('when', 'expect', 'never') and key in step.entry]
+        if new.names.keys() & set(words_of(patterns)):
+            return 'rule 3, a name in a pattern'
+        if any(event['node'] == event.get('peer') for pattern in patterns
+               for event in old.matches(pattern, START, own=True)):
+            return "rule 3, a server's message to itself"
+        if any(pattern.get('where', {}).keys() & {'key', 'value'} for pattern in patterns):
+            return 'rule 3, a key or value in `where`'
+        if step.verb != 'expect' and 'expect' in step.entry and 'clients' in new.run.story:
+            return 'rule 4, background clients'
+    if verdict in windows.verdicts() and new.run.story['protocol'] == 'rdd':
+        return 'a client submits the RDD job, which changes the schedule'
+    if set(old.keys.values()) - set('xyz') and old.run.digest != new.run.digest:
+        return 'rule 3, a key was read as a number'
+    return None
