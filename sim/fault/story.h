@@ -21,7 +21,8 @@ struct LateServer {
   std::optional<uint32_t> entry{};
 };
 
-// Where an `expect` or `never` begins to count events. At the latest, that is its own beginning.
+// Where an `expect` or `never` begins to count events. Without "since", that is no later than its
+// own beginning.
 struct CountingWindow {
   enum class From : uint8_t { time, trigger, begin, end };  // the last three are those of `entry`
 

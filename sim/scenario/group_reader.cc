@@ -177,6 +177,7 @@ void GroupReader::read_config() {
   empty.place = at_.value.place;
   read_plan_config(given ? text_.config.at() : At{empty, &at_, "/config"}, *protocol_, plan(),
                    reading_);
+  if (plan().story && !reading_.clean()) return;  // its configuration is then incomplete
   if (reading_.count() == before && text_.nodes + parties_ > 0) check_config();
 }
 

@@ -93,6 +93,11 @@ void MessageFaults::end(uint32_t strike) {
   std::erase_if(state_.selections, [&](const Selection& one) { return one.strike == strike; });
 }
 
+bool MessageFaults::is_in_force(uint32_t strike) const {
+  return std::any_of(state_.selections.begin(), state_.selections.end(),
+                     [&](const Selection& one) { return one.strike == strike; });
+}
+
 void MessageFaults::end_all() {
   state_.selections.clear();
   state_.waits.clear();

@@ -66,6 +66,7 @@ class MessageFaults {
   // message_faults.cc. `strike` is a place in World::struck().
   void begin(uint32_t strike);
   void end(uint32_t strike);
+  bool is_in_force(uint32_t strike) const;
   // Returns whether a hold was in force.
   bool end_holds();
   void end_all();

@@ -173,7 +173,7 @@ void StoryDirector::scan(uint32_t index) {
 // The answer does not change later, because each bound is the number of an event still to come.
 bool StoryDirector::counts(uint32_t index, const Sighting& seen) const {
   const CountingWindow& window = story_.entries[index].window;
-  if (seen.event >= progress_.entries[index].after_begin) return true;
+  if (window.since.empty() && seen.event >= progress_.entries[index].after_begin) return true;
   switch (window.from) {
     case CountingWindow::From::time:
       return seen.time >= window.time;

@@ -1,6 +1,7 @@
 // Carries out the entries that change one timer, message, link, action or fault in force.
 #include <algorithm>
 
+#include "sim/world/message_faults.h"
 #include "sim/world/story_director.h"
 
 namespace ordain {
@@ -136,13 +137,33 @@ StoryDirector::Obstacle StoryDirector::begin_intervention(Firing& firing) {
   return {};
 }
 
-// Returns the places in World::struck() of the entry's faults whose time is not over.
+// Returns the places in World::struck() of the entry's faults that neither time nor another entry
+// has ended.
 std::vector<uint32_t> StoryDirector::faults_in_force(uint32_t index) const {
   std::vector<uint32_t> out;
   for (uint32_t place = 0; place < world_.struck_.size(); ++place) {
     const StruckFault& fault = world_.struck_[place];
     if (fault.id.rule != story_rule(index) || progress_.ended_faults.contains(place)) continue;
-    if (fault.lasts.ns == 0 || fault.time + fault.lasts > world_.now()) out.push_back(place);
+    bool lasts = fault.lasts.ns == 0 || fault.time + fault.lasts > world_.now();
+    const auto has_layer = [&](LayerKind kind) {
+      for (const NodeId node : fault.nodes) {
+        for (const FaultLayer& layer : world_.layers_.of(kind, node)) {
+          if (layer.strike == place) return true;
+        }
+      }
+      return false;
+    };
+    const Action& action = fault.action;
+    if (action.as<faults::Crash>()) lasts = has_layer(LayerKind::crash);
+    if (action.as<faults::Pause>()) lasts = has_layer(LayerKind::pause);
+    if (action.as<faults::Slow>()) lasts = has_layer(LayerKind::slow);
+    if (action.as<faults::Partition>() || action.as<faults::Hold>()) {
+      const std::vector<Cut>& cuts = world_.network_.cuts().in_force();
+      const auto is_own = [&](const Cut& cut) { return cut.id == fault.id.packed(); };
+      lasts = message_fault(action) ? MessageFaults(world_).is_in_force(place)
+                                    : std::any_of(cuts.begin(), cuts.end(), is_own);
+    }
+    if (lasts) out.push_back(place);
   }
   return out;
 }
