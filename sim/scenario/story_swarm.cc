@@ -8,7 +8,7 @@
 namespace ordain {
 namespace {
 
-constexpr const char* kDefaultLimits = "default limits";
+constexpr const char* kDefaultLimits = "default_limits";
 
 bool tolerates_link_fault(const Tolerance& kinds, const faults::Link& link) {
   if (link.messages) {
