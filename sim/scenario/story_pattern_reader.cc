@@ -50,7 +50,8 @@ std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool 
     const At at = is_list ? list.element(i) : list;
     Codec<Target>::read(at, out[i], {}, reading);
     const TargetKind role = out[i].kind;
-    const bool is_chosen_once = role == TargetKind::majority || role == TargetKind::minority ||
+    const bool is_subset = role == TargetKind::majority || role == TargetKind::minority;
+    const bool is_chosen_once = (is_subset && key != std::string_view("node")) ||
                                 role == TargetKind::writing ||
                                 (role == TargetKind::reporter && is_expectation &&
                                  !context.rules().has(quirk::patterns_count_from_cause));
@@ -62,6 +63,23 @@ std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool 
   return out;
 }
 
+// One event has one node, so a role of several servers would promise more than the pattern checks.
+void refuse_plural_nodes(const At& at, const StoryPattern& pattern, Reading& reading) {
+  const bool is_state = at.value.find("state") != nullptr;
+  const bool needs_event = !is_state && !at.pointer().ends_with("/never");
+  for (const Target& node : pattern.node) {
+    const bool means_each = node.kind == TargetKind::all || node.kind == TargetKind::followers;
+    if (node.kind == TargetKind::minority || (node.kind == TargetKind::majority && !is_state) ||
+        (means_each && needs_event)) {
+      reading.problem(
+          at, R"(this "node" cannot be ")" + std::string(enum_name(node.kind)) + '"', "",
+          is_state
+              ? R"(use "majority", "all" or "any")"
+              : R"(an event has one node: write an entry for each server, or count events with "nth")");
+    }
+  }
+}
+
 StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultContext& context,
                                 Reading& reading) {
   const auto nodes = [&](const char* key) {
@@ -69,6 +87,7 @@ StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultCo
   };
   StoryPattern out;
   out.node = nodes("node");
+  refuse_plural_nodes(at, out, reading);
   if (is_message_pattern(at.value)) {
     out.from = nodes("from");
     out.to = nodes("to");
@@ -92,6 +111,7 @@ StoryPattern read_expected_state(const At& at, const StoryContext& context, Read
   }
   StoryPattern out;
   out.node = read_pattern_nodes(at, "node", true, context.faults, reading);
+  refuse_plural_nodes(at, out, reading);
   if (out.node.empty()) out.node = {{TargetKind::any, {}}};
   if (context.nodes.empty()) return out;
   std::vector<NodeId> named;

@@ -38,7 +38,8 @@ std::string condition_text(Value condition) {
   std::string out = "of \"" + replace_all(plain_json(*fact), "_", " ") + "\"";
   const Value* nth = condition.find("nth");
   out = count(nth == nullptr ? 1 : parse_u64(nth->text).value_or(1), "report") + " " + out;
-  if (const Value* node = condition.find("node")) out += " from " + plain_json(*node);
+  if (const Value* node = condition.find("node"))
+    out += (node->items.size() > 1 ? " from any of " : " from ") + plain_json(*node);
   if (const Value* where = condition.find("where")) out += " with " + plain_json(*where);
   for (const char* key : {"fact", "nth", "node", "where"}) condition.erase(key);
   if (out.starts_with("1 ")) out[0] = 'a';

@@ -68,6 +68,7 @@ class StoryRuleReader {
       const At at = events_.element(i);
       if (!at.value.is(Value::Kind::object)) continue;
       StoryEntry& entry = story_.entries[i];
+      warn_of_hidden_name(at);
       FaultRule rule = read_rule(at, i);
       rule.id = story_rule(i);
       rule.trigger.needs_arming = entry.follows && i > 0;
@@ -87,6 +88,14 @@ class StoryRuleReader {
  private:
   using Kind = StoryEntry::Kind;
   using From = CountingWindow::From;
+
+  void warn_of_hidden_name(const At& at) {
+    const Value* name = at.value.find("name");
+    if (name == nullptr || !(reading_.nodes().find(name->text) || is_listed(name->text, roles_)))
+      return;
+    reading_.warn({*name, &at, "/name"}, "as a server, this word still means the node or role",
+                  "choose another name");
+  }
 
   FaultRule read_rule(const At& at, uint32_t index) {
     StoryEntry& entry = story_.entries[index];
@@ -146,6 +155,9 @@ class StoryRuleReader {
         reading_.problem(
             name, "expected the name of an earlier fault that lasts, got " + describe(name.value),
             R"(for example {"name": "lossy", "drop": {"to": "n1"}}, {"end": "lossy"})");
+      } else if (fault->trigger.times != 1) {
+        reading_.problem(name, "that fault recurs, so it has no single end", "",
+                         R"(limit it with "times" and "for")");
       }
       out.example = std::make_shared<const Intervention>(
           Intervention{.kind = Intervention::Kind::end, .entry = ended});

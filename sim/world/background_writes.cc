@@ -43,8 +43,10 @@ void BackgroundWrites::add(const OpEvent& operation) {
 void BackgroundWrites::note_result(const StoryEntry& entry, const OpEvent& operation,
                                    const ActionResult& result) {
   if (result.status == entry.success || result.status == kNoResponse) return;
-  if (!may_decide(operation, false)) return;
-  for (const TransactionPart& part : accesses_of(operation)) {
+  const std::vector<TransactionPart> parts = accesses_of(operation);
+  const auto is_shared = [&](const TransactionPart& part) { return keys_.contains(part.key); };
+  if (std::none_of(parts.begin(), parts.end(), is_shared)) return;
+  for (const TransactionPart& part : parts) {
     if (part.kind == PartKind::write) keys_[part.key].may_be_anything = true;
   }
 }
@@ -76,13 +78,12 @@ bool BackgroundWrites::explain(const StoryEntry& entry, const OpEvent& operation
   return true;
 }
 
-// A comparison depends on its key's value. A transaction may also abort on a conflicting write.
+// A comparison depends on its key's value.
 bool BackgroundWrites::may_decide(const OpEvent& operation, bool has_succeeded) const {
   const std::vector<TransactionPart> parts = accesses_of(operation);
   return std::any_of(parts.begin(), parts.end(), [&](const TransactionPart& part) {
-    const bool compares = part.kind == PartKind::compare;
-    if (has_succeeded) return compares && may_have(part.key, part.value);
-    return (compares || operation.function == Function::txn) && keys_.contains(part.key);
+    if (part.kind != PartKind::compare) return false;
+    return has_succeeded ? may_have(part.key, part.value) : keys_.contains(part.key);
   });
 }
 

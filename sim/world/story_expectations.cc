@@ -194,18 +194,21 @@ NodeId StoryDirector::node_in_state(uint32_t index) const {
   NodeId out;
   for (const Target& target : pattern.node) {
     const bool needs_each = is_expect && selection_of(target.kind) != Selects::sample;
-    bool is_met = false;
+    std::vector<NodeId> holders;
+    size_t nodes = 0;
     for (NodeId node(0); node.value < world_.size(); ++node.value) {
       if (!roles_of(node).is(target)) continue;
+      ++nodes;
       const bool has_state = world_.is_up(node) && pattern.state->applies_to(world_, node);
       if (has_state && pattern.state->holds(world_, node)) {
-        is_met = true;
-        if (!out.valid()) out = node;
+        holders.push_back(node);
       } else if (needs_each && (has_state || target.kind == TargetKind::nodes)) {
         return kNoNode;
       }
     }
+    const bool is_met = holders.size() > (target.kind == TargetKind::majority ? nodes / 2 : 0);
     if (is_expect && !is_met) return kNoNode;
+    if (is_met && !out.valid()) out = holders.front();
   }
   return out;
 }
@@ -257,13 +260,19 @@ void StoryDirector::end_pattern(uint32_t index) {
   narrate(index, kNoNode, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
   text += entry.has_state() ? ": " + actual_states(index) : ", counting from " + window_text(index);
   if (const auto& earlier = state.match_since_cause; earlier && !state.match) {
-    const bool is_required = counts(index, {earlier->event, earlier->time});
-    text += "; it would match " + seen_at(*earlier) + " if it counted ";
-    text +=
-        is_required ? "earlier events, and those that an expect above requires" : "earlier events";
-    text += is_met && is_required ? R"( (see "since" and "nth"))"
-                                  : R"( (add "since": "start" or an entry's name))";
-    if (is_met) progress_.note(index, StoryNote::Kind::ignored_event, ": " + text);
+    std::string ignored = "the match " + seen_at(*earlier) + " does not count, because ";
+    if (entry.pattern.example->trigger.nth > 1) {
+      ignored =
+          "earlier matches would complete it " + seen_at(*earlier) + R"(; "since" counts them)";
+    } else if (!counts(index, {earlier->event, earlier->time})) {
+      ignored += R"(it is too early; "since": "start" counts it)";
+    } else if (is_met) {
+      ignored += R"(an expect above requires it; "nth": 1 counts it, and "since" earlier ones)";
+    } else {
+      ignored += R"(an equal expect above requires it; with another "since", both may)";
+    }
+    text += "; " + ignored;
+    if (is_met) progress_.note(index, StoryNote::Kind::ignored_event, " holds, but " + ignored);
   } else if (!state.match && !entry.has_state() && !counts(index, {})) {
     text += R"(; "since": "start" also counts earlier matches)";
   }

@@ -87,7 +87,9 @@ std::string StoryDirector::resolve(const ServerRefs& part, const Firing& firing,
       } else if (!awaits_first_leader(ref.role.kind)) {
         out[i] = choose(ref.role, firing, i + 1, fits);
       }
-      if (out[i].empty()) return '"' + ref.text + "\" stood for no server";
+      if (out[i].empty())
+        return '"' + ref.text + "\" stood for no " +
+               (how == Selects::definite || taken.empty() ? "server" : "further server");
       taken.insert(taken.end(), out[i].begin(), out[i].end());
     }
   }

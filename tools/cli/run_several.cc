@@ -11,6 +11,7 @@
 #include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
+#include "tools/cli/story_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -63,6 +64,7 @@ std::string listed_text(const ListedResult& result, const Palette& palette) {
                         result.listed.scenario.expect.verdict == Verdict::pass;
   if (!is_plain) text += ": " + conclusion.summary;
   std::string out = hanging(palette, head, text, kLabel);
+  out += story_rows(conclusion.evidence.story, palette);
   if (conclusion.passed()) return out;
   const VerdictReason* first = conclusion.first_of_a_run();
   if (first != nullptr && (result.runs > 1 || !first->property.empty()))
@@ -108,6 +110,7 @@ std::string listed_json(const std::vector<ListedResult>& results, const Conclusi
       out.field("runs", result.runs);
       out.field("first_seed", std::to_string(result.listed.seeds.first));
       result.conclusion.write_members(out);
+      write_story(out, result.conclusion.evidence.story);
       if (!result.conclusion.passed()) out.field("reproduce", result.reproduce());
       out.end_object();
     }
