@@ -38,7 +38,13 @@ std::string pattern_identity(const Value& value, bool is_set = false) {
   return join(parts, ",");
 }
 
-// Refuses the roles that no node has by itself at an event. They choose their servers once.
+// Returns whether the word is a role that NodeRoles cannot decide.
+bool is_collective_role(const Value& word) {
+  return is_listed(word.text.substr(0, word.text.find(' ')), {"majority", "minority", "writing"});
+}
+
+// Refuses the roles that must choose their servers once, so that LateText replaces them. A rule
+// resolves a collective role at a message's end by itself, and a state counts its majority.
 std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool is_expectation,
                                        const FaultContext& context, Reading& reading) {
   const Value* given = pattern.value.find(key);
@@ -46,15 +52,22 @@ std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool 
   const At list{*given, &pattern, pointer_step(key)};
   const bool is_list = given->is(Value::Kind::array) && !given->items.empty();
   std::vector<Target> out(is_list ? given->items.size() : 1);
+  const bool is_state = pattern.value.find("state") != nullptr;
+  const bool is_matched_by_rule =
+      !is_state && (!is_expectation || context.rules().has(quirk::patterns_count_from_cause));
+  const bool is_end = !is_list && key != std::string_view("node");
   for (size_t i = 0; i < out.size(); ++i) {
     const At at = is_list ? list.element(i) : list;
     Codec<Target>::read(at, out[i], {}, reading);
     const TargetKind role = out[i].kind;
-    const bool is_chosen_once = role == TargetKind::majority || role == TargetKind::minority ||
-                                role == TargetKind::writing ||
-                                (role == TargetKind::reporter && is_expectation &&
-                                 !context.rules().has(quirk::patterns_count_from_cause));
-    if (is_chosen_once) reading.expected(at, "a node");
+    const bool is_resolved = is_state ? role == TargetKind::majority : is_matched_by_rule && is_end;
+    if (is_state && role == TargetKind::minority) {
+      reading.problem(pattern, R"(a state cannot be checked on a "minority")", "",
+                      R"(name the servers, or use "never" with "majority")");
+    } else if ((is_collective_role(at.value) && !is_resolved) ||
+               (role == TargetKind::reporter && !is_matched_by_rule)) {
+      reading.expected(at, "a node");
+    }
     if (has_role(context, role)) continue;
     reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
                     "nodes: " + reading.allowed_nodes());
@@ -120,12 +133,21 @@ StoryPattern read_story_expectation(const At& at, const StoryContext& context, R
   if (!out.trigger.step.empty()) {
     reading.problem(at, R"(only a fault can wait for a "step")", "", R"(use "received" or "fact")");
   }
+  if (at.step == "/expect" && out.node.size() == 1 && out.node[0].kind == TargetKind::all) {
+    reading.warn(at, R"(one server's event meets this expectation, although its node is "all")",
+                 R"(write an entry for each server, or expect a "state")");
+  }
   return out;
 }
 
 Value event_type_of(Value pattern) {
   pattern.erase("where");
-  return without_nodes(std::move(pattern));
+  Value out = without_nodes(pattern);
+  for (const char* key : {"from", "to"}) {
+    const Value* end = pattern.find(key);
+    if (end != nullptr && is_collective_role(*end)) out.set(key, *end);
+  }
+  return out;
 }
 
 bool has_role(const FaultContext& context, TargetKind role) {

@@ -9,7 +9,7 @@ namespace ordain {
 StoryPattern read_story_trigger(const At& at, const StoryContext& context, Reading& reading);
 StoryPattern read_story_expectation(const At& at, const StoryContext& context, Reading& reading);
 
-// Returns the pattern without its nodes and conditions. That is all that its fault rule knows.
+// Returns what the fault rule knows of a pattern: no conditions, and only roles such as "majority".
 Value event_type_of(Value pattern);
 
 // Returns whether some node of the scenario can have the role.

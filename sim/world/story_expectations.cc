@@ -113,7 +113,8 @@ const StoryPattern* StoryDirector::bound_pattern(uint32_t index) {
   BoundPart<StoryPattern>& bound = progress_.entries[index].pattern;
   if (!late.has_roles()) bind(late, bound, {});
   for (const Firing& firing : progress_.firings) {
-    if (!bound.part && firing.index() == index) bind(late, bound, firing);
+    if (bound.part) break;
+    if (firing.index() == index) bind(late, bound, firing);
   }
   return bound.part.get();
 }
@@ -194,18 +195,22 @@ NodeId StoryDirector::node_in_state(uint32_t index) const {
   NodeId out;
   for (const Target& target : pattern.node) {
     const bool needs_each = is_expect && selection_of(target.kind) != Selects::sample;
-    bool is_met = false;
+    std::vector<NodeId> found;
+    size_t members = 0;
     for (NodeId node(0); node.value < world_.size(); ++node.value) {
       if (!roles_of(node).is(target)) continue;
-      const bool has_state = world_.is_up(node) && pattern.state->applies_to(world_, node);
+      const bool applies = pattern.state->applies_to(world_, node);
+      const bool has_state = applies && world_.is_up(node);
+      if (applies) ++members;
       if (has_state && pattern.state->holds(world_, node)) {
-        is_met = true;
-        if (!out.valid()) out = node;
+        found.push_back(node);
       } else if (needs_each && (has_state || target.kind == TargetKind::nodes)) {
         return kNoNode;
       }
     }
+    const bool is_met = found.size() > (target.kind == TargetKind::majority ? members / 2 : 0);
     if (is_expect && !is_met) return kNoNode;
+    if (is_met && !out.valid()) out = found.front();
   }
   return out;
 }
