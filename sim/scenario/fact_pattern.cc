@@ -117,7 +117,9 @@ bool keeps_stored_number(const Value& given, const FieldFormat& format, const Pa
 FactCondition read_comparison(const At& at, const FactType& type, FactCondition out,
                               const PatternRules& rules, Reading& reading) {
   if (const FieldFormat* format = type.formats[out.field]) {
-    if (rules.is_typed && !keeps_stored_number(at.value, *format, rules))
+    const bool orders_servers = format->kind == FieldKind::server && is_ordering(out.comparison) &&
+                                reading.nodes().find(at.value.text);
+    if (rules.is_typed && !orders_servers && !keeps_stored_number(at.value, *format, rules))
       return read_typed_condition(at, type, out, rules, reading);
     Reading trial;
     trial.set_nodes(reading.nodes());
