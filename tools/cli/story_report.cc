@@ -38,19 +38,21 @@ std::string story_rows(const RunReport& report, const Palette& palette) {
 }
 
 std::string story_rows(const StoryEvidence& story, const Palette& palette) {
-  std::string out;
+  std::string out, ignored;
   for (const auto& [index, check] : story.checks) {
+    if (!check.ignored_event.empty())
+      ignored += labelled(palette, "ignored", "in at least one run, " + check.ignored_event);
     if (check.excused == 0) continue;
     out += labelled(palette, out.empty() ? "excused" : "",
                     check.label + " in " + count(check.excused, "run") + "; it held in " +
                         std::to_string(check.held));
   }
-  if (out.empty() && story.disturbed == 0) return "";
+  if (out.empty() && story.disturbed == 0) return ignored;
   std::string text =
       std::to_string(story.as_written) + " of " + count(story.runs, "run") + " went as written";
   if (story.disturbed > 0)
     text += "; " + std::to_string(story.runs - story.disturbed) + " had no random faults";
-  return labelled(palette, "story", text) + out;
+  return labelled(palette, "story", text) + out + ignored;
 }
 
 void write_story(JsonWriter& out, const RunReport& report) {
@@ -58,7 +60,7 @@ void write_story(JsonWriter& out, const RunReport& report) {
   out.key("story");
   out.begin_object();
   out.field("disturbed", report.scenario.story->is_workload);
-  for (const auto& [key, kind] : kReportedNotes) {
+  const auto write_notes = [&](const char* key, StoryNote::Kind kind) {
     out.key(key);
     out.begin_array();
     for (const StoryNote& note : reported_notes(report, kind)) {
@@ -68,7 +70,9 @@ void write_story(JsonWriter& out, const RunReport& report) {
       out.end_object();
     }
     out.end_array();
-  }
+  };
+  for (const auto& [key, kind] : kReportedNotes) write_notes(key, kind);
+  write_notes("ignored_events", StoryNote::Kind::ignored_event);  // the text has them as warnings
   out.end_object();
 }
 
@@ -87,6 +91,7 @@ void write_story(JsonWriter& out, const StoryEvidence& story) {
     out.field("text", check.label);
     out.field("held", check.held);
     out.field("excused", check.excused);
+    if (!check.ignored_event.empty()) out.field("ignored_event", check.ignored_event);
     out.end_object();
   }
   out.end_array();

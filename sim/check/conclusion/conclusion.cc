@@ -31,7 +31,8 @@ void StoryEvidence::add(const StoryEvidence& more) {
   as_written += more.as_written;
   for (const auto& [index, check] : more.checks) {
     Check& sum = checks[index];
-    sum = {check.label, sum.held + check.held, sum.excused + check.excused};
+    sum = {check.label, sum.held + check.held, sum.excused + check.excused,
+           std::max(sum.ignored_event, check.ignored_event)};  // whatever the order of the runs
   }
 }
 

@@ -38,6 +38,7 @@ struct StoryEvidence {
   struct Check {
     std::string label{};
     uint64_t held = 0, excused = 0;
+    std::string ignored_event{};  // one run's note of a match that a `never` did not count
   };
 
   uint64_t runs = 0, disturbed = 0;

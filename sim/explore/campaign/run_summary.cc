@@ -2,6 +2,7 @@
 
 #include <boost/describe/enum_from_string.hpp>
 
+#include "sim/base/error.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
@@ -139,6 +140,7 @@ void write_story_evidence(WireWriter& out, const StoryEvidence& story) {
     out.text(entry.second.label);
     out.number(entry.second.held);
     out.number(entry.second.excused);
+    out.text(entry.second.ignored_event);
   });
 }
 
@@ -147,7 +149,7 @@ StoryEvidence read_story_evidence(WireReader& in) {
   StoryEvidence out{in.number(), in.number(), in.number()};
   in.list([&] {
     const uint64_t index = in.number();
-    out.checks[index] = {in.text(), in.number(), in.number()};
+    out.checks[index] = {in.text(), in.number(), in.number(), in.text()};
   });
   return out;
 }

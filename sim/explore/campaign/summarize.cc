@@ -77,6 +77,8 @@ StoryEvidence story_evidence_of(const StorySpec& story, const RunResult& result)
     const bool is_excused = note.kind == StoryNote::Kind::excused;
     if (note.kind == StoryNote::Kind::held) out.checks[note.entry].held = 1;
     if (is_excused) out.checks[note.entry].excused = 1;
+    if (note.kind == StoryNote::Kind::ignored_event && !story.is_workload)
+      out.checks[note.entry].ignored_event = note.text;
     if (is_excused || note.kind == StoryNote::Kind::missed) out.as_written = 0;
   }
   return out;
