@@ -333,8 +333,13 @@ void StoryDirector::fail(uint32_t index, StoryProgress::Mismatch mismatch) {
     const StoryProgress::Entry& above = progress_.entries[i];
     const bool lacks_trigger =
         story_.entries[i].when.example && above.after_trigger == StoryProgress::kNotYet;
-    if (above.begun == 0 && (lacks_trigger || !above.obstacle.empty()))
-      progress_.note_unfinished(i);
+    if (above.begun > 0 || (!lacks_trigger && above.obstacle.empty())) continue;
+    progress_.note(i, StoryNote::Kind::missed,
+                   " had not fired (" +
+                       (lacks_trigger ? R"(nothing matched its "when"))" : above.obstacle + ")") +
+                       ", and " + story_.entries[index].label() +
+                       " was not met: " + mismatch.reason);
+    break;
   }
   if (progress_.mismatch || progress_.first_missed() != nullptr) return;
   mismatch.reason = story_.entries[index].label() + ": " + mismatch.reason;

@@ -71,9 +71,12 @@ void StoryDirector::record(Sighting seen) {
   for (uint32_t i = 0; i < progress_.entries.size() && !is_needed; ++i) {
     const StoryEntry& entry = story_.entries[i];
     if (!entry.has_pattern() && !progress_.blind_since.contains(i)) continue;
-    const uint32_t times = world_.faults_.rule({story_rule(i), 0}).trigger.times;
-    const bool may_fire = times == 0 || progress_.entries[i].ended < times;
-    is_needed = (may_fire && may_match(entry.pattern) && counts(i, seen)) ||
+    const auto may_fire = [&] {
+      if (!entry.when.example) return progress_.entries[i].ended == 0;
+      const uint32_t times = world_.faults_.rule({story_rule(i), 0}).trigger.times;
+      return times == 0 || progress_.entries[i].ended < times;
+    };
+    is_needed = (may_fire() && counts(i, seen) && may_match(entry.pattern)) ||
                 (progress_.blind_since.contains(i) && may_match(entry.when));
   }
   if (!is_needed) return;
@@ -113,7 +116,8 @@ const StoryPattern* StoryDirector::bound_pattern(uint32_t index) {
   BoundPart<StoryPattern>& bound = progress_.entries[index].pattern;
   if (!late.has_roles()) bind(late, bound, {});
   for (const Firing& firing : progress_.firings) {
-    if (!bound.part && firing.index() == index) bind(late, bound, firing);
+    if (bound.part) break;
+    if (firing.index() == index) bind(late, bound, firing);
   }
   return bound.part.get();
 }
@@ -194,21 +198,22 @@ NodeId StoryDirector::node_in_state(uint32_t index) const {
   NodeId out;
   for (const Target& target : pattern.node) {
     const bool needs_each = is_expect && selection_of(target.kind) != Selects::sample;
-    std::vector<NodeId> holders;
-    size_t nodes = 0;
+    std::vector<NodeId> found;
+    size_t members = 0;
     for (NodeId node(0); node.value < world_.size(); ++node.value) {
       if (!roles_of(node).is(target)) continue;
-      ++nodes;
-      const bool has_state = world_.is_up(node) && pattern.state->applies_to(world_, node);
+      const bool applies = pattern.state->applies_to(world_, node);
+      const bool has_state = applies && world_.is_up(node);
+      if (applies) ++members;
       if (has_state && pattern.state->holds(world_, node)) {
-        holders.push_back(node);
+        found.push_back(node);
       } else if (needs_each && (has_state || target.kind == TargetKind::nodes)) {
         return kNoNode;
       }
     }
-    const bool is_met = holders.size() > (target.kind == TargetKind::majority ? nodes / 2 : 0);
+    const bool is_met = found.size() > (target.kind == TargetKind::majority ? members / 2 : 0);
     if (is_expect && !is_met) return kNoNode;
-    if (is_met && !out.valid()) out = holders.front();
+    if (is_met && !out.valid()) out = found.front();
   }
   return out;
 }
@@ -245,10 +250,13 @@ std::string StoryDirector::window_text(uint32_t index) const {
 void StoryDirector::end_pattern(uint32_t index) {
   const StoryEntry& entry = story_.entries[index];
   const StoryProgress::Entry& state = progress_.entries[index];
-  if (!state.pattern.part && (entry.has_state() || !counts_from_cause())) {
+  const bool is_empty = entry.kind == StoryEntry::Kind::never &&
+                        !counts(index, {world_.trace_.count(), world_.now()});
+  if ((!state.pattern.part || is_empty) && (entry.has_state() || !counts_from_cause())) {
     narrate(index, kNoNode, entry.text + " -> not checked");
-    return progress_.note(index, StoryNote::Kind::missed,
-                          " was not checked: " + state.pattern.problem);
+    const std::string reason =
+        is_empty ? R"(the entry of its "since" had not begun)" : state.pattern.problem;
+    return progress_.note(index, StoryNote::Kind::missed, " was not checked: " + reason);
   }
   const auto seen_at = [&](const Match& match) {
     return "at " + world_.groups().name(match.node) +
@@ -275,6 +283,8 @@ void StoryDirector::end_pattern(uint32_t index) {
     if (is_met) progress_.note(index, StoryNote::Kind::ignored_event, " holds, but " + ignored);
   } else if (!state.match && !entry.has_state() && !counts(index, {})) {
     text += R"(; "since": "start" also counts earlier matches)";
+  } else if (state.match && !entry.has_state() && state.match->event < state.after_begin) {
+    text += R"(; "since" chooses another beginning)";
   }
   if (is_met) return progress_.note(index, StoryNote::Kind::held);
   Match at = state.match.value_or(here(kNoNode));
