@@ -4,6 +4,7 @@
 #include <chrono>
 #include <nlohmann/json.hpp>
 
+#include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/result_line.h"
 
@@ -28,6 +29,7 @@ ordered_json check_object(const CheckRequest& request, const CheckResult& result
   out["steps"] = judgement.steps;
   out["wall_ms"] = result.wall_ms;
   out["status"] = check_status(judgement.answer);
+  out["engine"] = kEngineVersion;
   return out;
 }
 

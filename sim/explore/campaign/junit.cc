@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 #include "sim/check/conclusion/rules.h"
+#include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
@@ -160,6 +161,8 @@ std::string junit_xml(const std::string& name, const std::vector<JunitSuite>& su
            attribute("tests", std::to_string(cases.size())) +
            attribute("failures", std::to_string(failed)) + attribute("errors", "0") +
            attribute("skipped", std::to_string(skipped)) + kNoDuration + ">\n";
+    xml += "    <properties><property" + attribute("name", "engine") +
+           attribute("value", std::string(kEngineVersion)) + "/></properties>\n";
     for (const JunitCase& each : cases) xml += case_xml(suite.name, each);
     xml += "  </testsuite>\n";
   }

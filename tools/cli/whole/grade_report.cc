@@ -249,6 +249,7 @@ std::string marks_gradescope(const Marks& marks) {
     out.begin_object();
     out.field("complete", complete);
     write_points(out, "not_graded", marks.not_graded());
+    out.field("engine", kEngineVersion);
     out.end_object();
     out.key("tests");
     out.begin_array();
