@@ -171,7 +171,8 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
   const JobShard job = shard_of_job(shard, campaign.report);
   campaign.shard = job.shard;
   campaign.report = job.report;
-  const BoundProgram bound(program, {.campaigns = {job.report, peer_report_of(job.report)}});
+  const BoundProgram bound(program, {.campaigns = {job.report, peer_report_of(job.report)},
+                                     .shard_group = shard_group_of(job.report)});
   programs::ReadyClusters ready;
   warn_if_given(verb, "--junit --out --no-shrink --shrink-time --shrink-replays",
                 "in a shard; pass this option to `merge`");

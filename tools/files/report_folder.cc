@@ -138,6 +138,12 @@ std::string peer_report_of(const std::string& report) {
   return "";
 }
 
+std::string shard_group_of(const std::string& report) {
+  const fs::path path = resolved_path(report);
+  const auto own = numbers_in_name(path.filename().string(), "shard-", "-of-");
+  return own ? (path.parent_path() / std::to_string(own->second)).string() : "";
+}
+
 std::set<uint64_t> shard_counts_in(const std::string& folder) {
   std::set<uint64_t> out;
   for (const std::string& name : names_in_report_folder(folder)) {

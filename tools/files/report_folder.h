@@ -17,6 +17,8 @@ std::string report_in_folder(const std::string& folder, const Shard& shard);
 // If `report` is a shard's report in a folder and does not exist yet, returns that of another shard
 // of as many. Otherwise returns "".
 std::string peer_report_of(const std::string& report);
+// Returns a name that a report in a folder shares with its peers, or "" for any other report.
+std::string shard_group_of(const std::string& report);
 
 // Returns the numbers of shards of the campaigns that have reports in the folder.
 std::set<uint64_t> shard_counts_in(const std::string& folder);

@@ -48,6 +48,7 @@ SavedProgram read_saved_program(const SavedRuns& runs) {
   try {
     SavedProgram out = runs.repro.empty() ? SavedProgram{} : program_of_repro(runs.repro);
     for (const std::string& path : runs.campaigns) out.files.merge(program_of_campaign(path).files);
+    out.shard_group = runs.shard_group;
     return out;
   } catch (const InputError&) {
     return {};

@@ -11,12 +11,14 @@ namespace ordain {
 struct SavedProgram {
   std::map<std::string, std::string> files{};     // hashes, by path
   std::map<std::string, std::string> versions{};  // by package
+  std::string shard_group{};
 };
 
 // The files whose runs a command repeats or continues.
 struct SavedRuns {
   std::string repro{};
   std::vector<std::string> campaigns{};  // resume files and shard reports, which need not exist
+  std::string shard_group{};  // of the shard that this command runs; see shard_group_of()
 };
 
 // The result is empty if a file is damaged. The code that loads the file reports that.

@@ -219,6 +219,37 @@ std::map<std::string, std::string> recorded_files(const ClusterFile& file,
   return out;
 }
 
+// Shards that start together have saved no hashes yet. The first one records those of its build
+// here, and the record lasts while any of them runs. The build's lock protects its contents.
+class RunningShards {
+ public:
+  RunningShards(ClusterFile& file, std::vector<std::string> identity, const std::string& group) {
+    if (group.empty()) return;
+    identity.push_back(group);
+    const CacheEntry entry(file, file.build_command.front(), "builds/shards", hash_of(identity));
+    entry.remove_unless_leased();
+    file.cache_leases.push_back(entry.lease());
+    record_ = entry.folder() + ".state";
+  }
+
+  std::map<std::string, std::string> recorded_files() const {
+    Snapshot files;
+    if (!record_.empty()) std::ifstream(record_) >> files;
+    std::map<std::string, std::string> out;
+    for (const auto& [name, state] : files) {
+      if (state.kind == FileState::Kind::file) out[name] = state.contents;
+    }
+    return out;
+  }
+
+  void record(const Snapshot& files) const {
+    if (!record_.empty()) std::ofstream(record_) << files;
+  }
+
+ private:
+  std::string record_;  // empty unless this command is a shard
+};
+
 }  // namespace
 
 void build_natively(ClusterFile& file, const SavedProgram& saved) {
@@ -226,7 +257,8 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
   std::vector<std::string> identity = absolute_command(file.build_command, file, {});
   identity.push_back(file.folder);
   for (const auto& entry : file.search_paths) identity.push_back(join(entry.second, ":"));
-  identity.push_back(cache_folder());  // build tools save absolute paths
+  identity.push_back(cache_folder());                             // build tools save absolute paths
+  const RunningShards shards(file, identity, saved.shard_group);  // before waiting for the lock
   const CacheEntry work(file, file.build_command.front(),
                         "builds/" + safe_file_name(file.defaults.name), hash_of(identity));
   work.require_lock();
@@ -240,9 +272,12 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
     const Build& made = builder.build();
     const KeptBuilds kept(work.folder());
     kept.keep(made, work.folder());
-    const auto earlier = kept.select(made, file.folder, recorded_files(file, saved));
+    const auto earlier =
+        kept.select(made, file.folder,
+                    saved.files.empty() ? shards.recorded_files() : recorded_files(file, saved));
     file.defaults.has_earlier_build = earlier.has_value();
     const Snapshot& wanted = earlier ? *earlier : made.files;
+    shards.record(wanted);
     const auto original_of = [&](const std::string& name) {
       const bool is_current = wanted.at(name).has_contents_of(state_in(made.files, name));
       return is_current ? fs::path(work.folder()) / name : kept.path_of(wanted.at(name));
