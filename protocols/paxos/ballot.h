@@ -1,9 +1,9 @@
-// Ballot numbers: what Paxos orders its attempts by ("different proposals have different numbers",
-// Lamport, "Paxos Made Simple", 2001, section 2.2).
+// Ballot numbers: what Paxos orders its attempts by (no two proposals share a number, Lamport,
+// "Paxos Made Simple", 2001, section 2.2).
 //
 // A round that its proposer counts on its disk, and the proposer: two proposers never issue the
-// same ballot, and one never issues it twice ("each proposer remembers (in stable storage) the
-// highest-numbered proposal it has tried to issue", section 2.5). Ordered by round, then by node.
+// same ballot, and one never issues it twice (the proposer's disk keeps the last round that it has
+// used, section 2.5). Ordered by round, then by node.
 //
 // A fact has a ballot as two of its fields, `round` and `proposer`, so that a fault can wait for
 // either: {"fact": "promised", "where": {"round": {">=": 2}}}.

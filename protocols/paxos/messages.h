@@ -18,20 +18,20 @@ struct Decided {
   BOOST_DESCRIBE_CLASS(Decided, (), (value), (), ())
 };
 
-// Phase 1a, "a prepare request with number n".
+// Phase 1a, which asks the acceptors to promise a ballot.
 struct Prepare {
   Ballot ballot;
   BOOST_DESCRIBE_CLASS(Prepare, (), (ballot), (), ())
 };
-// Phase 1b: "a promise not to accept any more proposals numbered less than n and with the
-// highest-numbered proposal (if any) that it has accepted".
+// Phase 1b: the acceptor will refuse lower ballots from now on, and reports its latest vote, if it
+// has one.
 struct Promise {
   Ballot ballot;
   Vote vote;
   BOOST_DESCRIBE_CLASS(Promise, (), (ballot, vote), (), ())
 };
-// Phase 2a, "an accept request for a proposal numbered n with a value v". In Fast Paxos the value
-// may be `any`: acceptors are free to take one from a client.
+// Phase 2a, which asks the acceptors to vote for a value in a ballot. In Fast Paxos the value may
+// be `any`: acceptors are free to take one from a client.
 struct Accept {
   Ballot ballot;
   Value value = kNoValue;
@@ -43,14 +43,14 @@ struct Acceptance {
   Vote vote;
   BOOST_DESCRIBE_CLASS(Acceptance, (), (vote), (), ())
 };
-// "It is probably a good idea to abandon a proposal if some proposer has begun trying to
-// issue a higher-numbered one" (2.2): what the acceptor has promised instead.
+// Lets a proposer give up a ballot that a higher one has overtaken (2.2): it names what the
+// acceptor has promised instead.
 struct Nack {
   Ballot ballot;  // that was refused
   Ballot promised;
   BOOST_DESCRIBE_CLASS(Nack, (), (ballot, promised), (), ())
 };
-// A learner asks acceptors "what proposals they have accepted" (2.3).
+// A learner asks acceptors for their votes (2.3).
 struct Query {
   uint64_t number = 0;  // of its queries
   BOOST_DESCRIBE_CLASS(Query, (), (number), (), ())

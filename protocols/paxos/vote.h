@@ -11,7 +11,7 @@ namespace ordain::paxos {
 using Value = int64_t;
 inline constexpr Value kNoValue = 0;
 
-// "The highest-numbered proposal that it has ever accepted" (Paxos Made Simple, 2.5).
+// The vote with the highest ballot that an acceptor has cast (Paxos Made Simple, 2.5).
 struct Vote {
   Ballot ballot;  // not valid: it has accepted nothing
   Value value = kNoValue;

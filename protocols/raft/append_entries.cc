@@ -7,7 +7,7 @@ namespace ordain::raft {
 
 void Server::handle(const AppendEntries& request, NodeId from, Ctx& ctx) {
   const auto& config = ctx.config();
-  if (request.term < current_term) {  // 1. "Reply false if term < currentTerm"
+  if (request.term < current_term) {  // 1. Refuse an outdated term.
     // The answer frees a server that a partition has brought to a higher term, where nobody may
     // listen to its candidacies: the leader learns the term from it.
     if (config.broken(Mutant::checkquorum_no_help)) return;
@@ -15,8 +15,8 @@ void Server::handle(const AppendEntries& request, NodeId from, Ctx& ctx) {
   }
   recognise_leader(from, ctx);
 
-  // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches". What a
-  // snapshot stands for is committed, and so matches.
+  // 2. Refuse unless the log has the request's previous entry, by index and term. What a snapshot
+  // stands for is committed, and so matches.
   const bool reaches = request.prev_log_index <= log.last_index();
   const bool matches = request.prev_log_index < log.base_index() ||
                        log.term_at(request.prev_log_index) == request.prev_log_term ||
@@ -29,15 +29,15 @@ void Server::handle(const AppendEntries& request, NodeId from, Ctx& ctx) {
   // Leaves once the entries are durable.
   ctx.send(from,
            AppendEntriesReply{current_term, request.round, true, last_new, 0, request.sent_at});
-  // 5. "commitIndex = min(leaderCommit, index of last new entry)": entries behind the last new one
-  // may be leftovers that no leader has confirmed.
+  // 5. Follow the leader's commit index, but not past the request's last entry: entries behind the
+  // last new one may be leftovers that no leader has confirmed.
   const uint64_t known = config.broken(Mutant::commit_min_lastlog) ? log.last_index() : last_new;
   commit_to(std::min(request.leader_commit, known), ctx);
   if (config.broken(Mutant::apply_uncommitted)) apply_to(last_new, ctx);
 }
 
-// A message of the current term's leader: 5.2, a candidate "recognizes the leader as legitimate and
-// returns to follower state".
+// A message of the current term's leader: 5.2, a candidate gives up its election and follows the
+// sender.
 void Server::recognise_leader(NodeId from, Ctx& ctx) {
   if (role == Role::candidate) {
     if (ctx.config().broken(Mutant::forget_vote_stepdown)) voted_for = kNoNode;
@@ -62,9 +62,9 @@ void Server::reject(const AppendEntries& request, NodeId from, Ctx& ctx) {
   ctx.send(from, reply);
 }
 
-// 3. "If an existing entry conflicts with a new one (same index but different terms), delete the
-// existing entry and all that follow it"; 4. "Append any new entries not already in the log". An
-// entry that does not conflict stays, with all behind it: the request may be an old one.
+// 3. Truncate the log at the first index where its term differs from the request's; 4. add the
+// entries that are missing. An entry that does not conflict stays, with all behind it: the request
+// may be an old one.
 void Server::store(const AppendEntries& request, Ctx& ctx) {
   if (ctx.config().broken(Mutant::truncate_always)) {
     truncate_from(std::max(request.prev_log_index, log.base_index()) + 1, ctx);

@@ -40,10 +40,10 @@ bool Server::hears_a_leader(const Ctx& ctx) const {
   return since >= Duration{} && since < ctx.config().election_low;
 }
 
-// 4.2.3: "if a server receives a RequestVote request within the minimum election timeout of hearing
-// from a current leader, it does not update its term or grant its vote". Unless the leader itself
-// has asked for the election (3.10). The request's term does not matter: the server's own may have
-// been raised by another message meanwhile, which frees it of no promise.
+// 4.2.3: for the shortest election timeout after a leader's message, a candidate gets no vote from
+// this server and cannot raise its term. Unless the leader itself has asked for the election
+// (3.10). The request's term does not matter: the server's own may have been raised by another
+// message meanwhile, which frees it of no promise.
 bool Server::ignores(const RequestVote& request, NodeId candidate, Ctx& ctx) {
   const auto& config = ctx.config();
   if (!config.stickiness || request.by_transfer || request.term < current_term) return false;
@@ -62,9 +62,8 @@ void Server::report_yielding(NodeId candidate, Ctx& ctx) const {
   if (heard != kNever) ctx.fact_urgent(LeaderYielded{candidate, ctx.config().clock(ctx) - heard});
 }
 
-// 6.2: "a leader in Raft steps down if an election timeout elapses without a successful round of
-// heartbeats to a majority of its cluster; this allows clients to retry their requests with another
-// server."
+// 6.2: a leader that no majority has answered for an election timeout resigns, so that its clients
+// move on to a server that can help them.
 bool Server::has_lost_its_quorum(const Ctx& ctx) const {
   const auto& config = ctx.config();
   if (!config.check_quorum || config.broken(Mutant::no_checkquorum)) return false;

@@ -5,10 +5,9 @@
 
 namespace ordain::raft {
 
-// "If the client's first choice is not the leader, that server will reject the client's request and
-// supply information about the most recent leader it has heard from." A command that has been
-// executed gets its remembered answer; one that is new, or whose fate is open, goes into the log
-// (again: applying it a second time changes nothing).
+// A server that does not lead refuses the request, and names the last leader that it knows of. A
+// command that has been executed gets its remembered answer; one that is new, or whose fate is
+// open, goes into the log (again: applying it a second time changes nothing).
 void Server::handle(const kv::Request& request, NodeId client, Ctx& ctx) {
   const kv::Command& command = request.command;
   if (bypasses_log(command, ctx)) return begin_read(command, client, ctx);

@@ -5,8 +5,8 @@
 
 namespace ordain::raft {
 
-// Figure 2, leaders: "If there exists an N such that N > commitIndex, a majority of
-// matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex = N".
+// Figure 2, leaders: commit up to the highest index that a majority has stored, provided that its
+// entry is of the current term.
 //
 // Why the last condition (5.4.2, Figure 8): an entry of an earlier term may lie on a majority and
 // still be overwritten.
@@ -61,7 +61,7 @@ void Server::apply_to(uint64_t index, Ctx& ctx) {
   while (last_applied < index) apply_next(ctx);
 }
 
-// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine".
+// Applies the committed entries that the state machine has not seen yet, in log order.
 void Server::apply_next(Ctx& ctx) {
   ++last_applied;
   const auto& config = ctx.config();

@@ -23,11 +23,10 @@ bool backs_off_compaction(const Config& config) {
 
 void Server::handle(const InstallSnapshot& request, NodeId from, Ctx& ctx) {
   InstallSnapshotReply reply{current_term, request.last_index, 0, false};
-  if (request.term < current_term) return ctx.send(from, reply);  // 1. "if term < currentTerm"
+  if (request.term < current_term) return ctx.send(from, reply);  // 1. Refuse an outdated term.
   recognise_leader(from, ctx);
-  // A snapshot of what is known to be committed here is an old one, or was received before. "If
-  // instead the follower receives a snapshot that describes a prefix of its log ... entries
-  // covered by the snapshot are deleted but entries following the snapshot are still valid": they
+  // A snapshot of what is known to be committed here is an old one, or was received before. Such a
+  // snapshot does not invalidate later entries, and the paper drops only those that it covers: they
   // may as well stay until this server compacts its log itself.
   const bool stale = request.last_index <= commit_index && !ctx.config().broken(Mutant::snap_stale);
   if (stale || take_in(request)) {
@@ -64,8 +63,8 @@ void Server::install(const InstallSnapshot& request, Ctx& ctx) {
   snapshot = Payload::make(std::move(whole));
   ctx.put_payload(Area::snapshot, snapshot);  // 5.
   ctx.flush();
-  // 6. "If existing log entry has same index and term as snapshot's last included entry, retain log
-  // entries following it"; 7. else "discard the entire log".
+  // 6. A log that contains the snapshot's last entry, by index and term, keeps what comes after it;
+  // 7. else no entry is kept.
   const bool retains = index >= log.base_index() && index <= log.last_index() &&
                        log.term_at(index) == request.last_term &&
                        !ctx.config().broken(Mutant::snap_drops_log);
@@ -90,8 +89,7 @@ void Server::install(const InstallSnapshot& request, Ctx& ctx) {
   serve_reads(ctx);
 }
 
-// The leader's side. "Instead of sending entries, it sends the snapshot" to a follower whose next
-// entry "has been discarded".
+// The leader's side. The snapshot goes to a follower whose next entry has been compacted away.
 void Server::send_snapshot(NodeId follower, Ctx& ctx) {
   Progress& to = progress[follower.value];
   const bool restart =

@@ -4,8 +4,8 @@
 //   single  one voter at a time comes or goes, so that the majorities of the old and the new
 //           configuration always overlap (thesis, 4.1); a larger change is a series of them
 //
-// "A server always uses the latest configuration in its log, regardless of whether the entry is
-// committed"; a log that is cut back takes its server back to the configuration before.
+// A configuration takes effect as soon as it is appended, without waiting for its commit; a log
+// that is cut back takes its server back to the configuration before.
 //
 // A change begins only when the latest configuration is committed and, since 2015, when the leader
 // has committed an entry of its own term. Why (Ongaro, raft-dev, 10 July 2015):
@@ -52,8 +52,8 @@ void Server::configuration_appended(uint64_t index, Ctx& ctx) {
   adopt_configuration(index, ctx);
 }
 
-// Whether the server may stand for election: a voter, or one that "might still be needed until the
-// C_new entry is committed" (thesis, 4.2.2), as far as it knows. Servers that wait to be added, and
+// Whether the server may stand for election: a voter, or one that is being removed by a change that
+// is not committed yet (thesis, 4.2.2), as far as it knows. Servers that wait to be added, and
 // those that know that they were removed, keep quiet.
 bool Server::may_stand(const Ctx& ctx) const {
   const bool disrupts = ctx.config().broken(Mutant::removed_disrupts);
@@ -193,9 +193,9 @@ void Server::begin_change(Configuration next, Ctx& ctx) {
   append_configuration(next, ctx);
 }
 
-// Thesis, 4.2.1: new servers first receive the log without a vote, "so that [they] can catch up
-// with the rest of the cluster", in rounds: each brings over what the leader's log held at its
-// beginning. A round shorter than an election timeout is quick enough; ten slow ones are not.
+// Thesis, 4.2.1: new servers first receive the log without a vote, until they no longer lag behind,
+// in rounds: each brings over what the leader's log held at its beginning. A round shorter than an
+// election timeout is quick enough; ten slow ones are not.
 void Server::begin_staging(const Configuration& next, const ServerSet& fresh, Ctx& ctx) {
   staging = {next, fresh, 1, log.last_index(), ctx.config().clock(ctx)};
   report_change(next, ctx);
@@ -242,8 +242,7 @@ void Server::leave_joint(Ctx& ctx) {
 }
 
 // A configuration is committed: a joint one is left; a leader that is no voter of the new one
-// "steps down [...] once it has committed the C_new log entry" (thesis, 4.2.2), and tells the
-// others first that it is.
+// resigns at this point (thesis, 4.2.2), and tells the others first that it is.
 void Server::configuration_committed(Ctx& ctx) {
   ConfigCommitted committed{configuration_index};
   committed.leading = role == Role::leader;

@@ -27,8 +27,8 @@ auto reached_by(uint32_t count, const ServerSet& servers, Value value) {
 }
 
 // What a decision needs under the configuration in use: a majority of the voters, and in a joint
-// configuration one of the outgoing voters too (section 6: "agreement ... requires separate
-// majorities from both the old and new configurations"). Learners have no say.
+// configuration one of the outgoing voters too (section 6: each of the two sets is counted on its
+// own). Learners have no say.
 inline std::array<Quorum, 2> Server::quorums(const Config& config) const {
   const auto of = [](const ServerSet& servers) {
     return Quorum{servers, majority(servers.size())};

@@ -1,9 +1,8 @@
 // Reads that bypass the log: section 6.4 of the thesis.
-//   1. "If the leader has not yet marked an entry from its current term committed, it waits until
-//   it
-//      has done so." Only then does it know what earlier leaders have committed.
-//   2. "The leader saves its current commit index in a local variable readIndex."
-//   3. It "needs to make sure it has not been superseded by a newer leader of which it is unaware":
+//   1. A new leader holds reads back until it has committed an entry of its own term. Only then
+//      does it know what earlier leaders have committed.
+//   2. It notes its commit index as the read's readIndex.
+//   3. It checks that it still leads, since another may have been elected unnoticed:
 //      it sends heartbeats and waits until a majority has acknowledged them.
 //   4. It waits until its state machine has come as far as readIndex.
 //   5. It reads its state machine and answers.

@@ -129,7 +129,7 @@ uint64_t Server::sendable(const Progress& follower, const Config& config) const 
   return std::min({unsent, uint64_t{config.max_batch}, window});
 }
 
-// 5.2: "Leaders send periodic heartbeats (AppendEntries RPCs that carry no log entries)". Without
+// 5.2: at regular intervals, the leader sends empty AppendEntries as heartbeats. Without
 // pipelining, they carry unacknowledged entries if none are in flight.
 void Server::send_heartbeats(Ctx& ctx) {
   const auto& config = ctx.config();
@@ -221,8 +221,8 @@ void Server::handle(const AppendEntriesReply& reply, NodeId follower, Ctx& ctx) 
   replicate_to(follower, shared, ctx);
 }
 
-// 5.3: "the leader decrements nextIndex and retries", by a whole term at a time where the follower
-// names the term that conflicts.
+// 5.3: after a refusal, the leader tries again further back in its log, by a whole term at a time
+// where the follower names the term that conflicts.
 void Server::back_off(const AppendEntriesReply& reply, NodeId follower, Ctx& ctx) {
   const auto& config = ctx.config();
   Progress& from = progress[follower.value];

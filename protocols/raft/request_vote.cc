@@ -35,15 +35,14 @@ void Server::refuse_vote(NodeId candidate, Refusal reason, Ctx& ctx) {
   if (ctx.config().broken(Mutant::timer_reset_on_any_rv)) restart_election_timer(ctx);
 }
 
-// "Each server will vote for at most one candidate in a given term" (5.2).
+// A server has only one vote per term (5.2).
 bool Server::vote_is_free(NodeId candidate, const Ctx& ctx) const {
   const auto& config = ctx.config();
   if (role == Role::leader && config.broken(Mutant::leader_votes)) return true;
   return !voted_for.valid() || voted_for == candidate || config.broken(Mutant::revote);
 }
 
-// 5.4.1: "If the logs have last entries with different terms, then the log with the later term is
-// more up-to-date. If the logs end with the same term, then whichever log is longer".
+// 5.4.1: logs are compared by the term of their last entry, and length breaks a tie.
 bool Server::is_up_to_date(uint64_t last_log_index, uint64_t last_log_term) const {
   if (last_log_term != log.last_term()) return last_log_term > log.last_term();
   return last_log_index >= log.last_index();
@@ -54,8 +53,7 @@ bool Server::may_lead(const RequestVote& request, const Ctx& ctx) const {
          ctx.config().broken(Mutant::no_uptodate);
 }
 
-// 5.2: "A candidate wins an election if it receives votes from a majority of the servers in the
-// full cluster for the same term."
+// 5.2: the candidate becomes leader once a majority of all voters has voted for it in this term.
 void Server::handle(const RequestVoteReply& reply, NodeId voter, Ctx& ctx) {
   const auto& config = ctx.config();
   if (role != Role::candidate || !reply.vote_granted) return;

@@ -3,8 +3,7 @@
 
 namespace ordain::raft {
 
-// On meeting a higher term: "it updates its current term to the larger value" and "immediately
-// reverts to follower state".
+// On meeting a higher term: the server adopts it and becomes a follower at once.
 void Server::become_follower(uint64_t term, Ctx& ctx) {
   const Role before = role;
   const uint64_t term_before = current_term;
@@ -52,9 +51,9 @@ void Server::stand(Ctx& ctx) {
   asks_first(ctx.config()) ? become_pre_candidate(ctx) : become_candidate(Cause::timeout, ctx);
 }
 
-// 5.2: "To begin an election, a follower increments its current term and transitions to candidate
-// state. It then votes for itself and issues RequestVote RPCs." Its own vote counts once it is on
-// disk: it reaches the candidate as a message from itself.
+// 5.2: the server becomes a candidate in the next term, takes its own vote, and asks the others for
+// theirs. Its own vote counts once it is on disk: it reaches the candidate as a message from
+// itself.
 void Server::become_candidate(Cause cause, Ctx& ctx) {
   role = Role::candidate;
   leader = kNoNode;
@@ -117,7 +116,7 @@ void Server::save_hard_state(Ctx& ctx) {
   ctx.put(Area::hard_state, HardState{current_term, voted_for});
 }
 
-// 5.2: "Raft uses randomized election timeouts to ensure that split votes are rare." A timeout is
+// 5.2: timeouts are random, so that servers seldom stand together and split the vote. A timeout is
 // drawn for each wait for a leader, and each message of the leader starts it again.
 void Server::draw_election_timeout(Ctx& ctx) {
   const auto& config = ctx.config();

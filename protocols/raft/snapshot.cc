@@ -1,5 +1,5 @@
-// Log compaction: section 7 and chapter 5 of the thesis. "Each server takes snapshots
-// independently, covering just the committed entries in its log."
+// Log compaction: section 7 and chapter 5 of the thesis. A server decides for itself when to
+// compact, and never compacts an uncommitted entry.
 #include "protocols/raft/snapshot.h"
 
 #include "protocols/raft/server.h"
@@ -46,9 +46,9 @@ void Server::compact(Ctx& ctx) {
   ctx.fact(SnapshotTaken{last_applied, log.prefix_hash(last_applied), machine.hash, configured});
 }
 
-// "The snapshot [...] also includes the latest configuration in the log as of last included index".
-// The index goes with the state, in one write: of a persistent state machine the last applied index
-// must be persistent, too (thesis, 3.8), or a server that comes back applies an entry again.
+// A snapshot records the configuration that was in force at its last index. The index goes with the
+// state, in one write: of a persistent state machine the last applied index must be persistent, too
+// (thesis, 3.8), or a server that comes back applies an entry again.
 Snapshot Server::take_snapshot(const Ctx& ctx) const {
   const auto& config = ctx.config();
   Snapshot out;

@@ -15,7 +15,7 @@ struct Snapshot {
   uint64_t last_term = 0;
   uint64_t prefix_hash = 0;  // of the log up to there
   uint64_t configuration_index = 0;
-  Configuration configuration;  // "the latest configuration in the log as of last included index"
+  Configuration configuration;  // the one in force at the snapshot's last index
   kv::StateMachine machine;     // with the clients' sessions
   BOOST_DESCRIBE_CLASS(Snapshot, (),
                        (last_index, last_term, prefix_hash, configuration_index, configuration,

@@ -1,9 +1,9 @@
 // Leadership transfer: section 3.10 of the thesis.
-//   1. "The prior leader stops accepting new client requests."
+//   1. The leader refuses further commands of clients.
 //   2. It brings the target's log up to date with its own, by ordinary log replication.
 //   3. It sends TimeoutNow: the target stands for election at once, whatever its timer says.
-//   4. "If leadership transfer does not complete after about an election timeout, the prior leader
-//      aborts the transfer and resumes accepting client requests."
+//   4. If the target has not taken over within roughly an election timeout, the leader gives up
+//      and serves clients again.
 #include "protocols/raft/server.h"
 
 namespace ordain::raft {
@@ -31,7 +31,7 @@ void Server::hand_over_if_caught_up(Ctx& ctx) {
   ctx.send(transfer_to, TimeoutNow{current_term});
 }
 
-// "the target server [...] has the same effect as the target server's election timer firing".
+// The target starts an election at once, without waiting for its timer.
 void Server::handle(const TimeoutNow& request, NodeId, Ctx& ctx) {
   if (request.term < current_term || role == Role::leader || !may_stand(ctx)) return;
   if (ctx.config().broken(Mutant::transfer_prevotes)) return stand(ctx);

@@ -58,8 +58,7 @@ uint64_t fullest(const std::vector<uint32_t>& placed) {
   return most * loads.size() * 100 / placed.size();
 }
 
-// "A ranged hash function f is monotone if for all views V1, V2 with V1 in V2, f_V2(i) in V1
-// implies f_V1(i) = f_V2(i)": items only move to new buckets, never between old ones.
+// Monotonicity, when buckets are added: items only move to new buckets, never between old ones.
 TEST(Karger_1997, ANodeThatJoinsTakesItsShareAndNothingElseMoves) {
   const Ring ten = ring_of(10), eleven = ring_of(11);
   const auto before = place([&](uint64_t position) { return ten.find(position); });
@@ -97,8 +96,8 @@ TEST(Karger_1997, AKeyBelongsToTheNextTokenClockwise) {
   EXPECT_EQ(ring.successor(~uint64_t{0}), 0u);
 }
 
-// "The algorithm ... moves the minimum number of keys", and its published values in the tests of
-// Guava's Hashing.consistentHash, which every implementation shares.
+// No key moves unless it must. The expected values are published in the tests of Guava's
+// Hashing.consistentHash, and every implementation shares them.
 TEST(LampingAndVeach_2014, JumpHashHasItsPublishedValues) {
   constexpr uint32_t kOfAHundred[] = {0,  55, 62, 8,  45, 59, 86, 97, 82, 59,
                                       73, 37, 17, 56, 86, 21, 90, 37, 38, 83};
@@ -150,7 +149,7 @@ TEST(Eisenbud_2016, EachBackendHasAlmostTheSameNumberOfEntries) {
   EXPECT_LT(by_joining.between_others, Maglev::kSize / 100);  // few, but some
 }
 
-// "No bin exceeds its capacity", and few balls move besides those that must.
+// Every load stays within the bound, and few balls move besides those that must.
 TEST(Mirrokni_2018, NoNodeExceedsItsBoundAndFewOthersMove) {
   for (const uint32_t percent : {105, 125, 200}) {
     std::vector<std::vector<uint32_t>> placed;

@@ -23,7 +23,7 @@ Put put(uint64_t operation, uint64_t key, int64_t value, const Clock& context = 
   return {operation, key, value, context, kWriter, operation};
 }
 
-// "Each data item is replicated at N hosts."
+// A key has N replicas.
 TEST(Dynamo_4_3, TheFirstNServersOfThePreferenceListKeepAKey) {
   Servers servers(5);
   const uint64_t key = servers.key_of({n2, n3, n5});
@@ -46,8 +46,7 @@ TEST(Dynamo_4_4, VersionsEvolveAsInFigure3) {
   EXPECT_EQ(values(kept), Values{5});
 }
 
-// "If the counters on the first object's clock are less-than-or-equal to all of the nodes in the
-// second clock, then the first is an ancestor of the second and can be forgotten."
+// A version is obsolete if another's vector clock is at least as high in every component.
 TEST(Dynamo_4_4, AnAncestorThatComesLateIsForgotten) {
   Siblings kept;
   EXPECT_TRUE(kept.add(version(2, {{1, 2}})));
@@ -66,8 +65,7 @@ TEST(Dynamo_4_4, SiblingsAreTheSameInWhateverOrderTheyCome) {
   EXPECT_FALSE(one.merge(other));
 }
 
-// "If at least W-1 nodes respond then the write is considered successful": here the coordinator
-// need not be one of them.
+// A write succeeds once W replicas have it: here the coordinator need not be one of them.
 TEST(Dynamo_4_5, AWriteIsAcknowledgedWhenWOwnersHaveIt) {
   Servers servers(5);
   const uint64_t key = servers.key_of({n2, n3, n5});
@@ -80,8 +78,7 @@ TEST(Dynamo_4_5, AWriteIsAcknowledgedWhenWOwnersHaveIt) {
   EXPECT_EQ(servers.values(n5, key), Values{});
 }
 
-// "If the coordinator ends up gathering multiple versions of the data, it returns all the versions
-// it deems to be causally unrelated."
+// A read returns every version that no other version in the replies supersedes.
 TEST(Dynamo_4_5, AReadReturnsAllVersionsThatNoneReplaces) {
   Servers servers(3);
   servers.ask(n1, Put{1, 4, 7, {}, 60, 1});
@@ -108,8 +105,7 @@ TEST(Dynamo_4_5, ADuplicateAnswerCountsOnce) {
   EXPECT_TRUE(servers.answers<Stored>().empty());
 }
 
-// "If stale versions were returned in any of the responses, the coordinator updates those nodes
-// with the latest version" (section 5).
+// After a read, the coordinator repairs the replicas that answered with an old version (section 5).
 TEST(Dynamo_5, AReadRepairsTheOwnersThatWereBehind) {
   Servers servers(5);
   const uint64_t key = servers.key_of({n2, n3, n5});
@@ -123,9 +119,8 @@ TEST(Dynamo_5, AReadRepairsTheOwnersThatWereBehind) {
   EXPECT_EQ(servers.told<Repaired>().size(), 1u);
 }
 
-// "All read and write operations are performed on the first N healthy nodes from the preference
-// list"; "the replica sent to D will have a hint in its metadata that suggests which node was the
-// intended recipient."
+// Requests skip unreachable servers in the preference list until they have N; a substitute stores
+// its copy with a hint that names the owner.
 TEST(Dynamo_4_6, AHealthyServerStandsInForAnOwnerThatIsNot) {
   Servers servers(5);
   const uint64_t key = servers.key_of({n2, n3, n5});
@@ -139,8 +134,7 @@ TEST(Dynamo_4_6, AHealthyServerStandsInForAnOwnerThatIsNot) {
   EXPECT_EQ(servers.told<HintKept>()[0].second.owner, n3);
 }
 
-// "Once the transfer succeeds, D may delete the object from its local store without decreasing the
-// total number of replicas in the system."
+// A substitute drops its copy only after the owner has received it, so no replica is lost.
 TEST(Dynamo_4_6, AStandInForgetsAKeyWhenAllOfItsOwnersHaveConfirmedIt) {
   Servers servers(5);
   const uint64_t key = servers.key_of({n2, n3, n5});
@@ -171,7 +165,7 @@ TEST(Dynamo_4_6, StrictQuorumsWaitForOwners) {
   EXPECT_EQ(servers.values(n4, key), Values{});
 }
 
-// "Merkle trees minimize the amount of data that needs to be transferred for synchronization."
+// Comparing hash trees lets replicas exchange only what differs.
 TEST(Dynamo_4_7, HashTreesFindWhatDiffersAndSendNothingElse) {
   Servers servers(3);
   for (uint64_t key = 0; key < 100; ++key) servers.ask(n1, put(key + 1, key, 7));
@@ -194,8 +188,7 @@ TEST(Dynamo_4_7, HashTreesFindWhatDiffersAndSendNothingElse) {
   EXPECT_LE(entries, 2u);
 }
 
-// "A gossip-based protocol propagates membership changes and maintains an eventually consistent
-// view of membership."
+// Servers learn of membership changes by gossip, and agree on the members in the end.
 TEST(Dynamo_4_8, ANewRingReachesEverybodyAndIsSettledWhenAllHaveWhatItGivesThem) {
   Config config;
   config.members = {n1, n2, n3, n4, n5};
@@ -233,8 +226,8 @@ TEST(Dynamo_4_8, WhoIsNotHeardOfIsSuspectedUntilItIsHeardOfAgain) {
   EXPECT_FALSE(servers[n1].peers.suspected.has(n3));
 }
 
-// "When a new node X is added ... nodes B, C and D no longer have to store the keys in these
-// corresponding ranges": only what X owns now is handed over, and only that has to go.
+// A joining server X takes over ranges from their former owners: only what X owns now is handed
+// over, and only that has to go.
 TEST(Dynamo_4_9, AServerThatJoinsIsGivenItsKeysAndNoOthers) {
   Config config;
   config.members = {n1, n2, n3, n4, n5};

@@ -1,5 +1,5 @@
-// Beyer and others, "Site Reliability Engineering", 2016, chapter 22: "Load shedding drops some
-// proportion of load by dropping traffic as the server approaches overload conditions."
+// Beyer and others, "Site Reliability Engineering", 2016, chapter 22: a server near its capacity
+// refuses part of its requests.
 #include <gtest/gtest.h>
 
 #include "tests/support/ring_store_steps.h"

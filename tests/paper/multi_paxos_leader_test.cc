@@ -52,10 +52,9 @@ TEST(Pmmc_2_3, APromiseCountsOnceHoweverOftenItArrivesAndOnlyForItsBallot) {
   EXPECT_EQ(n.node().role, Role::scout);
 }
 
-// The paper's own example: "Suppose it knows commands 1-134, 138, and 139 ... executes phase 1 of
-// instances 135-137 and of all instances greater than 139 ... determines the value to be proposed
-// in instances 135 and 140, but leaves the proposed value unconstrained in all other instances",
-// with 1 to 5 for 134 to 140.
+// The paper's own example: a new leader lacks slots 135 to 137 and all from 140 on. Its promises
+// report values only for 135 and 140, so it is free to fill the gaps. Here 1 to 5 stand for 134 to
+// 140.
 TEST(Pms_3, ReportedValuesAreProposedAgainAndTheGapsAreFilledWithNoOps) {
   Harness n = server();
   elect(n, {pvalue(b2, 2, 20), pvalue(b2, 5, 50)});

@@ -41,7 +41,7 @@ TEST(Raft_Figure_2, NewEntriesNotAlreadyInTheLogAreAppendedAndTheOthersLeftAlone
   EXPECT_TRUE(n.facts<Truncated>().empty());
 }
 
-// AppendEntries, receiver, 5: "If leaderCommit > commitIndex".
+// AppendEntries, receiver, 5: only a higher commit index is adopted.
 TEST(Raft_Figure_2, ALowerLeaderCommitDoesNotTakeTheCommitIndexBack) {
   Harness n = follower(1, {1, 1});
   n.deliver(append(1, 2, 1, {}, 2), kOther);

@@ -12,8 +12,7 @@
 
 namespace ordain::commit {
 
-// "If all existing failures are repaired and no new failures occur for sufficiently long, then all
-// processes will reach a decision."
+// Every site decides in the end, provided that the cluster heals and stays healthy long enough.
 struct Termination : Hears<Termination, Voted, Decided, Recovered, InDoubt> {
   static constexpr PropertyText kText{
       "ac5_termination",

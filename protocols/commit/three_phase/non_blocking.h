@@ -10,9 +10,9 @@
 
 namespace ordain::three_phase {
 
-// "If any operational process is uncertain then no process can have decided to commit" (NB,
-// BHG 7.5): so those that are left can always abort what none of them knows to be pre-committed.
-// Who has crashed since it voted is not operational here. A quorum keeps its word without this.
+// Nobody decides to commit while an operational site is still in doubt (NB, BHG 7.5): so those that
+// are left can always abort what none of them knows to be pre-committed. Who has crashed since it
+// voted is not operational here. A quorum keeps its word without this.
 struct NonBlocking : Hears<NonBlocking, commit::Voted, PreCommitted, commit::Decided> {
   static constexpr PropertyText kText{
       "non_blocking", "no site commits while an operational site is uncertain (NB)"};

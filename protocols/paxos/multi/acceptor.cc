@@ -5,9 +5,8 @@
 
 namespace ordain::multi_paxos {
 
-// Phase 1b. "P1a: An acceptor can accept a proposal numbered n iff it has not responded to a
-// prepare request having a number greater than n." The promise is on disk before it leaves. It
-// holds for every slot, and tells all that was accepted from the one asked for on.
+// Phase 1b. P1a: only the promise of a higher ballot forbids a vote. The promise is on disk before
+// it leaves. It holds for every slot, and tells all that was accepted from the one asked for on.
 void Server::on(const Prepare& request, NodeId from, Ctx& ctx) {
   if (lost) return;
   if (request.ballot < promised) return ctx.send(from, Nack{promised});
@@ -34,8 +33,8 @@ Promise Server::promise_for(const Ballot& asked, uint64_t slot) const {
   return out;
 }
 
-// Phase 2b. PMMC Figure 2: "if b >= ballot_num then ballot_num := b; accepted := accepted U
-// {<b, s, c>}". Whoever accepts has promised as much; the journal's record says so.
+// Phase 2b. PMMC Figure 2: unless it has promised a higher ballot, the acceptor adopts this one and
+// stores the pvalues. Whoever accepts has promised as much; the journal's record says so.
 void Server::on(const Accept& request, NodeId from, Ctx& ctx) {
   if (request.ballot < promised) return ctx.send(from, Nack{promised});
   follow(request.ballot, ctx);

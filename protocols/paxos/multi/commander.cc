@@ -41,8 +41,8 @@ void Server::propose_more(Ctx& ctx) {
 }
 
 // Proposes as long as there is something to propose, commands of clients if it is time for them,
-// and the window has room. "A leader can get alpha commands ahead" ("Paxos Made Simple", section
-// 3): who decides on slot s + alpha is known once slot s has been executed.
+// and the window has room. The window is alpha slots wide ("Paxos Made Simple", section 3): who
+// decides on slot s + alpha is known once slot s has been executed.
 void Server::propose(bool commands, Ctx& ctx) {
   const auto& config = ctx.config();
   if (role != Role::leader || (!config.pipeline && !commanders.empty())) return;
@@ -111,8 +111,8 @@ void Server::send_accept(Payloads pvalues, Ctx& ctx) {
   ctx.send(self, own);
 }
 
-// "If a commander receives <p2b, a, b> for its ballot from a majority of acceptors, then the
-// commander learns that <b, s, c> has been chosen". An acceptor counts once.
+// A pvalue is chosen once a quorum has acknowledged it in the leader's ballot. An acceptor counts
+// once.
 void Server::on(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
   if (role != Role::leader || acceptance.ballot != ballot) return;
   if (!is_of_this_life(acceptance.lives, from)) return;

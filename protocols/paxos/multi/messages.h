@@ -14,8 +14,8 @@ namespace ordain::multi_paxos {
 
 using paxos::Ballot;
 
-// PMMC's pvalue, "a triple consisting of a ballot number, a slot number, and a command". The value
-// is a kv::Command (a no-op among them) or a Reconfiguration. Logs, messages and disks share it.
+// PMMC's pvalue, which ties a command to a slot and a ballot. The value is a kv::Command (a no-op
+// among them) or a Reconfiguration. Logs, messages and disks share it.
 struct PValue {
   Ballot ballot;
   uint64_t slot = 0;

@@ -1,5 +1,5 @@
-// Phase 1, for all slots at once ("Paxos Made Simple", section 3: "executes phase 1 of the
-// consensus algorithm for all instances"), and what makes and unmakes a leader: PMMC 2.3, Figure 7.
+// Phase 1, for all slots at once ("Paxos Made Simple", section 3), and what makes and unmakes a
+// leader: PMMC 2.3, Figure 7.
 #include <algorithm>
 
 #include "protocols/paxos/multi/server.h"
@@ -29,8 +29,8 @@ void Server::spawn_scout(Ctx& ctx) {
   ctx.set_timer(Timer::heartbeat, ctx.config().heartbeat);
 }
 
-// Everybody who has not promised, again and again: "scout ... sends a phase 1a message to all
-// acceptors", and messages get lost.
+// Everybody who has not promised, again and again: phase 1a addresses every acceptor, and messages
+// get lost.
 void Server::ask_for_promises(Ctx& ctx) {
   const Payload prepare = Payload::make(Prepare{ballot, slot_out});
   for (uint32_t i = 0; i < ctx.servers(); ++i) {
@@ -38,8 +38,8 @@ void Server::ask_for_promises(Ctx& ctx) {
   }
 }
 
-// "If a scout receives a <p1b> message ... from a majority of acceptors, then it ... adopted". A
-// leader goes on taking promises: a configuration that comes later needs a quorum of its own.
+// The ballot is adopted once a quorum has promised it. A leader goes on taking promises: a
+// configuration that comes later needs a quorum of its own.
 void Server::on(const Promise& promise, NodeId from, Ctx& ctx) {
   if (role == Role::follower || promise.ballot != ballot) return take_late_promise(promise, ctx);
   if (!is_of_this_life(promise.lives, from) || !adopted.add(from)) return;

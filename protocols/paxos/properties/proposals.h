@@ -24,11 +24,10 @@ struct OneValuePerBallot : Hears<OneValuePerBallot, Proposed, Accepted> {
   BOOST_DESCRIBE_CLASS(OneValuePerBallot, (), (value_of), (), ())
 };
 
-// P2c: "for any v and n, if a proposal with value v and number n is issued, then there is a set S
-// consisting of a majority of acceptors such that either (a) no acceptor in S has accepted any
-// proposal numbered less than n, or (b) v is the value of the highest-numbered proposal among all
-// proposals numbered less than n accepted by the acceptors in S." S are those whose promises the
-// proposer has; their votes are as they were when they promised.
+// P2c: every proposal needs a majority S of acceptors to justify its value. If members of S have
+// voted in lower ballots, the value is that of the highest such vote; otherwise any value is
+// allowed. S are those whose promises the proposer has; their votes are as they were when they
+// promised.
 //
 // Where the highest-numbered ballot was a fast one, S may hold different values of it; then v must
 // be the one that a fast quorum can still have accepted, if there is one (Fast Paxos).

@@ -1,15 +1,14 @@
-// The acceptor: phases 1b and 2b (2.2), and its stable storage (2.5): "An acceptor records its
-// intended response in stable storage before actually sending the response." The record stands
-// before the message in the handler's effects, so the world sends it once the record is durable.
+// The acceptor: phases 1b and 2b (2.2), and its stable storage (2.5): a promise or a vote is on
+// disk before anybody hears of it. The record stands before the message in the handler's effects,
+// so the world sends it once the record is durable.
 #include <algorithm>
 
 #include "protocols/paxos/synod/server.h"
 
 namespace ordain::paxos {
 
-// P1a: "An acceptor can accept a proposal numbered n iff it has not responded to a prepare request
-// having a number greater than n." A request that has been answered is answered again: the answer
-// may have been lost.
+// P1a: only the promise of a higher ballot forbids a vote. A request that has been answered is
+// answered again: the answer may have been lost.
 void Server::handle(const Prepare& request, NodeId from, Ctx& ctx) {
   const auto& config = ctx.config();
   if (!config.accepts(self)) return;
@@ -25,8 +24,8 @@ void Server::handle(const Prepare& request, NodeId from, Ctx& ctx) {
   if (raises) outbid(request.ballot, ctx);
 }
 
-// Phase 2b: "it accepts the proposal unless it has already responded to a prepare request having a
-// number greater than n". Accepting promises too: without that,
+// Phase 2b: the acceptor votes for the proposal; only the promise of a higher ballot makes it
+// refuse. Accepting promises too: without that,
 //   1. n2 accepts 5 in ballot 3 without having been asked to prepare it;
 //   2. it is asked to prepare ballot 2, and promises;
 //   3. it accepts 7 in ballot 2, and forgets a vote for 5 that may have been the deciding one.
@@ -48,8 +47,7 @@ void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
   tell_learners(ctx);
 }
 
-// "If an acceptor ignores a prepare or accept request because it has already received a prepare
-// request with a higher number, then it should probably inform the proposer" (2.2).
+// The acceptor tells a proposer whose ballot is too low, instead of staying silent (2.2).
 void Server::refuse(const Ballot& ballot, Step step, NodeId from, Ctx& ctx) {
   const Ballot& promised = acceptor.promised;
   ctx.fact(Refused{ballot, promised, step});
@@ -65,8 +63,8 @@ void Server::save_acceptor(Ctx& ctx) {
   ctx.put(Area::acceptor, AcceptorRecord{acceptor.promised, acceptor.vote});
 }
 
-// "To have each acceptor, whenever it accepts a proposal, respond to all learners" (2.3). Every
-// proposer is a learner, so the one that asked hears of it too.
+// Every learner is told of every vote (2.3). Every proposer is a learner, so the one that asked
+// hears of it too.
 void Server::tell_learners(Ctx& ctx) {
   const Payload acceptance = Payload::make(Acceptance{acceptor.vote});
   const uint32_t learners = ctx.config().learner_count();

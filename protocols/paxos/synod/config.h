@@ -18,8 +18,8 @@ struct Config : Planted<Mutant>, ProposerConfig {
 
   bool teaching = false;  // quorums that do not intersect are taken, to see what happens
 
-  // "If enough of the system ... is working properly, liveness can therefore be achieved by
-  // electing a single distinguished proposer" (2.4). Without one, proposers back off at random.
+  // With one distinguished proposer, a value gets chosen as long as it can reach a quorum (2.4).
+  // Without one, proposers back off at random.
   bool distinguished = false;
   Duration alive = milliseconds(40);     // how often a server shows that it is there
   Duration suspect = milliseconds(200);  // silence after which it is held for dead

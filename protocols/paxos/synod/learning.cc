@@ -5,8 +5,8 @@
 
 namespace ordain::paxos {
 
-// "A value is chosen when a single proposal with that value has been accepted by a majority of the
-// acceptors" (2.2): acceptances of different ballots do not add up, even of one value.
+// Choosing a value takes the votes of a majority in one ballot (2.2): acceptances of different
+// ballots do not add up, even of one value.
 void Server::handle(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
   const auto& config = ctx.config();
   if (!config.learns(self)) return;
@@ -28,10 +28,8 @@ void Server::answer_clients(Ctx& ctx) {
   clients.clear();
 }
 
-// "Because of message loss, a value could be chosen with no learner ever finding out. The learner
-// could ask the acceptors what proposals they have accepted". Acceptors of different ballots may
-// never add up to a quorum, so: "If a learner needs to know whether a value has been chosen, it can
-// have a proposer issue a proposal".
+// A learner may have missed the votes that chose a value, so it queries the acceptors. Acceptors of
+// different ballots may never add up to a quorum; then a new proposal settles the question.
 void Server::query(Ctx& ctx) {
   const auto& config = ctx.config();
   if (learner.learned != kNoValue || !config.learns(self)) return;

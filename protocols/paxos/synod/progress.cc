@@ -1,6 +1,6 @@
-// The distinguished proposer (2.4): "To guarantee progress, a distinguished proposer must be
-// selected as the only one to try issuing proposals." Whom a server takes for it is a matter of
-// time-outs and may be wrong, or two at once: safety does not depend on it, only progress does.
+// The distinguished proposer (2.4): competing proposers can preempt each other forever, so only one
+// should start ballots. Whom a server takes for it is a matter of time-outs and may be wrong, or
+// two at once: safety does not depend on it, only progress does.
 #include "protocols/paxos/synod/server.h"
 
 namespace ordain::paxos {

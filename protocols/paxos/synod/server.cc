@@ -6,8 +6,8 @@ namespace ordain::paxos {
 
 Server::Server(const Config&, NodeId id) : self(id) {}
 
-// 2.5: "stable storage, preserved during failures, is used to maintain the information that the
-// acceptor must remember", and the proposer's highest number. What was learnt is learnt again.
+// 2.5: a restart recovers the acceptor's promise and vote from disk, and the proposer's highest
+// number. What was learnt is learnt again.
 Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
   Server server(config, id);
   server.recovered = true;

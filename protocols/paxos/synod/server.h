@@ -1,6 +1,6 @@
 // A server of the synod: single-decree Paxos after Lamport, "Paxos Made Simple", 2001, whose
 // sections are cited in this folder. It has up to three roles, each with state and handlers of its
-// own (2.1: "a single process may act as more than one agent"):
+// own (2.1: roles can share a process):
 //
 //   acceptor.cc   phases 1b and 2b: promises and acceptances, on stable storage; 2.2, 2.5
 //   proposer.cc   phases 1a and 2a: ballots, the choice of a value, back-off; 2.2

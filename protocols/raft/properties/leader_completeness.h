@@ -1,5 +1,5 @@
-// Leader Completeness (Figure 3): "if a log entry is committed in a given term, then that entry
-// will be present in the logs of the leaders for all higher-numbered terms."
+// Leader Completeness (Figure 3): every leader holds all entries that were committed in earlier
+// terms.
 //
 // Only entries committed in terms below the new leader's are compared: a delayed vote may elect the
 // leader of an older term after a newer one has committed, and that leader need not know of it. The

@@ -1,5 +1,5 @@
-// Log Matching (Figure 3): "if two logs contain an entry with the same index and term, then the
-// logs are identical in all entries up through the given index."
+// Log Matching (Figure 3): two logs that have the same term at some index agree on that entry and
+// on every earlier one.
 //
 // Checked at each append by the hash of the whole prefix, against the first log that held an entry
 // of that index and term.

@@ -2,7 +2,7 @@
 
 namespace ordain::raft {
 
-// A new leadership starts from nothing, too (Figure 2: "reinitialized after election").
+// A new leadership starts from nothing, too (Figure 2).
 void MatchMonotonic::on(const Matched& matched, const FactEvent& at, Report& report) {
   Believed& before = believed[at.node][matched.follower];
   if (before.term == matched.term && matched.index < before.index) {

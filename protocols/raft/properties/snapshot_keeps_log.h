@@ -1,6 +1,6 @@
-// An installed snapshot takes nothing from a log that agrees with it: "if existing log entry has
-// same index and term as snapshot's last included entry, retain log entries following it" (Figure
-// 13, step 6). They may have been acknowledged, and be what a majority hangs on.
+// An installed snapshot takes nothing from a log that agrees with it: a log that contains the
+// snapshot's last entry, by index and term, keeps the later entries (Figure 13, step 6). They may
+// have been acknowledged, and be what a majority hangs on.
 #pragma once
 
 #include "protocols/raft/properties/ghost_log.h"

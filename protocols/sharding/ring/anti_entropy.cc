@@ -1,5 +1,5 @@
-// "Dynamo implements an anti-entropy protocol to keep the replicas synchronized", by hash trees
-// over the ranges that two servers share: DeCandia et al., 4.7.
+// Replicas find and repair their differences in the background, by hash trees over the ranges that
+// two servers share: DeCandia et al., 4.7.
 //
 // One sends the roots. Whoever finds a difference answers with the two nodes below, and so on,
 // until it has no more than one key there: that it sends, and is sent what the other has. No step

@@ -23,8 +23,9 @@ bool Server::has_room(Ctx& ctx) const {
   return !refused;
 }
 
-// The owners, if quorums are strict. Else "the first N healthy nodes" of the preference list: those
-// that are no owners stand in for those that are not healthy, each for one (4.6).
+// The owners, if quorums are strict. Else the N reachable servers nearest the head of the
+// preference list: those that are no owners stand in for those that are not healthy, each for one
+// (4.6).
 std::vector<Server::Target> Server::targets(uint64_t key, Ctx& ctx) const {
   const Config& config = ctx.config();
   const uint64_t position = placement::position_of(key);

@@ -79,8 +79,8 @@ struct ShardsSettle : Hears<ShardsSettle, ConfigurationMade, ConfigurationSettle
   BOOST_DESCRIBE_CLASS(ShardsSettle, (), (latest, settled, owed), (), ())
 };
 
-// "If the start of a transaction T2 occurs after the commit of a transaction T1, then the commit
-// timestamp of T2 must be greater than the commit timestamp of T1" (Spanner, 4.1.2).
+// Commit timestamps respect real time: a transaction that starts after another has committed gets
+// the higher one (Spanner, 4.1.2).
 struct ExternalConsistency : Hears<ExternalConsistency, Timestamped, commit::Decided> {
   static constexpr PropertyText kText{
       "external_consistency",

@@ -26,8 +26,8 @@ bool is_over(LocalTime moment, const ordain::Ctx& ctx, const Config& config) {
 
 }  // namespace
 
-// All sites have done their part. The timestamp is "no less than the value of TT.now().latest,
-// computed after" that (4.1.2, Start).
+// All sites have done their part. The timestamp is at least the upper bound of a TrueTime reading
+// taken after that (4.1.2, Start).
 void Server::handle(const Executed& message, NodeId from, Ctx& ctx) {
   if (!site().executed(message, from, ctx)) return;
   const Txn txn = message.txn;

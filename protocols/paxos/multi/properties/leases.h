@@ -8,8 +8,8 @@
 
 namespace ordain::multi_paxos {
 
-// The lease guarantees that "other replicas cannot successfully submit values" ("Paxos Made Live",
-// 5.2). In true time: a read at which another has come to lead by a higher ballot breaks it.
+// The lease guarantees that only its holder can get a value chosen ("Paxos Made Live", 5.2). In
+// true time: a read at which another has come to lead by a higher ballot breaks it.
 class LeaseExclusion : public Hears<LeaseExclusion, Elected, ReadServed> {
  public:
   static constexpr PropertyText kText{"lease_exclusion",
