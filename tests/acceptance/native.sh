@@ -13,10 +13,17 @@ ends_with() {
 
 reproduces() { ends_with 1 reproduced "$1" && ends_with 0 'not reproduced' "$1" --control; }
 
+# needs_root SCRIPT: whether it mounts a disk, itself or through a file that it sources.
+needs_root() {
+  local sourced
+  mapfile -t sourced < <(sed -nE "s|^\. [^/]*(/.*)\"$|${1%/*}\1|p" "$1")
+  grep -qE '^ *make_disk( |$)' "$1" "${sourced[@]}"
+}
+
 for script in tools/examples/*/native_*.sh; do
   if ! grep -qF "${script#tools/examples/})" tools/{docs/bugs-found,examples/published-bugs}.md; then
     line "a list of bugs links to $script" false
-  elif grep -q '^make_disk' "$script"; then
+  elif needs_root "$script"; then
     root_line "$script" reproduces "$script"
   else
     line "$script" reproduces "$script"
