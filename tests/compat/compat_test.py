@@ -12,6 +12,12 @@ PUBLIC = ROOT / "tools/library/ordain"
 TEMPLATE = ROOT / "tools/library/new/template"
 
 
+def includes_quirks(name):
+    text = (PUBLIC / name).read_text()
+    nested = re.findall(r"(?m)^#include <ordain/(.*)>", text)
+    return '#include "sim/base/quirks.h"' in text or any(map(includes_quirks, nested))
+
+
 class EarlierRelease(unittest.TestCase):
     def test_its_programs_are_unchanged(self):
         """Other tests compile and run these files, so an edit could hide a break.
@@ -19,6 +25,11 @@ class EarlierRelease(unittest.TestCase):
         for line in (HERE / "sources.sha256").read_text().splitlines():
             digest, path = line.split()
             self.assertEqual(hashlib.sha256((ROOT / path).read_bytes()).hexdigest(), digest, path)
+
+    def test_its_public_headers_still_expose_the_quirks(self):
+        names = ("adapter api compare explore fuzz gtest history kv load main protocol replay run "
+                 "script sweep version").split()
+        self.assertEqual([name for name in names if not includes_quirks(name + ".h")], [])
 
     def test_its_headers_exist(self):
         """CMakeLists.txt also compiles the installed ones together."""

@@ -77,6 +77,7 @@ endfunction()
 
 function(ordain_finish_layers)
   foreach(layer ${ordain_layers})
+    target_compile_definitions(${layer} PRIVATE ORDAIN_DETAIL_BUILDING_LIBRARY)  # see version.h
     foreach(path ${${layer}_paths})
       ordain_sources_of(${path} sources)
       target_sources(${layer} PRIVATE ${sources})

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <ordain/control.h>
+#include <ordain/version.h>
 
 #include <optional>
 #include <string>

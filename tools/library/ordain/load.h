@@ -1,6 +1,8 @@
 // Reads scenarios and repros.
 #pragma once
 
+#include <ordain/version.h>
+
 #include <string>
 #include <string_view>
 #include <vector>

@@ -7,6 +7,8 @@
 // directly from main(), and only once. To get results as values, use api.h.
 #pragma once
 
+#include <ordain/version.h>
+
 #include "tools/cli/program.h"  // IWYU pragma: export
 #include "tools/files/data_folder.h"
 

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <ordain/control.h>
+#include <ordain/version.h>
 
 #include <map>
 #include <optional>

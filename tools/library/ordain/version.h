@@ -8,6 +8,12 @@
 
 #include "sim/run/engine_version.h"  // IWYU pragma: export
 
+// The public headers expose the quirks. The library includes only the tables that it uses, so that
+// a new row recompiles little of it.
+#ifndef ORDAIN_DETAIL_BUILDING_LIBRARY
+#include "sim/base/quirks.h"
+#endif
+
 // CMakeLists.txt reads the package version from these three lines.
 #define ORDAIN_VERSION_MAJOR 0
 #define ORDAIN_VERSION_MINOR 11
