@@ -1,6 +1,7 @@
 """Says which rule explains a verdict that differs from that of release 0.11.0."""
-from evaluator import START, Evaluator
+from evaluator import Evaluator
 from recording import FIRST_LINE, words_of
+from steps import START
 
 WINDOW = 'rule 1, the events that an expectation counts'
 

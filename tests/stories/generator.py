@@ -6,8 +6,9 @@ concern events that really occur, just inside or outside their windows.
 import copy
 import re
 
-from evaluator import NEVER, SOURCES, txn_name, verb_of
+from patterns import txn_name
 from recording import ACTIONS, FIRST_LINE, words_of
+from steps import NEVER, SOURCES, verb_of
 
 STORE = ['put', 'put', 'get', 'get']
 COMMIT = STORE + ['cas', 'transaction', 'transaction', 'transaction']
@@ -101,6 +102,8 @@ class Generator:
             story['disk'] = {'latency': ['1ms', '9ms']}
         if 'put' in self.actions and self.chance(0.15):
             story['clients'] = {'count': 1, 'operations': 12, 'think': ['1ms', '30ms']}
+        if self.chance(0.15):
+            self.add(self.fault())
         self.add(self.action())
         for _ in range(self.random.randint(1, 5)):
             self.add(self.pick([self.action] * 3 + [self.fault] * 2 + [self.remedy] * 2
@@ -118,8 +121,8 @@ class Generator:
         entry = self.named({**self.trigger(entry), **entry})
         if 'when' in entry and 'crash' in entry and 'fact' in entry['when'] and self.chance(0.4):
             entry['crash'] = 'reporter'
-        if 'when' in entry and 'crash' in entry and self.chance(0.3):
-            entry['unsent_to'] = self.pick(['all', *self.servers])
+        if 'sent' in entry.get('when', {}) and 'crash' in entry and self.chance(0.5):
+            entry.update(crash='reporter', unsent_to='all')
         if label(entry) not in map(label, self.entries):
             self.entries.append(entry)
 
@@ -181,7 +184,7 @@ class Generator:
             {'partition': {'isolate': self.server()}}, {'partition': {'isolate': self.server()}},
             {'partition': {'groups': [[one], [two, *rest]]}}, {'cut': {'from': one, 'to': two}},
             {'cut': [two, rest[0]]}, {'slow': {'target': self.server(), 'speed': '50%'}},
-            {'drop': {**selection, **self.pick([{}, {'first': 2}, {'to': [two, rest[0]]}])}},
+            {'drop': {**selection, **self.pick([{}, {'first': 2}, {'to': self.servers[:2]}])}},
             {'hold': {'from': one}}, {'partition': {'isolate': [one, two]}},
             self.pick([{'delay': {**selection, 'by': '7ms'}}, {'duplicate': selection},
                        {'link': {'from': one, 'loss': '30%'}}])])

@@ -6,7 +6,7 @@ import re
 import subprocess
 
 # The cluster between two events. `busy` has the nodes that perform an action.
-World = collections.namedtuple('World', 'down paused slow busy leader')
+World = collections.namedtuple('World', 'down killed paused slow busy leader')
 ACTIONS = ('put get cas propose transaction vote_no join leave transfer move split submit').split()
 VERDICTS = {0: 'pass', 1: 'failed', 2: 'refused', 4: 'undecided'}
 FIRST_LINE = 2
@@ -43,7 +43,8 @@ class Recording:
         self.digest, self.end = report.get('digest'), report.get('virtual_time_ns')
         line = re.match(r'(?:story: )?line (\d+)', reason)
         self.line = int(line[1]) if line else None
-        if any(v['property'] != 'story' for v in report.get('violations', [])):
+        if any(v['property'] != 'story' for v in report.get('violations', [])) or (
+                self.verdict == 'undecided' and not reason.startswith('story')):
             self.verdict = 'another property'
         self.servers = [f'n{i + 1}' for i in range(story['nodes'])]
         self.states = {}
@@ -61,7 +62,7 @@ class Recording:
 
     def index(self):
         """Gives each event its handler's `step`. worlds[n] is the cluster before event n."""
-        world = World(*[frozenset()] * 4, None)
+        world = World(*[frozenset()] * 5, None)
         self.worlds, self.kinds = [world], collections.defaultdict(list)
         step, ballot = 0, (0, '')
         for event in self.events:
@@ -70,10 +71,12 @@ class Recording:
             if kind in ('deliver', 'timer', 'start', 'durable', 'crash'):
                 step = event['event']
             if kind == 'crash':
-                world = world._replace(down=world.down | {node}, paused=world.paused - {node},
+                killed = world.killed | {node} if 'killed' in event else world.killed - {node}
+                world = world._replace(down=world.down | {node}, killed=killed,
+                                       paused=world.paused - {node},
                                        leader=None if world.leader == node else world.leader)
             elif kind == 'start':
-                world = world._replace(down=world.down - {node})
+                world = world._replace(down=world.down - {node}, killed=world.killed - {node})
             elif kind == 'pause':
                 world = world._replace(paused=world.paused | {node})
             elif kind == 'resume':

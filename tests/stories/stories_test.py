@@ -15,9 +15,10 @@ import tempfile
 import traceback
 
 from changes import WINDOW, classify
-from evaluator import NEVER, Evaluator, Tie
+from evaluator import Evaluator
 from generator import SYSTEMS, Generator, inverted
 from recording import Recording, text_of, words_of
+from steps import NEVER, Tie
 
 STORIES_PER_PLOT = 4
 
@@ -94,7 +95,7 @@ def compare_baseline(oracle, baseline, counts):
 def compare(run, generator, baseline, counts):
     """Yields the disagreements about one story."""
     if run.verdict == 'another property':
-        counts['not judged', 'violate another property'] += 1
+        counts['not judged', 'decided by another property'] += 1
         return
     if not run.digest:
         yield 'the story is valid'

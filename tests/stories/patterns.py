@@ -1,0 +1,114 @@
+"""Rules 3 and 4: which events and results match what a story writes."""
+import operator
+
+from recording import FIRST_LINE, listed, words_of
+from steps import SOURCES, Finding, Moment, follows, verb_of
+
+ORDERS = {'<': operator.lt, '<=': operator.le, '>': operator.gt, '>=': operator.ge}
+
+
+def txn_name(number):
+    return f't{number >> 16}' + (f'.{number & 0xff}' if number & 0xff else '')
+
+
+class Patterns:
+    def __init__(self, run):
+        self.run, self.names, self.keys, self.findings = run, {}, {}, []
+        self.read_keys()
+
+    def read_keys(self):
+        """Pairs the story's keys with those of the operations."""
+        for line, entry in enumerate(self.run.story['events'], FIRST_LINE):
+            verb = verb_of(entry)
+            if verb not in ('put', 'get', 'cas', 'transaction'):
+                continue
+            words = words_of([verb, entry[verb]])
+            log = self.run.following({'event': 0}, 'log', words=words, ends=False)
+            invoked = log and self.run.invocation(log)
+            if invoked:
+                parts = entry[verb].values() if verb == 'transaction' else [entry[verb]]
+                keys = [entry[verb]] if verb == 'get' else [key for part in parts for key in part]
+                for key, part in zip(keys, invoked.get('transaction', [invoked])):
+                    if self.keys.setdefault(part['key'], key) != key:
+                        self.findings.append(Finding(0, line, 'wrong', 'distinct keys'))
+
+    def members(self, target, world):
+        servers = set(self.run.servers)
+        roles = {'all': servers, 'leader': {world.leader} - {None}, 'paused': world.paused,
+                 'follower': servers - world.down - {world.leader}, 'crashed': world.down & servers}
+        return {node for word in listed(self.unnamed(target)) for node in roles.get(word, [word])}
+
+    def unnamed(self, value):
+        """The value with servers instead of names."""
+        if isinstance(value, dict):
+            return {key: self.unnamed(part) for key, part in value.items()}
+        if isinstance(value, list):
+            return sorted({word for part in value for word in listed(self.unnamed(part))})
+        if value not in self.names:
+            return value
+        servers = list(self.names[value].servers)
+        return servers[0] if len(servers) == 1 else servers
+
+    def named_at(self, pattern):
+        return max((self.names[word].bound for word in words_of(pattern) if word in self.names),
+                   default=Moment(0))
+
+    def fits(self, wanted, actual, field=None):
+        if isinstance(wanted, dict):
+            if isinstance(actual, list) and '!=' not in wanted:
+                actual = {self.keys.get(key, key): value for key, value in actual}
+            return all(not self.fits(part, actual, field) if key == '!='
+                       else ORDERS[key](actual, part) if key in ORDERS
+                       else actual is not None and self.fits(part, actual.get(key), key)
+                       for key, part in wanted.items())
+        if isinstance(actual, int) and field in ('key', 'txn'):
+            actual = self.keys.get(actual) if field == 'key' else txn_name(actual)
+        return self.unnamed(wanted) == actual
+
+    def selects(self, pattern, event):
+        world = self.run.worlds[event['event'] + 1]
+        ends = {'node': 'node', 'from': 'node', 'to': 'peer'}
+        if 'received' in pattern:
+            ends = {'from': 'peer', 'to': 'node'}
+        return all(event[end] in self.members(pattern[key], world)
+                   for key, end in ends.items() if key in pattern) and self.fits(
+            pattern.get('where', {}), event.get('fields', event.get('payload')))
+
+    def broadcast(self, pattern, first):
+        """All the events of the match that begins with `first`."""
+        if 'sent' not in pattern:
+            return [first]
+        return [e for e in self.run.kinds['send'] if e['step'] == first['step']
+                and pattern['sent'] in ('*', e['type']) and self.selects(pattern, e)]
+
+    def matches(self, pattern, origin, own, taken=()):
+        source = next(key for key in SOURCES if key in pattern)
+        handler = None
+        for event in self.run.kinds[SOURCES[source]]:
+            if (pattern[source] in ('*', event.get('fact', event.get('type')))
+                    and event['time_ns'] >= origin.time and event['event'] not in taken
+                    and (own or event['node'] != event.get('peer')) and event['step'] != handler
+                    and self.selects(pattern, event) and follows(event, origin)):
+                handler = event['step'] if source == 'sent' else None
+                yield event
+
+    # Rule 4: background clients excuse only another value of a key that they wrote
+
+    def is_expected(self, step, last):
+        wanted, result = step.entry['expect'], step.result
+        if isinstance(result, list) and wanted != 'no response':
+            return set(listed(wanted)) == set(result) or self.is_excused(step.entry['get'], last)
+        if isinstance(result, dict) and isinstance(wanted, dict):
+            return all(result.get(key) == value or self.is_excused(key, last)
+                       for key, value in wanted.items())
+        if step.verb == 'cas' and {wanted, result} == {'ok', 'failed'}:
+            return self.is_excused(*step.entry['cas'], last)
+        return wanted in ('ok', 'committed') if isinstance(result, dict) else wanted == result
+
+    def is_excused(self, key, last):
+        background = [f'c{i + 1}' for i in range(self.run.story.get('clients', {}).get('count', 0))]
+        return any(self.keys.get(part['key']) == key
+                   and part.get('function', part['kind']) not in ('get', 'read', 'compare')
+                   for event in self.run.kinds['operation']
+                   if event['node'] in background and event['event'] < last['event']
+                   for part in event.get('transaction', [event]))
