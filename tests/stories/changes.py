@@ -10,10 +10,10 @@ class OldWindows(Evaluator):
     """Counts all events since the latest action or fault without `when`, as 0.11.0 did."""
 
     def origin(self, step):
-        if 'since' in step.entry:
-            return super().origin(step)
-        return next((s.begin for s in reversed(self.steps)
-                     if s.verb not in ('wait', 'expect', 'never') and 'when' not in s.entry), START)
+        causes = [s.begin for s in self.steps
+                  if s.verb not in ('wait', 'expect', 'never') and 'when' not in s.entry]
+        origin = super().origin(step) if 'since' in step.entry else [START, *causes][-1]
+        return origin if origin.time <= step.begin.time else step.begin
 
     def taken(self, step):
         return set()
@@ -23,7 +23,9 @@ def classify(old, new):
     """Takes the Evaluators of both runs, and returns None if no rule explains the change."""
     verdict = old.run.verdict, old.run.line
     windows = OldWindows(old.run)
-    if verdict not in old.verdicts() and verdict in windows.verdicts():
+    if verdict not in old.verdicts() and verdict in windows.verdicts() and (
+            new.run.story['protocol'] != 'rdd'
+            or new.run.verdict not in dict(OldWindows(new.run).verdicts())):
         return WINDOW
     reasons = {'distinct keys': 'rule 3, two keys were one',
                'name': 'rule 3, a name without a server',
@@ -49,8 +51,11 @@ def classify(old, new):
             return 'rule 3, a key or value in `where`'
         if step.verb != 'expect' and 'expect' in step.entry and 'clients' in new.run.story:
             return 'rule 4, background clients'
-    if verdict in windows.verdicts() and new.run.story['protocol'] == 'rdd':
-        return 'a client submits the RDD job, which changes the schedule'
+    if new.run.story['protocol'] == 'rdd':
+        return 'the client that submits an RDD job, and so changes the schedule'
+    if any(new.steps[line - FIRST_LINE].window != windows.steps[line - FIRST_LINE].window
+           for line in lines):
+        return WINDOW
     if set(old.keys.values()) - set('xyz') and old.run.digest != new.run.digest:
         return 'rule 3, a key was read as a number'
     return None

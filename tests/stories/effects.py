@@ -40,7 +40,7 @@ class Effects(Patterns):
             for instant, until in zip(instants, [*instants[1:], time]):
                 last = run.count_before(instant + 1)
                 if target(last) < YES:
-                    step.waits += ((instant, until),)
+                    step.waits += ((instant - (instant > due.time), until),)
                 able = [ability(n) for n in range(first if instant == due.time else last, last + 1)]
                 if (NO in able and not event) or able[-1] == NO:
                     self.note(step, instant, 'missed', 'target')

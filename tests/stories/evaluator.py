@@ -26,28 +26,27 @@ class Evaluator(Effects):
 
     def verdicts(self):
         """The (verdict, line) pairs that the rules allow."""
-        first = min((f.time for f in self.findings), default=math.inf)
-        found = [f for f in self.findings if f.time == first]
-        waiting = {s.line for s in self.steps if any(a <= first <= b for a, b in s.waits)}
-        stuck = {s.line for s in self.steps
+        stuck = {('undecided', s.line) for s in self.steps
                  if s.end == NEVER and (s.waits or s.trigger != NEVER)}
-        if not found:
-            last = max(step.end.time for step in self.steps)
-            length = self.run.story.get('duration')
-            if self.run.end < (ns(length) if length else PATIENCE if stuck else last + 5 * 10**8):
-                return {('a longer run', None)}
-            return {('undecided', line) for line in stuck} or {('pass', None)}
-        out = set()
-        for finding in found:
-            if finding.kind == 'wrong':
-                out.add((finding.why, finding.line))
-            elif finding.kind == 'missed' or any(line < finding.line for line in waiting):
-                out |= {('undecided', line) for line in stuck | waiting | {finding.line}}
-            if finding.kind == 'failed' and not any(
-                    a < first < b or a == first == 0 < b
-                    for s in self.steps[:finding.line - FIRST_LINE] for a, b in s.waits):
-                out.add(('failed', finding.line))
-        return out
+        allowed = set()
+        for time, line, kind, why in self.findings:
+            if time > min(self.findings).time:
+                continue
+            waits = [(s.line, a, b) for s in self.steps for a, b in s.waits
+                     if a <= time <= b and (s.line < line or kind == 'missed')]
+            if kind == 'wrong':
+                allowed.add((why, line))
+            elif kind == 'missed' or waits:
+                allowed |= stuck | {('undecided', waiting) for waiting, _, _ in waits}
+            if kind == 'failed' and not any(a < time < b for _, a, b in waits):
+                allowed.add(('failed', line))
+        if self.findings:
+            return allowed
+        last = max(step.end.time for step in self.steps)
+        length = self.run.story.get('duration')
+        if self.run.end < (ns(length) if length else PATIENCE if stuck else last + 5 * 10**8):
+            return {('a longer run', None)}
+        return stuck or {('pass', None)}
 
     # The order of entries
 
@@ -78,7 +77,7 @@ class Evaluator(Effects):
         moment = after(match, exact=True) if match else NEVER
         if match and moment < self.named_at(pattern):
             moment = self.note(step, self.named_at(pattern).time, 'missed', 'name')
-        step.waits += ((0, moment.time),)
+        step.waits += ((-1, moment.time),)
         return moment
 
     def carry_out(self, step, due):
@@ -135,9 +134,8 @@ class Evaluator(Effects):
     def find_event(self, step, deadline):
         pattern = {'nth': 1, **step.entry[step.verb]}
         step.identity = json.dumps([self.unnamed(pattern), step.entry.get('since')], sort_keys=True)
-        origin = self.origin(step)
-        found = list(itertools.islice(self.matches(pattern, origin, True, self.taken(step)),
-                                      pattern['nth']))
+        origin, taken = step.window = self.origin(step), self.taken(step)
+        found = list(itertools.islice(self.matches(pattern, origin, True, taken), pattern['nth']))
         if step.verb == 'expect':
             step.required = [e['event'] for first in found for e in self.broadcast(pattern, first)]
         if len(found) < pattern['nth'] or follows(found[-1], deadline):

@@ -6,7 +6,7 @@ concern events that really occur, just inside or outside their windows.
 import copy
 import re
 
-from patterns import txn_name
+from patterns import ballot_name, txn_name
 from recording import ACTIONS, FIRST_LINE, words_of
 from steps import NEVER, SOURCES, verb_of
 
@@ -313,11 +313,15 @@ class Generator:
             return pattern
         ends = {'fact': ['node'], 'sent': ['from', 'to'], 'received': ['to', 'from']}[source]
         for key, node in zip(ends, [event['node'], event.get('peer')]):
-            if NODE.match(node) and self.chance(0.45):
-                pattern[key] = self.alias(node, [node] + self.roles if self.modern else [])
-                if self.modern and self.chance(0.2) and source != 'fact' or (
-                        self.modern and self.roles and self.chance(0.2)):
-                    pattern[key] = [pattern[key], self.pick(sorted({*self.servers} - {node}))]
+            if not NODE.match(node) or self.chance(0.55):
+                continue
+            # Where n1 has a task of its own, another server may be unable to report the fact.
+            if source == 'fact' and self.protocol in ('mapreduce', 'rdd', 'sharded_store'):
+                pattern[key] = node
+                continue
+            pattern[key] = self.alias(node, [node] + self.roles if self.modern else [])
+            if self.modern and self.chance(0.2):
+                pattern[key] = [pattern[key], self.pick(sorted({*self.servers} - {node}))]
         conditions = [(key, wanted) for key, value in fields.items()
                       for wanted in self.conditions(key, value)]
         if conditions and self.chance(0.5):
@@ -337,6 +341,13 @@ class Generator:
         if field.endswith('value'):
             is_known = value in VALUES and str(value) in words_of(self.entries)
             return [value, value, {'!=': value}] if is_known else []
+        if field == 'ballot':
+            return [ballot_name(value)] if self.modern and value['node'] else []
+        if field == 'command' and isinstance(value, dict) and value['function'] == 'put':
+            return [{part: wanted} for part in ('key', 'value')
+                    for wanted in self.conditions(part, value[part])]
+        if field == 'lasted':
+            return [{self.pick(['<', '>=']): f'{value}ns'}]
         if isinstance(value, bool):
             return [value]
         if isinstance(value, int):  # a duration is larger, or 0
@@ -352,7 +363,7 @@ class Generator:
 
     def state_expectation(self, verb, length, now):
         run, node = self.known.run, self.pick(self.servers)
-        if self.protocol == 'raft' and 'disk' not in self.story and self.chance(0.7):
+        if self.protocol == 'raft' and 'disk' not in self.story and self.chance(0.5):
             pattern = {'state': self.pick([
                 {'role': self.pick(['leader', 'follower', 'candidate'])},
                 {'current_term': {self.pick(['>=', '<', '!=']): self.pick([1, 2])}}])}
@@ -367,6 +378,10 @@ class Generator:
                     yield from ({key: {word: wanted}} for stored, held in pairs
                                 for word in self.conditions('key', stored)
                                 for wanted in self.conditions('value', held))
+                elif key == 'log' and self.protocol == 'raft':
+                    yield {key: {'term': [element['term'] for element in value]}}
+                    yield {key: {'size': {'<': len(value) + self.pick([0, 1])}}}
+                    yield {'votes': {'contains': self.alias(node)}}
                 elif isinstance(value, dict) and key.replace('_', '').isalpha():
                     yield from ({key: part} for part in patterns(value))
                 elif value and key.replace('_', '').isalpha():

@@ -2,13 +2,23 @@
 import operator
 
 from recording import FIRST_LINE, listed, words_of
-from steps import SOURCES, Finding, Moment, follows, verb_of
+from steps import SOURCES, Finding, Moment, follows, ns, verb_of
 
 ORDERS = {'<': operator.lt, '<=': operator.le, '>': operator.gt, '>=': operator.ge}
 
 
 def txn_name(number):
     return f't{number >> 16}' + (f'.{number & 0xff}' if number & 0xff else '')
+
+
+def keys_of(entry):
+    if 'transaction' in entry:
+        return [key for part in entry['transaction'].values() for key in part]
+    return [entry['get']] if 'get' in entry else list(entry[verb_of(entry)])
+
+
+def ballot_name(ballot):
+    return f"{ballot['round']}.{ballot['node']}"
 
 
 class Patterns:
@@ -26,9 +36,7 @@ class Patterns:
             log = self.run.following({'event': 0}, 'log', words=words, ends=False)
             invoked = log and self.run.invocation(log)
             if invoked:
-                parts = entry[verb].values() if verb == 'transaction' else [entry[verb]]
-                keys = [entry[verb]] if verb == 'get' else [key for part in parts for key in part]
-                for key, part in zip(keys, invoked.get('transaction', [invoked])):
+                for key, part in zip(keys_of(entry), invoked.get('transaction', [invoked])):
                     if self.keys.setdefault(part['key'], key) != key:
                         self.findings.append(Finding(0, line, 'wrong', 'distinct keys'))
 
@@ -55,15 +63,22 @@ class Patterns:
 
     def fits(self, wanted, actual, field=None):
         if isinstance(wanted, dict):
-            if isinstance(actual, list) and '!=' not in wanted:
+            if 'contains' in wanted:
+                return any(self.fits(wanted['contains'], element) for element in actual)
+            if 'size' in wanted and isinstance(actual, list):
+                return self.fits(wanted['size'], len(actual))
+            if field == 'log' and 'term' in wanted:
+                return wanted['term'] == [element['term'] for element in actual]
+            if field == 'values' and isinstance(actual, list):
                 actual = {self.keys.get(key, key): value for key, value in actual}
             return all(not self.fits(part, actual, field) if key == '!='
-                       else ORDERS[key](actual, part) if key in ORDERS
+                       else ORDERS[key](actual, ns(part) if field == 'lasted' else part)
+                       if key in ORDERS
                        else actual is not None and self.fits(part, actual.get(key), key)
                        for key, part in wanted.items())
         if isinstance(actual, int) and field in ('key', 'txn'):
             actual = self.keys.get(actual) if field == 'key' else txn_name(actual)
-        return self.unnamed(wanted) == actual
+        return self.unnamed(wanted) == (ballot_name(actual) if field == 'ballot' else actual)
 
     def selects(self, pattern, event):
         world = self.run.worlds[event['event'] + 1]
@@ -96,19 +111,22 @@ class Patterns:
 
     def is_expected(self, step, last):
         wanted, result = step.entry['expect'], step.result
-        if isinstance(result, list) and wanted != 'no response':
-            return set(listed(wanted)) == set(result) or self.is_excused(step.entry['get'], last)
+        subject = step.entry[step.verb]
+        if 'no response' in (wanted, result):
+            return wanted == result
+        if isinstance(result, list):
+            return set(listed(wanted)) == set(result) or self.written(subject, last) & set(result)
         if isinstance(result, dict) and isinstance(wanted, dict):
-            return all(result.get(key) == value or self.is_excused(key, last)
+            return all(result.get(key) in {value, *self.written(key, last)}
                        for key, value in wanted.items())
-        if step.verb == 'cas' and {wanted, result} == {'ok', 'failed'}:
-            return self.is_excused(*step.entry['cas'], last)
+        if (step.verb, result) == ('cas', 'failed'):
+            return wanted == result or self.written(*subject, last)
         return wanted in ('ok', 'committed') if isinstance(result, dict) else wanted == result
 
-    def is_excused(self, key, last):
+    def written(self, key, last):
+        """The values that background clients have tried to write."""
         background = [f'c{i + 1}' for i in range(self.run.story.get('clients', {}).get('count', 0))]
-        return any(self.keys.get(part['key']) == key
-                   and part.get('function', part['kind']) not in ('get', 'read', 'compare')
-                   for event in self.run.kinds['operation']
-                   if event['node'] in background and event['event'] < last['event']
-                   for part in event.get('transaction', [event]))
+        return {part.get('new_value', part['value']) for event in self.run.kinds['operation']
+                if event['node'] in background and event['event'] < last['event']
+                for part in event.get('transaction', [event]) if self.keys.get(part['key']) == key
+                and part.get('function', part['kind']) not in ('get', 'read', 'compare')}

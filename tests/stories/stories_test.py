@@ -10,6 +10,7 @@ import multiprocessing
 import os
 import pathlib
 import random
+import re
 import sys
 import tempfile
 import traceback
@@ -42,7 +43,6 @@ def without_names(oracle):
 
 
 def with_other_keys(value, keys, parent=None):
-    """Placement follows the order of first use, which renaming keeps."""
     if isinstance(value, dict):
         has_keys = parent in ('put', 'cas', 'write', 'values', 'expect')
         return {keys.get(key, key) if has_keys else key: with_other_keys(part, keys, key)
@@ -56,7 +56,11 @@ def compare_variants(oracle, generator, counts):
     run = oracle.run
     variants = {'names replaced': without_names(oracle)}
     if 'put' in generator.actions and generator.keys != list('xyz'):
-        variants['keys renamed'] = with_other_keys(run.story, dict(zip(generator.keys, 'qpr')))
+        # A key that looks like a number is placed by that number, and any other by its first use.
+        is_placed = not generator.roles or 'clients' in run.story
+        keys = {key: new for key, new in zip(generator.keys, 'qpr')
+                if not (is_placed and re.match(r'k?\d', key))}
+        variants['keys renamed'] = with_other_keys(run.story, keys)
     for what, story in variants.items():
         if story != run.story:
             counts['variants', what] += 1
