@@ -23,12 +23,17 @@ int main(void) {
   return sum % 2 ? 1 : pause();
 }
 """
-PART = "extern int parts; __attribute__((constructor)) static void add(void) { parts += %d; }\n"
+PART = "extern int parts; __attribute__((constructor)) static void add(void) { parts += %s; }\n"
 COMPILE = ("cc -I$S/first -I$S -DVARIABLE=$WINDOW_SIZE+0 -DMODE=`sh $S/mode $S` -DNAMES=%s "
            "$S/*.c -o server")
-# Like most Makefiles, it misses variables, modes, removed files and some headers.
-MAKEFILE = ("server: $(wildcard $S/*.c) $S/listed.h $S/linked.h\n\t"
-            + COMPILE.replace("$", "$$") % 0 + "\n")
+# Like most Makefiles, it misses itself, variables, modes, removed files and some headers.
+MAKEFILE = """-include $S/local.mk $(wildcard $S/extra*.mk)
+FLAGS := OWN $(LOCAL) + $(shell cat $S/setting) + $(words $(wildcard $S/marker))
+server: $(wildcard $S/*.c) $S/listed.h $S/linked.h flags.o
+\t%s flags.o
+flags.o: $S/flags.in
+\tcc "-DN=$(FLAGS)" -xc -c $< -o $@
+""" % (COMPILE.replace("$", "$$") % 0)
 BUILDS = {"make": "make -sf $S/Makefile", "script": COMPILE % "`ls $S/names | wc -l`"}
 CLIENT = """
 echo '{"type": "invoke", "f": "write", "key": 0, "value": 1}'; sleep 0.1; echo '{"type": "ok"}'
@@ -45,12 +50,13 @@ class Project:
         self.last_number = 0
         for folder in "first", "names", "old":
             (self.folder / folder).mkdir(parents=True)
-        for name, text in {"Makefile": MAKEFILE, "client": CLIENT, "part.c": PART % 2,
+        for name, text in {"flags.in": PART % "N", "client": CLIENT, "part.c": PART % 2,
                            "mode": '[ -x "$1/mode" ]; echo $?'}.items():
             self.write(name, text)
         for number in range(3):
             self.write(f"old/{number}.h", f"#define LINKED {number}\n", is_old=True)
-        for edit in self.edit_source, self.edit_header, self.edit_unlisted_header, self.edit_link:
+        for edit in (self.edit_makefile_and_source, self.edit_setting, self.edit_header,
+                     self.edit_unlisted_header, self.edit_link):
             edit()
         self.file = kind
         self.write("Procfile", f"build: export S=.; {BUILDS[tool]}\ndb1: ./server\n"
@@ -76,6 +82,23 @@ class Project:
 
     def edit_source(self):
         self.write("server.c", SERVER.replace("SOURCE", str(self.number())))
+
+    def edit_makefile(self):
+        self.write("Makefile", MAKEFILE.replace("OWN", str(self.number())))
+
+    def edit_makefile_and_source(self):
+        self.edit_makefile()
+        self.edit_source()
+
+    def edit_included_makefile(self):
+        name = self.random.choice(["local.mk", f"extra{self.number()}.mk"])
+        self.write(name, f"LOCAL += + {self.number()}\n")
+
+    def edit_setting(self):
+        self.write("setting", str(self.number()))
+
+    def edit_marker(self):
+        self.write("marker", "")
 
     def edit_header(self):
         self.write("listed.h", f"#define LISTED {self.number()}\n", self.random.random() < 0.5)

@@ -21,7 +21,8 @@ SavedProgram program_of_repro(const std::string& path) {
       out[object->keys[i].name] = object->items[i].text;
     return out;
   };
-  return {texts_at("/repro/files"), texts_at("/repro/versions")};
+  return {
+      .is_repro = true, .files = texts_at("/repro/files"), .versions = texts_at("/repro/versions")};
 }
 
 SavedProgram program_of_campaign(const std::string& path) {
@@ -39,7 +40,7 @@ SavedProgram program_of_campaign(const std::string& path) {
     for (const std::string& record : records.items)
       hashes.merge(decode_block(record, shard->engine).program);
   }
-  return {{hashes.begin(), hashes.end()}};
+  return {.files = {hashes.begin(), hashes.end()}};
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 namespace ordain {
 
 struct SavedProgram {
+  bool is_repro = false;
   std::map<std::string, std::string> files{};     // hashes, by path
   std::map<std::string, std::string> versions{};  // by package
 };

@@ -35,6 +35,25 @@ std::map<std::string, uint64_t> hashes_of_variables() {
   return out;
 }
 
+// That release saved one hash of all variables but these.
+uint64_t environment_hash_of_0_11() {
+  constexpr std::string_view kStarts[] = {
+      "_=",       "PWD=",         "OLDPWD=", "SHLVL=",  "COLUMNS=",       "LINES=",
+      "TERM",     "COLORTERM=",   "TMUX",    "STY=",    "WINDOW",         "GNOME_TERMINAL_",
+      "KONSOLE_", "VSCODE_",      "WT_",     "WSL_",    "GPG_TTY=",       "SSH_",
+      "DISPLAY=", "XDG_SESSION_", "DBUS_",   "ORDAIN_", "HOSTNAME=",      "XAUTHORITY=",
+      "GITHUB_",  "RUNNER_",      "CI_",     "SLURM_",  "INVOCATION_ID=", "JOURNAL_STREAM="};
+  std::set<std::string> settings;
+  for (char** each = environ; *each != nullptr; ++each) {
+    const std::string_view setting = *each;
+    if (std::none_of(std::begin(kStarts), std::end(kStarts),
+                     [&](std::string_view start) { return setting.starts_with(start); })) {
+      settings.emplace(setting);
+    }
+  }
+  return hash_of(settings);
+}
+
 // Returns one of the names that is a whole word in the stream, or "".
 std::string mentioned_name(std::istream& in, const std::set<std::string>& names) {
   constexpr size_t kBlock = 1 << 16, kOverlap = 1 << 9;
@@ -72,9 +91,9 @@ BuildInputs::BuildInputs(const std::string& build_folder, std::string project)
   build_folder_ = fs::weakly_canonical(build_folder, ignored).string();
 }
 
-void BuildInputs::add(const std::string& path, FileUse use) {
+void BuildInputs::add(const std::string& path, FileUse use, const FileUser& user) {
   if (is_kernel_path(path)) return;
-  record(path, use);
+  record(path, use, user);
   if (project_.empty()) return;
   // Both a link and its target count. An update keeps some of the original's contents.
   std::error_code ignored;
@@ -82,14 +101,16 @@ void BuildInputs::add(const std::string& path, FileUse use) {
        {fs::path(path).lexically_normal(), fs::weakly_canonical(path, ignored)}) {
     if (!lies_in(build_folder_, each)) continue;
     const std::string original = project_ / each.lexically_relative(build_folder_);
-    if (use == FileUse::update) record(original, FileUse::read);
-    record(original, use);
+    if (use == FileUse::update) record(original, FileUse::read, user);
+    record(original, use, user);
   }
 }
 
 // A source is hashed at once, because the user may edit it before the build ends.
-void BuildInputs::record(const std::string& path, FileUse use) {
+void BuildInputs::record(const std::string& path, FileUse use, const FileUser& user) {
   File& file = files_[path];
+  if (user && use == FileUse::read) file.readers.insert(user);
+  if (user && use == FileUse::lookup) file.inspectors.insert(user);
   file.is_written |= use == FileUse::write || use == FileUse::update;
   if (file.use == FileUse::read || file.use == FileUse::write || use == FileUse::lookup) return;
   std::error_code ignored;
@@ -133,6 +154,8 @@ void BuildInputs::finish(const Snapshot& copied, const BuildInputs& earlier) {
 }
 
 void BuildInputs::inherit(const BuildInputs& earlier) {
+  // After a failure, the next build must see these as changed, even if the user restores them.
+  for (const std::string& path : earlier.changes_only_read_by(*this)) files_[path].state = {};
   for (const auto& [path, old] : earlier.files_) {
     if (const auto found = files_.find(path); found != files_.end()) {
       File& file = found->second;
@@ -177,8 +200,46 @@ std::string BuildInputs::removed_source() const {
   return "";
 }
 
+// Returns those that have looked up a source which the build then did not read, and their
+// ancestors.
+std::set<FileUser> BuildInputs::processes_that_skip(const BuildInputs& later) const {
+  std::set<FileUser> out;
+  for (const auto& [path, file] : later.files_) {
+    const File* old = find(path);
+    if (file.use != FileUse::lookup || old == nullptr || old->use != FileUse::read) continue;
+    for (FileUser each : file.inspectors) {
+      while (each && out.insert(each).second) each = each->parent;
+    }
+  }
+  return out;
+}
+
+// Reading a new or changed source is not enough: make reads a changed Makefile, and remakes
+// nothing. Every reader must have written a file, and one of them must have skipped no work.
+std::vector<std::string> BuildInputs::changes_only_read_by(const BuildInputs& later) const {
+  if (!later.is_complete_) return {};
+  const std::set<FileUser> skipping = processes_that_skip(later);
+  const auto skips = [&](const FileUser& each) { return skipping.contains(each); };
+  const auto has_written = [](const FileUser& each) { return each->has_written; };
+  std::vector<std::string> out;
+  for (const auto& [path, file] : later.files_) {
+    const std::set<FileUser>& readers = file.readers;
+    if (file.use != FileUse::read || file.is_written || readers.empty() || is_file_of_git(path))
+      continue;
+    const File* old = find(path);
+    const bool is_changed = old == nullptr ? is_created_later(path)
+                                           : !old->is_written && !old->state.is_same_as(file.state);
+    if (is_changed && (!std::all_of(readers.begin(), readers.end(), has_written) ||
+                       std::all_of(readers.begin(), readers.end(), skips))) {
+      out.push_back(path);
+    }
+  }
+  return out;
+}
+
 std::string BuildInputs::change_missed_by(const BuildInputs& later) const {
   if (!later.is_complete_) return "";
+  if (const auto paths = changes_only_read_by(later); !paths.empty()) return paths.front();
   for (const auto& [path, file] : files_) {
     if (file.is_written || is_file_of_git(path)) continue;
     const File* again = later.find(path);
@@ -188,17 +249,34 @@ std::string BuildInputs::change_missed_by(const BuildInputs& later) const {
     } else if (again == nullptr && file.state.kind == FileState::Kind::missing) {
       // A new file, such as a header, may hide the one that the build has found instead.
       if (state_of_file(path).kind != FileState::Kind::missing) return path;
+    } else if (again != nullptr && again->use == FileUse::lookup) {
+      // A Makefile may ask only whether a file exists.
+      constexpr auto kFile = FileState::Kind::file;
+      if ((file.state.kind == kFile) != (again->state.kind == kFile)) return path;
     }
   }
   // A file that was moved or linked into place looks older than the results.
   for (const auto& [path, file] : later.files_) {
     if (file.use != FileUse::lookup || file.state.kind != FileState::Kind::file) continue;
-    const File* old = find(path);
-    const bool is_new = old == nullptr ? is_complete_ && is_created_later(path)
-                                       : !old->is_written && old->state.kind != file.state.kind;
+    const bool is_new = !contains(path) && is_complete_ && is_created_later(path);
     if (is_new && file.state.time < start_time_) return path;
   }
   return "";
+}
+
+// The work consists of programs, sources and intermediate files, but not of translated messages.
+bool BuildInputs::lacks_only_tools(const BuildInputs& shorter) const {
+  const auto has_failed = [](const FileUser& each) { return each->has_failed; };
+  const auto is_rejected = [&](const auto& entry) {
+    const auto& [path, file] = entry;
+    const bool is_program = (file.state.mode & S_IXUSR) != 0;
+    const File* other = shorter.find(path);
+    return file.use != FileUse::lookup &&
+           (is_program || file.is_written || lies_in(project_, path)) &&
+           (other == nullptr || other->readers.empty()) &&
+           std::any_of(file.readers.begin(), file.readers.end(), has_failed);
+  };
+  return is_complete_ && std::none_of(files_.begin(), files_.end(), is_rejected);
 }
 
 bool BuildInputs::has_sources_of(const BuildInputs& later, const std::string& folder,
@@ -258,6 +336,7 @@ BuildInputs BuildInputs::read_format_of_0_11(std::istream& in) {
   out.start_second_ = std::time(nullptr);
   uint64_t environment = 0, left = 0;
   in >> out.is_complete_ >> environment >> left;
+  if (environment == environment_hash_of_0_11()) out.variables_ = hashes_of_variables();
   int use = 0;
   for (std::string path, state; left > 0 && in >> use >> std::quoted(path) >> std::quoted(state);
        --left) {

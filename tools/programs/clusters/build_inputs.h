@@ -2,6 +2,7 @@
 // whether an incremental build has missed a change, and whether two builds had the same sources.
 #pragma once
 
+#include <set>
 #include <vector>
 
 #include "tools/programs/clusters/file_tracer.h"
@@ -20,7 +21,7 @@ class BuildInputs {
   BuildInputs(const std::string& build_folder, std::string project);
 
   // The first read or write decides whether a file is a source or a result.
-  void add(const std::string& path, FileUse use);
+  void add(const std::string& path, FileUse use, const FileUser& user);
   void mark_incomplete() { is_complete_ = false; }
   // Ends the build, which has seen the project's files as `copied`.
   void finish(const Snapshot& copied, const BuildInputs& earlier);
@@ -31,6 +32,10 @@ class BuildInputs {
   std::string changed_variable(const std::vector<std::string>& command) const;
   std::string removed_source() const;
   std::string change_missed_by(const BuildInputs& later) const;
+
+  // Returns whether this build has failed before any tool could reject the work that `shorter` has
+  // left out, as it does if the compiler is missing.
+  bool lacks_only_tools(const BuildInputs& shorter) const;
 
   // Returns whether the sources still have their contents, and `later` has no new one. `folder` is
   // that of the cluster file. A new file that was only listed, such as a saved failure, counts only
@@ -51,11 +56,14 @@ class BuildInputs {
     FileUse use = FileUse::lookup;
     bool is_written = false;
     FileState state{};
+    std::set<FileUser> readers{}, inspectors{};  // the latter have looked it up; neither is saved
 
     bool is_result() const { return use == FileUse::write || use == FileUse::update; }
   };
 
-  void record(const std::string& path, FileUse use);
+  void record(const std::string& path, FileUse use, const FileUser& user);
+  std::set<FileUser> processes_that_skip(const BuildInputs& later) const;
+  std::vector<std::string> changes_only_read_by(const BuildInputs& later) const;
   const File* find(const std::string& path) const;
   bool is_created_later(const std::string& path) const;
 

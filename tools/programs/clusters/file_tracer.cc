@@ -20,6 +20,8 @@
 #include <csignal>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
+#include <map>
 
 namespace ordain::clusters {
 namespace {
@@ -46,11 +48,63 @@ struct SyscallInfo {
   std::array<uint64_t, 6> arguments{};
 };
 
+class TracedProcesses {
+ public:
+  explicit TracedProcesses(pid_t first) : log_(output_file_of(first)) {}
+
+  std::shared_ptr<TracedProcess> of_thread(pid_t thread) {
+    if (auto known = find(thread)) return known;
+    pid_t leader = 0, parent = 0;
+    std::ifstream status("/proc/" + std::to_string(thread) + "/status");
+    for (std::string word; parent == 0 && status >> word;) {
+      if (word == "Tgid:") status >> leader;
+      if (word == "PPid:") status >> parent;
+    }
+    auto process = find(leader);
+    if (!process) process = std::make_shared<TracedProcess>(TracedProcess{find(parent)});
+    return by_thread_[thread] = process;
+  }
+
+  void end_thread(pid_t thread, int status) {
+    constexpr int kCommandNotFound = 127;
+    of_thread(thread)->has_failed = status != 0 && WEXITSTATUS(status) != kCommandNotFound;
+    by_thread_.erase(thread);
+  }
+
+  bool has_own_output_file(pid_t thread) const {
+    const auto file = output_file_of(thread);
+    return file && file != log_;
+  }
+
+ private:
+  using Identity = std::optional<std::pair<dev_t, ino_t>>;
+
+  static Identity output_file_of(pid_t thread) {
+    struct stat status {};
+    stat(("/proc/" + std::to_string(thread) + "/fd/1").c_str(), &status);
+    if (!S_ISREG(status.st_mode) || status.st_nlink == 0) return std::nullopt;
+    return std::pair(status.st_dev, status.st_ino);
+  }
+
+  std::shared_ptr<TracedProcess> find(pid_t thread) const {
+    const auto found = by_thread_.find(thread);
+    return found == by_thread_.end() ? nullptr : found->second;
+  }
+
+  Identity log_;
+  std::map<pid_t, std::shared_ptr<TracedProcess>> by_thread_;
+};
+
 // A system call at whose entry a thread has stopped.
 class TracedCall {
  public:
-  TracedCall(pid_t thread, const SyscallInfo& info, const FileObserver& observer)
-      : thread_(thread), info_(info), observer_(observer) {}
+  TracedCall(pid_t thread, const SyscallInfo& info, TracedProcesses& processes,
+             const FileObserver& observer)
+      : thread_(thread),
+        info_(info),
+        processes_(processes),
+        process_(processes.of_thread(thread)),
+        observer_(observer) {}
 
   // Returns false if the tracing must end.
   bool report() {
@@ -141,8 +195,14 @@ class TracedCall {
     return path(argument + 1, int(info_.arguments[argument]));
   }
 
-  bool use(const std::string& file, FileUse how) const {
-    if (!file.empty()) observer_(file, how);
+  bool use(const std::string& file, FileUse how, bool is_database = false) const {
+    if (file.empty()) return is_readable_;
+    if (!process_->has_written && how != FileUse::lookup) {
+      std::error_code ignored;
+      process_->has_written = how == FileUse::read ? processes_.has_own_output_file(thread_)
+                                                   : !std::filesystem::is_other(file, ignored);
+    }
+    observer_(file, how, is_database ? nullptr : process_);
     return is_readable_;
   }
 
@@ -150,7 +210,8 @@ class TracedCall {
     const bool is_new = (flags & O_CREAT) != 0 && access(file.c_str(), F_OK) != 0;
     if (is_new || (flags & O_TRUNC) != 0) return use(file, FileUse::write);
     if ((flags & O_ACCMODE) == O_WRONLY) return use(file, FileUse::update);
-    return use(file, (flags & O_PATH) != 0 ? FileUse::lookup : FileUse::read);
+    return use(file, (flags & O_PATH) != 0 ? FileUse::lookup : FileUse::read,
+               (flags & O_ACCMODE) == O_RDWR);
   }
 
   // Moving a symbolic link neither reads nor writes its target.
@@ -179,6 +240,8 @@ class TracedCall {
 
   pid_t thread_;
   const SyscallInfo& info_;
+  const TracedProcesses& processes_;
+  std::shared_ptr<TracedProcess> process_;
   const FileObserver& observer_;
   bool is_readable_ = true;
 };
@@ -187,13 +250,14 @@ long trace_request(long request, pid_t thread, long address, long data) {
   return syscall(SYS_ptrace, request, long{thread}, address, data);
 }
 
-bool report_call(pid_t thread, const FileObserver& observer) {
+bool report_call(pid_t thread, TracedProcesses& processes, const FileObserver& observer) {
   SyscallInfo info;
   if (trace_request(kGetSyscallInfo, thread, sizeof info, reinterpret_cast<long>(&info)) < 0) {
     return errno == ESRCH;
   }
   return info.stop != SyscallInfo::kEntry ||
-         (info.architecture == kOwnArchitecture && TracedCall(thread, info, observer).report());
+         (info.architecture == kOwnArchitecture &&
+          TracedCall(thread, info, processes, observer).report());
 }
 
 }  // namespace
@@ -206,16 +270,18 @@ std::optional<int> trace_files(pid_t child, const std::function<void()>& release
   constexpr int kCallStop = SIGTRAP | 0x80, kGroupStop = 128;
   const bool is_attached = trace_request(PTRACE_SEIZE, child, 0, kOptions) == 0 &&
                            trace_request(PTRACE_INTERRUPT, child, 0, 0) == 0;
+  TracedProcesses processes(child);
   release();
   if (!is_attached) return std::nullopt;
   for (;;) {
     int status = 0;
     const pid_t thread = waitpid(-1, &status, __WALL | __WNOTHREAD);
     if (thread < 0 && errno != EINTR) return std::nullopt;
+    if (thread > 0 && !WIFSTOPPED(status)) processes.end_thread(thread, status);
     if (thread == child && !WIFSTOPPED(status)) return status;
     if (thread < 0 || !WIFSTOPPED(status)) continue;
     const int signal = WSTOPSIG(status), event = status >> 16;
-    if (signal == kCallStop && !report_call(thread, observer)) return std::nullopt;
+    if (signal == kCallStop && !report_call(thread, processes, observer)) return std::nullopt;
     const bool stays_stopped = event == kGroupStop && signal != SIGTRAP;
     trace_request(stays_stopped ? PTRACE_LISTEN : PTRACE_SYSCALL, thread, 0,
                   signal == kCallStop || event != 0 ? 0 : signal);

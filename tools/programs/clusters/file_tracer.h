@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -17,8 +18,18 @@ enum class FileUse : uint8_t {
   write
 };
 
-// Gets an absolute path before the system call takes effect. The file need not exist.
-using FileObserver = std::function<void(const std::string& path, FileUse use)>;
+// The tracer updates this until the process ends.
+struct TracedProcess {
+  std::shared_ptr<const TracedProcess> parent;
+  bool has_written = false;  // to a file, which may be its redirected output
+  bool has_failed = false;   // other than with the status for a missing command
+};
+using FileUser = std::shared_ptr<const TracedProcess>;
+
+// Gets an absolute path before the system call takes effect. The file need not exist. `user` is
+// null if it opens the file for both reading and writing, as a tool opens its own database.
+using FileObserver =
+    std::function<void(const std::string& path, FileUse use, const FileUser& user)>;
 
 // Attaches to the child, calls `release`, and returns the child's wait status when it has ended.
 //

@@ -82,7 +82,8 @@ void KeptBuilds::keep(const Build& build, const fs::path& place) const {
 
 std::optional<Snapshot> KeptBuilds::select(
     const Build& current, const std::string& project,
-    const std::map<std::string, std::string>& recorded) const {
+    const std::map<std::string, std::string>& recorded,
+    const std::function<bool(const BuildInputs&)>& is_eligible) const {
   if (recorded.empty()) return std::nullopt;
   const auto is_intact = [&](const auto& result) {
     const FileState& state = result.second;
@@ -111,7 +112,7 @@ std::optional<Snapshot> KeptBuilds::select(
                     [&](const auto& entry) { return !files.contains(entry.first); });
     if (fits && is_needed && in >> kept.inputs &&
         kept.inputs.has_sources_of(current.inputs, project, has_new_results) &&
-        std::all_of(kept.files.begin(), kept.files.end(), is_intact)) {
+        is_eligible(kept.inputs) && std::all_of(kept.files.begin(), kept.files.end(), is_intact)) {
       mark_as_used(record);
       return files;
     }

@@ -22,11 +22,12 @@ class KeptBuilds {
 
   // Adds the build whose files are in `place`, unless it could not be traced.
   void keep(const Build& build, const std::filesystem::path& place) const;
-  // Looks for a build that had the current sources, and that made the `recorded` files where the
-  // current one did not. Returns its results, among the current files of the project in `project`.
-  // `recorded` has hashes by relative path.
+  // Looks for an eligible build that had the current sources, and that made the `recorded` files
+  // where the current one did not. Returns its results, among the current files of the project in
+  // `project`. `recorded` has hashes by relative path.
   std::optional<Snapshot> select(const Build& current, const std::string& project,
-                                 const std::map<std::string, std::string>& recorded) const;
+                                 const std::map<std::string, std::string>& recorded,
+                                 const std::function<bool(const BuildInputs&)>& is_eligible) const;
   std::filesystem::path path_of(const FileState& result) const;
   // Removes the least recently used builds, if there are too many or they are too large.
   void prune() const;

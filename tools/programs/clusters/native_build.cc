@@ -5,6 +5,7 @@
 #include <fstream>
 #include <iomanip>
 #include <map>
+#include <sstream>
 
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
@@ -76,6 +77,8 @@ class Builder {
   }
 
   uint64_t last_hash() const { return last_.hash; }  // 0: there is none
+
+  const std::vector<std::string>& command() const { return words_; }
 
   const Build& build() {
     std::fputs(("building the programs of " + file_.path + "\n").c_str(), stderr);
@@ -152,11 +155,19 @@ class Builder {
     const CommandEnd end = run();
     if (end == CommandEnd::succeeded) return;
     if (!has_binaries || end == CommandEnd::killed) refuse("");
+    const BuildInputs remake = std::move(made_.inputs);
+    const std::string log = entry_.folder() + ".log";
+    std::ostringstream output;
+    output << std::ifstream(log).rdbuf();
     reset();
     if (run() != CommandEnd::succeeded) refuse("");
+    if (!remake.lacks_only_tools(made_.inputs)) {
+      std::ofstream(log) << output.str();
+      refuse("to test the project's binaries as they are, remove the line `build:`");
+    }
     uses_native_results_ = true;
     report_warning(
-        "the build cannot remake the binaries in the project's folder, so they are tested as they "
+        "the build lacks a tool to remake the project's binaries, so they are tested as they "
         "are; remove them to see its error");
   }
 
@@ -240,7 +251,11 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
     const Build& made = builder.build();
     const KeptBuilds kept(work.folder());
     kept.keep(made, work.folder());
-    const auto earlier = kept.select(made, file.folder, recorded_files(file, saved));
+    // A repro repeats a run of the past, but a campaign's verdict is about the present program.
+    const auto is_eligible = [&](const BuildInputs& inputs) {
+      return saved.is_repro || inputs.changed_variable(builder.command()).empty();
+    };
+    const auto earlier = kept.select(made, file.folder, recorded_files(file, saved), is_eligible);
     file.defaults.has_earlier_build = earlier.has_value();
     const Snapshot& wanted = earlier ? *earlier : made.files;
     const auto original_of = [&](const std::string& name) {

@@ -65,8 +65,7 @@ int wait_for_command(pid_t child) {
 
 int wait_and_trace(pid_t child, const std::function<void()>& release, BuildInputs& inputs) {
   auto tracer = std::async(std::launch::async, [&] {
-    return trace_files(child, release,
-                       [&](const std::string& path, FileUse use) { inputs.add(path, use); });
+    return trace_files(child, release, std::bind_front(&BuildInputs::add, &inputs));
   });
   while (tracer.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready) {
     if (interrupted()) kill(-child, SIGKILL);
