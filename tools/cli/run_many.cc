@@ -127,8 +127,10 @@ int run_many(const ManyRuns& many) {
                              unfinished_row(unfinished, many.output.palette()));
   warn(many.scenario, outcome.warnings);
   if (many.files != nullptr && many.files->wants_junit()) {
-    many.files->write_junit({junit_suite(many.scenario, outcome.conclusion, outcome.runs,
-                                         outcome.probes, many.command)});
+    JunitSuite suite =
+        junit_suite(many.scenario, outcome.conclusion, outcome.runs, outcome.probes, many.command);
+    add_unfinished_case(suite, unfinished);
+    many.files->write_junit({suite});
   }
   return static_cast<int>(outcome.status);
 }

@@ -126,6 +126,12 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
   return {scenario.name, scenario.source, std::move(cases)};
 }
 
+void add_unfinished_case(JunitSuite& suite, const std::vector<std::string>& seeds) {
+  if (seeds.empty()) return;
+  suite.cases.push_back(
+      {"unfinished", "", "", "--time ended the runs of these seeds: " + join(seeds, ", ")});
+}
+
 std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome) {
   std::vector<JunitSuite> suites;
@@ -136,6 +142,7 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                                  with_seed_commands(conclude(one, outcome.interrupted), one),
                                  one.runs, one.probes));
     suites.back().file = path;
+    add_unfinished_case(suites.back(), one.unfinished_seeds);
     if (scenario.reach.empty() || one.reach_missed) continue;
     const std::string missed =
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");

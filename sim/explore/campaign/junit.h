@@ -34,6 +34,9 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
                        const std::map<std::string, uint64_t>& probes,
                        const std::function<std::string(uint64_t seed)>& command = {});
 
+// Adds a skipped case that names the runs which --time has abandoned, if there are any.
+void add_unfinished_case(JunitSuite& suite, const std::vector<std::string>& seeds);
+
 std::string junit_xml(const std::string& name, const std::vector<JunitSuite>& suites);
 
 std::string junit_xml(const std::vector<CampaignScenario>& scenarios,

@@ -187,7 +187,15 @@ int TestCommand::many_runs() {
   first.clear();
   if (!shown && !interrupted()) shown = describe_in_time(outcome, since_first_run.ms());
   const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
-  const SeedReport seed = shown.value_or(SeedReport{});
+  SeedReport seed = shown.value_or(SeedReport{});
+  if (seed.json.empty()) {
+    const auto& files = options_.files;
+    for (const std::string& path :
+         {files.history, files.trace, files.repro, files.folder, files.report}) {
+      if (!path.empty())
+        seed.warnings.push_back(path + " was not updated, because its run did not finish");
+    }
+  }
   for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);
   const bool passed = outcome.conclusion.passed();
   const report::TestScope scope = scope_of(tally.evidence);
