@@ -5,6 +5,7 @@
 
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
+#include "sim/run/engine_version.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/config_tables.h"
@@ -15,6 +16,7 @@
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
+#include "sim/scenario/release_number.h"
 #include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
@@ -123,6 +125,17 @@ void Loader::take_plain_values() {
 void Loader::read_semantics() {
   if (top_.fault_semantics.value == nullptr) return;
   const std::vector<std::string> versions(kRuleVersions.begin(), kRuleVersions.end());
+  const std::string &typed = top_.fault_semantics.value->text, engine = engine_of_release(typed);
+  // "0.1" is more likely a shortened "0.10".
+  if (is_earlier_engine("0.1", engine) &&
+      std::count(versions.begin(), versions.end(), typed) == 0) {
+    const std::string name(EngineRules::of_engine(engine).name());
+    return reading_.problem(
+        top_.fault_semantics.at(), "no rules are named \"" + shortened(typed, 20) + '"',
+        join(versions, ", "),
+        is_newer_engine(engine) ? "upgrade Ordain to use the rules of a newer version"
+                                : "that version has the rules \"" + name + '"');
+  }
   const auto choice = codec::read_choice(top_.fault_semantics.at(), versions, reading_);
   if (!choice) return;
   const EngineRules rules = EngineRules::of_engine(versions[*choice]);

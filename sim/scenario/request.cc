@@ -5,6 +5,7 @@
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/pinned_settings.h"
+#include "sim/scenario/release_number.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/requested_faults.h"
 #include "sim/scenario/requested_mutants.h"
@@ -23,9 +24,8 @@ void require_scenario_tree(const Value& tree, const std::string& source) {
   if (const Value* engine = tree.at_pointer("/repro/engine")) {
     refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
   }
-  if (const Value* rules = tree.find("fault_semantics");
-      rules != nullptr && rules->text.find_first_not_of("0123456789.") == std::string::npos) {
-    refuse_newer_engine(source, rules->text);
+  if (const Value* rules = tree.find("fault_semantics")) {
+    refuse_newer_engine(source, engine_of_release(rules->text));
   }
   if (tree.find("protocol") == nullptr && tree.at_pointer("/clients/command") != nullptr) {
     throw InputError(source, Problem{"1:1", "this is a cluster file, not a scenario", "",

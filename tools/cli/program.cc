@@ -6,7 +6,9 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
+#include <mutex>
 #include <new>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -120,7 +122,12 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
   keep_freed_memory();
   const ExitGuard exit_guard;
   const PathClaimScope claims;
-  set_warning_handler([](const std::string& text) { write_lines(stderr, "warning", text); });
+  // A command may load its scenario several times, as for each point of a sweep.
+  set_warning_handler([seen = std::set<std::string>()](const std::string& text) mutable {
+    static std::mutex mutex;
+    const std::lock_guard lock(mutex);
+    if (seen.insert(text).second) write_lines(stderr, "warning", text);
+  });
   set_only_bundled_protocols(more == nullptr);
   if (more != nullptr) {
     register_also(more);

@@ -179,7 +179,7 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
 Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) {
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
-  std::exception_ptr error;
+  std::exception_ptr error, error_of_substitute;
   for (const auto& [file, text, first, warning] :
        scenario_candidates(registry_, path, expanded, options_)) {
     ScenarioRequest all = expanded;
@@ -196,10 +196,11 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
       return out;
     } catch (const InputError&) {
       // A generated scenario has no keys of its own that could obscure the option's error.
-      if (!error || !text.empty()) error = std::current_exception();
+      if (!error || !text.empty())
+        (warning.empty() ? error : error_of_substitute) = std::current_exception();
     }
   }
-  std::rethrow_exception(error);
+  std::rethrow_exception(error ? error : error_of_substitute);
 }
 
 Scenario GivenInputs::load(std::string_view text, const std::string& path,

@@ -1,8 +1,10 @@
 #include "tools/files/replaced_scenarios.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 
+#include "sim/base/hash.h"
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
@@ -16,7 +18,21 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kReplacedFolder = "until_0_10/";
+// The bundled folder may be the user's own copy, so only the contents show that a story is
+// unedited.
+bool is_unedited_story(const std::string& file) {
+  constexpr std::array<uint64_t, 7> kHashes{
+      0xc5de8805a1ee6e3b,  // multi_paxos/reconfiguration
+      0xda94f10bb1e9ced6,  // paxos/bound_by_a_vote
+      0x5e9f48cd659512a2,  // raft/membership_single
+      0x204f8d7005feed21,  // ring_store/hinted_handoff
+      0x4203dcfa9ecc56fc,  // sharded_store/a_vote_holds_a_shard
+      0x69a7dd940a0d5396,  // sharded_store/one_move
+      0xa3784b90b9af125c,  // two_phase_commit/cooperative_termination
+  };
+  const std::string text = read_text_file(file, kMaxFileBytes);
+  return std::find(kHashes.begin(), kHashes.end(), hash_of(text)) != kHashes.end();
+}
 
 // Returns "raft/membership_single" for either version of that scenario, or "" if there is only one.
 std::string replaced_name(const fs::path& file) {
@@ -35,9 +51,10 @@ bool sets_workload(const TreeSetting& setting) {
          !is_listed(setting.pointer, {"/clients", "/clients/count", "/clients/timeout"});
 }
 
+bool sets_rules(const TreeSetting& setting) { return setting.pointer == "/fault_semantics"; }
+
 EngineRules rules_of_settings(SettingList settings) {
-  std::erase_if(settings,
-                [](const TreeSetting& each) { return each.pointer != "/fault_semantics"; });
+  std::erase_if(settings, [](const TreeSetting& each) { return !sets_rules(each); });
   Value tree = Value::object();
   apply_setting_list(tree, settings);
   return rules_of_tree(tree);
@@ -51,10 +68,12 @@ std::vector<ScenarioCandidate> versions_to_try(const Registry& registry, const s
                                                const ScenarioRequest& request) {
   const ScenarioCandidate given{file};
   const std::string name = replaced_name(file), old_name = kReplacedFolder + name;
-  if (name.empty() || file.ends_with(old_name + ".json")) return {given};
-  const ScenarioCandidate old{.path = bundled_folder() + "/" + old_name + ".json",
-                              .warning = name + " is now a story; these options fit only its " +
-                                         "earlier version, so Ordain uses " + old_name};
+  if (name.empty() || !is_unedited_story(file)) return {given};
+  const ScenarioCandidate old{
+      .path = bundled_folder() + "/" + old_name + ".json",
+      .warning = name + " is now a story; these options fit only its " +
+                 "earlier version, so Ordain uses " + old_name +
+                 "; for the story, use --set fault_semantics=" + std::string(EngineRules().name())};
   const Value tree = read_json(read_text_file(old.path, kMaxFileBytes), old.path);
   const SettingList settings = resolve_setting_names(request.settings, tree, registry);
   const auto sets_story = [](const TreeSetting& setting) { return setting.is_within("events"); };
@@ -63,7 +82,8 @@ std::vector<ScenarioCandidate> versions_to_try(const Registry& registry, const s
     if (rules.has(quirk::scenarios_before_stories)) return {old};
     if (rules.has(quirk::replaced_scenarios_unused)) return {given};
   }
-  if (std::any_of(settings.begin(), settings.end(), sets_workload)) return {old};
+  if (std::any_of(settings.begin(), settings.end(), sets_rules)) return {given};
+  if (std::any_of(settings.begin(), settings.end(), sets_workload)) return {old, given};
   return {given, old};
 }
 

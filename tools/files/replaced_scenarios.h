@@ -10,6 +10,8 @@
 
 namespace ordain {
 
+inline constexpr const char* kReplacedFolder = "until_0_10/";
+
 // Returns whether the file is one of the seven stories, or one of their old files.
 bool has_two_versions(const std::string& file);
 

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/systems.h"
+#include "tools/files/replaced_scenarios.h"
 #include "tools/files/scenario_files.h"
 #include "tools/files/starter_scenario.h"
 
@@ -46,11 +47,13 @@ NamedScenario scenario_of_system(const Registry& registry, const std::string& wo
   return {{}, write_value(tree)};
 }
 
-// Replaces an alias before the first slash by its protocol's name.
+// Replaces an alias in place of a folder by its protocol's name.
 std::string with_protocol_folder(const Registry& registry, const std::string& word) {
-  const size_t slash = word.find('/');
-  const std::string protocol = protocol_called(registry, word.substr(0, slash));
-  return protocol.empty() || slash == std::string::npos ? word : protocol + word.substr(slash);
+  const std::string start = word.starts_with(kReplacedFolder) ? kReplacedFolder : "";
+  const size_t slash = word.find('/', start.size());
+  const std::string protocol =
+      protocol_called(registry, word.substr(0, slash).substr(start.size()));
+  return protocol.empty() || slash == word.npos ? word : start + protocol + word.substr(slash);
 }
 
 std::string similar_name(const Registry& registry, const std::string& word) {

@@ -1,12 +1,10 @@
 #include "tools/cli/whole/verb_harness.h"
 
 #include <memory>
-#include <set>
 
 #include "tools/cli/terminal.h"
 #include "tools/cli/whole/harness_command.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
@@ -42,10 +40,6 @@ void add_test_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<TestOptions>();
   add_test_options(*verb, *options);
   verb->callback([verb, options, &status] {
-    // The scenario is loaded again after the start-up has been measured.
-    set_warning_handler([seen = std::set<std::string>()](const std::string& text) mutable {
-      if (seen.insert(text).second) write_lines(stderr, "warning", text);
-    });
     settle_test_flags(*verb, *options);
     warn_of_ignored_options(*verb);
     if (options->test_count > 1) {
