@@ -45,7 +45,7 @@ std::string replaced_name(const fs::path& file) {
   return name.replace_extension().string();
 }
 
-// The stories have no random workload, and their expectations do not hold under one.
+// Only the old files have a random workload for such a setting to adjust.
 bool sets_workload(const TreeSetting& setting) {
   return setting.is_within("clients") &&
          !is_listed(setting.pointer, {"/clients", "/clients/count", "/clients/timeout"});
