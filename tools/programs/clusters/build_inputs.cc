@@ -35,25 +35,6 @@ std::map<std::string, uint64_t> hashes_of_variables() {
   return out;
 }
 
-// That release saved one hash of all variables but these.
-uint64_t environment_hash_of_0_11() {
-  constexpr std::string_view kStarts[] = {
-      "_=",       "PWD=",         "OLDPWD=", "SHLVL=",  "COLUMNS=",       "LINES=",
-      "TERM",     "COLORTERM=",   "TMUX",    "STY=",    "WINDOW",         "GNOME_TERMINAL_",
-      "KONSOLE_", "VSCODE_",      "WT_",     "WSL_",    "GPG_TTY=",       "SSH_",
-      "DISPLAY=", "XDG_SESSION_", "DBUS_",   "ORDAIN_", "HOSTNAME=",      "XAUTHORITY=",
-      "GITHUB_",  "RUNNER_",      "CI_",     "SLURM_",  "INVOCATION_ID=", "JOURNAL_STREAM="};
-  std::set<std::string> settings;
-  for (char** each = environ; *each != nullptr; ++each) {
-    const std::string_view setting = *each;
-    if (std::none_of(std::begin(kStarts), std::end(kStarts),
-                     [&](std::string_view start) { return setting.starts_with(start); })) {
-      settings.emplace(setting);
-    }
-  }
-  return hash_of(settings);
-}
-
 // Returns one of the names that is a whole word in the stream, or "".
 std::string mentioned_name(std::istream& in, const std::set<std::string>& names) {
   constexpr size_t kBlock = 1 << 16, kOverlap = 1 << 9;
@@ -336,7 +317,7 @@ BuildInputs BuildInputs::read_format_of_0_11(std::istream& in) {
   out.start_second_ = std::time(nullptr);
   uint64_t environment = 0, left = 0;
   in >> out.is_complete_ >> environment >> left;
-  if (environment == environment_hash_of_0_11()) out.variables_ = hashes_of_variables();
+  out.variables_ = hashes_of_variables();  // its one hash of them cannot show which has changed
   int use = 0;
   for (std::string path, state; left > 0 && in >> use >> std::quoted(path) >> std::quoted(state);
        --left) {
