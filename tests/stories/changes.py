@@ -28,6 +28,7 @@ def classify(old, new):
             or new.run.verdict not in dict(OldWindows(new.run).verdicts())):
         return WINDOW
     reasons = {'distinct keys': 'rule 3, two keys were one',
+               'since': 'rule 2, the entry in `since` has not begun',
                'name': 'rule 3, a name without a server',
                'target': 'rule 2, an entry cannot affect its target',
                'other targets': 'rule 2, an entry missed some targets',

@@ -3,6 +3,7 @@
 It walks down the list once, and computes when each entry is due, begins and ends. The manual does
 not order independent events of one instant. A story whose verdict depends on that raises Tie.
 """
+import contextlib
 import itertools
 import json
 import math
@@ -83,6 +84,9 @@ class Evaluator(Effects):
     def carry_out(self, step, due):
         """Returns the entry's end."""
         if due.time > self.run.end:
+            if step.verb == 'expect' and 'state' not in step.entry['expect']:
+                with contextlib.suppress(Tie):  # it requires its events even before it begins
+                    self.find_event(step, START)
             return NEVER
         if step.verb in ACTIONS:
             return self.act(step, due)
@@ -91,7 +95,7 @@ class Evaluator(Effects):
         step.begin = due._replace(exact=False)
         if step.verb == 'wait':
             return later(due, ns(step.entry['wait']))
-        return self.judge(step)
+        return self.check(step)
 
     # Rule 1: the list reads downwards
 
@@ -116,12 +120,14 @@ class Evaluator(Effects):
         return {match for above in self.steps for match in above.required
                 if step.verb == 'never' or above.identity == step.identity}
 
-    def judge(self, step):
+    def check(self, step):
         entry, pattern = step.entry, step.entry[step.verb]
         deadline = later(step.begin, ns(entry.get('timeout', entry.get('for', '5s'))))
         named = self.named_at(pattern)
         if named > deadline:
             return self.note(step, deadline.time, 'missed', 'name')
+        if step.verb == 'never' and self.origin(step).time > deadline.time:
+            return self.note(step, deadline.time, 'missed', 'since')
         if 'state' in pattern:
             seen = self.find_state(step, max(step.begin, named), deadline)
         else:

@@ -63,9 +63,9 @@ class Generator:
     def chance(self, share):
         return self.random.random() < share
 
-    def span(self, most_ms):
+    def span(self, most_ms, least=1):
         """Odd nanoseconds keep an entry apart from the protocols' periodic timers."""
-        return f'{self.random.randrange(1, most_ms * 10**6)}ns'
+        return f'{self.random.randrange(least, most_ms * 10**6)}ns'
 
     def named(self, entry):
         self.serial += 1
@@ -111,7 +111,7 @@ class Generator:
         return {**story, 'duration': '1500ms', 'events': self.entries}
 
     def add(self, entry):
-        """The trace must tell which entry it announces, so this leaves out look-alikes."""
+        """The trace must show which entry it announces, so this leaves out look-alikes."""
         def label(entry):
             verb = verb_of(entry)
             if verb in COMMIT + ['propose']:
@@ -131,7 +131,7 @@ class Generator:
         if self.chance(0.1):
             return {'at': self.span(500)}
         if verb in ('get', 'crash', 'pause') and 'wait' not in entry and self.chance(0.1):
-            out = {'every': self.span(200), 'from': self.span(100), 'times': 2}
+            out = {'every': self.span(200, least=10**6), 'from': self.span(100), 'times': 2}
             return out if verb == 'get' else {**out, 'for': self.span(40)}
         if self.entries and verb_of(self.entries[-1]) in ACTIONS and self.chance(0.2):
             source = self.pick(['fact'] + self.sources())
@@ -350,6 +350,8 @@ class Generator:
             return [{self.pick(['<', '>=']): f'{value}ns'}]
         if isinstance(value, bool):
             return [value]
+        if field == 'writer':  # the trace has this client's number among all nodes
+            return [f'c{value - len(self.servers) + 1}'] * self.modern
         if isinstance(value, int):  # a duration is larger, or 0
             is_count = 0 < value < 1000 and field not in ('first', 'end')
             return [value, {self.pick(['<', '<=', '>', '>=', '!=']): value}] if is_count else []

@@ -78,6 +78,8 @@ class Patterns:
                        for key, part in wanted.items())
         if isinstance(actual, int) and field in ('key', 'txn'):
             actual = self.keys.get(actual) if field == 'key' else txn_name(actual)
+        if field == 'writer':
+            actual = f'c{actual - len(self.run.servers) + 1}'
         return self.unnamed(wanted) == (ballot_name(actual) if field == 'ballot' else actual)
 
     def selects(self, pattern, event):

@@ -84,11 +84,11 @@ def compare_baseline(oracle, baseline, counts):
                f'the baseline gives {old.verdict}, {old.digest}: {old.output}')
     if old.verdict == 'another property':
         return
-    judged = Evaluator(old)
+    on_old = Evaluator(old)
     counts['baseline', 'contradict the evaluator'] += (
-        (old.verdict, old.line) not in judged.verdicts())
+        (old.verdict, old.line) not in on_old.verdicts())
     if old.verdict != run.verdict:
-        rule = classify(judged, oracle)
+        rule = classify(on_old, oracle)
         counts[f'changed by {rule}', f'{old.verdict} to {run.verdict}'] += 1
         if rule is None:
             yield f'no rule explains the change from {old.verdict}: {old.output}'
@@ -99,7 +99,7 @@ def compare_baseline(oracle, baseline, counts):
 def compare(run, generator, baseline, counts):
     """Yields the disagreements about one story."""
     if run.verdict == 'another property':
-        counts['not judged', 'decided by another property'] += 1
+        counts['not checked', 'decided by another property'] += 1
         return
     if not run.digest:
         yield 'the story is valid'
@@ -107,7 +107,7 @@ def compare(run, generator, baseline, counts):
     try:
         oracle = Evaluator(run)
     except Tie:
-        counts['not judged', 'depend on the order within an instant'] += 1
+        counts['not checked', 'depend on the order within an instant'] += 1
         return
     if (run.verdict, run.line) not in oracle.verdicts():
         yield f'the evaluator requires {sorted(oracle.verdicts())}: {sorted(oracle.findings)[:2]}'
@@ -176,7 +176,7 @@ def main():
     agreed = [counts['agreed', verdict] / options.stories
               for verdict in ('pass', 'failed', 'undecided')]
     if options.stories >= 100 and (sum(agreed) < 0.9 or min(agreed) < 0.05):
-        sys.exit('90% of the stories must be judged, and each verdict must have 5%')
+        sys.exit('90% of the stories must agree, and each verdict must have 5%')
     sys.exit(disagreements > 0)
 
 
