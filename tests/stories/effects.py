@@ -37,10 +37,10 @@ class Effects(Patterns):
             return False
         if time > due.time:
             instants = sorted({due.time, *run.times[settled:run.count_before(min(time, limit))]})
-            for instant, until in zip(instants, [*instants[1:], time]):
+            if step.begin == NEVER:
+                step.waits += ((due.time, time),)
+            for instant in instants:
                 last = run.count_before(instant + 1)
-                if target(last) < YES:
-                    step.waits += ((instant - (instant > due.time), until),)
                 able = [ability(n) for n in range(first if instant == due.time else last, last + 1)]
                 if (NO in able and not event) or able[-1] == NO:
                     self.note(step, instant, 'missed', 'target')

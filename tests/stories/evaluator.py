@@ -6,7 +6,6 @@ not order independent events of one instant. A story whose verdict depends on th
 import contextlib
 import itertools
 import json
-import math
 
 from effects import Effects
 from recording import ACTIONS, FIRST_LINE

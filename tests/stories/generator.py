@@ -261,7 +261,7 @@ class Generator:
         return statuses[0] if isinstance(result, dict) else result
 
     def expectation(self, above):
-        run, verb = self.known.run, self.pick(['expect', 'expect', 'never'])
+        verb = self.pick(['expect', 'expect', 'never'])
         length = 'timeout' if verb == 'expect' else 'for'
         now = min((above.begin if above.entry.get('wait') is False else above.end).time, 10**9)
         if self.modern and self.chance(0.15):

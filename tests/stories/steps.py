@@ -60,7 +60,7 @@ class Step:
     end: Moment = NEVER
     bound: Moment = NEVER  # when its name gets its servers
     servers: tuple = ()
-    waits: tuple = ()  # the intervals in which it waits for its `when` or its target
+    waits: tuple = ()  # the intervals in which it waits for its `when`, target or client
     window: tuple = ()  # where an expectation starts to count, and the events that it skips
     identity: str = ''  # the same for equal expects
     required: tuple = ()  # the numbers of the events that an expect requires
