@@ -62,7 +62,7 @@ class StoryRuleReader {
   StoryRuleReader(const At& events, const StoryContext& context, StorySpec& story, Reading& reading)
       : events_(events), context_(context), story_(story), reading_(reading) {}
 
-  void read(uint32_t first) {
+  void read_from(uint32_t first) {
     std::optional<uint32_t> last_entry, last_cause;  // of those without "when"
     for (uint32_t i = first; i < story_.entries.size(); ++i) {
       const At at = events_.element(i);
@@ -290,7 +290,7 @@ bool has_background_activity(const Scenario& scenario, const StorySpec& story) {
 
 void read_last_rule(const At& events, const StoryContext& context, StorySpec& story,
                     Reading& reading) {
-  StoryRuleReader(events, context, story, reading).read(story.entries.size() - 1);
+  StoryRuleReader(events, context, story, reading).read_from(story.entries.size() - 1);
 }
 
 void read_story_rules(const At& events, const FaultContext& context, const Registry& registry,
@@ -303,7 +303,7 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
       std::any_of(events.value.items.begin(), events.value.items.end(), needs_built_nodes)) {
     nodes = named_nodes(scenario, registry);
   }
-  StoryRuleReader(events, {context, scenario, registry, nodes}, story, reading).read(0);
+  StoryRuleReader(events, {context, scenario, registry, nodes}, story, reading).read_from(0);
   const bool has_only_faults =
       !story.is_playground &&
       std::all_of(story.entries.begin(), story.entries.end(),
