@@ -22,12 +22,13 @@ struct Kept {
 
   // For stories, which know keys and not their positions (sim/core/state_shape.h).
   static constexpr bool kFoundByKey = true;
-  struct JsonShape {
+  struct Printed {
     uint64_t key = 0;
     Siblings siblings;
     NodeBits confirmed;
-    BOOST_DESCRIBE_CLASS(JsonShape, (), (key, siblings, confirmed), (), ())
+    BOOST_DESCRIBE_CLASS(Printed, (), (key, siblings, confirmed), (), ())
   };
+  using JsonShape = Printed;
 };
 
 using Store = std::map<uint64_t, Kept>;
