@@ -2,7 +2,6 @@
 """Tests a cluster file's "build" and its cache. Usage: builds_test.py ORDAIN"""
 import json
 import os
-import re
 import shutil
 import subprocess
 import sys
