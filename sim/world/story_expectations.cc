@@ -286,6 +286,15 @@ void StoryDirector::end_pattern(uint32_t index) {
   } else if (state.match && !entry.has_state() && state.match->event < state.after_begin) {
     text += R"(; "since" chooses another beginning)";
   }
+  const bool is_simultaneous = is_met && state.match && !entry.follows &&
+                               !state.match_since_cause && entry.window.since.empty() &&
+                               state.match->time == entry.window.time && !entry.has_state() &&
+                               state.match->event < state.after_begin;
+  if (is_simultaneous) {
+    progress_.note(index, StoryNote::Kind::ignored_event,
+                   " holds by an earlier match of its own instant, " + seen_at(*state.match) +
+                       R"(; "since" counts from an entry instead)");
+  }
   if (is_met) return progress_.note(index, StoryNote::Kind::held);
   Match at = state.match.value_or(here(kNoNode));
   if (at.time == world_.now()) at = here(at.node);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/world/story_director.h"
 
 namespace ordain {
@@ -80,7 +81,13 @@ std::string StoryDirector::resolve(const ServerRefs& part, const Firing& firing,
       const ServerRef& ref = part.refs[i];
       if (how != (ref.entry ? Selects::definite : selection_of(ref.role.kind))) continue;
       if (ref.entry) {
-        out[i] = progress_.entries[*ref.entry].servers;
+        const StoryProgress::Entry& named = progress_.entries[*ref.entry];
+        out[i] = named.servers;
+        if (out[i].empty() && named.match_since_cause && !named.match) {
+          return '"' + ref.text +
+                 "\" stood for no server, because its entry had not counted the match at " +
+                 format_seconds(named.match_since_cause->time.ns) + R"(; see "since")";
+        }
       } else if (how == Selects::definite) {
         out[i] = resolve_target(ref.role, world_.view_of(ref.role, firing.id, firing.reporter),
                                 firing.id, world_.choices_);
