@@ -355,6 +355,7 @@ std::string StoryDirector::name(NodeId server) const {
 
 void World::act(NodeId node, const ActionCall* call) {
   const CtxSource source = window(node, group(node));
+  StoryDirector(*this).note_handler();
   handle(node, [&] { population_.table(node).act(slot(node), call, source); });
 }
 

@@ -36,6 +36,7 @@ class StoryDirector {
 
   // story_expectations.cc. A story's rule knows only the type of the event that it waits for. The
   // world makes a sighting, asks whether each such rule admits it, and then has it recorded.
+  void note_handler() { ++progress_.other_handlers; }  // of a timer, a start or an action
   Sighting sighting(NodeId node);
   Sighting sighting(bool is_receipt, NodeId from, NodeId to, uint16_t channel,
                     const Payload& message);

@@ -36,7 +36,12 @@ std::vector<NodeId> named_end(const Action& written, const Action& injected) {
 StoryDirector::Obstacle StoryDirector::begin_fault(Firing& firing) {
   const LatePart<FaultRule>& late = story_.entries[firing.index()].fault;
   BoundPart<FaultRule>& bound = progress_.entries[firing.index()].fault;
-  if (Obstacle lack = bind(late, bound, firing, &late.example->action); !bound.part) return lack;
+  if (Obstacle lack = bind(late, bound, firing, &late.example->action); !bound.part) {
+    if (story_.is_exact || !late.example->action.as<faults::Restart>()) return lack;
+    for (const uint32_t armed : story_.entries[firing.index()].arms)
+      arm(armed);  // as inject() does
+    return lack;
+  }
   FaultRule rule = *bound.part;
   Action& fault = rule.action;
   for (const Target* end : {fault.target(), fault.other()}) {

@@ -59,7 +59,8 @@ struct StoryProgress {
   std::vector<Firing> firings{};
   // The events that an unfinished entry may count, once it has begun and its names have servers.
   std::vector<Sighting> sightings{};
-  uint64_t latest_event = 0;  // of those offered to the patterns
+  uint64_t other_handlers = 0;  // that have run, apart from those of messages
+  uint64_t latest_event = 0;    // of those offered to the patterns
   // For each "when" whose name has no server yet, the first event that it could not judge.
   std::map<uint32_t, uint64_t> blind_since{};
   std::set<NodeId> beyond_budget{};   // their disks lose what an entry says, whatever the budget

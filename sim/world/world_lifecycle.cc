@@ -11,6 +11,7 @@
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/message_faults.h"
+#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -103,6 +104,7 @@ void World::boot(NodeId node) {
   NodeTable& table = population_.table(node);
   const CtxSource sight = window(node, group(node));
   const NodeId self = (*groups_)[sight.group].inside(node);
+  if (story_) StoryDirector(*this).note_handler();
   handle(node, [&] {
     const Durable& disk = unit != nullptr ? unit->disk.contents() : Durable::none();
     table.boot(slot, self, again ? &disk : nullptr);

@@ -255,6 +255,7 @@ void World::fire_timer(uint32_t slot) {
   trace_.plain(now_, EventKind::timer, name, node, key, static_cast<uint64_t>(cost.ns), channel);
   NodeTable& table = population_.table(node);
   const CtxSource sight = window(node, channel);
+  if (story_) StoryDirector(*this).note_handler();
   handle(node, [&] {
     table.timer(population_.slot(node), name, key, sight);
     if (watches_steps_) note_step(node, HandlerStep::Cause::timer, nullptr, name);
