@@ -80,11 +80,10 @@ void refuse_plural_nodes(const At& at, const StoryPattern& pattern, Reading& rea
     const bool means_each = node.kind == TargetKind::all || node.kind == TargetKind::followers;
     if (node.kind == TargetKind::minority || (node.kind == TargetKind::majority && !is_state) ||
         (means_each && needs_event)) {
-      reading.problem(
-          at, R"(this "node" cannot be ")" + std::string(enum_name(node.kind)) + '"', "",
-          is_state
-              ? R"(use "majority", "all" or "any")"
-              : R"(an event has one node: write an entry for each server, or count events with "nth")");
+      reading.problem(at, R"(this "node" cannot be ")" + std::string(enum_name(node.kind)) + '"',
+                      "",
+                      is_state ? R"(use "majority", "all" or "any")"
+                               : R"(write an entry for each server, or count events with "nth")");
     }
   }
 }

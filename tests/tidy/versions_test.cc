@@ -29,7 +29,7 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"engine != \""},
     {"rules() ==", {kTokenReader}},
     {"rules() !="},
-    {"is_earlier_engine(", {"sim/run/engine_version.h"}},
+    {"is_earlier_engine(", {"sim/run/engine_version.h", "sim/scenario/loader.cc"}},
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
