@@ -4,19 +4,45 @@ from recording import FIRST_LINE, words_of
 from steps import START
 
 WINDOW = 'rule 1, the events that an expectation counts'
+SHIFT = 'rule 1, indirectly: an earlier expect ends at another time'
 
 
 class OldWindows(Evaluator):
     """Counts all events since the latest action or fault without `when`, as 0.11.0 did."""
 
+    def __init__(self, run, lines=None):
+        """If `lines` is given, the other lines follow rule 1."""
+        self.lines = lines
+        super().__init__(run)
+
+    def is_old(self, step):
+        return self.lines is None or step.line in self.lines
+
     def origin(self, step):
+        if not self.is_old(step):
+            return super().origin(step)
         causes = [s.begin for s in self.steps
                   if s.verb not in ('wait', 'expect', 'never') and 'when' not in s.entry]
         origin = super().origin(step) if 'since' in step.entry else [START, *causes][-1]
         return origin if origin.time <= step.begin.time else step.begin
 
     def taken(self, step):
-        return set()
+        return set() if self.is_old(step) else super().taken(step)
+
+
+def is_indirect(old, new):
+    """Whether rule 1 only moved the deciding entries, and their own windows make no difference.
+
+    Takes the OldWindows of the old run and the Evaluator of the new one.
+    """
+    lines = {old.run.line, new.run.line} - {None}
+    pairs = list(zip(old.steps, new.steps))
+    moved = [a.line for a, b in pairs if a.verb == 'expect' and a.window != b.window
+             and a.begin.time == b.begin.time and a.end.time != b.end.time]
+    if not lines or not moved or moved[0] >= min(lines):
+        return False
+    return (any(a.due.time != b.due.time for a, b in pairs if a.line > moved[0])
+            and (new.run.verdict, new.run.line) in OldWindows(new.run, lines).verdicts())
 
 
 def classify(old, new):
@@ -26,7 +52,7 @@ def classify(old, new):
     if verdict not in old.verdicts() and verdict in windows.verdicts() and (
             new.run.story['protocol'] != 'rdd'
             or new.run.verdict not in dict(OldWindows(new.run).verdicts())):
-        return WINDOW
+        return SHIFT if is_indirect(windows, new) else WINDOW
     reasons = {'distinct keys': 'rule 3, two keys were one',
                'since': 'rule 2, the entry in `since` has not begun',
                'name': 'rule 3, a name without a server',
@@ -56,7 +82,7 @@ def classify(old, new):
         return 'the client that submits an RDD job, and so changes the schedule'
     if any(new.steps[line - FIRST_LINE].window != windows.steps[line - FIRST_LINE].window
            for line in lines):
-        return WINDOW
+        return SHIFT if is_indirect(windows, new) else WINDOW
     if set(old.keys.values()) - set('xyz') and old.run.digest != new.run.digest:
         return 'rule 3, a key was read as a number'
     return None

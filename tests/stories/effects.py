@@ -68,7 +68,7 @@ class Effects(Patterns):
                 able = min(able, LATER)
             elif word in ('any', 'follower'):
                 pool = servers if word == 'any' else servers - {world.leader}
-                open_roles.append(pool & fit if word == 'any' or world.leader else ())
+                open_roles.append(pool & fit if word == 'any' or world.had_leader else ())
             elif word in ('all', 'crashed', 'paused', 'leader'):
                 fixed |= members & fit
                 able = min(able, YES if members & fit else NO if members else LATER)

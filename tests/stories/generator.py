@@ -231,6 +231,8 @@ class Generator:
         reached = next((i for i, step in enumerate(steps) if step.end == NEVER), len(steps))
         if self.chance(0.6):
             steps = steps[:max(reached, 1)]
+        self.has_client = 'clients' in self.story or any(
+            step.verb in COMMIT + ['propose', 'submit'] for step in steps)
         for step in steps:
             self.entries.append(copy.deepcopy(step.entry))
             if step.verb in ACTIONS and self.chance(0.4):
@@ -292,6 +294,8 @@ class Generator:
     def event_near(self, time, ahead):
         kinds = self.known.run.kinds
         events = kinds[SOURCES[self.pick(['fact'] + self.sources())]]
+        if not self.has_client:  # a story cannot name a message type that none of its nodes handles
+            events = [e for e in events if NODE.match(e.get('peer', e['node']))]
         events = [e for e in events if NODE.match(e['node'])] or [
             {'kind': 'fact', 'fact': self.fact, 'node': self.servers[-1], 'time_ns': time}]
         place = sum(event['time_ns'] < time for event in events)

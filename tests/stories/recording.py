@@ -6,7 +6,7 @@ import re
 import subprocess
 
 # The cluster between two events. `busy` has the nodes that perform an action.
-World = collections.namedtuple('World', 'down killed paused slow busy leader')
+World = collections.namedtuple('World', 'down killed paused slow busy leader had_leader')
 ACTIONS = ('put get cas propose transaction vote_no join leave transfer move split submit').split()
 VERDICTS = {0: 'pass', 1: 'failed', 2: 'refused', 4: 'undecided'}
 FIRST_LINE = 2
@@ -62,7 +62,7 @@ class Recording:
 
     def index(self):
         """Gives each event its handler's `step`. worlds[n] is the cluster before event n."""
-        world = World(*[frozenset()] * 5, None)
+        world = World(*[frozenset()] * 5, None, False)
         self.worlds, self.kinds = [world], collections.defaultdict(list)
         step, ballot = 0, (0, '')
         for event in self.events:
@@ -96,7 +96,7 @@ class Recording:
             elif kind == 'fact' and event['fact'] == 'elected':
                 claim = (next(iter(event['fields'].values())), node)
                 if claim >= ballot or (claim[0] == ballot[0] and not world.leader):
-                    ballot, world = claim, world._replace(leader=node)
+                    ballot, world = claim, world._replace(leader=node, had_leader=True)
             event['step'] = step
             self.worlds.append(world)
 
