@@ -1,10 +1,9 @@
 """Says which rule explains a verdict that differs from that of release 0.11.0."""
 from evaluator import Evaluator
 from recording import FIRST_LINE, words_of
-from steps import START
+from steps import NEVER, START
 
 WINDOW = 'rule 1, the events that an expectation counts'
-SHIFT = 'rule 1, indirectly: an earlier expect ends at another time'
 
 
 class OldWindows(Evaluator):
@@ -30,19 +29,26 @@ class OldWindows(Evaluator):
         return set() if self.is_old(step) else super().taken(step)
 
 
-def is_indirect(old, new):
-    """Whether rule 1 only moved the deciding entries, and their own windows make no difference.
+def window_change(old, new):
+    """How rule 1 changed a verdict. It is indirect if the deciding entries' windows do not matter.
 
     Takes the OldWindows of the old run and the Evaluator of the new one.
     """
     lines = {old.run.line, new.run.line} - {None}
+    if not lines or (new.run.verdict, new.run.line) not in OldWindows(new.run, lines).verdicts():
+        return WINDOW
     pairs = list(zip(old.steps, new.steps))
-    moved = [a.line for a, b in pairs if a.verb == 'expect' and a.window != b.window
-             and a.begin.time == b.begin.time and a.end.time != b.end.time]
-    if not lines or not moved or moved[0] >= min(lines):
-        return False
-    return (any(a.due.time != b.due.time for a, b in pairs if a.line > moved[0])
-            and (new.run.verdict, new.run.line) in OldWindows(new.run, lines).verdicts())
+    for was, now in pairs[:max(lines) - FIRST_LINE]:
+        if was.verb != 'expect' or was.window == now.window or NEVER in (was.end, now.end):
+            continue
+        below = [(a, b) for a, b in pairs if a.line > was.line]
+        if was.begin.time == now.begin.time and was.end.time != now.end.time and any(
+                a.due.time != b.due.time for a, b in below):
+            return 'rule 1, indirectly: an earlier expect ends at another time'
+        if was.servers != now.servers and any(
+                was.entry['name'] in words_of(step.entry) for step, _ in below):
+            return 'rule 1, indirectly: an earlier expect names another server'
+    return WINDOW
 
 
 def classify(old, new):
@@ -52,7 +58,7 @@ def classify(old, new):
     if verdict not in old.verdicts() and verdict in windows.verdicts() and (
             new.run.story['protocol'] != 'rdd'
             or new.run.verdict not in dict(OldWindows(new.run).verdicts())):
-        return SHIFT if is_indirect(windows, new) else WINDOW
+        return window_change(windows, new)
     reasons = {'distinct keys': 'rule 3, two keys were one',
                'since': 'rule 2, the entry in `since` has not begun',
                'name': 'rule 3, a name without a server',
@@ -78,11 +84,15 @@ def classify(old, new):
             return 'rule 3, a key or value in `where`'
         if step.verb != 'expect' and 'expect' in step.entry and 'clients' in new.run.story:
             return 'rule 4, background clients'
+    required = [old.run.events[number] for step in windows.steps for number in step.required
+                if step.line < max(lines, default=0)]
+    if verdict not in windows.verdicts() and any(e['node'] == e.get('peer') for e in required):
+        return "rule 3, a server's message to itself"
     if new.run.story['protocol'] == 'rdd':
         return 'the client that submits an RDD job, and so changes the schedule'
     if any(new.steps[line - FIRST_LINE].window != windows.steps[line - FIRST_LINE].window
            for line in lines):
-        return SHIFT if is_indirect(windows, new) else WINDOW
+        return window_change(windows, new)
     if set(old.keys.values()) - set('xyz') and old.run.digest != new.run.digest:
         return 'rule 3, a key was read as a number'
     return None
