@@ -42,7 +42,11 @@ class Effects(Patterns):
             for instant in instants:
                 last = run.count_before(instant + 1)
                 able = [ability(n) for n in range(first if instant == due.time else last, last + 1)]
-                if (NO in able and not event) or able[-1] == NO:
+                if able == [YES] and instant > due.time:  # any event of the instant may wake it
+                    able = [ability(n) for n in range(run.count_before(instant), last + 1)]
+                # The event of a recurring entry may belong to its next occurrence.
+                is_skipped = not event or ('every' in step.entry and able[-1] == YES)
+                if (NO in able and is_skipped) or able[-1] == NO:
                     self.note(step, instant, 'missed', 'target')
                     return False
                 if able[-1] == YES:
