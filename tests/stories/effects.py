@@ -209,9 +209,13 @@ class Effects(Patterns):
             return NEVER
         node, limit = first['node'], first['time_ns'] + ns(entry.get('timeout', '5s'))
         if 'to' in entry and verb != 'move':
-            step.servers = [run.following(first, 'send', node=node)['peer']]
-            step.bound = after(first)
-            if set(step.servers) not in self.choices(target, verb, first['event'])[1]:
+            sets = self.choices(target, verb, first['event'])[1]
+            request = run.following(first, 'send', node=node)
+            # A client may crash while a slow disk defers its request.
+            if not request and len(sets) == 1 and run.following(first, 'crash', node=node):
+                request = {'peer': min(sets[0])}
+            step.servers, step.bound = [request['peer']], after(first)
+            if set(step.servers) not in sets:
                 return self.note(step, first['time_ns'], 'wrong', 'other targets')
         for stop in (run.following(first, 'crash', node=node),
                      run.following(first, 'log', node=node, verb='cancel')):
