@@ -47,10 +47,9 @@ class Evaluator(Effects):
         if self.run.end < (ns(length) if length else PATIENCE if stuck else last + 5 * 10**8):
             return {('a longer run', None)}
         # An action or wait that expects nothing has happened once it has begun.
-        if all(s.begin != NEVER and s.verb in (*ACTIONS, 'wait') and 'expect' not in s.entry
-               for s in self.steps if s.end == NEVER):
-            return {('pass', None)}
-        return stuck or {('pass', None)}
+        left = [s for s in self.steps if s.end == NEVER and (
+            s.begin == NEVER or s.verb not in (*ACTIONS, 'wait') or 'expect' in s.entry)]
+        return stuck | {('undecided', left[0].line)} if left else {('pass', None)}
 
     # The order of entries
 

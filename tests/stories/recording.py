@@ -114,7 +114,8 @@ class Recording:
     def state(self, node, count):
         """What --state prints for the node after `count` events."""
         last = next((e['event'] for e in reversed(self.events[:count])
-                     if e.get('node') == node and e['kind'] != 'log'), 0)
+                     if e.get('node') == node
+                     and (e['kind'] != 'log' or e['verb'] == 'vote_no')), 0)
         if (node, last) not in self.states:
             result = self.run('--state', node, '--at', str(last))
             self.states[node, last] = json.loads(result.stdout)['state']
