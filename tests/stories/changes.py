@@ -45,9 +45,6 @@ def window_change(old, new):
         if was.begin.time == now.begin.time and was.end.time != now.end.time and any(
                 a.due.time != b.due.time for a, b in below):
             return 'rule 1, indirectly: an earlier expect ends at another time'
-        if was.servers != now.servers and any(
-                was.entry['name'] in words_of(step.entry) for step, _ in below):
-            return 'rule 1, indirectly: an earlier expect names another server'
     return WINDOW
 
 
