@@ -1,7 +1,7 @@
 """Says which rule explains a verdict that differs from that of release 0.11.0."""
 from evaluator import Evaluator
 from recording import FIRST_LINE, words_of
-from steps import START
+from steps import NEVER, START
 
 WINDOW = 'rule 1, the events that an expectation counts'
 
@@ -9,14 +9,43 @@ WINDOW = 'rule 1, the events that an expectation counts'
 class OldWindows(Evaluator):
     """Counts all events since the latest action or fault without `when`, as 0.11.0 did."""
 
+    def __init__(self, run, lines=None):
+        """If `lines` is given, the other lines follow rule 1."""
+        self.lines = lines
+        super().__init__(run)
+
+    def is_old(self, step):
+        return self.lines is None or step.line in self.lines
+
     def origin(self, step):
+        if not self.is_old(step):
+            return super().origin(step)
         causes = [s.begin for s in self.steps
                   if s.verb not in ('wait', 'expect', 'never') and 'when' not in s.entry]
         origin = super().origin(step) if 'since' in step.entry else [START, *causes][-1]
         return origin if origin.time <= step.begin.time else step.begin
 
     def taken(self, step):
-        return set()
+        return set() if self.is_old(step) else super().taken(step)
+
+
+def window_change(old, new):
+    """How rule 1 changed a verdict. It is indirect if the deciding entries' windows do not matter.
+
+    Takes the OldWindows of the old run and the Evaluator of the new one.
+    """
+    lines = {old.run.line, new.run.line} - {None}
+    if not lines or (new.run.verdict, new.run.line) not in OldWindows(new.run, lines).verdicts():
+        return WINDOW
+    pairs = list(zip(old.steps, new.steps))
+    for was, now in pairs[:max(lines) - FIRST_LINE]:
+        if was.verb != 'expect' or was.window == now.window or NEVER in (was.end, now.end):
+            continue
+        below = [(a, b) for a, b in pairs if a.line > was.line]
+        if was.begin.time == now.begin.time and was.end.time != now.end.time and any(
+                a.due.time != b.due.time for a, b in below):
+            return 'rule 1, indirectly: an earlier expect ends at another time'
+    return WINDOW
 
 
 def classify(old, new):
@@ -26,7 +55,7 @@ def classify(old, new):
     if verdict not in old.verdicts() and verdict in windows.verdicts() and (
             new.run.story['protocol'] != 'rdd'
             or new.run.verdict not in dict(OldWindows(new.run).verdicts())):
-        return WINDOW
+        return window_change(windows, new)
     reasons = {'distinct keys': 'rule 3, two keys were one',
                'since': 'rule 2, the entry in `since` has not begun',
                'name': 'rule 3, a name without a server',
@@ -52,11 +81,15 @@ def classify(old, new):
             return 'rule 3, a key or value in `where`'
         if step.verb != 'expect' and 'expect' in step.entry and 'clients' in new.run.story:
             return 'rule 4, background clients'
+    required = [old.run.events[number] for step in windows.steps for number in step.required
+                if step.line < max(lines, default=0)]
+    if verdict not in windows.verdicts() and any(e['node'] == e.get('peer') for e in required):
+        return "rule 3, a server's message to itself"
     if new.run.story['protocol'] == 'rdd':
         return 'the client that submits an RDD job, and so changes the schedule'
     if any(new.steps[line - FIRST_LINE].window != windows.steps[line - FIRST_LINE].window
            for line in lines):
-        return WINDOW
+        return window_change(windows, new)
     if set(old.keys.values()) - set('xyz') and old.run.digest != new.run.digest:
         return 'rule 3, a key was read as a number'
     return None

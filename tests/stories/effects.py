@@ -42,7 +42,11 @@ class Effects(Patterns):
             for instant in instants:
                 last = run.count_before(instant + 1)
                 able = [ability(n) for n in range(first if instant == due.time else last, last + 1)]
-                if (NO in able and not event) or able[-1] == NO:
+                if able == [YES] and instant > due.time:  # any event of the instant may wake it
+                    able = [ability(n) for n in range(run.count_before(instant), last + 1)]
+                # The event of a recurring entry may belong to its next occurrence.
+                is_skipped = not event or ('every' in step.entry and able[-1] == YES)
+                if (NO in able and is_skipped) or able[-1] == NO:
                     self.note(step, instant, 'missed', 'target')
                     return False
                 if able[-1] == YES:
@@ -68,7 +72,7 @@ class Effects(Patterns):
                 able = min(able, LATER)
             elif word in ('any', 'follower'):
                 pool = servers if word == 'any' else servers - {world.leader}
-                open_roles.append(pool & fit if word == 'any' or world.leader else ())
+                open_roles.append(pool & fit if word == 'any' or world.had_leader else ())
             elif word in ('all', 'crashed', 'paused', 'leader'):
                 fixed |= members & fit
                 able = min(able, YES if members & fit else NO if members else LATER)
@@ -205,9 +209,13 @@ class Effects(Patterns):
             return NEVER
         node, limit = first['node'], first['time_ns'] + ns(entry.get('timeout', '5s'))
         if 'to' in entry and verb != 'move':
-            step.servers = [run.following(first, 'send', node=node)['peer']]
-            step.bound = after(first)
-            if set(step.servers) not in self.choices(target, verb, first['event'])[1]:
+            sets = self.choices(target, verb, first['event'])[1]
+            request = run.following(first, 'send', node=node)
+            # A client may crash while a slow disk defers its request.
+            if not request and len(sets) == 1 and run.following(first, 'crash', node=node):
+                request = {'peer': min(sets[0])}
+            step.servers, step.bound = [request['peer']], after(first)
+            if set(step.servers) not in sets:
                 return self.note(step, first['time_ns'], 'wrong', 'other targets')
         for stop in (run.following(first, 'crash', node=node),
                      run.following(first, 'log', node=node, verb='cancel')):

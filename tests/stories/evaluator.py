@@ -46,7 +46,10 @@ class Evaluator(Effects):
         length = self.run.story.get('duration')
         if self.run.end < (ns(length) if length else PATIENCE if stuck else last + 5 * 10**8):
             return {('a longer run', None)}
-        return stuck or {('pass', None)}
+        # An action or wait that expects nothing has happened once it has begun.
+        left = [s for s in self.steps if s.end == NEVER and (
+            s.begin == NEVER or s.verb not in (*ACTIONS, 'wait') or 'expect' in s.entry)]
+        return stuck | {('undecided', left[0].line)} if left else {('pass', None)}
 
     # The order of entries
 
