@@ -78,7 +78,8 @@ class Evaluator(Effects):
         matches = self.matches(pattern, origin, own=False)
         match = next(itertools.islice(matches, pattern.get('nth', 1) - 1, None), None)
         moment = after(match, exact=True) if match else NEVER
-        if match and moment < self.named_at(pattern):
+        first = next(iter(self.matches(pattern, origin, own=False)), None)
+        if first and after(first)[:2] <= self.named_at(pattern)[:2]:
             moment = self.note(step, self.named_at(pattern).time, 'missed', 'name')
         step.waits += ((-1, moment.time),)
         return moment

@@ -3,13 +3,16 @@
 #include "sim/base/text.h"
 #include "sim/core/group_names.h"
 #include "sim/explore/campaign/execute.h"
+#include "sim/fault/story.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
 namespace {
 
 // Whether the node's own code ran, or its memory was lost.
-bool is_step(const TraceEvent& event) {
+bool is_step(const TraceEvent& event, const Scenario& scenario) {
+  if (is_story_event(event))
+    return scenario.story->entries.at(event.a).kind == StoryEntry::Kind::action;
   return event.kind == EventKind::start || event.kind == EventKind::deliver ||
          event.kind == EventKind::timer || event.kind == EventKind::crash;
 }
@@ -50,7 +53,7 @@ uint64_t find_step(const PreparedRun& prepared, std::optional<uint64_t> at, cons
   watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
     is_beyond = event.number > last;
     if (is_beyond) return;
-    if (event.node == out.node && is_step(event)) found = steps;
+    if (event.node == out.node && is_step(event, prepared.scenario)) found = steps;
     out.event = event.number;
     out.time = event.time;
   };
