@@ -29,12 +29,12 @@ struct Sighting {
   Payload message{};
   uint16_t channel = 0;
   bool is_receipt = false;
-  uint64_t deliveries = 0;              // so far, which tells the handlers of one instant apart
+  uint64_t handlers = 0;                // that have run, which tells those of one instant apart
   std::vector<uint32_t> required_by{};  // these `expect` entries
 
   bool is_same_broadcast(const Sighting& other) const {
-    return message && std::tie(time, node.id, deliveries) ==
-                          std::tie(other.time, other.node.id, other.deliveries);
+    return message &&
+           std::tie(time, node.id, handlers) == std::tie(other.time, other.node.id, other.handlers);
   }
 };
 

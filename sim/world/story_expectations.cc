@@ -30,7 +30,7 @@ Sighting StoryDirector::sighting(bool is_receipt, NodeId from, NodeId to, uint16
   out.message = message;
   out.channel = channel;
   out.is_receipt = is_receipt;
-  out.deliveries = world_.messages_.delivered + progress_.other_handlers;
+  out.handlers = world_.messages_.delivered + progress_.other_handlers;
   return out;
 }
 
