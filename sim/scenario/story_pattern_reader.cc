@@ -88,6 +88,22 @@ void refuse_plural_nodes(const At& at, const StoryPattern& pattern, Reading& rea
   }
 }
 
+// Returns the node that the fact's reader checks: a single one, or the first of a list in which
+// none can report the fact. Returns null otherwise.
+const Value* node_to_check(const At& at, const FaultContext& context, const Groups& nodes) {
+  const Value* given = at.value.find("node");
+  if (given == nullptr || nodes.find(given->text)) return given;
+  for (const Value& node : given->items) {
+    if (!nodes.find(node.text)) return nullptr;
+    Reading trial;
+    trial.set_nodes(nodes);
+    const Value text = without_nodes(at.value).with("node", node);
+    read_pattern({text, at.parent, at.step}, context, trial);
+    if (!trial.has_problem_at(at.pointer() + "/node")) return nullptr;
+  }
+  return given->items.empty() ? nullptr : &given->items.front();
+}
+
 StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultContext& context,
                                 Reading& reading) {
   const auto nodes = [&](const char* key) {
@@ -101,9 +117,7 @@ StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultCo
     out.to = nodes("to");
   }
   Value text = without_nodes(at.value);
-  // The fact's reader checks that a single node can report it.
-  if (const Value* node = at.value.find("node"); node && reading.nodes().find(node->text))
-    text.set("node", *node);
+  if (const Value* node = node_to_check(at, context, reading.nodes())) text.set("node", *node);
   out.trigger = read_pattern({text, at.parent, at.step}, context, reading);
   out.has_nth = at.value.find("nth") != nullptr;
   out.identity = pattern_identity(at.value);
