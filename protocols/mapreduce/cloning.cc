@@ -2,7 +2,7 @@
 // System", 2003, section 4.3, which calls it re-replication, and a single copy of it cloning.
 //
 // Copies travel on the links that reports and the shuffle travel on. So the master caps how many
-// copies are under way, in total and on each machine: where all is made up for at once, workers are
+// copies are in flight, in total and on each machine: where all is made up for at once, workers are
 // too busy sending to say that they are there, count as lost, and there is more to make up for
 // (Amazon, "Summary of the Amazon EC2 and Amazon RDS Service Disruption", 2011: the "re-mirroring
 // storm").

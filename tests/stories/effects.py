@@ -5,7 +5,7 @@ import math
 
 from patterns import Patterns
 from recording import listed, words_of
-from steps import FAULTS, NEVER, PATIENCE, Finding, after, ns
+from steps import FAULTS, NEVER, MAX_WAIT, Finding, after, ns
 
 ENDINGS = {'crash': ['start'], 'pause': ['resume', 'crash'], 'partition': ['heal'],
            'hold': ['release'], 'link': ['link']}
@@ -28,7 +28,7 @@ class Effects(Patterns):
         def ability(count):
             return min(target(count), client(count))
 
-        run, limit = self.run, due.time + PATIENCE
+        run, limit = self.run, due.time + MAX_WAIT
         time = event['time_ns'] if event else math.inf
         first = max(due.count, run.count_before(due.time))
         settled = run.count_before(due.time + 1)

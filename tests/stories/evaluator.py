@@ -9,7 +9,7 @@ import json
 
 from effects import Effects
 from recording import ACTIONS, FIRST_LINE
-from steps import NEVER, PATIENCE, START, Moment, Step, Tie, after, follows, later, ns, verb_of
+from steps import NEVER, MAX_WAIT, START, Moment, Step, Tie, after, follows, later, ns, verb_of
 
 
 class Evaluator(Effects):
@@ -44,7 +44,7 @@ class Evaluator(Effects):
             return allowed
         last = max(step.end.time for step in self.steps)
         length = self.run.story.get('duration')
-        if self.run.end < (ns(length) if length else PATIENCE if stuck else last + 5 * 10**8):
+        if self.run.end < (ns(length) if length else MAX_WAIT if stuck else last + 5 * 10**8):
             return {('a longer run', None)}
         # An action or wait that expects nothing has happened once it has begun.
         left = [s for s in self.steps if s.end == NEVER and (

@@ -5,7 +5,7 @@ import math
 
 from recording import ACTIONS
 
-PATIENCE = 5 * 10**9
+MAX_WAIT = 5 * 10**9
 # The event that each fault leaves in the trace.
 FAULTS = {'crash': 'crash', 'kill': 'crash', 'restart': 'start', 'pause': 'pause',
           'resume': 'resume', 'wipe': 'disk_fault', 'slow': 'slow', 'clock': 'clock',

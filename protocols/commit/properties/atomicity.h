@@ -58,8 +58,8 @@ struct CommitValidity : Hears<CommitValidity, VotesRequested, Voted, Decided> {
   BOOST_DESCRIBE_CLASS(CommitValidity, (), (polls), (), ())
 };
 
-// Unanimous yes votes in a run without failures must end in a commit: whoever aborts all the same
-// needs a reason. A site that was waited for in vain is one, and so is a crash.
+// Unanimous yes votes in a run without failures must end in a commit, so an abort needs a reason.
+// A timeout while waiting for a site is one, and so is a crash.
 struct AbortValidity
     : Hears<AbortValidity, VotesRequested, Voted, Suspected, InDoubt, Recovered, Decided> {
   static constexpr PropertyText kText{

@@ -34,7 +34,7 @@ Promise Server::promise_for(const Ballot& asked, uint64_t slot) const {
 }
 
 // Phase 2b. PMMC Figure 2: unless it has promised a higher ballot, the acceptor adopts this one and
-// stores the pvalues. Whoever accepts has promised as much; the journal's record says so.
+// stores the pvalues. Accepting implies that promise; the journal's record says so.
 void Server::on(const Accept& request, NodeId from, Ctx& ctx) {
   if (request.ballot < promised) return ctx.send(from, Nack{promised});
   follow(request.ballot, ctx);
