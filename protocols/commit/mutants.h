@@ -23,6 +23,8 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t,
                               // two-phase commit, found only after healing
                               stale_incarnation, reader_keeps_locks,
                               // two-phase commit, found only with an early inquiry
-                              presumes_while_voting)
+                              presumes_while_voting,
+                              // of every site, found only without faults
+                              no_retry)
 
 }  // namespace ordain::commit

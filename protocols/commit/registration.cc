@@ -2,6 +2,7 @@
 
 #include "protocols/commit/deadlock_summary.h"
 #include "protocols/commit/facts.h"
+#include "protocols/commit/messages.h"
 #include "protocols/commit/properties/atomicity.h"
 #include "protocols/commit/properties/goals.h"
 #include "protocols/commit/properties/healing.h"
@@ -63,6 +64,11 @@ ActionSpec vote_no_action() {
 }
 
 }  // namespace
+
+bool is_liveness_poll(const Payload& message) {
+  if (message.is<kv::Request>()) return message.as<kv::Request>().command.session == kPollSession;
+  return message.is<kv::Reply>() && message.as<kv::Reply>().result.status == kv::Status::confirm;
+}
 
 // Each site holds data that no other has.
 Protocol family() { return family(all_sites); }

@@ -72,4 +72,7 @@ std::string_view role_of_site(const Server& server, bool coordinates) {
   return coordinates || !server.site.coordinated.empty() ? "coordinator" : "participant";
 }
 
+// Returns whether the message is a periodic poll of the liveness check (client.h), or its reply.
+bool is_liveness_poll(const Payload& message);
+
 }  // namespace ordain::commit

@@ -156,6 +156,7 @@ void Site::give_up(Txn txn, Reason reason, Ctx ctx) {
   const bool abandoned = timeout.ns > 0 && ctx.now() - given_up.received >= timeout;
   if (!again || abandoned || attempt_of(txn) == kMaxAttempts)
     return reply(given_up, refusal(reason, incarnation), ctx);
+  if (ctx.config().broken(Mutant::no_retry)) return;
   const Txn next(txn.value + 1);
   coordinated[next] = {given_up.command, {}, {}, {}, given_up.received};
   ctx.set_timer(Timer::restart, restart_delay(next, ctx.config()), next.value);

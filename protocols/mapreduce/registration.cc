@@ -15,6 +15,7 @@
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain {
 
@@ -254,6 +255,11 @@ std::vector<PropertyEntry> property_entries() {
   return out;
 }
 
+bool is_ping(const Payload& message) {
+  if (message.is<Orders>()) return message.as<Orders>().attempts.empty();
+  return message.is<WorkerReport>() && message.as<WorkerReport>().results.empty();
+}
+
 }  // namespace
 
 Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
@@ -270,6 +276,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
                           "separator", "header",   "decimal", "skip",    "columns", "tables"};
   out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/reduces"}};
   out.properties = property_entries();
+  add_idle_check(out, is_ping, CheckedWhen::on_request);
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.tolerates = Tolerance::everything();
   out.tolerates.bit_rot = false;  // the master cannot be spared

@@ -4,6 +4,7 @@
 
 #include "protocols/kv/command.h"
 #include "protocols/raft/config.h"
+#include "protocols/raft/facts.h"
 #include "protocols/raft/messages.h"
 #include "sim/core/slip.h"
 
@@ -35,6 +36,14 @@ std::string_view needs_no_pipeline(const Config& config, const MutantSetting&) {
 }
 std::string_view needs_empty_heartbeats(const Config& config, const MutantSetting&) {
   return config.pipeline ? "" : "heartbeats must carry no entries: set pipeline to true";
+}
+
+void omit_prefix_truncation(EffectList& asked, NodeId /*node*/) {
+  // An installed snapshot still replaces the log, which would otherwise have a gap.
+  const auto is_taken = [](const Fact& fact) { return fact.is<SnapshotTaken>(); };
+  if (std::none_of(asked.facts.begin(), asked.facts.end(), is_taken)) return;
+  std::erase_if(asked.effects,
+                [](const Effect& effect) { return effect.kind == EffectKind::truncate_before; });
 }
 
 std::string_view needs_snapshots(const Config& config, const MutantSetting& setting) {
@@ -278,6 +287,9 @@ constexpr MutantInfo kMutants[] = {
     {Mutant::snap_wal_order, "rx.snap_wal_order",
      "the log prefix is discarded before the snapshot is durable", "snapshot_durable",
      "etcd issue 12691", "snapshots, and crashes during disk writes", &needs_snapshots},
+    {omit_prefix_truncation, "rx.snap_keeps_prefix",
+     "the entries that a snapshot covers stay on disk", "log_bounded", "Raft paper, section 7",
+     "snapshots", &needs_snapshots},
     {Mutant::snap_heartbeat_stop, "rx.snap_heartbeat_stop",
      "a leader stops sending heartbeats while it sends a snapshot", "core_converges",
      "SandTable, WRaft bug 8",

@@ -19,6 +19,7 @@
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::raft {
 namespace {
@@ -306,6 +307,19 @@ Setting setting_of(const ClusterPlan& plan) {
   return {plan.servers, std::static_pointer_cast<const Config>(plan.config), plan.rules()};
 }
 
+bool is_heartbeat(const Payload& message) {
+  if (message.is<AppendEntries>()) return message.as<AppendEntries>().entries.empty();
+  return message.is<AppendEntriesReply>() && message.as<AppendEntriesReply>().success;
+}
+
+// A leader may postpone compaction for a follower that was behind (snapshot.cc).
+uint64_t most_log_records(const Server& server, const ClusterPlan& plan) {
+  uint64_t most = config_of(plan).snapshot.every;
+  if (most == 0) return UINT64_MAX;
+  for (const Progress& follower : server.progress) most = std::max(most, follower.log_allowance);
+  return most;
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -327,6 +341,9 @@ void register_protocol(Registry& registry) {
   kv::add_machine(raft, "raft");
   add_operator_actions(raft);
   kv::declare_executed(raft, kFactType<Applied>);
+  add_idle_check(raft, is_heartbeat, CheckedWhen::on_request);
+  add_log_bound<Server>(raft, Server::Area::log, most_log_records, CheckedWhen::on_request);
+  add_response_check(raft);
   add_probes(probes(), raft.properties);
   raft.facts = fact_types<TermAdvanced, BecameCandidate, AskedForPreVotes, PreVoteGranted, Voted,
                           VoteRefused, Elected, SteppedDown, Appended, Truncated, BackedOff,

@@ -17,6 +17,7 @@
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::rdd {
 namespace {
@@ -236,6 +237,11 @@ std::vector<PropertyEntry> property_entries() {
   return out;
 }
 
+bool is_ping(const Payload& message) {
+  if (message.is<TaskOrders>()) return message.as<TaskOrders>().attempts.empty();
+  return message.is<ExecutorReport>() && message.as<ExecutorReport>().results.empty();
+}
+
 }  // namespace
 
 Protocol protocol(std::string name, const Functions& functions) {
@@ -261,6 +267,7 @@ Protocol protocol(std::string name, const Functions& functions) {
                     {"/program"},
                     {"/random_program"}};
   out.properties = property_entries();
+  add_idle_check(out, is_ping, CheckedWhen::on_request);
   out.mutants = mutant_entries(mutants(), "rdd");
   out.tolerates = Tolerance::everything();
   out.tolerates.bit_rot = false;  // the driver cannot be spared

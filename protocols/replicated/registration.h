@@ -25,6 +25,7 @@ Protocol role(const Registry& registry, std::string name, std::string about,
   out.actions.clear();
   out.config_for_story = nullptr;
   out.mutants.clear();
+  std::erase_if(out.properties, [](const PropertyEntry& entry) { return entry.on_request; });
   out.servers_differ = nullptr;
   out.role_only = true;
   out.key_facts.clear();

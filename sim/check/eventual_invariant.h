@@ -5,7 +5,7 @@
 
 namespace ordain {
 
-class EventualInvariant final : public PropertyOf<EventualInvariant> {
+class EventualInvariant : public PropertyOf<EventualInvariant> {
  public:
   // `holds_for` is 0 if the run chooses it.
   EventualInvariant(StateInvariant invariant, Duration holds_for)
@@ -27,6 +27,9 @@ class EventualInvariant final : public PropertyOf<EventualInvariant> {
   Duration holding_time(Duration usual) const;
   // Adds to its violation how often it has stopped holding, and the step that last broke it.
   void explain(Violation& violation) const;
+
+ protected:
+  bool has_healed() const { return healed_; }
 
  private:
   StateInvariant invariant_;

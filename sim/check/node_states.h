@@ -17,6 +17,9 @@ struct InspectedNode {
   bool up = false;
   bool synced = true;
   const Durable* disk = nullptr;
+  // These two are set only for idle invariants (idle_invariant.h).
+  bool damaged = false;
+  std::vector<const Payload*> in_flight{};  // its messages to other nodes of its group
 
   // Returns null unless the node is an N. `self` is its number in its group.
   template <class N>
@@ -78,6 +81,12 @@ class NodeStates {
   bool is_up(NodeId id) const { return place(id) < nodes_.size() && nodes_[place(id)].up; }
   // Returns whether the node is up and all its writes have completed.
   bool is_synced(NodeId id) const { return is_up(id) && nodes_[place(id)].synced; }
+
+  NodeId first() const { return first_; }
+  // Returns null for an id that is not a node of the group.
+  const InspectedNode* inspect(NodeId id) const {
+    return place(id) < nodes_.size() ? &nodes_[place(id)] : nullptr;
+  }
 
   // Returns a requested type if no node has had any of the requested types, and otherwise "".
   std::string_view missing_type() const { return found_ ? std::string_view() : requested_; }

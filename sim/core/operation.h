@@ -56,7 +56,8 @@ struct OpRecord {
   Time time;
   uint64_t event = 0;  // the trace event's number
   uint16_t group = 0;
-  bool is_between_faults = false;  // no fault is in force; set only for programs
+  bool is_between_faults = false;      // no fault is in force; set only for programs
+  bool is_lost_without_fault = false;  // indeterminate, before any fault and before healing
 };
 
 }  // namespace ordain

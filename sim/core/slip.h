@@ -6,6 +6,7 @@
 //                         the disk only with the next one that something waits for
 //   unwritten<Round>      the record never gets to the disk
 //   forgotten<&HardState::voted_for>    it does, without this field
+//   never_sent<Ack>       the node omits these messages
 #pragma once
 
 #include "sim/core/effect.h"
@@ -24,6 +25,13 @@ template <class R>
 inline constexpr Slip unwritten = [](EffectList& asked, NodeId) {
   std::erase_if(asked.effects, [](const Effect& effect) {
     return effect.kind == EffectKind::put && effect.payload.is<R>();
+  });
+};
+
+template <class M>
+inline constexpr Slip never_sent = [](EffectList& asked, NodeId) {
+  std::erase_if(asked.effects, [](const Effect& effect) {
+    return effect.kind == EffectKind::send && effect.payload.is<M>();
   });
 };
 

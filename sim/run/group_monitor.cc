@@ -4,7 +4,7 @@
 #include <bit>
 #include <utility>
 
-#include "sim/check/eventual_invariant.h"
+#include "sim/check/idle_invariant.h"
 
 namespace ordain {
 
@@ -99,8 +99,16 @@ bool GroupMonitor::goals_reached() {
 void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report) const {
   const std::string livelock = livelock_.describe_at(now);
   const std::string cause = livelock.empty() ? "" : "; " + livelock;
+  const auto needs_idleness = [](const auto& property) {
+    return dynamic_cast<const IdleInvariant*>(property.get()) != nullptr;
+  };
+  const bool is_busy = std::any_of(properties_.begin(), properties_.end(), [&](const auto& goal) {
+    return goal->kind() == PropertyKind::eventually && !needs_idleness(goal) &&
+           !goal->pending().empty();
+  });
   for (const auto& property : properties_) {
     if (property->kind() != PropertyKind::eventually) continue;
+    if (is_busy && needs_idleness(property)) continue;
     const std::string pending = property->pending();
     if (pending.empty()) continue;
     if (const std::string progress = property->progress(now); !progress.empty()) {

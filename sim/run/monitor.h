@@ -60,6 +60,7 @@ class Monitor {
   std::vector<GroupMonitor> groups_;
   Report report_;
   bool reads_states_ = false;
+  bool checks_idleness_ = false;
   std::vector<std::pair<uint16_t, size_t>> eventual_;  // the healed ones, by group and index
 };
 

@@ -3,6 +3,7 @@
 
 #include "sim/check/eventual_invariant.h"
 #include "sim/check/final_state.h"
+#include "sim/check/idle_invariant.h"
 #include "sim/check/state_invariant.h"
 #include "sim/run/inspect_node.h"
 #include "sim/run/monitor.h"
@@ -20,6 +21,16 @@ std::vector<InspectedNode> inspect_nodes(const World& world) {
   return nodes;
 }
 
+void inspect_for_idleness(const World& world, std::vector<InspectedNode>& nodes) {
+  for (const NodeId server : world.groups().servers())
+    nodes[server.value].damaged = world.is_damaged(server);
+  for (const World::Enabled& event : world.enabled()) {
+    if (event.message == nullptr || !event.from.valid() || event.from == event.node) continue;
+    if (world.group(event.from) == world.group(event.node))
+      nodes[event.from.value].in_flight.push_back(event.message);
+  }
+}
+
 }  // namespace
 
 void Monitor::heal(uint16_t group, const std::vector<NodeId>& core) {
@@ -31,6 +42,7 @@ void Monitor::heal(uint16_t group, const std::vector<NodeId>& core) {
       continue;
     eventual_.emplace_back(group, i);
     reads_states_ = true;
+    checks_idleness_ |= dynamic_cast<const IdleInvariant*>(properties[i].get()) != nullptr;
   }
 }
 
@@ -67,7 +79,9 @@ void Monitor::diagnose_violations(const World& world) {
 
 // A node's messages to itself belong to the step that sent them, as in the model checker.
 void Monitor::check_states(const World& world) {
-  check_states(inspect_nodes(world), world.trace().count() - 1, world.now(), [&] {
+  std::vector<InspectedNode> nodes = inspect_nodes(world);
+  if (checks_idleness_) inspect_for_idleness(world, nodes);
+  check_states(nodes, world.trace().count() - 1, world.now(), [&] {
     const std::vector<World::Enabled> events = world.enabled();
     return std::any_of(events.begin(), events.end(), [&](const World::Enabled& event) {
       return event.kind == PendingKind::message && event.from == event.node &&

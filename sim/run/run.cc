@@ -69,6 +69,11 @@ bool has_only_requests(const RunResult& result, const Report& report) {
   });
 }
 
+bool has_had_faults(const World& world, const SwarmDraw& swarm) {
+  return !world.struck().empty() || !world.fault_counts().empty() || !swarm.on.empty() ||
+         world.messages().dropped + world.messages().duplicated > 0;
+}
+
 // The boot's seed is inverted, so that its end changes the generator for the block's first seed
 // too.
 [[gnu::noinline]] void follow_shared_boot(World& world, uint64_t seed, EngineRules engine) {
@@ -393,8 +398,10 @@ inline void Run::observe() {
   for (const NodeFailure& failure : seen.failures) {
     monitor_.broken(failure);
   }
-  for (const OpRecord& record : seen.operations) {
+  for (OpRecord& record : seen.operations) {
     result_.count(record.op);
+    if (record.op.phase == OpPhase::indeterminate && phase_ == Phase::safety)
+      record.is_lost_without_fault = !has_had_faults(world_, swarm_);
     const bool ok = record.op.phase == OpPhase::ok;
     if (ok || (record.op.phase == OpPhase::failed && record.op.asked)) needs_response_ = false;
     if (ok && phase_ == Phase::liveness) ++result_.liveness.ok_operations;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/additions.h"
@@ -80,6 +81,8 @@ class Loader {
   void read_explore();
   void check_symmetry(const At& explore);
   std::vector<std::string> names_of_properties() const;
+  bool is_requested(const PropertyEntry& property, const Protocol& protocol,
+                    const ClusterPlan& plan) const;
   Additions additions_of(const ScenarioGroup& group) const {
     const Protocol* protocol = registry_.find(group.protocol);
     return protocol != nullptr ? additions_to(*protocol, group.plan) : Additions{};
@@ -96,6 +99,7 @@ class Loader {
   Top top_;
   std::vector<const Protocol*> protocols_;  // of the groups, each once
   std::vector<std::string> chosen_;         // properties
+  std::vector<std::string> named_;          // those of them that "properties" names
   std::vector<const Value*> configs_;       // of the groups; null: none given
 };
 
@@ -268,6 +272,17 @@ std::vector<std::string> Loader::names_of_properties() const {
   return out;
 }
 
+bool Loader::is_requested(const PropertyEntry& property, const Protocol& protocol,
+                          const ClusterPlan& plan) const {
+  const auto needs_it = [&](const MutantEntry& mutant) {
+    return mutant.violates == property.name && is_listed(mutant.name, plan.mutants);
+  };
+  const Value* expected = out_.tree.at_pointer("/expect/violates");
+  return is_listed(property.name, named_) ||
+         (expected != nullptr && expected->text == property.name) ||
+         std::any_of(protocol.mutants.begin(), protocol.mutants.end(), needs_it);
+}
+
 bool Loader::known_property(const At& at, std::string_view name) {
   const std::vector<std::string> names = names_of_properties();
   if (std::find(names.begin(), names.end(), name) != names.end()) return true;
@@ -301,6 +316,7 @@ void Loader::read_properties() {
     group.plan.checks_assertions = is_chosen("assertions");
     for (const PropertyEntry& property : protocol->properties) {
       if (!is_chosen(property.name)) continue;
+      if (property.on_request && !is_requested(property, *protocol, group.plan)) continue;
       const bool probe = property.kind == PropertyKind::sometimes;
       if (probe && reading_.clean() && !property.make(group.plan)) continue;  // it is ruled out
       group.properties.push_back(property.name);
@@ -324,7 +340,9 @@ void Loader::read_property(const At& at) {
   if (leave_out) name.remove_prefix(1);
   if (!known_property(at, name)) return;
   chosen_.erase(std::remove(chosen_.begin(), chosen_.end(), name), chosen_.end());
-  if (!leave_out) chosen_.emplace_back(name);
+  if (leave_out) return;
+  chosen_.emplace_back(name);
+  named_.emplace_back(name);
 }
 
 void Loader::read_expect() {

@@ -77,6 +77,8 @@ struct PropertyEntry {
   // The release that added the property to an existing protocol: 4 for 0.4. Its violation does not
   // fail a scenario that expects, and gets, the violation of an older property.
   uint32_t since = 0;
+  // It is checked only if "properties" or "expect" names it, or an enabled mutant violates it.
+  bool on_request = false;
 };
 
 // A part that a protocol gives to some of a scenario's groups: a group of this name, with or

@@ -249,8 +249,9 @@ void add_protocol(ReferencePage& page, const Protocol& protocol) {
   for (const FactType* fact : protocol.facts) facts.emplace_back(fact->name, field_list(*fact));
   add_entries(page, "Facts", facts, "fields");
   for (const PropertyEntry& property : protocol.properties) {
-    properties.emplace_back(property.name,
-                            std::string(enum_name(property.kind)) + ": " + cell(property.about));
+    properties.emplace_back(property.name, std::string(enum_name(property.kind)) +
+                                               (property.on_request ? ", on request: " : ": ") +
+                                               cell(property.about));
   }
   add_entries(page, "Properties", properties);
   for (const MutantEntry& mutant : protocol.mutants)

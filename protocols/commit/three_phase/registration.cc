@@ -8,6 +8,7 @@
 #include "protocols/commit/three_phase/tell.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::three_phase {
 namespace {
@@ -67,6 +68,8 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.cluster_settings = {"termination", "deadlocks"};
   out.properties = with_own(std::move(out.properties));
+  add_idle_check(out, commit::is_liveness_poll, CheckedWhen::on_request);
+  add_response_check(out);
   out.mutants = mutant_entries(mutants(), "three_phase_commit");
   for (const FactType* type :
        fact_types<PreCommitted, PreAborted, TookOver, Terminated, TotalFailure>())

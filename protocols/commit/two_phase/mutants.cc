@@ -90,6 +90,14 @@ const std::vector<MutantInfo<Mutant, Config>>& mutants() {
        "the coordinator answers an inquiry with abort while it is still collecting votes",
        "ac1_agreement", "citusdata/citus issue 1030", "an inquiry before the last vote",
        &needs_two_sites},
+      {never_sent<Acknowledged>, "tp.no_acknowledgement",
+       "a participant never acknowledges a decision, so the coordinator resends it forever",
+       "becomes_idle", "Mohan, Lindsay and Obermarck, 1986, section 2",
+       "transactions that span sites", &needs_two_sites},
+      {Mutant::no_retry, "tp.no_retry",
+       "a transaction that loses a lock conflict is neither retried nor answered",
+       "requests_answered", "Rosenkrantz, Stearns and Lewis, 1978: wait-die",
+       "transactions that touch the same keys, and no faults", &needs_two_sites},
   };
   return table;
 }

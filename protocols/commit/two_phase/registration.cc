@@ -4,6 +4,7 @@
 #include "protocols/commit/two_phase/mutants.h"
 #include "protocols/commit/two_phase/server.h"
 #include "protocols/replicated/registration.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::two_phase {
 namespace {
@@ -48,6 +49,8 @@ void register_protocol(Registry& registry) {
   out.paper = "Gray, Notes on Data Base Operating Systems, 1978";
   out.config = config_table();
   out.cluster_settings = {"presumption", "deadlocks"};
+  add_idle_check(out, commit::is_liveness_poll, CheckedWhen::on_request);
+  add_response_check(out);
   out.mutants = mutant_entries(mutants(), "two_phase_commit");
   out.build = build;
   out.role_of = [](const NodeTable& table, uint32_t slot) -> std::string_view {

@@ -15,6 +15,7 @@
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::multi_paxos {
 namespace {
@@ -182,6 +183,22 @@ std::vector<MutantEntry> own_mutants() {
   return out;
 }
 
+// Each round may accept a slot again. A crash can prevent one truncation, and a slot that is in
+// flight at a snapshot keeps the records after its own.
+uint64_t most_journal_records(const Server& server, const ClusterPlan& plan) {
+  const auto& config = plan.config_as<Config>();
+  if (config.snapshot.every == 0) return UINT64_MAX;
+  return 2 * (uint64_t{config.snapshot.every} + config.inflight) * server.promised.round;
+}
+
+std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) {
+  size_t next = 1;
+  for (const auto& server : nodes.running<Server>())
+    next = std::max(next, server.state.configurations.size());
+  if (next > plan.config_as<Config>().reconfigure.size()) return "";
+  return "reconfiguration " + std::to_string(next);
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -201,6 +218,11 @@ void register_protocol(Registry& registry) {
   kv::add_machine(multi, "multi_paxos");
   add_operator_actions(multi);
   kv::declare_executed(multi, kFactType<Applied>);
+  add_admin_check(multi, unfinished_change, CheckedWhen::on_request);
+  add_idle_check(multi, is_message_of<Heartbeat, HeartbeatReply>, CheckedWhen::on_request);
+  add_log_bound<Server>(multi, Server::Area::journal, most_journal_records,
+                        CheckedWhen::on_request);
+  add_response_check(multi);
   add_probes(probes(), multi.properties);
   multi.facts =
       fact_types<ScoutSpawned, Promised, PromiseWithheld, Elected, Preempted, Proposed, GapFilled,

@@ -8,6 +8,7 @@
 #include "protocols/paxos/tell.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::paxos::synod {
 namespace {
@@ -103,6 +104,8 @@ void register_protocol(Registry& registry) {
   paxos.workloads = propose_workloads();
   add_propose_action(paxos);
   paxos.properties = property_entries(setting_of);
+  add_idle_check(paxos, is_message_of<Alive>, CheckedWhen::on_request);
+  add_response_check(paxos);
   paxos.mutants = mutant_entries(mutants(), "paxos");
   paxos.facts = fact_types<BallotBegun, Promised, Refused, Proposed, Accepted, Learned, BackedOff,
                            Recovered, Halted>();

@@ -11,6 +11,9 @@ std::string_view needs_strict(const Config& config, const MutantSetting& setting
   if (config.sloppy) return "it only affects strict quorums: set \"sloppy\" to false";
   return needs_clients_of_two(config, setting);
 }
+std::string_view needs_changes(const Config& config, const MutantSetting& /*setting*/) {
+  return config.ring_changes() ? "" : "the ring must change: set \"changes\"";
+}
 std::string_view needs_strict_changes(const Config& config, const MutantSetting& setting) {
   if (!config.ring_changes()) return "the ring must change: set \"changes\"";
   return needs_strict(config, setting);
@@ -75,6 +78,9 @@ const std::vector<MutantInfo>& mutants() {
        "a preference list takes the next tokens even if they belong to the same server",
        "distinct_hosts", "DeCandia et al., 2007, 4.3", "several tokens for each server",
        &needs_virtual_nodes},
+      {never_sent<Claim>, "dy.never_claims",
+       "a new owner never requests its keys, so a membership change never ends", "admin_completes",
+       "DeCandia et al., 2007, 4.9", "a server that joins", &needs_changes},
   };
   return table;
 }

@@ -18,6 +18,7 @@
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::ring_store {
 namespace {
@@ -197,6 +198,18 @@ std::vector<PropertyEntry> property_entries() {
   return out;
 }
 
+// The first ring has the number 1, and change i makes ring i + 1.
+std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) {
+  const auto& config = plan.config_as<Config>();
+  if (!config.ring_changes()) return "";
+  for (const auto& node : nodes.running<Operator>()) {
+    const uint64_t next = node.state.ring.number - (node.state.settled ? 0 : 1);
+    if (!node.state.settled || next <= config.changes.size())
+      return "the operator's change " + std::to_string(next);
+  }
+  return "";
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -212,6 +225,9 @@ void register_protocol(Registry& registry) {
   out.workloads = {workload()};
   add_actions(out);
   out.properties = property_entries();
+  add_admin_check(out, unfinished_change, CheckedWhen::on_request);
+  add_idle_check(out, is_message_of<Gossip, Compare>, CheckedWhen::on_request);
+  add_response_check(out);
   out.mutants = mutant_entries(mutants(), "ring_store");
   out.facts = fact_types<RingAnnounced, RingSettled, RingAdopted, TookOver, Suspected, Trusted,
                          Held, HintKept, HandedOver, Repaired, Synchronised, Recovered, Halted,

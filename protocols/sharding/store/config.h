@@ -31,6 +31,7 @@ struct ChangeStep {
   Duration after_low;
   Duration after_high;
   uint32_t times = 1;  // so often in a row; 0: for ever
+  uint32_t attempts = 100;
 };
 
 struct Config : two_phase::Config {

@@ -5,7 +5,6 @@ namespace {
 
 constexpr uint64_t kKinds = 3;
 constexpr Duration kAgain = milliseconds(50);
-constexpr uint32_t kMostTries = 100;
 
 }  // namespace
 
@@ -36,7 +35,8 @@ void Operator::on_action(const ActionCall& call, Ctx& ctx) {
 }
 
 void Operator::ask(Ctx& ctx) {
-  if (tries == kMostTries && !ctx.config().story_changes) return go_on(ctx);
+  const Config& config = ctx.config();
+  if (!config.story_changes && tries == config.changes[step].attempts) return go_on(ctx);
   ++tries;
   ctx.send(kController, request);
   ctx.set_timer(Timer::again, kAgain);

@@ -13,6 +13,7 @@
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/work_checks.h"
 
 namespace ordain::sharded_store {
 namespace {
@@ -33,6 +34,9 @@ std::shared_ptr<const Table<ChangeStep>> changes_table() {
           .no_time_scale()
           .at_least(Duration{})
           .field("times", &ChangeStep::times, "the number of repetitions; 0: unlimited")
+          .field("attempts", &ChangeStep::attempts,
+                 "the number of requests before the operator gives up")
+          .at_least(1)
           .share();
   return table;
 }
@@ -122,6 +126,20 @@ std::vector<PropertyEntry> with_own(std::vector<PropertyEntry> of_family) {
   return out;
 }
 
+bool is_periodic(const Payload& message) {
+  return message.is<Load>() || commit::is_liveness_poll(message);
+}
+
+std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) {
+  const size_t changes = plan.config_as<Config>().changes.size();
+  if (changes == 0) return "";
+  for (const auto& node : nodes.running<Operator>()) {
+    if (node.state.step < changes)
+      return "the operator's change " + std::to_string(node.state.step + 1);
+  }
+  return "";
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -134,6 +152,9 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.shrinkable = {{"/changes", true}};
   out.properties = with_own(std::move(out.properties));
+  add_admin_check(out, unfinished_change, CheckedWhen::on_request);
+  add_idle_check(out, is_periodic, CheckedWhen::on_request);
+  add_response_check(out);
   out.mutants = mutant_entries(mutants(), "sharded_store");
   for (const FactType* type :
        fact_types<commit::KeyWritten, ConfigurationMade, ConfigurationSettled, LoadUneven,

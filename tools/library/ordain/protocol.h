@@ -51,6 +51,14 @@
 // By default, a client carries out an action. The last ClusterPlan::story_clients clients belong to
 // the story, and must issue no operations of their own.
 //
+// GENERIC CHECKS
+//
+//   add_idle_check(protocol, is_message_of<Ping, Pong>)   An idle cluster sends only these.
+//   add_log_bound<Server>(protocol, Area::log, bound)     Its logs have at most bound(server, plan)
+//                                                         records on disk.
+//   add_admin_check(protocol, unfinished)                 unfinished(nodes, plan) becomes "".
+//   add_response_check(protocol)                          No request is lost without a fault.
+//
 // DECLARATIONS
 //
 // These members of Protocol are optional. Functions receive a ClusterPlan, which has `servers`,
@@ -104,6 +112,7 @@
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 #include "sim/scenario/protocol.h"
+#include "sim/scenario/work_checks.h"
 // IWYU pragma: end_exports
 
 namespace ordain {
