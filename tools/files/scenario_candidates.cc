@@ -37,6 +37,13 @@ bool asks_for_word_count(const std::string& protocol, const std::vector<std::str
   });
 }
 
+// A ring of one or two servers cannot have the default of three replicas.
+void fit_replicas_to_ring(const std::string& nodes, Value& starter) {
+  if (nodes != "1" && nodes != "2") return;
+  const Value all = Value::number(nodes == "1" ? 1 : 2);
+  starter.set("config", Value::object().with("n", all).with("r", all).with("w", all));
+}
+
 }  // namespace
 
 std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
@@ -51,15 +58,16 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
   }
   if (has_two_versions(named.files[0])) return versions_to_try(registry, named.files[0], request);
   const Protocol* system = registry.find(protocol_called(registry, word));
-  const Value starter = system != nullptr ? starter_scenario(*system) : Value();
-  bool has_mutants = !request.mutants.empty(), has_inputs = false, pins = false, resizes = false;
+  Value starter = system != nullptr ? starter_scenario(*system) : Value();
+  bool has_mutants = !request.mutants.empty(), has_inputs = false, pins = false;
+  std::string nodes;
   for (const TreeSetting& setting : system != nullptr
                                         ? resolve_setting_names(request.settings, starter, registry)
                                         : request.settings) {
     has_mutants |= setting.is_within("mutants");
     has_inputs |= setting.is_within("inputs");
     pins |= system != nullptr && setting.is_named();
-    resizes |= setting.is_named() && setting.is_within("nodes");
+    if (setting.is_named() && setting.is_within("nodes")) nodes = setting.value.value_or("");
   }
   if (system != nullptr && !has_inputs && asks_for_word_count(system->name, inputs))
     return {{word, word_count_scenario(system->name)}};
@@ -74,7 +82,8 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
   if (!pins) return out;
   // A swarm that lists the ring's members would leave further servers idle.
   const bool lists_members = system->name == "ring_store" || system->name == "placement";
-  out.insert(resizes && lists_members ? out.begin() : out.end(),
+  if (system->name == "ring_store") fit_replicas_to_ring(nodes, starter);
+  out.insert(!nodes.empty() && lists_members ? out.begin() : out.end(),
              ScenarioCandidate{word, write_value(starter)});
   return out;
 }

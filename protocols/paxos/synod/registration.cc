@@ -104,7 +104,7 @@ void register_protocol(Registry& registry) {
   paxos.workloads = propose_workloads();
   add_propose_action(paxos);
   paxos.properties = property_entries(setting_of);
-  add_idle_check(paxos, is_message_of<Alive>, CheckedWhen::on_request);
+  add_idle_check(paxos, is_message_of<Alive, Query>, CheckedWhen::on_request);
   add_response_check(paxos);
   paxos.mutants = mutant_entries(mutants(), "paxos");
   paxos.facts = fact_types<BallotBegun, Promised, Refused, Proposed, Accepted, Learned, BackedOff,
