@@ -1,0 +1,7 @@
+#!/usr/bin/env bash
+# Generated clusters that break after a restart get the verdicts that their parameters imply.
+# shellcheck source=tests/acceptance/lines.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
+
+line 'no permanent breakage passes silently, and no recovering cluster is accused' \
+  tests/servers/recovery_test.py "$ordain" --clusters "$(share 300)" --jobs "$(nproc)"
