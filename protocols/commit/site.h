@@ -127,6 +127,8 @@ struct Site {
   bool start(DtLog& log, uint64_t in_doubt, Ctx ctx);
 
   // --- a coordinator
+  // Rolls back an attempt on which no site has voted, and retries it if the reason allows.
+  void give_up(Txn txn, Reason reason, Ctx ctx);
   // The transaction has ended; its client is told. `reason` is that of an abort.
   void answer(Txn txn, Outcome outcome, Reason reason, Ctx ctx);
 
@@ -168,7 +170,6 @@ struct Site {
   bool is_new(const kv::Command& command);
   void reply(const Coordination& to, kv::Result result, Ctx ctx);
   void begin(Txn txn, const kv::Command& command, LocalTime received, Ctx ctx);
-  void give_up(Txn txn, Reason reason, Ctx ctx);
   // store.cc
   void go_on(Txn txn, Ctx ctx);
   bool lock_next(Txn txn, Ctx ctx);

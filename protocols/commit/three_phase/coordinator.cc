@@ -2,6 +2,7 @@
 // it finds the others.
 #include "protocols/commit/three_phase/facts.h"
 #include "protocols/commit/three_phase/server.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::three_phase {
 
@@ -23,7 +24,13 @@ bool has_heard_enough(const Lead& lead, Termination termination) {
 void Server::handle(const commit::Executed& message, NodeId from, Ctx& ctx) {
   if (!site.executed(message, from, ctx)) return;
   const Txn txn = message.txn;
-  if (!site.may_vote(txn)) return site.answer(txn, Outcome::abort, Reason::done_before, ctx);
+  if (!site.may_vote(txn)) {
+    // An older transaction can wound the coordinator's own part in the step that completes it.
+    const bool retries = site.may_vote(Txn(txn.value + 1)) &&
+                         !ctx.config().rules.has(quirk::wounded_coordinator_drops_request);
+    if (retries) return site.give_up(txn, Reason::in_the_way, ctx);
+    return site.answer(txn, Outcome::abort, Reason::done_before, ctx);
+  }
   Parties participants = site.coordinated.at(txn).done;
   if (find(participants, site.self) == nullptr) {  // it votes, too, with nothing to carry out
     participants.push_back({site.self, site.incarnation});

@@ -18,6 +18,8 @@ inline constexpr Quirk locking_reader_votes_twice = ended_by("0.11");
 inline constexpr Quirk catch_up_stalls_leader = ended_by("0.11");
 // A story passes its RDD jobs directly to the driver, and the cluster has no client.
 inline constexpr Quirk rdd_jobs_without_client = ended_by("0.12");
+// A 3PC coordinator whose own part has just been rolled back leaves its client without an outcome.
+inline constexpr Quirk wounded_coordinator_drops_request = ended_by("0.12");
 // Leases are timed by the clock that can jump.
 inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
 // A node that crashed before its first write halts as if it had lost its disk.
