@@ -18,19 +18,6 @@ constexpr Ratio kOtherSettings{1, 4};  // for each setting
 constexpr Ratio kLongRuns{1, 200};
 constexpr int64_t kLongRunFactor = 10;
 
-// Returns whether a property has limits that hold only for the scenario's own settings and length.
-bool has_timing_demands(const Scenario& scenario, const Registry& registry) {
-  for (const ScenarioGroup& group : scenario.groups) {
-    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
-      if (entry.kind == PropertyKind::sometimes || !is_listed(entry.name, group.properties))
-        continue;
-      const std::unique_ptr<Property> property = entry.make(group.plan);
-      if (property && (property->measures_time() || property->asks_for_progress())) return true;
-    }
-  }
-  return false;
-}
-
 bool has_only_times_and_switches(const Value& value) {
   if (value.is(Value::Kind::number)) return false;
   if (value.is(Value::Kind::string)) return parse_duration(value.text).has_value();
@@ -259,6 +246,18 @@ class RangeBuilder {
 };
 
 }  // namespace
+
+bool has_timing_demands(const Scenario& scenario, const Registry& registry) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+      if (entry.kind == PropertyKind::sometimes || !is_listed(entry.name, group.properties))
+        continue;
+      const std::unique_ptr<Property> property = entry.make(group.plan);
+      if (property && (property->measures_time() || property->asks_for_progress())) return true;
+    }
+  }
+  return false;
+}
 
 Value default_ranges(const Scenario& scenario, const Value& written, const Registry& registry,
                      CommonTolerance& common) {

@@ -11,4 +11,7 @@ namespace ordain::default_swarm {
 Value default_ranges(const Scenario& scenario, const Value& written, const Registry& registry,
                      CommonTolerance& common);
 
+// Returns whether a property has limits that hold only for the scenario's own settings and length.
+bool has_timing_demands(const Scenario& scenario, const Registry& registry);
+
 }  // namespace ordain::default_swarm

@@ -24,6 +24,13 @@ std::vector<std::string> listed_words(const char* list) {
   return out;
 }
 
+std::vector<std::string> declared_swarms(const BundledSystem& system) {
+  std::vector<std::string> out = listed_words(system.swarm);
+  for (const std::string& word : listed_words(system.further_swarms))
+    out.push_back(out.front() + "_" + word);
+  return out;
+}
+
 const BundledSystem* bundled_system(const std::string& protocol) {
   for (const BundledSystem& system : kBundledSystems) {
     if (protocol == system.protocol) return &system;

@@ -12,35 +12,45 @@ namespace ordain {
 struct BundledSystem {
   const char* protocol;
   const char* names;    // the usual one first
-  const char* swarm;    // its other swarms have names that begin with this one
+  const char* swarm;    // the main one
   const char* model;    // the scenario for `explore`, or ""
   const char* lessons;  // in lessons/; `serve` opens the first
   const char* title;    // of the eight main systems; "" for a variant
+  // Each word W declares the further swarm SWARM_W. Add new ones at the end: a numeric seed with a
+  // mutant runs in the first swarm that accepts the mutant.
+  const char* further_swarms = "";
 };
 
 inline constexpr BundledSystem kBundledSystems[] = {
     {"raft", "raft", "raft/swarm", "explore/raft_election",
-     "election figure_8 majorities linearizability for_real membership", "Raft consensus"},
-    {"paxos", "paxos synod", "paxos/swarm", "explore/paxos_synod", "paxos", "single-decree Paxos"},
+     "election figure_8 majorities linearizability for_real membership", "Raft consensus",
+     "all availability joint lease membership reads sessions snapshots stability"},
+    {"paxos", "paxos synod", "paxos/swarm", "explore/paxos_synod", "paxos", "single-decree Paxos",
+     "cas cas_cached fast flexible"},
     {"two_phase_commit", "2pc two_phase", "two_phase_commit/swarm", "explore/two_phase_commit",
-     "commit", "two-phase commit"},
+     "commit", "two-phase commit", "transactions"},
     {"three_phase_commit", "3pc three_phase", "three_phase_commit/swarm",
-     "explore/three_phase_quorum", "commit", "three-phase commit"},
+     "explore/three_phase_quorum", "commit", "three-phase commit", "quorum split"},
     {"ring_store", "hashing consistent_hashing dynamo ring", "ring_store/swarm", "", "hashing",
-     "consistent hashing, in a Dynamo-style store"},
+     "consistent hashing, in a Dynamo-style store", "moves overload placement strict"},
     {"sharded_store", "sharding shards", "sharded_store/swarm", "explore/shard_move", "sharding",
-     "a transactional store whose shards move"},
-    {"mapreduce", "mapreduce map_reduce", "mapreduce/swarm", "", "stragglers", "MapReduce"},
-    {"rdd", "spark rdds", "rdd/swarm", "", "lineage", "Spark-style RDDs"},
-    {"multi_paxos", "multi_paxos multipaxos", "multi_paxos/swarm", "", "multi_paxos", ""},
+     "a transactional store whose shards move", "clocks groups moves transactions"},
+    {"mapreduce", "mapreduce map_reduce", "mapreduce/swarm", "", "stragglers", "MapReduce",
+     "disks stragglers throttling"},
+    {"rdd", "spark rdds", "rdd/swarm", "", "lineage", "Spark-style RDDs", "programs stragglers"},
+    {"multi_paxos", "multi_paxos multipaxos", "multi_paxos/swarm", "", "multi_paxos", "",
+     "all lease reconfiguration sessions"},
     {"fast_paxos", "fast_paxos", "paxos/swarm_fast", "", "", ""},
-    {"cas_paxos", "cas_paxos caspaxos", "paxos/swarm_cas", "", "", ""},
+    {"cas_paxos", "cas_paxos caspaxos", "paxos/swarm_cas", "", "", "", "cached"},
     {"paxos_commit", "paxos_commit", "paxos_commit/swarm", "explore/paxos_commit", "", ""},
     {"placement", "placement", "ring_store/swarm_placement", "", "hashing", ""},
     {"ping", "ping", "", "", "message", ""}};
 
 // Splits one of the lists above.
 std::vector<std::string> listed_words(const char* list);
+
+// Returns the system's swarms, the main one first.
+std::vector<std::string> declared_swarms(const BundledSystem& system);
 
 // Returns the row of a protocol, or null.
 const BundledSystem* bundled_system(const std::string& protocol);

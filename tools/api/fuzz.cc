@@ -1,16 +1,21 @@
 #include <ordain/fuzz.h>
 
+#include <algorithm>
 #include <optional>
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/system_campaign.h"
+#include "sim/explore/campaign/tally.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
+#include "tools/api/system_scenarios.h"
 #include "tools/api/tested_program.h"
 #include "tools/api/with_seed.h"
 #include "tools/files/given_inputs.h"
@@ -20,16 +25,18 @@
 #include "tools/files/replaced_scenarios.h"
 #include "tools/files/report_folder.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::api {
 namespace {
 
 using Scenarios = std::vector<CampaignScenario>;
+using ScenarioFilter = std::function<bool(const CampaignScenario&)>;
 
 // Throws one InputError with every error of every file.
 Scenarios load_campaign(const Registry& registry, const std::vector<std::string>& paths,
                         const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                        Decoding decoding) {
+                        Decoding decoding, const ScenarioFilter& is_wanted) {
   GivenInputs given(registry, inputs, decoding);
   Scenarios out;
   std::vector<Problem> problems;
@@ -44,6 +51,12 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
           request.saved_rules.are_old() && has_two_versions(out.back().scenario.source);
       out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
+      if (!is_wanted || !inputs.empty()) continue;
+      for (CampaignScenario& each :
+           further_scenarios(registry, path, request, out.back().scenario)) {
+        each.arguments = out.back().arguments;
+        if (is_wanted(each)) out.push_back(std::move(each));
+      }
     } catch (const InputError& error) {
       for (Problem problem : error.problems()) {
         problem.place = error.source() + (problem.place.empty() ? "" : ":" + problem.place);
@@ -56,13 +69,29 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
   return out;
 }
 
-EngineRules rules_of_saved_campaign(CampaignOptions options) {
+SavedCampaign find_saved_campaign(CampaignOptions options) {
   try {
     options.peer_report = peer_report_of(options.report);
-    return saved_campaign(options).rules();
+    return saved_campaign(options);
   } catch (const InputError&) {  // run_campaign() refuses the file
     return {};
   }
+}
+
+// Returns the filter for the systems' further scenarios, or null if none is wanted.
+ScenarioFilter scenario_filter(const SavedCampaign& saved, size_t paths, SystemScope scope) {
+  if (saved.scenarios.size() > paths) {
+    return [&texts = saved.scenarios](const CampaignScenario& each) {
+      return std::any_of(texts.begin(), texts.end(), [&](const std::string& text) {
+        const Value tree = read_json(text, each.path);
+        return tree.find("name") != nullptr && tree.find("name")->text == each.scenario.name;
+      });
+    };
+  }
+  if (!saved.scenarios.empty() || (!scope.further_swarms && !scope.mutant_scenario)) return nullptr;
+  return [scope](const CampaignScenario& each) {
+    return each.role == ScenarioRole::further_swarm ? scope.further_swarms : scope.mutant_scenario;
+  };
 }
 
 // A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs, which
@@ -72,13 +101,11 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
                                 const std::function<Scenarios()>& load_raw) {
   CampaignOptions campaign = options.campaign;
   const std::string saved_in = campaign.report.empty() ? campaign.resume : campaign.report;
-  const uint64_t total =
-      (campaign.runs * scenarios.size() + campaign.shard.of - 1) / campaign.shard.of;
   campaign.saved_text = [&](const Value& tree) { return portable_text(tree, saved_in); };
   campaign.peer_report = peer_report_of(campaign.report);
   campaign.stop = [&] { return options.control.stopped(); };
   campaign.progress = [&](const CampaignProgress& at) {
-    options.control.report({"runs", at.runs, total, count(at.failures, "distinct failure")});
+    options.control.report({"runs", at.runs, at.of, count(at.failures, "distinct failure")});
   };
   campaign.on_failure = [&](size_t scenario, const DistinctFailure& failure) {
     if (campaign.report.empty()) early.save(scenarios, scenario, failure);
@@ -105,10 +132,23 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   return run_campaign(scenarios, registry, campaign);
 }
 
+void warn_of_unused_swarms(const FuzzOutcome& outcome) {
+  std::vector<std::string> names;
+  for (size_t i = 0; i < outcome.scenarios.size(); ++i) {
+    const ScenarioOutcome& each = outcome.campaign.scenarios[i];
+    if (has_violation(each) || outcome.campaign.interrupted) return;
+    if (each.runs == 0 && outcome.scenarios[i].role == ScenarioRole::further_swarm)
+      names.push_back(outcome.scenarios[i].scenario.name);
+  }
+  if (!names.empty()) report_warning("the campaign ended before any run of " + join(names, ", "));
+}
+
 void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
                        Duration time, FuzzOutcome& out) {
   repros.workers = out.options.workers;
   if (out.options.report.empty()) {
+    warn_of_unused_swarms(out);
+    drop_unused_scenarios(out.scenarios, out.campaign);
     control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control,
                                  limit_after_runs(time, repros, out.campaign.wall_ms));
@@ -166,12 +206,14 @@ FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths
 
 FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string>& paths,
                          const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                         const FuzzOptions& options) {
+                         const FuzzOptions& options, SystemScope scope) {
   const PathClaimScope claims;
   ScenarioRequest continued = request;
-  continued.saved_rules = rules_of_saved_campaign(options.campaign);
+  const SavedCampaign saved = find_saved_campaign(options.campaign);
+  continued.saved_rules = saved.rules();
+  const auto is_wanted = scenario_filter(saved, paths.size(), scope);
   const auto read = [&](Decoding decoding) {
-    return load_campaign(registry, paths, continued, inputs, decoding);
+    return load_campaign(registry, paths, continued, inputs, decoding, is_wanted);
   };
   Scenarios scenarios = read(Decoding::text);
   return fuzz_scenarios(registry, std::move(scenarios), options,

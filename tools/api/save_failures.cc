@@ -327,7 +327,7 @@ void EarlyRepros::remove_uncited(const CampaignOutcome& outcome) const {
   for (const auto& file : created_) {
     const SavedFailure& saved = file.first;
     const auto is_same = [&](const DistinctFailure& cited) {
-      return cited.first.index() == saved.failure.first.index() &&
+      return !cited.is_duplicate && cited.first.index() == saved.failure.first.index() &&
              cited.violation.fingerprint == saved.failure.violation.fingerprint;
     };
     const auto& failures = outcome.scenarios[saved.scenario].failures;
@@ -351,6 +351,7 @@ std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& sce
   std::vector<SavedFailure> out;
   for (size_t i = 0; i < scenarios.size(); ++i) {
     for (const DistinctFailure& failure : outcome.scenarios[i].failures) {
+      if (failure.is_duplicate) continue;
       SavedFailure& saved = out.emplace_back();
       saved.scenario = i;
       saved.failure = failure;
@@ -395,7 +396,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
       saved.shrinking_cut_short |= was_due && !outcome.interrupted;
     }
   }
-  for (ScenarioOutcome& each : outcome.scenarios) each.failures.clear();
+  for (ScenarioOutcome& each : outcome.scenarios)
+    std::erase_if(each.failures, [](const DistinctFailure& one) { return !one.is_duplicate; });
   for (const SavedFailure& saved : out)
     outcome.scenarios[saved.scenario].failures.push_back(saved.failure);
   return out;

@@ -126,7 +126,9 @@ SeedsOutcome run_planned_seeds(const Registry& registry, const Scenario& scenari
     control.report({"runs", ++out.runs, seeds.last == UINT64_MAX ? 0 : series.count,
                     std::to_string(out.unexpected) + " failed"});
   };
-  series.is_done = [&] { return options.until_failure && has_found; };
+  series.is_done = [&] {
+    return options.until_failure && (has_found || ends_search(tally.outcome()));
+  };
   try {
     repeat(series, tally);
   } catch (const Interrupted&) {  // the unfinished run does not count

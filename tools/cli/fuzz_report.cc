@@ -5,6 +5,7 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/shrink/budget.h"
@@ -65,6 +66,31 @@ const DistinctFailure* primary_of(const FuzzReport& report, const SavedFailure& 
   return primary_failure(report.outcome.scenarios[saved.scenario], saved.failure);
 }
 
+// Names the system's other swarms in which the same failure occurred.
+std::string duplicates_row(const FuzzReport& report, const SavedFailure& saved,
+                           const Palette& palette) {
+  std::vector<std::string> names;
+  uint64_t runs = 0;
+  for (size_t i = saved.scenario + 1; i < system_range(report.scenarios, saved.scenario).end; ++i) {
+    for (const DistinctFailure& other : report.outcome.scenarios[i].failures) {
+      if (other.violation.fingerprint != saved.failure.violation.fingerprint) continue;
+      names.push_back(report.scenarios[i].scenario.name);
+      runs += other.count;
+    }
+  }
+  return names.empty()
+             ? ""
+             : labelled(palette, "also", "in " + count(runs, "run") + " of " + join(names, ", "));
+}
+
+std::string mutant_scenario_row(const CampaignScenario& each, const Palette& palette) {
+  if (each.role != ScenarioRole::mutant_scenario) return "";
+  return labelled(palette, "note",
+                  "no run of a swarm exposed the mutant, so the campaign continued with the "
+                  "mutant's own scenario, " +
+                      each.scenario.name);
+}
+
 std::string heading_of_failure(const FuzzReport& report, const SavedFailure& saved,
                                const Palette& palette) {
   const DistinctFailure& failure = saved.failure;
@@ -110,8 +136,18 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
 std::string saved_failure_text(const FuzzReport& report, const SavedFailure& saved,
                                const Palette& palette) {
   const std::string steps = counterexample_text(saved.steps, "shrunk", palette);
-  return heading_of_failure(report, saved, palette) + (steps.empty() ? "" : "\n" + steps + "\n") +
-         last_state_lines(saved, palette) + files_of_failure(report, saved, palette);
+  return heading_of_failure(report, saved, palette) + duplicates_row(report, saved, palette) +
+         (steps.empty() ? "" : "\n" + steps + "\n") + last_state_lines(saved, palette) +
+         files_of_failure(report, saved, palette);
+}
+
+std::string nondeterminism_rows(const ScenarioOutcome& outcome, const Palette& palette) {
+  std::string out;
+  for (const auto& [seed, what] : outcome.nondeterministic) {
+    out +=
+        labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
+  }
+  return out;
 }
 
 std::string scenario_text(const FuzzReport& report, size_t i, const Palette& palette) {
@@ -130,10 +166,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   if (report.scenarios.size() > 1) {
     out += labelled(palette, "result", conclude(outcome).summary);
   }
-  for (const auto& [seed, what] : outcome.nondeterministic) {
-    out +=
-        labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
-  }
+  out += nondeterminism_rows(outcome, palette);
   // The other rows say how much a pass is worth.
   for (const DistinctFailure& failure : outcome.failures) {
     if (!failure.expected && !failure.is_undecided()) return out;
@@ -141,6 +174,37 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
+}
+
+// Reports the scenarios of one system together.
+std::string system_text(const FuzzReport& report, SystemRange system, const Palette& palette) {
+  Tally tally{Scenario{}};
+  std::vector<std::string> swarms, unfinished;
+  std::string remarks;
+  for (size_t i = system.first; i < system.end; ++i) {
+    const ScenarioOutcome& outcome = report.outcome.scenarios[i];
+    const CampaignScenario& each = report.scenarios[i];
+    const std::string& name = each.scenario.name;
+    tally.add(outcome);
+    if (each.role != ScenarioRole::mutant_scenario)
+      swarms.push_back(name + " " + std::to_string(outcome.runs));
+    unfinished.insert(unfinished.end(), outcome.unfinished_seeds.begin(),
+                      outcome.unfinished_seeds.end());
+    remarks += mutant_scenario_row(each, palette) + nondeterminism_rows(outcome, palette);
+    if (outcome.reach_missed) {
+      remarks += labelled(palette, "reach", name + ": " + reach_text(outcome));
+    } else if (!outcome.objections.empty()) {
+      remarks += labelled(palette, "result", name + ": " + conclude(outcome).summary);
+    }
+  }
+  std::string out = labelled(palette, "swarms", "runs of each: " + join(swarms, ", ")) +
+                    old_rules_row(report.scenarios[system.first].scenario, palette) +
+                    unfinished_row(unfinished, palette) + remarks;
+  ScenarioOutcome all = tally.outcome();
+  if (has_violation(all)) return out;
+  all.evidence.faults.clear();  // a rule's path has another meaning in each swarm
+  std::erase_if(all.probes, [](const auto& probe) { return probe.second > 0; });
+  return out + evidence_text(all.evidence, all.runs, all.probes, palette);
 }
 
 std::string totals_text(const FuzzReport& report, const Palette& palette) {
@@ -213,6 +277,7 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
   out.field("name", scenario.scenario.name);
   out.field("path", scenario.path);
   out.field("protocol", scenario.scenario.protocol);
+  if (scenario.role == ScenarioRole::mutant_scenario) out.field("mutant_scenario", true);
   write_old_rules(out, scenario.scenario);
   out.field("runs", outcome.runs);
   out.field("failures", static_cast<uint64_t>(outcome.failures.size()));
@@ -262,12 +327,13 @@ void write_size(JsonWriter& out, std::string_view key, const std::optional<Story
 
 std::vector<const SavedFailure*> primary_failures(const FuzzReport& report) {
   std::vector<const SavedFailure*> out;
-  for (const bool expected : {false, true}) {
-    for (const SavedFailure& saved : report.failures) {
-      if (saved.failure.expected == expected && primary_of(report, saved) == nullptr)
-        out.push_back(&saved);
-    }
+  for (const SavedFailure& saved : report.failures) {
+    if (primary_of(report, saved) == nullptr) out.push_back(&saved);
   }
+  std::stable_sort(out.begin(), out.end(), [](const SavedFailure* a, const SavedFailure* b) {
+    return std::pair(a->failure.expected, a->failure.is_undecided()) <
+           std::pair(b->failure.expected, b->failure.is_undecided());
+  });
   return out;
 }
 
@@ -278,15 +344,18 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
   for (const SavedFailure* saved : failures) {
     out += (out == headline ? "" : "\n") + saved_failure_text(report, *saved, palette);
   }
-  const bool several = report.scenarios.size() > 1;
-  if (!several && failures.size() == 1 && !failures[0]->steps.empty() &&
+  if (report.scenarios.size() == 1 && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && report.conclusion.status() == api::Status::failed &&
       report.outcome.resumed_runs == 0 && report.outcome.scenarios[0].nondeterministic.empty()) {
     return out + old_rules_row(report.scenarios[0].scenario, palette) +
            unfinished_row(report.outcome.scenarios[0].unfinished_seeds, palette);
   }
-  for (size_t i = 0; i < report.scenarios.size(); ++i) {
-    out += "\n" + scenario_text(report, i, palette);
+  const std::vector<SystemRange> systems = system_ranges(report.scenarios);
+  const bool several = systems.size() > 1;
+  for (const SystemRange& system : systems) {
+    const size_t i = system.first;
+    out += "\n" + (system.size() > 1 ? system_text(report, system, palette)
+                                     : scenario_text(report, i, palette));
     for (const VerdictReason& reason : report.outcome.scenarios[i].objections) {
       if (reason.rule != VerdictRule::expectation) continue;
       out += labelled(palette, "hint", "Try more runs, or add the faults that the bug needs.") +
@@ -325,7 +394,8 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     for (const auto& [seed, what] : outcome.nondeterministic) {
       out += scenario.name + ": nondeterminism, seed " + std::to_string(seed) + "\n";
     }
-    out += unfinished_row(outcome.unfinished_seeds, palette);
+    out += unfinished_row(outcome.unfinished_seeds, palette) +
+           mutant_scenario_row(report.scenarios[i], palette);
   }
   return out;
 }

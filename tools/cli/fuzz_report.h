@@ -28,7 +28,7 @@ std::string continue_lines(const SavedFailure& saved, const Palette& palette);
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
                 std::optional<uint64_t> steps);
 
-// Returns the failures that are no part of another one, the unexpected ones first.
+// Returns the failures that are no part of another one, the unexpected violations first.
 std::vector<const SavedFailure*> primary_failures(const FuzzReport& report);
 
 std::string fuzz_text(const FuzzReport& report, const Palette& palette);

@@ -29,7 +29,7 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain run raft/leader_crash --compare raft,multi_paxos
 )"},
     {"fuzz", R"(
-  ordain fuzz raft                        1000 runs under random faults
+  ordain fuzz raft                        all of Raft's swarms of random faults
   ordain fuzz 2pc 3pc --time 5m --jobs 2  two systems, on two cores
   ordain fuzz paxos --mutant px.ignore_accepted --until-failure
   ordain fuzz raft --nemesis partition,power-loss --report report.html

@@ -131,16 +131,14 @@ Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   set_program_name(options_.program);
   api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, options);
   api::set_seed_commands(outcome, command("run"));
-  Findings findings{
-      outcome.status,
-      {},
-      is_conclusive(outcome.status),
-      cli::fuzz_text({outcome.scenarios, outcome.campaign, outcome.failures, outcome.options}, {})};
+  const cli::FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures,
+                               outcome.options};
+  Findings findings{outcome.status, {}, is_conclusive(outcome.status), cli::fuzz_text(report, {})};
   for (const DistinctFailure& failure : outcome.campaign.scenarios.front().failures) {
     if (!failure.is_undecided()) findings.violations.push_back(failure.violation);
   }
   if (!outcome.failures.empty()) {
-    const std::string& token = outcome.failures.front().failure.first.token;
+    const std::string& token = cli::primary_failures(report).front()->failure.first.token;
     findings.report += footer("replay() on a Simulation of the repro" +
                               (token.empty() ? "" : ",\nor " + call_of_seed(token)));
   }

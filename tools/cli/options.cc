@@ -5,7 +5,9 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/api/requests.h"
+#include "tools/api/system_scenarios.h"
 #include "tools/api/with_seed.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/files/input_origins.h"
@@ -46,9 +48,7 @@ void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
 }
 
 Scenario ScenarioOptions::load(const std::string& seed) const {
-  ScenarioRequest for_seed = request;
-  if (is_seed_token(seed)) for_seed.saved_rules = read_seed_token(seed).rules;
-  Scenario out = load_scenario_file(path, for_seed, inputs);
+  Scenario out = api::load_for_seed(bound_registry(), path, request, inputs, seed);
   warn(out, api::warnings(out));
   return out;
 }

@@ -9,6 +9,7 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/system_campaign.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/requests.h"
@@ -31,7 +32,10 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kFuzzExamples =
-    R"(Each distinct failure is shrunk and saved in --out as a self-contained repro for
+    R"(A system's name stands for all of its swarms. With --seed, --seeds or --runs, it
+stands for its main swarm.
+
+Each distinct failure is shrunk and saved in --out as a self-contained repro for
 `ordain replay`. The run before shrinking is kept as NAME.original.json.
 
 Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
@@ -51,6 +55,7 @@ struct FuzzVerb {
   CampaignOptions campaign;
   ProgramOptions program;
   EndOptions end;
+  api::SystemScope scope;
 
   int execute(const CLI::App& verb);
 
@@ -79,6 +84,8 @@ void FuzzVerb::read_options() {
   if (!campaign.report.empty() && !campaign.resume.empty())
     throw CLI::ExcludesError("--resume", "--report");
   apply_seed_range(seeds, seed, campaign.runs);
+  scope.further_swarms = seed.empty() && campaign.runs == 0;
+  scope.mutant_scenario = scope.further_swarms || campaign.until_failure;
   if (!seed.empty()) campaign.first_seed = parse_seed(seed);
   if (!time.empty()) campaign.time = read_duration("--time", time);
   if (campaign.runs == 0 && time.empty()) {
@@ -114,14 +121,16 @@ api::FuzzOutcome FuzzVerb::run() const {
       if (!campaign.until_failure) display.note(notices.while_searching(saved));
     };
   }
-  return api::fuzz_request(bound_registry(), paths, request, inputs, options);
+  return api::fuzz_request(bound_registry(), paths, request, inputs, options, scope);
 }
 
 // Whether none of the campaign's blocks belongs to the shard.
-bool is_empty_shard(const CampaignOptions& options, size_t scenarios, BlockSize size) {
+bool is_empty_shard(const CampaignOptions& options, const std::vector<CampaignScenario>& scenarios,
+                    BlockSize size) {
   for (Block block = block_of(0, size); block.first < options.runs;
        block = block_of(block.end, size)) {
-    for (size_t scenario = 0; scenario < scenarios; ++scenario) {
+    for (size_t scenario = 0; scenario < scenarios.size(); ++scenario) {
+      if (block.first >= runs_of_role(scenarios[scenario].role, options.runs)) continue;
       if (options.shard.has(scenario, block)) return false;
     }
   }
@@ -129,14 +138,15 @@ bool is_empty_shard(const CampaignOptions& options, size_t scenarios, BlockSize 
 }
 
 // Describes how much a shard ran, and where its report is. The verdict is for `merge`.
-std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& options,
+std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& options,
                        const std::vector<std::string>& variables, bool json) {
-  const bool empty = is_empty_shard(options, outcome.scenarios.size(), outcome.block_size);
+  const CampaignOutcome& outcome = result.campaign;
+  const bool empty = is_empty_shard(options, result.scenarios, outcome.block_size);
   uint64_t runs = 0, failures = 0;
   std::vector<std::string> unfinished;
   for (const ScenarioOutcome& each : outcome.scenarios) {
     runs += each.runs;
-    failures += each.failures.size();
+    for (const DistinctFailure& failure : each.failures) failures += failure.is_duplicate ? 0 : 1;
     unfinished.insert(unfinished.end(), each.unfinished_seeds.begin(), each.unfinished_seeds.end());
   }
   const Shard& shard = options.shard;
@@ -186,8 +196,9 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
         "--report: this file is a shard's binary report, and failures do not change the exit "
         "status; for the result, use --format json, --junit FILE or --report FILE.html");
   }
-  const CampaignOutcome outcome = run().campaign;
-  write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));
+  const api::FuzzOutcome result = run();
+  const CampaignOutcome& outcome = result.campaign;
+  write_to(stdout, shard_text(result, campaign, job.variables, end.output.json()));
   if (!outcome.trouble.empty()) throw InputError("--report", Problem{"", outcome.trouble, "", ""});
   return outcome.interrupted ? kInterruptedStatus : 0;
 }
@@ -203,8 +214,9 @@ int FuzzVerb::execute(const CLI::App& verb) {
   const api::FuzzOutcome outcome = run();
   const int status = ending.tell(outcome);
   if (status != 0) return status;
-  for (const CampaignScenario& each : outcome.scenarios)
-    warn_of_undetected_mutants(each.scenario, request);
+  for (const CampaignScenario& each : outcome.scenarios) {
+    if (each.role == ScenarioRole::main) warn_of_undetected_mutants(each.scenario, request);
+  }
   return status;
 }
 
@@ -236,7 +248,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
   add_jobs_option(*verb, campaign.workers.jobs);
   verb->add_flag("--verify", campaign.verifies_all, "check the determinism of every run");
   verb->add_flag("--until-failure", campaign.until_failure,
-                 "stop each scenario at its first failure");
+                 "stop each scenario or system at its first violation");
   verb->add_option("--resume", campaign.resume, "save progress in this file, and resume from it")
       ->option_text("FILE");
   verb->add_option("--shard", options->shard,

@@ -180,12 +180,11 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
   std::exception_ptr error, error_of_substitute;
-  for (const auto& [file, text, first, warning] :
+  for (const ScenarioCandidate& candidate :
        scenario_candidates(registry_, path, expanded, options_)) {
-    ScenarioRequest all = expanded;
-    all.settings.insert(all.settings.begin(), first.begin(), first.end());
+    const std::string &text = candidate.text, &warning = candidate.warning;
     try {
-      Scenario out = load(text.empty() ? read_text_file(file, kMaxFileBytes) : text, file, all);
+      Scenario out = load_candidate(candidate, expanded);
       if (!warning.empty()) report_warning(warning);
       if (!is_sweep_point(request)) {
         warn_of_sampled_settings(out, request.settings);
@@ -201,6 +200,12 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
     }
   }
   std::rethrow_exception(error ? error : error_of_substitute);
+}
+
+Scenario GivenInputs::load_candidate(const ScenarioCandidate& candidate, ScenarioRequest request) {
+  const auto& [file, text, first, warning] = candidate;
+  request.settings.insert(request.settings.begin(), first.begin(), first.end());
+  return load(text.empty() ? read_text_file(file, kMaxFileBytes) : text, file, request);
 }
 
 Scenario GivenInputs::load(std::string_view text, const std::string& path,

@@ -13,6 +13,8 @@
 
 namespace ordain {
 
+struct ScenarioCandidate;
+
 class GivenInputs {
  public:
   // `typed`: the values of --input. Throws InputError for one that is not [NAME=]PATH.
@@ -21,6 +23,8 @@ class GivenInputs {
 
   // Reads and loads a scenario file. In a setting, "@FILE" stands for the list of a file's lines.
   Scenario load_file(const std::string& path, const ScenarioRequest& request);
+  // Loads one of the scenarios that a name stands for. It does not read "@FILE".
+  Scenario load_candidate(const ScenarioCandidate& candidate, ScenarioRequest request);
   // Loads the scenario that was read from `path`.
   Scenario load(std::string_view text, const std::string& path, const ScenarioRequest& request);
   // Loads the scenario `path` as a shard's report has it. Its runs are done, so --input can only

@@ -1,6 +1,7 @@
 #include "tools/files/scenario_candidates.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/setting_names.h"
@@ -39,6 +40,32 @@ bool asks_for_word_count(const std::string& protocol, const std::vector<std::str
 
 }  // namespace
 
+ScenarioCandidate swarm_candidate(const std::string& file) {
+  ScenarioCandidate out{file};
+  if (const std::string name = system_swarm_name(file); !name.empty())
+    out.settings.push_back({"/name", '"' + name + '"'});
+  return out;
+}
+
+std::optional<ScenarioCandidate> mutant_candidate(const Registry& registry, const std::string& word,
+                                                  const ScenarioRequest& request,
+                                                  const std::string& protocol) {
+  if (request.mutants.size() != 1 || !request.settings.empty() || !request.faults.empty() ||
+      bundled_system(protocol_called(registry, word)) == nullptr) {
+    return std::nullopt;
+  }
+  for (const MutantEntry& mutant : registry.find(protocol)->mutants) {
+    const std::string& typed = request.mutants.front();
+    if (mutant.name != typed && !mutant.name.ends_with("." + typed)) continue;
+    return ScenarioCandidate{
+        .path = std::filesystem::path(bundled_folder()).parent_path() / mutant.scenario,
+        .settings = {{"/expect", R"({"verdict": "pass"})"}},
+        .warning = "no swarm of " + word + " can trigger " + mutant.name +
+                   ", so Ordain uses the mutant's own scenario, " + mutant.scenario};
+  }
+  return std::nullopt;
+}
+
 std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
                                                    const std::string& word,
                                                    const ScenarioRequest& request,
@@ -65,12 +92,12 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
     return {{word, word_count_scenario(system->name)}};
   std::vector<ScenarioCandidate> out;
   for (const std::string& file : named.files) {
-    SettingList& settings = out.emplace_back(ScenarioCandidate{file}).settings;
-    if (const std::string name = system_swarm_name(file); !name.empty())
-      settings.push_back({"/name", '"' + name + '"'});
+    SettingList& settings = out.emplace_back(swarm_candidate(file)).settings;
     if (pins) settings.push_back({"/reach", "[]"});  // its probes may need the other values
     if (!has_mutants) break;
   }
+  if (system == nullptr) return out;
+  if (const auto own = mutant_candidate(registry, word, request, system->name)) out.push_back(*own);
   if (!pins) return out;
   // A swarm that lists the ring's members would leave further servers idle.
   const bool lists_members = system->name == "ring_store" || system->name == "placement";

@@ -1,6 +1,7 @@
 // Chooses the scenario that a system's name stands for under a command's options.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,15 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
                                                    const std::string& word,
                                                    const ScenarioRequest& request,
                                                    const std::vector<std::string>& inputs);
+
+// Returns a bundled file, under its system's name if it is a swarm.
+ScenarioCandidate swarm_candidate(const std::string& file);
+
+// Returns the scenario that shows a mutant of `protocol`, changed to expect a pass. There is one
+// only if `word` names a bundled system, and the request has nothing but that mutant.
+std::optional<ScenarioCandidate> mutant_candidate(const Registry& registry, const std::string& word,
+                                                  const ScenarioRequest& request,
+                                                  const std::string& protocol);
 
 // Returns whether a value of --input is a path without an input's name.
 inline bool is_unnamed_input(const std::string& typed) {

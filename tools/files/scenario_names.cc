@@ -15,17 +15,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Returns the bundled files whose short names begin with `prefix`, sorted.
-NamedScenario files_of_system(const std::string& word, const std::string& prefix) {
+// Returns those of the bundled files that exist. The folder may be a copy from an earlier release.
+NamedScenario files_of_system(const std::string& word, const std::vector<std::string>& names) {
   NamedScenario out;
-  if (const std::string folder = bundled_folder(); !folder.empty()) {
-    const std::string start = folder + "/" + prefix;
-    for (const std::string& file : scenario_files_in(start.substr(0, start.rfind('/')))) {
-      if (file.starts_with(start)) out.files.push_back(file);
-    }
+  const fs::path folder = bundled_folder();
+  std::error_code error;
+  for (const std::string& name : names) {
+    const fs::path file = folder / (name + ".json");
+    if (!folder.empty() && fs::exists(file, error)) out.files.push_back(file);
   }
   if (out.found()) return out;
-  throw InputError(word, Problem{"", "this program cannot find scenarios/" + prefix + ".json", "",
+  throw InputError(word, Problem{"", "this program cannot find scenarios/" + names[0] + ".json", "",
                                  "run it from its source tree or its installed package"});
 }
 
@@ -34,8 +34,9 @@ enum class NamedFor : uint8_t { fuzzing, model_checking };
 NamedScenario scenario_of_system(const Registry& registry, const std::string& word, NamedFor use) {
   const std::string name = protocol_called(registry, word);
   if (const BundledSystem* system = bundled_system(name)) {
-    const std::string prefix = use == NamedFor::fuzzing ? system->swarm : system->model;
-    if (!prefix.empty()) return files_of_system(word, prefix);
+    const std::vector<std::string> names =
+        use == NamedFor::fuzzing ? declared_swarms(*system) : listed_words(system->model);
+    if (!names.empty()) return files_of_system(word, names);
   }
   const Protocol* protocol = registry.find(name);
   if (protocol == nullptr || protocol->role_only) return {};

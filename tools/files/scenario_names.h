@@ -1,6 +1,6 @@
 // Names that stand for scenarios wherever a scenario file is expected:
 //
-//   raft, 2pc          the system's swarm; for a protocol without one, its starter scenario
+//   raft, 2pc          the system's swarms; for a protocol without one, its starter scenario
 //   explore/2pc        a cluster that is small enough for model checking
 //   2pc/deadlocks      a bundled file, without "scenarios/" and ".json"
 //
@@ -15,8 +15,7 @@
 namespace ordain {
 
 struct NamedScenario {
-  // The first file is the scenario. The others are the system's further swarms, for mutants that
-  // the first cannot trigger.
+  // The first file is the scenario. The others are the system's further swarms.
   std::vector<std::string> files{};
   std::string text{};  // of a generated scenario, which has no file
 

@@ -11,6 +11,8 @@ namespace ordain::quirk {
 inline constexpr Quirk unpaced_clients = ended_by("0.12");
 // A run that exceeds its CPU time violates no_hang, even if its handlers keep returning.
 inline constexpr Quirk slow_runs_hang = ended_by("0.12");
+// --until-failure stops at the first undecided run, so a shard's report has no later runs.
+inline constexpr Quirk undecided_run_ends_search = ended_by("0.12");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

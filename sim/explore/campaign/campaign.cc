@@ -13,7 +13,9 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
+#include "sim/explore/campaign/scenario_track.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/time_limit.h"
 #include "sim/explore/campaign/time_shares.h"
@@ -21,50 +23,13 @@
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/explore/strategy/coverage.h"
 #include "sim/run/engine_version.h"
-#include "sim/scenario/default_swarm.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
-#include "sim/scenario/requested_faults.h"
-#include "sim/scenario/saved_inputs.h"
 
 namespace ordain {
 namespace {
 
+using Track = ScenarioTrack;
 using WallClock = std::chrono::steady_clock;
-
-// One scenario on its way.
-struct Track {
-  Track(uint64_t nth, const CampaignScenario& of, const StrategyEntry& by)
-      : number(nth), given(of), scenario(of.scenario), tally(of.scenario), entry(by) {
-    begin_block();
-  }
-
-  // What was learned in one block is not known in the next.
-  void begin_block() {
-    strategy = entry.make();
-    seen = {};
-    to_learn.clear();
-    block = Tally(scenario);
-  }
-
-  uint64_t number;  // of the campaign's scenarios
-  const CampaignScenario& given;
-  const Scenario& scenario;
-  Tally tally;
-  const StrategyEntry& entry;
-  uint64_t next = 0;  // run
-  bool done = false;
-  bool has_gap = false;  // the campaign was stopped, and a run before others had no time to end
-  std::set<uint64_t> reported;                   // blocks, by their numbers
-  std::set<std::pair<Verdict, uint64_t>> found;  // fingerprints, also of runs not yet counted
-  std::map<uint64_t, std::string> abandoned;     // the values of --seed, by run
-  // Of the block under way:
-  std::unique_ptr<SearchStrategy> strategy;
-  KnownStates seen;  // by any run
-  Tally block{scenario};
-  int64_t block_ms = 0;
-  std::vector<Learned> to_learn;  // of the batch under way
-};
 
 // A state is news once in a campaign, whichever strategy's run came to it.
 void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
@@ -103,7 +68,9 @@ class Campaign {
     SIM_ASSERT(entry != nullptr);
     block_size_ = saved_size.value_or(usual_block_size(scenarios, registry, *entry));
     for (const CampaignScenario& each : scenarios) {
-      tracks_.emplace_back(tracks_.size(), each, *entry);
+      Track& track = tracks_.emplace_back(tracks_.size(), each, *entry);
+      track.system = system_range(scenarios, track.number);
+      track.runs = runs_of_role(each.role, options.runs);
     }
     if (!options.resume.empty()) open_resume_file(resume_head(scenarios, options));
     if (!options.report.empty()) open_report(shard_head(scenarios, options, block_size_));
@@ -116,15 +83,9 @@ class Campaign {
 
   CampaignOutcome run() {
     for (Track& track : tracks_) announce(track, track.tally);
-    if (options_.time.ns > 0) share_time();
-    bool going = true;
-    while (going && !stopped()) {
-      going = false;
-      for (Track& track : tracks_) {
-        if (!track.done && !stopped()) batch(track);
-        going |= !track.done;
-      }
-    }
+    const bool reserves_time = std::any_of(tracks_.begin(), tracks_.end(), is_last_resort);
+    run_stage(false, reserves_time ? options_.time - options_.time / 10 : options_.time);
+    run_stage(true, options_.time);
     for (Track& track : tracks_) {  // as far as the time allowed
       if (options_.runs == 0 && track.block.outcome().runs > 0) end_block(track);
     }
@@ -150,8 +111,9 @@ class Campaign {
   bool stopped() const { return is_aborted() || limit_.has_ended(TimeLimit::Work::new_runs); }
   std::string seed_of_unfinished(const Track& track, uint64_t index) const {
     const bool is_plain = options_.strategy == "random" || !track.given.is_as_given;
-    return is_plain ? std::to_string(options_.first_seed + index)
-                    : token_of_run(order(track, index), {});
+    return is_plain && track.given.role == ScenarioRole::main
+               ? std::to_string(options_.first_seed + index)
+               : token_of_run(order(track, index), {});
   }
   bool is_saved() const { return resume_ || report_; }
   const Protocol& protocol(const Track& track) const {
@@ -167,12 +129,18 @@ class Campaign {
     out.verifies_violation = options_.verifies_programs || !protocol(track).runs_programs;
     out.always_verifies = options_.verifies_all;
     out.entry = &track.entry;
+    out.needs_token = track.given.role != ScenarioRole::main;
     if (index == 0) out.watch = options_.first_run;
     return out;
   }
   void open_resume_file(const std::string& head);
   void open_report(const std::string& head);
-  void share_time();
+  bool stops_early(const Track& track) const {
+    return stops_at_violation(track.given.role, options_);
+  }
+  bool is_done(const Track& track) const;
+  void run_stage(bool of_last_resorts, Duration time);
+  void share_time(const std::vector<Track*>& tracks);
   void batch(Track& track, const CampaignTurn& turn = {});
   std::vector<uint64_t> next_runs(const Track& track) const;
   SeriesRun make_run(const Track& track, uint64_t index) const;
@@ -188,7 +156,7 @@ class Campaign {
   const Registry& registry_;
   const CampaignOptions& options_;
   WallClock::time_point start_;
-  TimeLimit limit_{options_.time};
+  TimeLimit limit_;  // of the current stage
   BlockSize block_size_ = BlockSize::many_runs;
   int64_t batch_began_ms_ = 0;
   std::vector<Track> tracks_;
@@ -251,11 +219,17 @@ void Campaign::open_report(const std::string& head) {
 
 void Campaign::tell(uint64_t of_batch) const {
   if (!options_.progress) return;
-  CampaignProgress progress{of_batch, options_.runs * tracks_.size() / options_.shard.of, 0};
+  CampaignProgress progress{of_batch, 0, 0};
+  std::set<std::pair<size_t, uint64_t>> failures;
   for (const Track& track : tracks_) {
     progress.runs += track.tally.outcome().runs;
-    for (const auto& found : track.found) progress.failures += found.first != Verdict::undecided;
+    if (!is_last_resort(track) || track.next > 0) progress.of += track.runs;
+    for (const auto& [verdict, fingerprint] : track.found) {
+      if (verdict != Verdict::undecided) failures.emplace(track.system.first, fingerprint);
+    }
   }
+  progress.of = (progress.of + options_.shard.of - 1) / options_.shard.of;
+  progress.failures = failures.size();
   options_.progress(progress);
 }
 
@@ -270,7 +244,7 @@ void Campaign::announce(Track& track, const Tally& tally) const {
 // those that were run before.
 std::vector<uint64_t> Campaign::next_runs(const Track& track) const {
   constexpr size_t kMostSingleRuns = 128;  // many, because new workers restart their programs
-  const uint64_t last = options_.runs != 0 ? options_.runs : UINT64_MAX;
+  const uint64_t last = track.runs != 0 ? track.runs : UINT64_MAX;
   std::vector<uint64_t> out;
   for (uint64_t run = track.next; run < last;) {
     const Block block = block_of(run, block_size_);
@@ -286,17 +260,44 @@ std::vector<uint64_t> Campaign::next_runs(const Track& track) const {
   return out;
 }
 
-void Campaign::share_time() {
-  TimeShares shares(tracks_.size(), options_.workers.jobs);
+bool Campaign::is_done(const Track& track) const {
+  if (track.done || !stops_early(track)) return track.done;
+  for (size_t i = track.system.first; i < track.system.end; ++i) {
+    if (has_violation(tracks_[i].tally.outcome())) return true;
+  }
+  return ends_search(track.tally.outcome());
+}
+
+// Without a time limit, the systems take turns by batches, and each runs its earliest open block.
+void Campaign::run_stage(bool of_last_resorts, Duration time) {
+  limit_ = TimeLimit(time, milliseconds(elapsed_ms()));
+  std::vector<Track*> tracks;
+  for (Track& track : tracks_) {
+    if (is_last_resort(track) == of_last_resorts) tracks.push_back(&track);
+  }
+  if (limit_.is_set()) return share_time(tracks);
+  while (!stopped()) {
+    std::map<size_t, std::map<uint64_t, Track*>> open;  // by system and block
+    for (Track* track : tracks) {
+      if (const std::vector<uint64_t> runs = next_runs(*track); !runs.empty() && !is_done(*track))
+        open[track->system.first].emplace(block_of(runs.front()).number, track);
+    }
+    if (open.empty()) return;
+    for (const auto& [system, blocks] : open) batch(*blocks.begin()->second);
+  }
+}
+
+void Campaign::share_time(const std::vector<Track*>& tracks) {
+  TimeShares shares(tracks.size(), options_.workers.jobs);
   while (!stopped()) {
     const int64_t began_ms = elapsed_ms();
-    const std::optional<CampaignTurn> turn = shares.next(options_.time.ns / 1'000'000 - began_ms);
+    const auto turn = shares.next(limit_.left_for(TimeLimit::Work::new_runs).ns / 1'000'000);
     if (!turn) return;
-    Track& track = tracks_[turn->scenario];
+    Track& track = *tracks[turn->scenario];
     const uint64_t before = track.tally.outcome().runs;
-    if (!track.done) batch(track, *turn);
+    if (!is_done(track)) batch(track, *turn);
     shares.charge(turn->scenario, track.tally.outcome().runs - before, elapsed_ms() - began_ms);
-    if (track.done) shares.finish(turn->scenario);
+    if (is_done(track)) shares.finish(turn->scenario);
   }
 }
 
@@ -320,7 +321,7 @@ RunPlace Campaign::workers_for(Track& track, const std::vector<uint64_t>& runs) 
     settle_token(track, summary);
     return summary;
   };
-  how.ends_at_lost_run = options_.until_failure;
+  how.ends_at_lost_run = stops_early(track);
   how.progress = [this](uint64_t uncounted) { tell(uncounted); };
   how.allows_gaps = [this] { return stopped(); };  // the next turn repeats a cancelled one
   if (protocol(track).runs_programs) {  // a batch takes minutes, so each run is recorded at once
@@ -351,7 +352,7 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     track.abandoned.erase(runs[i]);
     note_run(track, made.summary, !track.has_gap);
   };
-  series.is_done = [&] { return track.done; };
+  series.is_done = [&] { return is_done(track); };
   series.is_closing = [&] { return limit_.has_ended(TimeLimit::Work::new_runs); };
   series.stop = [&] {
     return is_aborted() || limit_.has_ended(TimeLimit::Work::begun_runs) ||
@@ -385,7 +386,6 @@ void Campaign::know(const BlockReport& block) {
   note_hashes(block.program);
   track.tally.add(block.outcome);
   track.reported.insert(block.block);
-  track.done |= options_.until_failure && ends_search(block.outcome);
 }
 
 // The block is done, or as much of it as will be. One with a gap is reported only where nobody
@@ -425,9 +425,8 @@ void Campaign::note_run(Track& track, RunSummary& summary, bool record) {
     for (const Learned& learned : track.to_learn) track.strategy->learn(learned);
     track.to_learn.clear();
   }
-  track.done = (options_.runs != 0 && track.next >= options_.runs) ||
-               (options_.until_failure &&
-                (ends_search(track.tally.outcome()) || ends_search(track.block.outcome())));
+  track.done = (track.runs != 0 && track.next >= track.runs) ||
+               (stops_early(track) && ends_search(track.block.outcome()));
   if (track.done || track.next == block_of(index, block_size_).end) end_block(track);
 }
 
@@ -452,27 +451,6 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
 
 }  // namespace
 
-void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry& registry,
-                       const CampaignOptions& options) {
-  const SavedCampaign saved = saved_campaign(options);
-  if (saved.engine == kEngineVersion || saved.scenarios.size() != scenarios.size()) return;
-  for (size_t i = 0; i < scenarios.size(); ++i) {
-    Scenario& own = scenarios[i].scenario;
-    try {
-      Value written = own.unexpanded ? *own.unexpanded : Value();
-      const Scenario begun = restore_old_selection(written, saved.rules())
-                                 ? read_scenario(written, own.source, registry)
-                                 : own;
-      std::optional<Value> tree = with_saved_expansion(begun, read_json(saved.scenarios[i], ""));
-      if (!tree || !compare_saved(saved.scenarios[i], options.saved_text(*tree)).same) continue;
-      if (write_value_inline(*tree) == write_value_inline(own.tree)) continue;
-      scenarios[i].is_as_given = false;
-      own = read_scenario(std::move(*tree), own.source, registry);
-    } catch (const InputError&) {  // run_campaign() refuses the file
-    }
-  }
-}
-
 CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
                              const Registry& registry, const CampaignOptions& options) {
   CampaignOptions continued = options;
@@ -480,7 +458,9 @@ CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
   if (options.strategy == kDefaultStrategy && saved.strategy == "portfolio") {
     continued.strategy = "portfolio";
   }
-  return Campaign(scenarios, registry, continued, saved.block_size).run();
+  CampaignOutcome out = Campaign(scenarios, registry, continued, saved.block_size).run();
+  settle_systems(scenarios, out);
+  return out;
 }
 
 }  // namespace ordain

@@ -27,10 +27,10 @@ struct DistinctFailure;
 struct CampaignOptions {
   // The default continues a resume file or report of `portfolio`, the earlier default, with that.
   std::string strategy = kDefaultStrategy;
-  uint64_t runs = 1000;        // of each scenario; 0: without limit
+  uint64_t runs = 1000;        // of each main scenario; 0: without limit
   Duration time;               // of the wall clock, for all together; 0: without limit
   uint64_t first_seed = 1;     // run i has seed first_seed + i
-  bool until_failure = false;  // a scenario is done with its first failing run
+  bool until_failure = false;  // see ends_search() in tally.h
   WorkerLimits workers;
   std::string resume;  // a file that remembers the runs done; empty: none
   Shard shard;         // the part that is run here
@@ -74,6 +74,8 @@ struct DistinctFailure {
     uint64_t count = 0;
   };
   std::vector<Variant> variants{};
+  // An earlier scenario of the same system has this failure too, and only that one is saved.
+  bool is_duplicate = false;
 
   // If so, `violation` only labels these runs in reports and file names.
   bool is_undecided() const { return first.verdict == Verdict::undecided; }

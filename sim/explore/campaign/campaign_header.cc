@@ -2,9 +2,14 @@
 
 #include <sstream>
 
+#include "sim/base/error.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/default_swarm.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/requested_faults.h"
+#include "sim/scenario/saved_inputs.h"
 
 namespace ordain {
 
@@ -39,6 +44,27 @@ SavedCampaign saved_campaign(const CampaignOptions& options) {
   if (!header) return {};
   return {WireReader(header->campaign).text(), header->engine, scenario_texts(*header),
           header->block_size};
+}
+
+void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry& registry,
+                       const CampaignOptions& options) {
+  const SavedCampaign saved = saved_campaign(options);
+  if (saved.engine == kEngineVersion || saved.scenarios.size() != scenarios.size()) return;
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    Scenario& own = scenarios[i].scenario;
+    try {
+      Value written = own.unexpanded ? *own.unexpanded : Value();
+      const Scenario begun = restore_old_selection(written, saved.rules())
+                                 ? read_scenario(written, own.source, registry)
+                                 : own;
+      std::optional<Value> tree = with_saved_expansion(begun, read_json(saved.scenarios[i], ""));
+      if (!tree || !compare_saved(saved.scenarios[i], options.saved_text(*tree)).same) continue;
+      if (write_value_inline(*tree) == write_value_inline(own.tree)) continue;
+      scenarios[i].is_as_given = false;
+      own = read_scenario(std::move(*tree), own.source, registry);
+    } catch (const InputError&) {  // run_campaign() refuses the file
+    }
+  }
 }
 
 }  // namespace ordain

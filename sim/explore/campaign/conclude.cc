@@ -55,7 +55,8 @@ Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrup
     for (const DistinctFailure& failure : each.failures) {
       if (!failure.expected) out.add(reason_of_failure(failure));
       if (failure.is_undecided()) undecided += failure.count;
-      if (!failure.is_undecided() && primary_failure(each, failure) == nullptr)
+      if (!failure.is_undecided() && !failure.is_duplicate &&
+          primary_failure(each, failure) == nullptr)
         ++(failure.expected ? expected : failures);
     }
   }

@@ -66,7 +66,8 @@ RunSummary run_one(const RunOrder& order) {
   }
   if (order.always_verifies || order.verifies_violation || summary.violations.empty())
     verify_run(guided, order, summary);
-  if (order.entry != nullptr && summary.has_choices() && (failed || !summary.verified)) {
+  if (order.entry != nullptr && (summary.has_choices() || order.needs_token) &&
+      (failed || !summary.verified)) {
     summary.token = token_of(order, guided).text();
     if (!summary.divergence.empty()) summary.divergence += " (--seed " + summary.token + ")";
   }

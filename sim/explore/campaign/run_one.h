@@ -9,11 +9,15 @@
 
 namespace ordain {
 
+// The last two belong to the main scenario before them (system_campaign.h).
+enum class ScenarioRole : uint8_t { main, further_swarm, mutant_scenario };
+
 struct CampaignScenario {
   Scenario scenario;
   std::string path;
   std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
   bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
+  ScenarioRole role = ScenarioRole::main;
 };
 
 // Keeps `auto& [scenario, path] = ...` valid, whatever further members the struct has.
@@ -40,6 +44,7 @@ struct RunOrder {
   const StrategyEntry* entry = nullptr;  // the row of `strategy`; null: the run gets no token
   StrategyTape tape{};
   const RunWatch* watch = nullptr;  // for run_one()
+  bool needs_token = false;  // even without choices, because a number selects another scenario
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what

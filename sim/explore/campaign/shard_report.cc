@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
+#include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
@@ -52,10 +53,18 @@ struct ReportedCampaign {
       paths.push_back(in.text());
       texts.push_back(in.text());
     });
+    roles.resize(texts.size());
+    for (size_t i = 1; i < roles.size() && !in.at_end(); ++i) {  // since engine 0.12
+      const uint64_t role = in.number();
+      if (role > static_cast<uint64_t>(ScenarioRole::mutant_scenario))
+        throw std::out_of_range("no such role");
+      roles[i] = static_cast<ScenarioRole>(role);
+    }
   }
 
   CampaignOptions options;
   std::vector<std::string> paths, texts;  // of its scenarios
+  std::vector<ScenarioRole> roles;
 };
 
 // All blocks of all files, in the order of their runs.
@@ -103,7 +112,9 @@ class Shards {
  private:
   CampaignScenario load_scenario_at(size_t index, const ReportedScenarioLoader& load) const;
   [[noreturn]] void missing(const Shard& shard, const std::string& what) const;
-  ScenarioOutcome merge(const MergedCampaign& merged, uint64_t scenario) const;
+  void add_all(const MergedCampaign& merged, SystemRange system, std::vector<Tally>& tallies) const;
+  void add_in_order(const MergedCampaign& merged, SystemRange system,
+                    std::vector<Tally>& tallies) const;
 
   std::vector<std::pair<std::string, ShardHeader>> heads_;  // with their files
   uint32_t of_ = 1;
@@ -136,28 +147,41 @@ CampaignScenario Shards::load_scenario_at(size_t index, const ReportedScenarioLo
   std::rethrow_exception(first_error);
 }
 
+// With only a time limit, any block may be missing.
+void Shards::add_all(const MergedCampaign& merged, SystemRange system,
+                     std::vector<Tally>& tallies) const {
+  bool is_violated = false;
+  for (const auto& [place, outcome] : blocks_) {
+    const uint64_t i = place.first;
+    if (i < system.first || i >= system.end) continue;
+    if (is_violated && merged.scenarios[i].role == ScenarioRole::mutant_scenario) return;
+    tallies[i].add(outcome);
+    is_violated |= has_violation(outcome);
+  }
+}
+
 // Where the runs were limited, each block has to be there, up to the first failure if that ends it.
-ScenarioOutcome Shards::merge(const MergedCampaign& merged, uint64_t scenario) const {
-  const CampaignOptions& options = merged.options;
-  Tally tally(merged.scenarios[scenario].scenario);
-  if (options.runs == 0) {
-    for (const auto& [place, outcome] : blocks_) {
-      if (place.first == scenario) tally.add(outcome);
-    }
-    return tally.finish();
+void Shards::add_in_order(const MergedCampaign& merged, SystemRange system,
+                          std::vector<Tally>& tallies) const {
+  std::set<std::tuple<bool, uint64_t, size_t>> open;  // whether it runs last, run, scenario
+  for (size_t i = system.first; i < system.end; ++i)
+    open.emplace(merged.scenarios[i].role == ScenarioRole::mutant_scenario, 0, i);
+  bool is_violated = false;
+  while (!open.empty()) {
+    const auto [is_last, run, i] = open.extract(open.begin()).value();
+    const ScenarioRole role = merged.scenarios[i].role;
+    if (run >= runs_of_role(role, merged.options.runs)) continue;
+    if (stops_at_violation(role, merged.options) &&
+        (is_violated || ends_search(tallies[i].outcome())))
+      continue;
+    const Block block = block_of(run, merged.outcome.block_size);
+    const auto found = blocks_.find({i, block.number});
+    if (found == blocks_.end())
+      missing({static_cast<uint32_t>((block.number + i) % of_), of_}, "has not finished");
+    tallies[i].add(found->second);
+    is_violated |= has_violation(found->second);
+    open.emplace(is_last, block.end, i);
   }
-  const BlockSize size = merged.outcome.block_size;
-  for (Block block = block_of(0, size); block.first < options.runs;
-       block = block_of(block.end, size)) {
-    const auto found = blocks_.find({scenario, block.number});
-    if (found == blocks_.end()) {
-      const auto whose = static_cast<uint32_t>((block.number + scenario) % of_);
-      missing({whose, of_}, "has not finished");
-    }
-    tally.add(found->second);
-    if (options.until_failure && ends_search(found->second)) break;
-  }
-  return tally.finish();
 }
 
 MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
@@ -169,10 +193,16 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
   out.options = campaign.options;
   out.options.workers.memory = memory_;
   out.outcome.block_size = heads_.front().second.block_size;
+  std::vector<Tally> tallies;
   for (uint64_t i = 0; i < campaign.texts.size(); ++i) {
     out.scenarios.push_back(load_scenario_at(i, load));
-    out.outcome.scenarios.push_back(merge(out, i));
+    out.scenarios.back().role = campaign.roles[i];
+    tallies.emplace_back(out.scenarios.back().scenario);
   }
+  for (const SystemRange& system : system_ranges(out.scenarios))
+    out.options.runs == 0 ? add_all(out, system, tallies) : add_in_order(out, system, tallies);
+  for (Tally& tally : tallies) out.outcome.scenarios.push_back(tally.finish());
+  settle_systems(out.scenarios, out.outcome);
   out.programs = programs_;
   out.outcome.wall_ms = longest_ms_;
   for (uint32_t i = 0; out.options.runs == 0 && i < of_; ++i) {
@@ -263,6 +293,8 @@ std::string shard_head(const std::vector<CampaignScenario>& scenarios,
     campaign.text(each.path);
     campaign.text(options.saved_text(each.scenario.tree));
   });
+  for (size_t i = 1; i < scenarios.size(); ++i)
+    campaign.number(static_cast<uint64_t>(scenarios[i].role));
   WireWriter out;
   out.text(size == BlockSize::one_run ? kMarkOfSingleRuns : kMark);
   out.number(options.shard.number);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/activity.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
@@ -58,17 +60,35 @@ bool excuses(Tally::Kind kind, VerdictRule rule) {
   return kind == Tally::Kind::shrunk && row_of(rule).lack != RunLack::nothing;
 }
 
+bool lacks_results(const RunSummary& undecided) {
+  return row_of(undecided.undecided_by).lack == RunLack::results;
+}
+
 }  // namespace
 
 bool ends_search(const RunSummary& failure) {
-  return failure.verdict != Verdict::undecided ||
-         row_of(failure.undecided_by).lack != RunLack::results ||
-         EngineRules::of_engine(failure.engine).has(quirk::idle_run_ends_search);
+  if (failure.verdict != Verdict::undecided) return true;
+  const EngineRules rules = EngineRules::of_engine(failure.engine);
+  if (lacks_results(failure)) return rules.has(quirk::idle_run_ends_search);
+  return is_unfinished(failure) || rules.has(quirk::undecided_run_ends_search);
 }
 
 bool ends_search(const ScenarioOutcome& outcome) {
+  constexpr uint64_t kFirstRuns = 10;
+  uint64_t undecided = 0;
+  bool are_idle = true;
+  for (const DistinctFailure& failure : outcome.failures) {
+    if (ends_search(failure.first)) return true;
+    undecided += failure.count;
+    are_idle &= lacks_results(failure.first);
+  }
+  const bool has_first_runs = outcome.runs == kFirstRuns && outcome.span <= kFirstRuns;
+  return has_first_runs && undecided >= kFirstRuns && !are_idle;
+}
+
+bool has_violation(const ScenarioOutcome& outcome) {
   return std::any_of(outcome.failures.begin(), outcome.failures.end(),
-                     [](const DistinctFailure& failure) { return ends_search(failure.first); });
+                     [](const DistinctFailure& failure) { return !failure.is_undecided(); });
 }
 
 Tally::Tally(const Scenario& scenario, Kind kind)

@@ -37,9 +37,13 @@ class Tally {
   ScenarioOutcome outcome_;
 };
 
-// Returns whether a run that is a failure ends --until-failure. One in which too few operations
-// succeeded does not, because it only says that nothing was tested.
+// Returns whether a run that is a failure ends --until-failure. An undecided run does so only if it
+// has exhausted its real time or memory, because more such runs would cost too much.
 bool ends_search(const RunSummary& failure);
-bool ends_search(const ScenarioOutcome& outcome);  // whether any of its failures does
+// Returns whether any of the failures does, or the first ten runs were all undecided. Runs in which
+// too few operations succeeded do not end the search by themselves: they have tested nothing.
+bool ends_search(const ScenarioOutcome& outcome);
+
+bool has_violation(const ScenarioOutcome& outcome);
 
 }  // namespace ordain

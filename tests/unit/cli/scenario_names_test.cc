@@ -4,11 +4,13 @@
 #include <ordain/load.h>
 
 #include <filesystem>
+#include <set>
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/requests.h"
+#include "tools/api/system_scenarios.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain {
@@ -37,6 +39,50 @@ TEST(ScenarioNames, AMutantSelectsASwarmThatCanTriggerIt) {
   EXPECT_EQ(chosen({.mutants = {"sh.two_owners"}}), "sharding");
   EXPECT_EQ(chosen({.mutants = {"xs.no_commit_wait"}}), "sharding_clocks");
   EXPECT_EQ(chosen({parse_settings({R"(/mutants=["xs.no_commit_wait"])"})}), "sharding_clocks");
+}
+
+TEST(ScenarioNames, TheDeclaredSwarmsAreTheBundledOnes) {
+  std::set<std::string> declared, bundled;
+  for (const BundledSystem& system : kBundledSystems) {
+    for (const std::string& name : declared_swarms(system)) declared.insert(name);
+  }
+  for (const std::string& name : bundled_scenario_names()) {
+    if (name.find("/swarm") != name.npos && name != "groups/swarm") bundled.insert(name);
+  }
+  EXPECT_EQ(declared, bundled) << "see sim/scenario/systems.h";
+}
+
+std::set<std::string> further_names(const std::string& word, const ScenarioRequest& request = {}) {
+  const Scenario main = api::load_request(builtin_registry(), word, request);
+  std::set<std::string> out;
+  for (const auto& each : api::further_scenarios(builtin_registry(), word, request, main))
+    out.insert(each.scenario.name);
+  return out;
+}
+
+// A swarm would be lost if its tokens had the same hash as another's.
+TEST(ScenarioNames, ACampaignHasEachPassingSwarmOfItsProtocol) {
+  for (const BundledSystem& system : kBundledSystems) {
+    std::set<std::string> wanted;
+    for (const std::string& name : declared_swarms(system)) {
+      const Scenario swarm = api::load(builtin_registry(), name);
+      if (name != system.swarm && swarm.protocol == system.protocol &&
+          swarm.expect.verdict == Verdict::pass)
+        wanted.insert(swarm.name);
+    }
+    EXPECT_EQ(further_names(system.protocol), wanted);
+  }
+}
+
+TEST(ScenarioNames, ACampaignLeavesOutTheSwarmsThatDoNotFitItsOptions) {
+  const auto small = further_names("raft", {parse_settings({"nodes=3"})});
+  EXPECT_TRUE(small.contains("raft_snapshots"));
+  EXPECT_FALSE(small.contains("raft_joint"));         // it refuses three servers
+  EXPECT_FALSE(small.contains("raft_availability"));  // it would accuse the correct protocol
+  EXPECT_TRUE(further_names("raft", {.mutants = {"no_uptodate"}}).contains("no_uptodate"));
+  EXPECT_TRUE(further_names("raft", {.faults = {"partition"}}).empty());
+  EXPECT_TRUE(further_names("raft", {parse_settings({"/swarm=default"})}).empty());
+  EXPECT_TRUE(further_names("raft/swarm", {.mutants = {"no_uptodate"}}).empty());
 }
 
 TEST(ScenarioNames, ACustomProtocolWinsOverAnAliasAndGetsTheDefaultSwarm) {

@@ -61,7 +61,13 @@ TEST(Series, AnIdleRunEndsOnlyTheSearchOfAnEarlierEngine) {
   EXPECT_FALSE(ends_search(idle));
   idle.engine = "0.10";
   EXPECT_TRUE(ends_search(idle));
-  EXPECT_TRUE(ends_search(undecided_for(VerdictRule::recovery)));
+}
+
+TEST(Series, AnUndecidedRunEndsTheSearchOnlyIfItDidNotFinish) {
+  RunSummary run = undecided_for(VerdictRule::limits);
+  EXPECT_TRUE(ends_search(run));
+  run.digest = {1, 1};
+  EXPECT_FALSE(ends_search(run));
 }
 
 }  // namespace

@@ -90,8 +90,8 @@ class Simulation {
     return Result(runner_.run_token(token, options));
   }
 
-  // Runs the seeds from `first` to `last`, and stops at the first that does not meet "expect",
-  // unless that run is only undecided because too few operations succeeded.
+  // Runs the seeds from `first` to `last`, and stops at the first that does not meet "expect".
+  // Like --until-failure, it continues after an undecided run.
   Result<api::SeedsOutcome> run_seeds(uint64_t first, uint64_t last) const {
     return Result(runner_.run_seeds({first, last}));
   }

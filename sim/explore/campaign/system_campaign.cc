@@ -1,0 +1,73 @@
+#include "sim/explore/campaign/system_campaign.h"
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+#include "sim/explore/campaign/tally.h"
+
+namespace ordain {
+namespace {
+
+void settle_system(std::span<ScenarioOutcome> outcomes) {
+  const bool is_violated = std::any_of(outcomes.begin(), outcomes.end(), has_violation);
+  std::set<std::pair<Verdict, uint64_t>> known;
+  for (ScenarioOutcome& each : outcomes) {
+    for (DistinctFailure& failure : each.failures) {
+      failure.is_duplicate =
+          !known.emplace(failure.first.verdict, failure.violation.fingerprint).second;
+    }
+    const bool is_cut_short = &each != outcomes.data() && each.runs < kRunsToReach;
+    if (each.objections.empty() || (!is_violated && !is_cut_short)) continue;
+    each.objections.clear();
+    each.reach_missed = false;
+    each.as_expected = each.failures.empty();
+  }
+}
+
+}  // namespace
+
+SystemRange system_range(const std::vector<CampaignScenario>& scenarios, size_t member) {
+  SystemRange out{member, member + 1};
+  while (out.first > 0 && scenarios[out.first].role != ScenarioRole::main) --out.first;
+  while (out.end < scenarios.size() && scenarios[out.end].role != ScenarioRole::main) ++out.end;
+  return out;
+}
+
+std::vector<SystemRange> system_ranges(const std::vector<CampaignScenario>& scenarios) {
+  std::vector<SystemRange> out;
+  for (size_t i = 0; i < scenarios.size(); i = out.back().end)
+    out.push_back(system_range(scenarios, i));
+  return out;
+}
+
+// Three tenths of the default 1,000 runs are enough to require the probes of "reach".
+uint64_t runs_of_role(ScenarioRole role, uint64_t main_runs) {
+  return role == ScenarioRole::further_swarm ? (main_runs * 3 + 9) / 10 : main_runs;
+}
+
+void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
+  for (const SystemRange& range : system_ranges(scenarios)) {
+    if (range.size() > 1)
+      settle_system(std::span(outcome.scenarios).subspan(range.first, range.size()));
+  }
+}
+
+void drop_unused_scenarios(std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
+  std::vector<CampaignScenario> used;
+  std::vector<ScenarioOutcome> outcomes;
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    ScenarioOutcome& each = outcome.scenarios[i];
+    if (i == 0 || scenarios[i].role == ScenarioRole::main || each.runs > 0) {
+      used.push_back(std::move(scenarios[i]));
+      outcomes.push_back(std::move(each));
+      continue;
+    }
+    auto& seeds = outcomes.back().unfinished_seeds;  // a token identifies its swarm
+    seeds.insert(seeds.end(), each.unfinished_seeds.begin(), each.unfinished_seeds.end());
+  }
+  scenarios = std::move(used);
+  outcome.scenarios = std::move(outcomes);
+}
+
+}  // namespace ordain
