@@ -1,5 +1,6 @@
 #include "tools/api/system_scenarios.h"
 
+#include <algorithm>
 #include <set>
 
 #include "sim/base/strings.h"
@@ -7,6 +8,7 @@
 #include "sim/scenario/default_ranges.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/setting_names.h"
+#include "sim/scenario/swarm_ranges.h"
 #include "tools/api/requests.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
@@ -35,6 +37,15 @@ RequestedChange requested_change(const ScenarioRequest& request, const Scenario&
   return out;
 }
 
+// A range may enable such a property in only some runs.
+bool may_have_timing_demands(const Scenario& swarm, const Registry& registry) {
+  const auto has_demands = [&](const Scenario& one) {
+    return default_swarm::has_timing_demands(one, registry);
+  };
+  const std::vector<Scenario> samples = sample_ranges(swarm, registry);
+  return has_demands(swarm) || std::any_of(samples.begin(), samples.end(), has_demands);
+}
+
 }  // namespace
 
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
@@ -54,8 +65,7 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
       Scenario one = GivenInputs(registry, {}).load_candidate(candidate, adapted);
       if (one.protocol != main.protocol || one.expect.verdict != Verdict::pass) return;
       prepare_groups(one, registry);
-      if (change == RequestedChange::settings && default_swarm::has_timing_demands(one, registry))
-        return;
+      if (change == RequestedChange::settings && may_have_timing_demands(one, registry)) return;
       if (marks.insert(scenario_mark(one)).second)
         out.push_back({.scenario = std::move(one), .path = word, .role = role});
     } catch (const InputError&) {
