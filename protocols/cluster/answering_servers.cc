@@ -6,10 +6,15 @@ namespace ordain::cluster {
 
 void AnsweringServers::sent(const std::string& server, const Packet& packet) {
   if (carries_data(packet) || packet.kind == PacketKind::syn) traffic_[server].request = ++clock_;
+  if (packet.kind == PacketKind::syn) traffic_[server].connecting_port = packet.from_port;
 }
 
 void AnsweringServers::received(const std::string& server, const Packet& packet) {
-  if (carries_data(packet)) traffic_[server].response = ++clock_;
+  Traffic& latest = traffic_[server];
+  if (carries_data(packet)) latest.response = ++clock_;
+  if (packet.to_port != latest.connecting_port) return;
+  if (packet.kind == PacketKind::reset) latest.refusal = ++clock_;
+  latest.connecting_port = 0;
 }
 
 void AnsweringServers::invoke(uint64_t operation) { invocations_[operation] = ++clock_; }
@@ -33,6 +38,7 @@ void AnsweringServers::complete(uint64_t operation, OpPhase phase, check::NamedC
   } else if (phase != OpPhase::ok && !tried.empty() &&
              traffic_[tried.rbegin()->second].response < invoked) {
     call.servers = {tried.rbegin()->second};  // any other server has only redirected the client
+    call.is_port_closed = traffic_[call.servers.back()].refusal > tried.rbegin()->first;
     return;
   }
   call.is_answered = !answered.empty();

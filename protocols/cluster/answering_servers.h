@@ -23,6 +23,8 @@ class AnsweringServers {
   // All moments are values of `clock_`, which counts the packets and lines.
   struct Traffic {
     uint64_t request = 0, response = 0;  // the latest ones
+    uint16_t connecting_port = 0;        // the client's, until the server accepts the connection
+    uint64_t refusal = 0;                // of a connection
   };
 
   std::map<std::string, Traffic> traffic_;    // by server

@@ -50,10 +50,15 @@ void Client::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
   carry_out(host_.start(std::move(how), ctx), ctx);
 }
 
+void Client::on(const NextRound& round, NodeId /*from*/, Ctx& ctx) {
+  if (!host_.is_running() || !final_.begin_round()) return;
+  carry_out(host_.step({.text = round.retries ? "retry\n" : "done\n"}, ctx), ctx);
+}
+
 void Client::on_timer(Timer timer, Ctx& ctx) {
   if (!host_.is_running()) return;
-  if (timer == Timer::final_reads && !final_.on_timer(ctx.config(), ctx)) return;
-  const char* text = timer == Timer::final_reads ? "final\n" : "";
+  const std::string text = timer == Timer::final_reads ? final_.on_timer(ctx.config(), ctx) : "";
+  if (timer == Timer::final_reads && text.empty()) return;
   carry_out(host_.step({.text = text}, ctx), ctx);
 }
 
@@ -81,11 +86,17 @@ void Client::record(const std::string& text, Ctx& ctx) {
     for (const std::string& line : hosting::complete_lines(partial_line_, text)) {
       if (line.find_first_not_of(" \t") == std::string::npos || host_.is_announcement(line))
         continue;
+      if (final_.is_in_round() && OperationReader::is_wait(line)) {
+        final_.end_round(ctx);
+        continue;
+      }
       const bool had_own_workload = operations_.has_own_workload();
       const OpEvent op = operations_.read(line);
       if (!had_own_workload && operations_.has_own_workload() &&
           may_lack_model(ctx.config().layout->check, ctx.config().host.rules))
         ctx.fact(OwnWorkload{});
+      if (const auto& rounds = operations_.rounds())
+        final_.request_rounds(*rounds, ctx.config(), ctx);
       ctx.operation(op);
       host_.note_operation(op, ctx);
       final_.on_operation(op, ctx.config(), ctx);

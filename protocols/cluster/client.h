@@ -15,7 +15,8 @@ class Client {
  public:
   using Config = HostConfig;
   using Ctx = Context<Client>;
-  using Messages = std::variant<Frame, StartClient, ExtendRecovery, HoldFinalReads>;
+  using Messages =
+      std::variant<Frame, StartClient, ExtendRecovery, HoldFinalReads, OfferRounds, NextRound>;
   using Timer = HostTimer;
   using Pick = HostPick;
 
@@ -30,6 +31,8 @@ class Client {
   void on(const HoldFinalReads& notice, NodeId /*from*/, Ctx& ctx) {
     final_.on(notice, ctx.config(), ctx);
   }
+  void on(const OfferRounds& /*offer*/, NodeId /*from*/, Ctx& /*ctx*/) { final_.offer_rounds(); }
+  void on(const NextRound& round, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx) { final_.heal(ctx.config(), ctx); }
 

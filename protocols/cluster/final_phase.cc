@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "protocols/cluster/host_resources.h"
+#include "sim/base/assert.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/check/named_call.h"
 
 namespace ordain::cluster {
 
@@ -30,20 +32,43 @@ void FinalPhase::on(const HoldFinalReads& notice, const HostConfig& config, Ctx&
                 std::min({ctx.monotonic() - *due_at_, config.recovery, seconds(2)}));
 }
 
-bool FinalPhase::on_timer(const HostConfig& config, Ctx& ctx) {
-  if (config.host.rules.has(quirk::stuck_clusters_undecided)) return true;
+std::string FinalPhase::on_timer(const HostConfig& config, Ctx& ctx) {
+  if (config.host.rules.has(quirk::stuck_clusters_undecided)) return "final\n";
+  const bool has_rounds = has_request_ && has_offer_;
   if (!due_at_) {
     due_at_ = ctx.monotonic();
     ctx.fact(FinalReadsDue{});
     ctx.set_timer(HostTimer::final_reads, Duration{1});  // any HoldFinalReads arrives before it
-    return false;
+    return "";
   }
   if (is_held_) {  // the property needs events to see that time passes
     ctx.set_timer(HostTimer::final_reads, seconds(1) + (ctx.monotonic() - *due_at_) / 8);
-    return false;
+    const bool is_news = has_rounds && ctx.monotonic() - *due_at_ >= seconds(1) &&
+                         !std::exchange(has_sent_delay_, true);
+    return is_news ? "delayed\n" : "";
   }
   paused_until_ = {};
   completions_ = failures_ = 0;
+  has_sent_final_ = true;
+  if (!has_rounds) return "final\n";
+  round_ = Round::running;
+  return "final rounds\n";
+}
+
+void FinalPhase::request_rounds(const TakesRounds& request, const HostConfig& config, Ctx& ctx) {
+  if (has_sent_final_ || config.host.rules.has(quirk::recovery_by_function)) return;
+  if (!std::exchange(has_request_, true)) ctx.fact(request);
+}
+
+void FinalPhase::end_round(Ctx& ctx) {
+  SIM_ASSERT(is_in_round());
+  round_ = Round::ended;
+  ctx.fact(RoundEnded{});
+}
+
+bool FinalPhase::begin_round() {
+  if (round_ != Round::ended) return false;
+  round_ = Round::running;
   return true;
 }
 
@@ -54,7 +79,7 @@ void FinalPhase::on_operation(const OpEvent& op, const HostConfig& config, Ctx& 
   }
   --open_;
   ++completions_;
-  failures_ += op.phase == OpPhase::ok ? 0 : 1;
+  failures_ += op.phase == OpPhase::ok || check::named_call(op)->is_probe ? 0 : 1;
   if (config.host.rules.has(quirk::stuck_clusters_undecided))
     extend_recovery_of_old_engine(op, config, ctx);
 }

@@ -39,7 +39,6 @@ struct ServerLayout {
   bool has_first_args = false;
   StopPolicy stop{};
   std::vector<LogPattern> patterns{};
-  std::string program{};  // of a Procfile's line, with an interpreter's script; otherwise empty
 };
 
 // A command on the set-up host: a server's readiness check, or one of the file's "setup".

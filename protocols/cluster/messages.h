@@ -43,6 +43,14 @@ struct HoldFinalReads {
 };
 BOOST_DESCRIBE_STRUCT(HoldFinalReads, (), (holds))
 
+// The same property offers rounds of final operations, and ends each one when all clients wait.
+struct OfferRounds {};
+BOOST_DESCRIBE_STRUCT(OfferRounds, (), ())
+struct NextRound {
+  bool retries = false;  // the failed probes need another attempt
+};
+BOOST_DESCRIBE_STRUCT(NextRound, (), (retries))
+
 // The facts.
 struct ServerReady {};
 BOOST_DESCRIBE_STRUCT(ServerReady, (), ())
@@ -62,6 +70,12 @@ struct ClientsStarted {};
 BOOST_DESCRIBE_STRUCT(ClientsStarted, (), ())
 struct FinalReadsDue {};
 BOOST_DESCRIBE_STRUCT(FinalReadsDue, (), ())
+struct TakesRounds {
+  bool covers_keys = false;  // the client's final probes will read and write its keys
+};
+BOOST_DESCRIBE_STRUCT(TakesRounds, (), (covers_keys))
+struct RoundEnded {};  // the client waits for NextRound
+BOOST_DESCRIBE_STRUCT(RoundEnded, (), ())
 struct ClientExited {};
 BOOST_DESCRIBE_STRUCT(ClientExited, (), ())
 struct AssertionHeld {};  // a program's first `always`, unless the cluster file names a model

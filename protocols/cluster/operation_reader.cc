@@ -147,6 +147,15 @@ OpEvent OperationReader::read(const std::string& line) {
   }
 }
 
+bool OperationReader::is_wait(const std::string& line) {
+  try {
+    return line.find("\"wait\"") != line.npos &&
+           member_of(parse_event(line), "type").text() == "wait";
+  } catch (const NodeError&) {  // read() explains it
+    return false;
+  }
+}
+
 OpEvent OperationReader::invoke(const Datum& event) {
   check::NamedCall call;
   call.f = member_of(event, "f").text();
@@ -165,6 +174,10 @@ OpEvent OperationReader::invoke(const Datum& event) {
     refuse_line(R"("key" must be a string or a number)", "model");
   call.value = member_of(event, "value");
   call.is_final = is_marked_final(event);
+  call.is_probe = member_of(event, "probe").is_true();
+  call.is_poll = member_of(event, "poll").is_true();
+  if (const Datum rounds = member_of(event, "rounds"); rounds.is_true() || rounds.text() == "keys")
+    rounds_ = TakesRounds{!rounds.is_true()};
   call.text = call_text(call, false);
   const Datum process = member_of(event, "process");
   call.thread = threads_.try_emplace(process, threads_.size()).first->second;

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 
 #include "protocols/cluster/answering_servers.h"
+#include "protocols/cluster/messages.h"
 #include "sim/check/named_call.h"
 #include "sim/core/operation.h"
 
@@ -17,7 +19,9 @@ class OperationReader {
   // Throws NodeError for `well_formed`, whose reason lacks the client's name.
   OpEvent read(const std::string& line);
   AnsweringServers& servers() { return servers_; }  // needs the packets between the lines
-  bool has_own_workload() const { return has_own_workload_; }  // an invocation has said so
+  bool has_own_workload() const { return has_own_workload_; }           // an invocation has said so
+  const std::optional<TakesRounds>& rounds() const { return rounds_; }  // likewise
+  static bool is_wait(const std::string& line);  // it ends a round, and is no operation
 
  private:
   struct Open {
@@ -32,6 +36,7 @@ class OperationReader {
   std::map<std::string, check::Value> first_objects_;  // of the keys with names such as "register"
   uint64_t invoked_ = 0;
   AnsweringServers servers_;
+  std::optional<TakesRounds> rounds_;
   bool has_own_workload_ = false;
 };
 

@@ -13,6 +13,7 @@
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/recovers.h"
 #include "protocols/cluster/recovery_deadline.h"
+#include "protocols/cluster/recovery_rule.h"
 #include "protocols/cluster/unfinished_text.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/recording.h"
@@ -77,7 +78,8 @@ class Available final : public PropertyOf<Available> {
   bool measures_time() const override { return !how_.availability.zero(); }
   void on_operation(const OpRecord& record, Report& /*report*/) override {
     recording_.add(record);
-    if (!healed_ && record.op.phase == OpPhase::invoke) ++before_healing_;
+    if (healed_ && !std::exchange(has_late_record_, true)) table_.heal(record.time);
+    table_.take(record);
   }
   void on_heal(const std::vector<NodeId>& core) override {
     healed_ = true;
@@ -85,17 +87,20 @@ class Available final : public PropertyOf<Available> {
   }
   void finish(Report& report) override {
     if (!report.violations().empty()) return;
-    check::History history = recording_.history(how_);
-    history.before_healing = before_healing_;
+    const check::History history = recording_.history(how_);
     recording_.report(judge_test(check::verdict::TestRule::availability, history), kName, report);
     if (down_.empty()) recording_.report(deadline_.judge(history), kName, report);
     if (!healed_ || !report.undecided().empty() || !report.violations().empty()) return;
-    auto ruling = rule_on_successes(history, how_, RuleScope::recovery, RuleScope::recovery);
-    ruling.reason =
-        down_.explain(ruling.reason,
+    table_.fail_open_operations();
+    const std::string objection = objection_to_recovery(table_, how_.servers);
+    if (objection.empty()) return;
+    report.object({VerdictRule::recovery, objection});
+    report.undecided(
+        kName,
+        down_.explain(objection,
                       "if the servers are only slow, raise the cluster file's \"recovery\""
-                      "; a \"recovery_deadline\" makes this a violation");
-    recording_.report(ruling, kName, report);
+                      "; a \"recovery_deadline\" makes this a violation"),
+        UndecidedKind::too_few_results);
   }
 
  private:
@@ -103,8 +108,8 @@ class Available final : public PropertyOf<Available> {
   DownServers down_;
   RecoveryDeadline deadline_;
   check::verdict::Recording recording_;
-  size_t before_healing_ = 0;
-  bool healed_ = false;
+  Availability table_{Availability::PlainRefusal::failure};
+  bool healed_ = false, has_late_record_ = false;
 };
 
 // Keeps the run going until the final reads are over and restarted servers listen again. A client
@@ -121,11 +126,13 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   std::string_view name() const override { return kName; }
   PropertyKind kind() const override { return PropertyKind::eventually; }
   std::vector<const FactType*> facts() const override {
-    return fact_types<ClientExited, RestartProgress, ServerExited, ServerStable>();
+    return fact_types<ClientExited, RestartProgress, ServerExited, ServerStable, RoundEnded>();
   }
   void on_fact(const FactEvent& event, Report& /*report*/) override {
     down_.take(event);
-    if (event.fact.is<RestartProgress>()) {
+    if (event.fact.is<RoundEnded>()) {
+      waiting_.insert(event.node.value - first_);
+    } else if (event.fact.is<RestartProgress>()) {
       restarts_[event.node] = event.fact.as<RestartProgress>().closed_port;
     } else if (event.fact.is<ServerExited>() && event.fact.as<ServerExited>().restarts) {
       unstable_.insert(event.node);
@@ -143,6 +150,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report& /*report*/) override {
     const uint32_t client = record.client.value - first_;
+    waiting_.erase(client);
     if (record.op.phase == OpPhase::ok) {
       has_success_ = true;
       failures_.erase(client);
@@ -182,7 +190,11 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
     OpEvent last{};
   };
 
+  // Prefers a client that does not just wait for the others.
   uint32_t first_running_client() const {
+    for (uint32_t i = 0; i < clients_; ++i) {
+      if (!exited_.contains(i) && !waiting_.contains(i)) return i;
+    }
     uint32_t client = 0;
     while (exited_.contains(client)) ++client;
     return client;
@@ -243,7 +255,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   std::vector<std::string> servers_;
   DownServers down_;
   std::map<NodeId, uint16_t> restarts_;
-  std::set<uint32_t> exited_;
+  std::set<uint32_t> exited_, waiting_;
   std::set<NodeId> unstable_;
   std::string late_server_;  // that was still restarting when a client exited
   std::map<uint32_t, Failures> failures_;

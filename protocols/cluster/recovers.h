@@ -1,5 +1,5 @@
-// The property `recovers`: after the faults, each kind of operation must succeed again, and
-// restarted servers must listen. It holds back the final reads until the operations succeed.
+// The property `recovers`, which applies the rules of availability.h. It holds back the final
+// reads, and then has the clients repeat their probes, until nothing that must work still fails.
 #pragma once
 
 #include <memory>

@@ -35,7 +35,8 @@ std::optional<uint32_t> first_overdue(const check::History& history, int64_t hea
   for (uint32_t i = 0; i < all.size(); ++i) {
     const std::string f = check::objections::tested_function(all[i]);
     const int64_t begin = std::max(all[i].invoke_time, healed), end = end_of(all[i]);
-    if (end < healed || (first_served.contains(f) && first_served[f] < std::max(due, begin)))
+    if (end < healed || all[i].is_probe ||
+        (first_served.contains(f) && first_served[f] < std::max(due, begin)))
       continue;
     const bool fails_again =
         !is_served(history, i) && !failed.emplace(f, history.client(all[i].process)).second;

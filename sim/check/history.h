@@ -42,6 +42,7 @@ struct Operation {
   int64_t invoke_time = kNoTime;  // nanoseconds, for people only
   int64_t complete_time = kNoTime;
   bool is_final = false;  // a read marked :final?, made after the system had time to converge
+  bool is_probe = false;  // marked :probe; it went to a server that need not serve it
 };
 
 // How a record is meant where its format leaves that open: in which order its events happened,
@@ -80,7 +81,7 @@ struct History {
   std::map<int64_t, std::string> servers{};  // by process: the server that gets its requests
   bool options_are_keys = false;             // a cluster file sets the checker's options
   // Only a running test knows these.
-  size_t before_healing = 0;              // the number of operations invoked until then
+  size_t before_healing = 0;              // no longer set
   std::vector<bool> is_between_faults{};  // by operation
 
   // Returns an option as the user sets it: "--initial-by-key", or "check.initial_by_key".

@@ -4,8 +4,10 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/check/property.h"
+#include "sim/core/socket_use.h"
 
 namespace ordain {
 
@@ -29,6 +31,12 @@ class RecoveryProperty : public Property {
   virtual Payload take_notice(Time now, std::optional<Duration> longest_wait) = 0;
   // Returns whether the clients wait for the cluster, and are not just slow to exit.
   virtual bool needs_more_time(Time now) const = 0;
+  // The control run has the same seed and no faults. It shows which failures are normal.
+  virtual bool needs_control_run() const = 0;
+  virtual void take_control_run(const std::vector<OpRecord>& history, bool passes) = 0;
+  virtual std::optional<bool> passes_without_faults() const = 0;  // empty before that run
+  virtual void take_sockets(const std::string& node,
+                            const SocketUse& sockets) = 0;  // of either run
   virtual std::optional<StuckSymptom> symptom(Time now) const = 0;
   virtual bool has_seen_timeout() const = 0;
 };

@@ -35,7 +35,14 @@ bool may_recover(const World& world, const RunResult& result) {
          std::all_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_up(id); });
 }
 
-bool works_without_faults(RunSpec spec, uint64_t seed) {
+void pass_sockets(const World& world, RecoveryProperty& property) {
+  for (NodeId node(0); node.value < world.groups()[0].size; ++node.value) {
+    const auto sockets = world.table(node).sockets_used(world.slot(node));
+    if (sockets) property.take_sockets(world.groups().name(node), *sockets);
+  }
+}
+
+void make_control_run(RunSpec spec, uint64_t seed, RecoveryProperty& property) {
   spec.faults.clear();
   spec.swarm = {};
   spec.story = nullptr;
@@ -47,9 +54,16 @@ bool works_without_faults(RunSpec spec, uint64_t seed) {
   spec.disk = {};
   GroupSpec& group = spec.group();
   group.properties.resize(group.properties.size() - group.listeners);
-  const RunResult result = run(spec, seed);
-  return result.liveness.outcome != LivenessOutcome::unchecked && result.violations.empty() &&
-         result.objections.empty();
+  RunOptions options;
+  options.record_history = true;
+  Run control(spec, seed, options);
+  while (control.step()) {
+  }
+  pass_sockets(control.world(), property);
+  const RunResult result = control.finish();
+  property.take_control_run(result.history, result.liveness.outcome != LivenessOutcome::unchecked &&
+                                                result.violations.empty() &&
+                                                result.objections.empty());
 }
 
 Undecided stuck_because(std::string signature, std::string clause) {
@@ -99,7 +113,11 @@ void Run::follow_recovery() {
   std::optional<Duration> wait;
   if (grace_periods_ > 0 || may_recover(world_, result_))
     wait = liveness_.bound + cluster_grace(*cluster_) / 5 * 4;
-  const Payload notice = property->take_notice(world_.now(), wait);
+  Payload notice = property->take_notice(world_.now(), wait);
+  if (!notice && property->needs_control_run()) {
+    make_control_run(*cluster_, result_.seed, *property);
+    notice = property->take_notice(world_.now(), wait);
+  }
   const Group& group = world_.groups()[0];
   for (uint32_t i = 0; notice && i < sizes_[0].clients; ++i) {
     world_.notify(group.outside(NodeId(group.servers + i)), notice);
@@ -108,14 +126,17 @@ void Run::follow_recovery() {
 
 // Begins the grace period, unless the run has already failed, or more time would show nothing.
 void Run::reach_cluster_deadline() {
-  const RecoveryProperty* property = recovery_property(monitor_);
+  RecoveryProperty* property = recovery_property(monitor_);
   if (property == nullptr || !may_recover(world_, result_)) return;
   if (!property->needs_more_time(world_.now()) && liveness_.grace == Duration{}) return;
   Monitor ended = monitor_;
   ended.report_missed_goals(world_.trace().count(), world_.now());
   ended.finish();
   if (!ended.report().violations().empty()) return;
-  if (!works_without_faults(*cluster_, result_.seed)) {
+  pass_sockets(world_, *property);
+  if (!property->passes_without_faults().has_value())
+    make_control_run(*cluster_, result_.seed, *property);
+  if (property->passes_without_faults() == false) {
     stuck_excuse_ = stuck_because(
         "without faults", "the test does not pass without faults either, so check that first");
     return;

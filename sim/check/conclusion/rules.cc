@@ -195,7 +195,7 @@ constexpr RuleRow kRules[] = {
     {Id::closing_operations, undecided, At::history, workload, Lack::recovery, closing, workload_2},
     {Id::old_keys, undecided, At::history, workload, Lack::recovery, old_keys, workload_2},
     {Id::final_reads, undecided, At::history, programs, Lack::recovery, final_reads},
-    {Id::recovery, undecided, At::recovery, cluster, Lack::recovery, recovery},
+    {Id::recovery, undecided, At::reported, cluster, Lack::recovery},
     {Id::updates_recover, undecided, At::recovery, workload, Lack::recovery, read_only, workload_2},
     {Id::responses, undecided, At::run, all, Lack::results, responses, engine_0_8},
     {Id::disk_faults, undecided, At::run, programs, Lack::results, disk_faults},

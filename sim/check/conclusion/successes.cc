@@ -87,7 +87,7 @@ std::string unread_updates(const RuleInput& in) {
 // Returns the unsuccessful attempts at the end, unless the earlier failure rate explains them, or
 // those from the operation `first` on take less than `span`.
 Attempts lasting_failures(const History& history, const Attempts& attempts, size_t first,
-                          Duration span = seconds(1)) {
+                          Duration span) {
   const std::vector<Operation>& ops = history.operations;
   const auto succeeded = [&](uint32_t i) { return has_succeeded(ops[i]); };
   const auto streak = std::find_if(attempts.rbegin(), attempts.rend(), succeeded).base();
@@ -97,12 +97,8 @@ Attempts lasting_failures(const History& history, const Attempts& attempts, size
   if (std::max(last.invoke_time, last.complete_time) - ops[*late].invoke_time < span.ns) return {};
   const int64_t earlier = streak - attempts.begin();
   const int64_t failures = earlier - std::count_if(attempts.begin(), streak, succeeded);
-  constexpr int64_t kCertain = 1'000'000'000, kUnlikely = kCertain / 10'000;
-  int64_t probability = kCertain;
-  for (auto at = streak; at != attempts.end(); ++at) {
-    probability = probability * (failures + 1) / (earlier + 2);
-  }
-  return probability < kUnlikely ? Attempts(streak, attempts.end()) : Attempts();
+  if (!is_unlikely_streak(attempts.end() - streak, failures, earlier)) return {};
+  return {streak, attempts.end()};
 }
 
 std::string not_recovered(const RuleInput& in, const std::string& what, const Attempts& failures) {
@@ -119,6 +115,15 @@ size_t telling_attempts(const RuleInput& in, const Operation& last) {
 }
 
 }  // namespace
+
+bool is_unlikely_streak(uint64_t length, uint64_t earlier_failures, uint64_t earlier_attempts) {
+  constexpr uint64_t kCertain = 1'000'000'000, kUnlikely = kCertain / 10'000;
+  uint64_t probability = kCertain;
+  for (uint64_t i = 0; i < length; ++i) {
+    probability = probability * (earlier_failures + 1) / (earlier_attempts + 2);
+  }
+  return probability < kUnlikely;
+}
 
 bool is_ordinary_refusal(const Operation& op) {
   const Verb verb = verb_of(op.f);
@@ -339,41 +344,6 @@ std::string final_reads(const RuleInput& in) {
   for (uint32_t i = 0; i < std::min(in.plan->servers, in.plan->clients); ++i) {
     const std::string server = in.plan->server_name(i);
     if (!answered.contains(server)) return "no final read at " + server + " succeeded";
-  }
-  return "";
-}
-
-// Requires that neither the system, nor one function, nor one client's server stays unavailable.
-std::string recovery(const RuleInput& in) {
-  const History& history = *in.history;
-  const std::vector<Operation>& ops = history.operations;
-  Attempts every;
-  std::map<std::string, Attempts> functions, clients;
-  for (uint32_t i = 0; i < ops.size(); ++i) {
-    if (is_ordinary_refusal(ops[i])) continue;
-    every.push_back(i);
-    functions[tested_function(ops[i])].push_back(i);
-    clients[history.client(ops[i].process)].push_back(i);
-  }
-  if (const Attempts failures = lasting_failures(history, every, 0); !failures.empty()) {
-    return not_recovered(in, "operation", failures);
-  }
-  // Until its first success, the whole system may still be recovering.
-  // Final reads wait for a slow recovery, so their success excuses no earlier failure.
-  size_t healed = history.before_healing, recovered = healed;
-  while (recovered < ops.size() && !has_succeeded(ops[recovered])) ++recovered;
-  if (recovered == ops.size() || !ops[recovered].is_final) healed = recovered;
-  for (const auto& [f, attempts] : functions) {
-    const Attempts failures = lasting_failures(history, attempts, healed);
-    if (!failures.empty()) return not_recovered(in, f, failures);
-  }
-  // One server may rejoin long after the others, and a former primary may refuse its client.
-  for (const auto& [client, attempts] : clients) {
-    const Attempts failures = lasting_failures(history, attempts, healed);
-    if (failures.empty() || !seems_timed_out(ops[failures.back()])) continue;
-    const int64_t middle = (ops.front().invoke_time + ops.back().invoke_time) / 2;
-    if (ops[failures.front()].invoke_time > middle) continue;
-    return not_recovered(in, "operation of " + client, failures);
   }
   return "";
 }

@@ -9,7 +9,10 @@ namespace ordain::check::objections {
 // Each is a RuleRow::objection. A workload's history must have History::servers.
 using Objection = std::string(const RuleInput&);
 Objection operations, some_success, timely_lines, silence, updates, every_function, changing_cas,
-    closing, old_keys, final_reads, recovery, read_only;
+    closing, old_keys, final_reads, read_only;
+
+// Returns whether the failures among the earlier attempts are too rare to explain a streak of them.
+bool is_unlikely_streak(uint64_t length, uint64_t earlier_failures, uint64_t earlier_attempts);
 
 // Returns whether a working system may refuse the operation permanently, as an empty queue does.
 bool is_ordinary_refusal(const Operation& op);

@@ -152,6 +152,7 @@ void Reader::take(const Form& form) {
   if (record_.test.is_map()) event.error = label_of(map.field("error"));
   for (const char* name : {"final?", "final"})
     if (const Value* marked = map.field(name)) event.is_final |= marked->is_true();
+  if (const Value* marked = map.field("probe")) event.is_probe = marked->is_true();
   if (const Value* promise = map.field("consistency"))
     record_.eventual |= promise->text() == "eventual";
   if (!*has_process_) event.process = process_of_name(event.f);

@@ -95,6 +95,7 @@ void Matcher::add(Event& event) {
   }
   Operation& op = history_.operations[client.operation];
   op.is_final |= event.is_final || op.f == "final-read";
+  op.is_probe |= event.is_probe;
   annotations_.resize(history_.operations.size());
   Annotations& annotations = annotations_[client.operation];
   if (event.group != Event::kNoLabel) annotations.group = event.group;

@@ -34,6 +34,7 @@ struct Event {
   bool is_final = false;
   bool exact = false;         // a nil was observed, whatever the reading says
   uint32_t error = kNoLabel;  // index into Record::labels; only with Record::test
+  bool is_probe = false;
 };
 
 struct Record {

@@ -155,6 +155,7 @@ Ruling workload_availability(const History& history, const TestPlan& plan) {
         history.operations[i].complete_time == Operation::kNoTime)
       continue;                                             // still open
     if (is_closing(history.operations[i], plan)) continue;  // Maelstrom has no such operations
+    if (history.operations[i].is_probe) continue;
     ++ended;
     if (outcome != Outcome::Ok) unsuccessful.push_back(i);
   }

@@ -66,6 +66,7 @@ History Recording::history(const TestPlan& plan) const {
     event.value = call.history_value();
     event.time = record.time.ns;
     event.is_final = call.is_final;
+    event.is_probe = call.is_probe;
     all.called.try_emplace(event.process, processes.client());
     if (call.error.is_nil()) continue;
     event.error = static_cast<uint32_t>(all.labels.size());

@@ -62,6 +62,7 @@ void write_json_line(const HistoryLine& line, std::string& text) {
   out.key("value");
   write_value(out, line.value);
   if (line.is_final) out.field("final?", true);
+  if (line.is_probe) out.field("probe", true);
   if (!line.error.is_nil()) {
     out.key("error");
     write_value(out, line.error);
@@ -96,6 +97,7 @@ void write_history_edn(const HistoryLine& line, std::string& out) {
   }
   out += ", :value " + line.value.edn();
   if (line.is_final) out += ", :final? true";
+  if (line.is_probe) out += ", :probe true";
   if (!line.error.is_nil()) out += ", :error " + line.error.edn();
   if (line.exact) out += ", :exact true";
   if (!line.server.empty()) out += ", :node " + check::Value(line.server).edn();

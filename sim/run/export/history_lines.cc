@@ -183,6 +183,7 @@ class HistoryLines {
       line.function = call->f;
       line.exact = call->exact;
       line.is_final = call->is_final;
+      line.is_probe = call->is_probe;
       line.error = call->error;
       if (!call->servers.empty()) line.server = call->servers.back();
       if (lines_ == 0 && stores_.size() == 1 && store.test.is_map()) {

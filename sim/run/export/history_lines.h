@@ -50,6 +50,7 @@ struct HistoryLine {
   check::Value test{};                    // only on the first event
   std::string_view server{};              // the last of NamedCall::servers
   const std::string* key_word = nullptr;  // a story's word for `key`
+  bool is_probe = false;
 };
 
 // Calls `write` for each event in order. The line's views are valid during the call only.

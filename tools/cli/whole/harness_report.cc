@@ -1,5 +1,7 @@
 #include "tools/cli/whole/harness_report.h"
 
+#include <utility>
+
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
@@ -148,6 +150,12 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                         std::to_string(counts.indeterminate) + " indeterminate");
   }
   out += evidence_lines(test, palette);
+  const char* label = "refusals";
+  for (const programs::ServerRefusal& each : test.refusals) {
+    out += labelled(palette, std::exchange(label, ""),
+                    each.server + (each.answered ? " still refuses " : " still ignores ") + each.f +
+                        (each.error.empty() ? "" : ": " + each.error));
+  }
   if (is_cluster) return out + warnings;
   if (test.statistics.total.invoked == 0) return "";
   const MessageTraffic& traffic = test.measures.test.traffic;
@@ -193,6 +201,7 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
   out.key("evidence");
   write_test_measures(out, test.measures);
   out.field("remarks", test.remarks);
+  if (!test.refusals.empty()) out.field("refusals", test.refusals);
   write_stacks(out, test.stacks);
   if (!test.setup.nodes.empty()) out.field("setup", test.setup.nodes);
   out.key("results");

@@ -245,17 +245,6 @@ Value with_named_procfile(Value tree, ClusterFile& file) {
   return tree;
 }
 
-std::string program_of_line(const std::vector<std::string>& words) {
-  for (const std::string& word : words) {
-    std::string name = word.substr(word.rfind('/') + 1);
-    std::erase_if(name, [](char c) { return c == '.' || (c >= '0' && c <= '9'); });
-    const bool is_interpreter =
-        is_listed(name, {"python", "node", "java", "ruby", "perl", "php", "sh", "bash"});
-    if (!is_interpreter && !name.empty() && !word.starts_with('-')) return name;
-  }
-  return "";
-}
-
 std::set<std::string> settings_of_dot_env(ClusterFile file) {
   if (!file.has_procfile_rules) return {};
   const Value variables = read_dot_env(file.folder + "/.env", file);

@@ -16,10 +16,6 @@ Value translate_procfile(const std::string& text, ClusterFile& file);
 // Returns the tree with the Procfile that its key "procfile" names. The tree's own values win.
 Value with_named_procfile(Value tree, ClusterFile& file);
 
-// Returns a text that is the same for the replicas of one program: the executable, or an
-// interpreter's script, without digits.
-std::string program_of_line(const std::vector<std::string>& words);
-
 // Returns NAME=VALUE for each variable of the file .env. Empty without a Procfile's rules.
 std::set<std::string> settings_of_dot_env(ClusterFile file);
 
