@@ -337,9 +337,13 @@ class New(Project):
 class Recovery(Project):
     def test_a_client_that_stays_with_one_replica_accuses_no_cluster(self):
         # It refuses after a restart, like a former leader.
-        for name in "replica", "gateway":
-            self.write(name, """#!/usr/bin/python3 -IS
-import os, socket, sys
+        self.write("app", """#!/usr/bin/python3 -IS
+import os, socket, sys, time
+if sys.argv[1] == "worker":
+    time.sleep(1000)
+if "with_database" in sys.argv and not os.path.exists("started"):
+    time.sleep(0.5)
+    socket.create_connection(("localhost", 8002)).send(b"?")
 answer = b"no" if os.path.exists("started") else b"ok"
 open("started", "w").close()
 server = socket.create_server(("localhost", int(sys.argv[1])))
@@ -360,8 +364,10 @@ while not select.select([sys.stdin], [], [], 0.2)[0]:
     print('{"type": "ok"}' if is_ok else '{"type": "fail", "error": "refused"}', flush=True)
 """)
         kill = [{"at": "2500ms", "kill": "alpha", "for": "100ms"}]
-        for other, status, text in ("replica", 4, "fail over"), ("gateway", 1, "recovers"):
-            lines = f"alpha: ./replica 8001\nbeta: ./{other} 8002"
+        for alpha, beta, status, text in [("", "8002", 4, "fail over"),
+                                          ("", "worker", 1, "recovers"),
+                                          ("with_database", "8002", 1, "recovers")]:
+            lines = f"alpha: ./app 8001 {alpha}\nbeta: ./app {beta}"
             self.assertIn(text, self.run_lines(lines, status=status, faults=kill, client="./stay"))
 
 
