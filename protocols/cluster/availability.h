@@ -109,7 +109,7 @@ class Availability {
   std::set<std::tuple<NodeId, std::string, std::string>> routes_;  // as in has_sent()
   std::optional<Time> healed_at_, recovered_at_;
   Time first_invoked_{}, last_invoked_{}, last_event_{}, last_failure_{};
-  Time revived_at_{};  // when a stuck function last worked again
+  std::optional<Time> revived_at_;  // when a stuck function last worked again
   uint64_t attempts_ = 0;
   bool has_success_ = false, has_timeout_ = false;
 };

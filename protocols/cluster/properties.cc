@@ -65,7 +65,8 @@ class Available final : public PropertyOf<Available> {
       : how_{.availability = plan.config_as<ScenarioConfig>().availability,
              .servers = plan.servers},
         down_(servers),
-        deadline_(deadline, servers) {}
+        deadline_(deadline, servers),
+        rules_(plan.rules()) {}
   std::string_view name() const override { return kName; }
   std::vector<const FactType*> facts() const override {
     return fact_types<ServerExited, ServerStable, FaultsEnded, DeadlinePassed, RestartProgress>();
@@ -92,7 +93,7 @@ class Available final : public PropertyOf<Available> {
     if (down_.empty()) recording_.report(deadline_.judge(history), kName, report);
     if (!healed_ || !report.undecided().empty() || !report.violations().empty()) return;
     table_.fail_open_operations();
-    const std::string objection = objection_to_recovery(table_, how_.servers);
+    const std::string objection = objection_to_recovery(table_, how_.servers, rules_);
     if (objection.empty()) return;
     report.object({VerdictRule::recovery, objection});
     report.undecided(
@@ -107,6 +108,7 @@ class Available final : public PropertyOf<Available> {
   HistoryCheck how_;
   DownServers down_;
   RecoveryDeadline deadline_;
+  EngineRules rules_;
   check::verdict::Recording recording_;
   Availability table_{Availability::PlainRefusal::failure};
   bool healed_ = false, has_late_record_ = false;

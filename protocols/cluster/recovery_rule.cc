@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/successes.h"
 
@@ -37,8 +38,10 @@ std::string unavailable_work(const Availability& table, const Availability::Row&
 
 }  // namespace
 
-std::string objection_to_recovery(const Availability& table, uint32_t first_client) {
+std::string objection_to_recovery(const Availability& table, uint32_t first_client,
+                                  EngineRules rules) {
   for (const Availability::Row* row : table.failing()) {
+    if (row->id.scope == Availability::Scope::key && rules.has(quirk::recovery_by_function)) break;
     const std::string work = unavailable_work(table, *row, first_client);
     if (work.empty()) continue;
     return "no " + work + " succeeded after " + format_seconds(row->failures.front().ns) + ", in " +

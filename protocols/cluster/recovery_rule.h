@@ -5,10 +5,12 @@
 #include <string>
 
 #include "protocols/cluster/availability.h"
+#include "sim/base/rule_versions.h"
 
 namespace ordain::cluster {
 
 // Returns an objection if the cluster, a function, a client or a key stays unavailable, or else "".
-std::string objection_to_recovery(const Availability& table, uint32_t first_client);
+std::string objection_to_recovery(const Availability& table, uint32_t first_client,
+                                  EngineRules rules);
 
 }  // namespace ordain::cluster
