@@ -169,11 +169,12 @@ Payload Recovers::move_gate(Time now) {
   const bool is_futile =
       table_.is_idle_since(Time{now.ns - silence.ns}) || layout_->recovery_deadline.ns > 0;
   const Row* row = is_futile ? nullptr : table_.blocked_function(now);
-  if (row == nullptr && !is_futile && longest_wait_) {
+  if (!is_futile && longest_wait_) {
+    // A function that has only just failed must not hide a stuck key or server.
     for (const Row* each : table_.failing()) {
       if (holds_gate(*each) && (row == nullptr || (!is_stuck(*row) && is_stuck(*each)))) row = each;
     }
-    if (row != nullptr) wait_for(*row, now);
+    if (row != nullptr && row->id.scope >= Scope::key) wait_for(*row, now);
   }
   const bool has_waited_briefly = now >= *due_at_ + kBriefWait;
   const bool is_over = longest_wait_ ? now >= *healed_at_ + *longest_wait_ &&

@@ -87,7 +87,7 @@ class Module(unittest.TestCase):
         for verdict, reason, nemesis, server in [
                 (UNDECIDED, "no operation succeeded; the last error was final read: Rejected",
                  "none", "last_leads"),
-                ((1, "recovers is violated"), "Timeout: no response within 1 s, with no response",
+                ((1, "recovers is violated"), "Timeout: no response within 10 s, with no response",
                  "kill", "hangs_at_restart")]:
             report = self.expect(verdict, "Set", nemesis, server=server)
             self.assertIn(reason, " ".join(report.split()))

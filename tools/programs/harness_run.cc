@@ -4,7 +4,6 @@
 #include <set>
 #include <utility>
 
-#include "protocols/cluster/availability.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/explore/campaign/tally.h"
@@ -52,7 +51,6 @@ class TestObserver {
     meter_.take(event);
     if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
     if (event.kind == EventKind::log) add_remark(event);
-    if (event.kind == EventKind::phase && event.a > 0 && !healed_at_) healed_at_ = event.time;
     if (results_.path().empty()) return;
     const std::string line = node_log_line(event, *names_);
     if (!line.empty()) results_.append_log(names_->node(event.node), line);
@@ -86,20 +84,6 @@ class TestObserver {
     if (recorder_) run.record = std::make_shared<RunRecord>(recorder_->finish(run.result));
   }
 
-  void list_refusals(const RunResult& result) {
-    if (!is_cluster_ || !healed_at_ || result.verdict != Verdict::pass) return;
-    cluster::Availability table;
-    table.heal(*healed_at_);
-    for (const OpRecord& record : result.history) table.take(record);
-    for (const cluster::Availability::Row* row : table.refusals()) {
-      const check::Value& error = row->call().error;
-      const std::string text =
-          error.is_text() || error.is_nil() ? std::string(error.text()) : error.json();
-      out_.refusals.push_back(
-          {row->id.server, row->id.function, row->call().is_answered, shortened(text, 200)});
-    }
-  }
-
   Meter& meter() { return meter_; }
 
   void write_history(const Registry& registry, const api::RunOutcome& run) const {
@@ -128,7 +112,6 @@ class TestObserver {
   TestRun& out_;
   std::optional<Names> names_;
   bool is_cluster_ = false;
-  std::optional<Time> healed_at_;
   std::set<std::string> remarked_;
   std::optional<RunRecorder> recorder_;
   Meter meter_;
@@ -243,7 +226,6 @@ TestRun TestRecorder::finish(const RunResult& result) {
 TestRun TestRecorder::write_files() {
   const api::RunOutcome& outcome = out_.run;
   out_.measures = observer_->meter().finish(outcome.result);
-  observer_->list_refusals(outcome.result);
   out_.statistics =
       maelstrom::statistics(outcome.scenario.group().plan.workload, outcome.result.history);
   results_.append("scenario.json", text_with_seed(scenario_));

@@ -17,14 +17,6 @@
 
 namespace ordain::programs {
 
-// A function that one server still failed at the end of a run. A follower may do so rightly.
-struct ServerRefusal {
-  std::string server, f;
-  bool answered = false;
-  std::string error;  // the last one
-};
-BOOST_DESCRIBE_STRUCT(ServerRefusal, (), (server, f, answered, error))
-
 struct TestRun {
   api::RunOutcome run;  // with its record, if the test has a results folder
   bool verified = false;
@@ -36,8 +28,7 @@ struct TestRun {
   api::SavedFailure saved{};        // of a single test
   CampaignOutcome found{};          // a single test's violation, as a campaign of one run
   report::RunPlots plots{};
-  SetupFindings setup{};                  // empty unless the set-up may explain the result
-  std::vector<ServerRefusal> refusals{};  // of a passing run
+  SetupFindings setup{};  // empty unless the set-up may explain the result
 
   // Returns the number with two decimals; "0.00" if there was no operation.
   std::string per_operation(uint64_t messages) const;

@@ -13,6 +13,7 @@
 #include "tools/cli/run_report.h"
 #include "tools/cli/whole/debug_node.h"
 #include "tools/files/typed_command.h"
+#include "tools/programs/clusters/refusals.h"
 
 namespace ordain::cli {
 namespace {
@@ -151,7 +152,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
   }
   out += evidence_lines(test, palette);
   const char* label = "refusals";
-  for (const programs::ServerRefusal& each : test.refusals) {
+  for (const clusters::ServerRefusal& each : clusters::lasting_refusals(test)) {
     out += labelled(palette, std::exchange(label, ""),
                     each.server + (each.answered ? " still refuses " : " still ignores ") + each.f +
                         (each.error.empty() ? "" : ": " + each.error));
@@ -201,7 +202,8 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
   out.key("evidence");
   write_test_measures(out, test.measures);
   out.field("remarks", test.remarks);
-  if (!test.refusals.empty()) out.field("refusals", test.refusals);
+  if (const auto refusals = clusters::lasting_refusals(test); !refusals.empty())
+    out.field("refusals", refusals);
   write_stacks(out, test.stacks);
   if (!test.setup.nodes.empty()) out.field("setup", test.setup.nodes);
   out.key("results");
