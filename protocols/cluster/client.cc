@@ -55,6 +55,10 @@ void Client::on(const NextRound& round, NodeId /*from*/, Ctx& ctx) {
   carry_out(host_.step({.text = round.retries ? "retry\n" : "done\n"}, ctx), ctx);
 }
 
+void Client::on(const EndPolling& /*notice*/, NodeId /*from*/, Ctx& ctx) {
+  if (host_.is_running()) carry_out(host_.step({.text = "timeout\n"}, ctx), ctx);
+}
+
 void Client::on_timer(Timer timer, Ctx& ctx) {
   if (!host_.is_running()) return;
   const std::string text = timer == Timer::final_reads ? final_.on_timer(ctx.config(), ctx) : "";

@@ -15,8 +15,8 @@ class Client {
  public:
   using Config = HostConfig;
   using Ctx = Context<Client>;
-  using Messages =
-      std::variant<Frame, StartClient, ExtendRecovery, HoldFinalReads, OfferRounds, NextRound>;
+  using Messages = std::variant<Frame, StartClient, ExtendRecovery, HoldFinalReads, OfferRounds,
+                                NextRound, EndPolling>;
   using Timer = HostTimer;
   using Pick = HostPick;
 
@@ -33,6 +33,7 @@ class Client {
   }
   void on(const OfferRounds& /*offer*/, NodeId /*from*/, Ctx& /*ctx*/) { final_.offer_rounds(); }
   void on(const NextRound& round, NodeId from, Ctx& ctx);
+  void on(const EndPolling& notice, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx) { final_.heal(ctx.config(), ctx); }
 

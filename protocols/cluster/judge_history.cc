@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/model/model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/check_isolation.h"
@@ -98,7 +99,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
     return call_of(record).key.is_nil() != call_of(history.front()).key.is_nil();
   });
   try {
-    if (other_keys == history.end()) {
+    if (other_keys == history.end() || check::is_polled_model(how.model)) {
       auto ruling = judge_test(rule, recording.history(plan));
       if (may_lack_model(how, rules) && ruling.kind == check::verdict::Ruling::Kind::violated) {
         const std::string advice =

@@ -51,6 +51,10 @@ struct NextRound {
 };
 BOOST_DESCRIBE_STRUCT(NextRound, (), (retries))
 
+// The grace period is over, so the clients of a polled model get the line `timeout`.
+struct EndPolling {};
+BOOST_DESCRIBE_STRUCT(EndPolling, (), ())
+
 // The facts.
 struct ServerReady {};
 BOOST_DESCRIBE_STRUCT(ServerReady, (), ())

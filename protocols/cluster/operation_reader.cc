@@ -6,10 +6,12 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/import/edn.h"
 #include "sim/check/import/fields.h"
 #include "sim/check/model/responses.h"
 #include "sim/core/node_error.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain::cluster {
 namespace {
@@ -178,6 +180,7 @@ OpEvent OperationReader::invoke(const Datum& event) {
   call.is_poll = member_of(event, "poll").is_true();
   if (const Datum rounds = member_of(event, "rounds"); rounds.is_true() || rounds.text() == "keys")
     rounds_ = TakesRounds{!rounds.is_true()};
+  call.model = member_of(event, "ordain/model").text();
   call.text = call_text(call, false);
   const Datum process = member_of(event, "process");
   call.thread = threads_.try_emplace(process, threads_.size()).first->second;
@@ -204,16 +207,18 @@ OpEvent OperationReader::complete(const Datum& event, OpPhase phase) {
   if ((!function.is_nil() && function.text() != call.f) || (!key.is_nil() && key != call.key)) {
     refuse_line("its \"f\" or \"key\" is not that of the invocation, " + call.text, "mismatch");
   }
-  const bool has_result = phase == OpPhase::ok && has_model && take_result(event, call);
+  const bool is_standard = has_model && call.model != check::kJobs;
+  const bool has_result = phase == OpPhase::ok && is_standard && take_result(event, call);
   // A drain that timed out may list the elements that it had taken by then.
   if (phase == OpPhase::indeterminate && check::verb_of(call.f) == check::Verb::Drain) {
     call.value = member_of(event, "value", call.value);
   }
   call.exact = has_result && call.value.is_nil();
   call.error = member_of(event, "error");
+  call.response = shortened(single_line(member_of(event, "response").text()), 120);
   call.is_final = call.is_final || is_marked_final(event);
   call.text = call_text(call, has_result);
-  if (phase == OpPhase::ok && !has_model) {
+  if (phase == OpPhase::ok && !is_standard) {
     call.value = member_of(event, "value");
     if (!call.value.is_nil()) call.text += " = " + shortened(call.value.edn(), 80);
   }

@@ -54,7 +54,7 @@ std::string call_text(const NamedCall& call, bool has_result) {
   const auto plain = [](const Value& value) {
     return shortened(value.is_text() ? std::string(value.text()) : value.edn(), kLongest);
   };
-  std::string out = (call.is_final ? "final " : "") + call.f;
+  std::string out = (call.is_final && !call.f.starts_with("final-") ? "final " : "") + call.f;
   if (!call.key.is_nil()) out += " " + plain(call.key);
   if (has_result || !call.value.is_nil()) {
     out += (has_result ? " = " : " ") + shortened(call.value.edn(), kLongest);

@@ -23,10 +23,12 @@ struct NamedCall {
   // Without `is_answered`, those that the client tried to reach. Neither member is digested.
   std::vector<std::string> servers{};
   bool is_answered = false;
-  // Nor are these three.
+  // Nor are the following.
   bool is_port_closed = false;  // the last server has refused the connection
   bool is_probe = false;        // it went to a server that need not serve it
   bool is_poll = false;         // it waits for a state of one server, so no other one could help
+  std::string response{};       // the status and the first bytes, if the client has recorded them
+  std::string model{};          // that the client declares; see declared_model.h
 
   Value history_value() const { return key.is_nil() ? value : Value::vector({key, value}); }
 

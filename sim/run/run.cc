@@ -283,9 +283,9 @@ bool Run::step() {
 void Run::reach_deadline() {
   constexpr uint32_t kMostGracePeriods = 10;
   if (monitor_.goals_reached()) return end();  // only a response is missing
-  if (cluster_ && grace_periods_ == 0) {
+  if (const uint32_t granted = grace_periods_; cluster_) {
     reach_cluster_deadline();
-    if (grace_periods_ > 0) return;
+    if (grace_periods_ > granted) return;
   }
   if (liveness_.grace == Duration{} && monitor_.is_exempt_from_deadline()) {
     liveness_.grace = std::max(kDefaultGrace, liveness_.bound);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/polling_property.h"
 #include "sim/check/recovery_property.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/run/run.h"
@@ -17,11 +18,21 @@ Duration cluster_grace(const RunSpec& spec) {
   return spec.liveness.grace > Duration{} ? spec.liveness.grace : kClusterGrace;
 }
 
-RecoveryProperty* recovery_property(const Monitor& monitor) {
+template <class Kind>
+Kind* find_property(const Monitor& monitor) {
   for (const auto& property : monitor.of(0).properties()) {
-    if (auto* found = dynamic_cast<RecoveryProperty*>(property.get())) return found;
+    if (auto* found = dynamic_cast<Kind*>(property.get())) return found;
   }
   return nullptr;
+}
+
+RecoveryProperty* recovery_property(const Monitor& monitor) {
+  return find_property<RecoveryProperty>(monitor);
+}
+
+bool are_servers_up(const World& world) {
+  const auto& servers = world.groups().servers();
+  return std::all_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_up(id); });
 }
 
 // Returns whether faults may have interrupted a working cluster, whose servers are up again.
@@ -30,9 +41,8 @@ bool may_recover(const World& world, const RunResult& result) {
   const bool has_faults = !world.struck().empty() || world.messages().lost > 0 ||
                           counts.contains("stall") || counts.contains(kDiskError) ||
                           counts.contains(kStuckWrite);
-  const auto& servers = world.groups().servers();
   return has_faults && result.operations.ok > result.liveness.ok_operations &&
-         std::all_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_up(id); });
+         are_servers_up(world);
 }
 
 void pass_sockets(const World& world, RecoveryProperty& property) {
@@ -103,6 +113,35 @@ Undecided hang_without_restart(RunSpec spec, uint64_t seed) {
   return cause;
 }
 
+void notify_clients(World& world, uint32_t clients, const Payload& notice) {
+  const Group& group = world.groups()[0];
+  for (uint32_t i = 0; notice && i < clients; ++i) {
+    world.notify(group.outside(NodeId(group.servers + i)), notice);
+  }
+}
+
+bool would_fail_now(Monitor monitor, const World& world) {
+  monitor.report_missed_goals(world.trace().count(), world.now());
+  monitor.finish();
+  return !monitor.report().violations().empty();
+}
+
+// Returns why it would prove nothing that the servers have not caught up, or an empty reason.
+Undecided excuse_for_lag(const World& world, const Report& report,
+                         const PollingProperty& property) {
+  Undecided out = reason_to_stay_down(world, report, false);
+  if (!are_servers_up(world)) out = stuck_because("down", "a server is down");
+  if (property.is_in_maintenance())
+    out = stuck_because("maintenance", "an admin task has not finished");
+  if (out.reason.empty()) return out;
+  Report missing;
+  property.clone()->finish(missing);
+  if (!missing.undecided().empty())
+    out.reason = missing.undecided_cause().reason + "; " + out.reason;
+  out.property = property.name();
+  return out;
+}
+
 }  // namespace
 
 // The last fifth of the grace period is left for the final reads, which may still show a lost
@@ -111,28 +150,37 @@ void Run::follow_recovery() {
   RecoveryProperty* property = recovery_property(monitor_);
   if (property == nullptr) return;
   std::optional<Duration> wait;
-  if (grace_periods_ > 0 || may_recover(world_, result_))
+  if ((grace_periods_ > 0 && property->passes_without_faults() == true) ||
+      may_recover(world_, result_))
     wait = liveness_.bound + cluster_grace(*cluster_) / 5 * 4;
   Payload notice = property->take_notice(world_.now(), wait);
   if (!notice && property->needs_control_run()) {
     make_control_run(*cluster_, result_.seed, *property);
     notice = property->take_notice(world_.now(), wait);
   }
-  const Group& group = world_.groups()[0];
-  for (uint32_t i = 0; notice && i < sizes_[0].clients; ++i) {
-    world_.notify(group.outside(NodeId(group.servers + i)), notice);
-  }
+  notify_clients(world_, sizes_[0].clients, notice);
 }
 
 // Begins the grace period, unless the run has already failed, or more time would show nothing.
+// Clients that only poll need no control run, because their last reads decide. Those reads follow
+// the grace period.
 void Run::reach_cluster_deadline() {
+  constexpr Duration kTimeForLastReads = seconds(60);
+  const auto* polls = find_property<PollingProperty>(monitor_);
+  if (polls != nullptr && polls->is_polling() && grace_periods_ < 2) {
+    if (would_fail_now(monitor_, world_)) return;
+    liveness_.grace = grace_periods_ == 0 ? cluster_grace(*cluster_) : kTimeForLastReads;
+    if (grace_periods_ == 0) return extend_deadline();
+    Undecided excuse = excuse_for_lag(world_, report(), *polls);
+    if (!excuse.reason.empty()) return result_.set_undecided(std::move(excuse));
+    notify_clients(world_, sizes_[0].clients, polls->end_of_polling());
+    return extend_deadline();
+  }
   RecoveryProperty* property = recovery_property(monitor_);
   if (property == nullptr || !may_recover(world_, result_)) return;
   if (!property->needs_more_time(world_.now()) && liveness_.grace == Duration{}) return;
-  Monitor ended = monitor_;
-  ended.report_missed_goals(world_.trace().count(), world_.now());
-  ended.finish();
-  if (!ended.report().violations().empty()) return;
+  if (grace_periods_ > 0 && property->passes_without_faults() == true) return;
+  if (would_fail_now(monitor_, world_)) return;
   pass_sockets(world_, *property);
   if (!property->passes_without_faults().has_value())
     make_control_run(*cluster_, result_.seed, *property);
@@ -142,7 +190,7 @@ void Run::reach_cluster_deadline() {
     return;
   }
   liveness_.grace = cluster_grace(*cluster_);
-  extend_deadline();
+  if (grace_periods_ == 0) extend_deadline();
 }
 
 // Follows the other properties' last checks, because a wrong result is the better evidence.

@@ -32,6 +32,9 @@ if [ -n "${ORDAIN_HISTORIES:-}" ]; then
 else
   left_out 'one check of many histories' 'set ORDAIN_HISTORIES'
 fi
+line 'a lost key against a passing run, and that run against the baseline' \
+  tests/acceptance/convergence_costs.py "$ordain" ${ORDAIN_BASELINE:+"$ORDAIN_BASELINE"}
+[ -n "${ORDAIN_BASELINE:-}" ] || left_out 'a passing run against the baseline' 'set ORDAIN_BASELINE'
 line 'a lookup among 100,000 tokens, against a binary search' ./dev bench ring_lookup_ratio --gate
 line 'word count, against the plain loop' \
   ./dev bench "word_count_$([ "$part" = 1 ] && echo 1g || echo 20m)" --gate

@@ -50,6 +50,7 @@ TEST(ReferenceStoresTest, EveryModelAndWorkloadHasAStore) {
   for (const std::string& name : workload::workload_names()) {
     // tests/unit/maelstrom has the correct and faulty nodes for these two.
     if (name == "echo" || name == "kafka") continue;
+    if (name == "eventual-kv" || name == "jobs") continue;  // see polled_models_test.cc
     EXPECT_TRUE(has_store("workload", workload::name_of(workload::parse_workload(name)))) << name;
   }
 }

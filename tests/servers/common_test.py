@@ -31,7 +31,10 @@ class Common(unittest.TestCase):
                 self.skipTest("programs cannot run here")
             self.assertIn(run.returncode, verdict[0], run.stdout)
             self.assertRegex(" ".join(run.stdout.split()), verdict[1])
-            return Path(folder, "store/latest/history.edn").read_text()
+            history = Path(folder, "store/latest/history.edn")
+            check = subprocess.run([ORDAIN, "check", history], capture_output=True)
+            self.assertEqual(check.returncode, run.returncode, check.stdout)
+            return history.read_text()
 
     def test_an_http_store_with_redirects_and_ambiguous_errors_passes(self):
         history = self.expect(PASSED, "http", "odd", servers=2, options="dict(pause=0.05, keys=1)")
@@ -64,26 +67,37 @@ class Common(unittest.TestCase):
         self.assertRegex(history, ":fail.*READONLY")
         self.expect(INCONSISTENT, "resp", "false_refusal", options="dict(keys=1)")
 
+    def test_an_accusation_quotes_the_responses_and_explains_itself_once(self):
+        text = '^(?!.*(inferred|longest partial)).*to write .* was: 200 {"state": "aborted"}'
+        self.assertRegex(self.expect(({1}, text), "http", "aborts", options="dict(keys=1)"),
+                         ':ordain/response "200 .*aborted')
+
     def test_replicas_may_converge_late(self):
-        self.assertIn("lacks", self.expect(PASSED, "resp", "gossips", servers=2, options=EVENTUAL))
+        self.assertRegex(self.expect(PASSED, "resp", "gossips", servers=2, options=EVENTUAL),
+                         ":ok.*:read.*nil")
 
     def test_replicas_must_have_all_keys_and_agree(self):
-        for server, text in [("correct", "lacks .* acknowledged keys"),
-                             ("keeps_conflicts", "the replicas disagree on the key")]:
-            self.expect(({1, 4}, text), "resp", server, servers=2, options=EVENTUAL)
+        for server, text in [("correct", "lacks .* keys"),
+                             ("keeps_conflicts", "disagree on the key.*has.*and db2:7000 has")]:
+            self.expect(({1}, text), "resp", server, servers=2, options=EVENTUAL)
 
     def test_jobs_may_finish_late_and_out_of_order(self):
-        self.assertIn("did not finish", self.expect(PASSED, "jobs", "correct", "kill"))
+        history = self.expect(PASSED, "jobs", "correct", "kill", options="dict(failover=True)")
+        self.assertRegex(history, '"not found".*:final')
+        self.assertRegex(history, ":submit.*:probe")
 
-    def test_a_lost_job_does_not_pass(self):
-        self.expect(({1, 4}, "jobs did not finish"), "jobs", "drops", options="dict(pause=0.5)")
-        self.expect(({1}, "each unfinished job has its own id"), "jobs", "same_id")
+    def test_a_lost_job_fails(self):
+        self.expect(({1}, "consistent is violated.*never finished"), "jobs", "forgets", "kill",
+                    options="dict(pause=0.5)")
+        self.expect(({1}, "two unfinished jobs of c. have the id"), "jobs", "same_id")
 
-    if "ORDAIN_THOROUGH" in os.environ:  # each failure repeats minutes of virtual time
-        def test_work_that_never_finishes_after_a_fault_fails(self):
-            self.expect(({1}, "recovers is violated.*jobs did not finish"), "jobs", "forgets",
-                        "kill", options="dict(pause=0.5)")
-            self.expect(({1}, "recovers is violated.*acknowledged keys"), "resp",
+    def test_workers_that_stop_are_stuck(self):
+        self.expect(({1}, "recovers is violated.*await-new-job"), "jobs", "stops", "kill",
+                    options="dict(pause=1)")
+
+    if "ORDAIN_THOROUGH" in os.environ:
+        def test_replication_that_stops_after_a_fault_fails(self):
+            self.expect(({1}, "consistent is violated.*lacks"), "resp",
                         "gossips_until_restart", "kill", servers=2, options=EVENTUAL)
 
 

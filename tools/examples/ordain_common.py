@@ -6,17 +6,21 @@ in Ordain's manual.
 from __future__ import annotations
 
 import abc
+import functools
 import json
 import re
+import select
 import socket
 import time
 from collections.abc import Callable, Collection, Sequence
 from typing import Any
 
-from ordain_client import (Indeterminate, Register, Rejected, Workload, _condition, _nothing,
-                           _number, _require, always)
+from ordain_client import (Indeterminate, Register, Rejected, Workload, _completion, _condition,
+                           _input_line, _nothing, _number, _Probe, _require)
 
 _MOST_REDIRECTS = 5
+_RECORDED_CHARACTERS = 100  # of a response
+_RETRIED_KEYS = 4  # of those whose writes have failed
 _WORDS_OF_ERRORS = r"(?i)error|fail|false|\bno.{0,6}leader|redirect|time.{0,2}out"
 # With these errors, Redis refuses a command before it executes it. ERR promises nothing.
 _REDIS_REFUSALS = {"ASK", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "MISCONF", "MOVED", "NOAUTH",
@@ -25,6 +29,10 @@ _REDIS_REFUSALS = {"ASK", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "MISCONF", "MO
 
 class _NotFound(Indeterminate):
     """The status is 404."""
+
+
+def _record_response(text: str) -> None:
+    _completion["response"] = text[:_RECORDED_CHARACTERS].strip()
 
 
 def http(server: str, request: str, rejected: Collection[int] = ()) -> Any:
@@ -44,6 +52,7 @@ def _call_http(server: str, request: str, rejected: Collection[int],
     method, path, *body = request.split(" ", 2)
     url = (server if "//" in server else f"http://{server}").rstrip("/") + path
     for redirects in range(_MOST_REDIRECTS + 1):
+        _completion.pop("response", None)
         try:
             response, is_framed, text = _exchange(method, url, "".join(body))
         except Rejected as error:
@@ -53,6 +62,7 @@ def _call_http(server: str, request: str, rejected: Collection[int],
         if response.status not in (301, 302, 307, 308) or "Location" not in response.headers:
             break
         url = urljoin(url, response.headers["Location"])
+    _record_response(f"{response.status} {text}")
     summary = f"{method} {url} returned {response.status} {text}".strip()
     if response.status in rejected:
         raise Rejected(summary)
@@ -106,6 +116,7 @@ class Resp:
         Raises Rejected for an error that precedes the command's execution, such as READONLY or
         MOVED, and Indeterminate for any other.
         """
+        _completion.pop("response", None)
         words = [word.encode() for word in command.split()]
         self._stream.write(b"*%d\r\n" % len(words)
                            + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words))
@@ -125,6 +136,8 @@ class Resp:
 
     def _receive(self, is_element: bool) -> Any:
         line = self._decode(self._stream.readline())
+        if not is_element:
+            _record_response(line)
         kind, text = line[:1], line[1:]
         if kind == "+":
             return text
@@ -139,7 +152,10 @@ class Resp:
             return None
         if kind == "*":
             return [self._receive(is_element=True) for _ in range(size)]
-        return self._decode(self._stream.read(size + 2), size + 2)
+        text = self._decode(self._stream.read(size + 2), size + 2)
+        if not is_element:
+            _record_response(f"{line} {text}")
+        return text
 
     def _decode(self, data: bytes, least: int = 0) -> str:
         if len(data) < least or not data.endswith(b"\r\n"):
@@ -147,7 +163,32 @@ class Resp:
         return data[:-2].decode(errors="replace")
 
 
-class Store(Register):
+class _Polling(Workload):
+    """Declares a model, and waits for the servers to catch up until Ordain sends `timeout`."""
+
+    _model = ""
+    _functions: Collection[str] = ()  # of the model
+    _has_expired = False
+
+    def _attempt(self, action: Callable[[], Any], read_only: bool, fields: dict[str, Any]) -> bool:
+        if fields["f"] in self._functions:
+            fields = {**fields, "ordain/model": self._model}
+        return super()._attempt(action, read_only, fields)
+
+    def _back_off(self, since: float, longest: float) -> None:
+        self._disconnect()  # a server may close an idle connection
+        pause = min(max((time.monotonic() - since) / 4, 0.5), longest)
+        if select.select([0], [], [], pause)[0]:
+            self._has_expired |= _input_line() == b"timeout"
+
+    def _end_round(self) -> bool:
+        self._print(type="wait")
+        while (line := _input_line()) == b"timeout":  # another client was still polling
+            pass
+        return line == b"retry"
+
+
+class Store(_Polling, Register):
     """A Register that fails over by default, and whose replicas may only converge.
 
     With `eventual`, reads may be stale. In the end, each replica must have every acknowledged key,
@@ -161,8 +202,10 @@ class Store(Register):
         self._replicas = list(final_servers or servers)
         if eventual:
             self._final_servers = [self.server]  # one call of final() visits every replica
-        self._own_values: dict[int, int] = {}  # by key
-        self._views: dict[int, dict[str, int | None]] = {}  # by acknowledged key and replica
+        self._model = "eventual-kv" if eventual else "cas-register"
+        self._functions = "read", "write", "cas", "final-read"
+        self._acknowledged: set[int] = set()  # keys
+        self._unwritten: list[int] = []
 
     def step(self) -> None:
         if not self._eventual:
@@ -172,55 +215,53 @@ class Store(Register):
         value = self.unique()
         if self.random.random() < 0.5:
             key = 2 * value
-            self._own_values[key] = value
         else:
             key = int(time.time() / (5 * self._pause)) % 100_000 * 2 + 1
-
-        def store() -> None:
-            _nothing(self.write(key, value), "write")
-            self._views[key] = {}
-
-        self.perform("store", store, key=key, value=value)
+        if self._attempt(lambda: _nothing(self.write(key, value), "write"), False,
+                         dict(f="write", key=key, value=value)):
+            self._acknowledged.add(key)
+        else:
+            self._unwritten.append(key)
 
     def final(self) -> None:
         if not self._eventual:
             return super().final()
         # A replica may learn of earlier writes only with a later one, which is not checked.
         value, self._failover = self.unique(), True
-        self.perform("store", lambda: _nothing(self.write(2 * value, value), "write"),
+        self.perform("write", lambda: _nothing(self.write(2 * value, value), "write"),
                      key=2 * value, value=value)
         self._failover = False
-        if total := len(self._views):
-            self.perform("await-keys", lambda: self._await_keys(total), read_only=True)
+        keys = self._unsettled("read", sorted(self._acknowledged))
+        progress_at, count = time.monotonic(), 1
+        while keys and not self._has_expired:  # one key stands for all while nothing changes
+            self._back_off(progress_at, longest=60)
+            left = self._unsettled("read", keys[:count]) + keys[count:]
+            count = 1
+            if left != keys:
+                keys, progress_at, count = left, time.monotonic(), len(left)
+        self._unsettled("final-read", keys)
 
-    def _await_keys(self, total: int) -> None:
-        """An attempt that times out keeps its reads for the next one."""
-        for replica in self._replicas:
-            self._switch_to(replica)
-            for key, view in self._views.items():
-                if replica not in view:
-                    view[replica] = found = _number(self.read(key), "read")
-                    always(found is None or found == self._own_values.get(key, found),
-                           "a key has only the value that was written",
-                           {"server": replica, "key": key, "value": found})
-        differing = {key: view for key, view in self._views.items()
-                     if None in view.values() or len(set(view.values())) > 1}
-        self._views = {key: {} for key in differing}
-        for replica in self._replicas:
-            if keys := [key for key, view in differing.items() if view[replica] is None]:
-                raise Indeterminate(
-                    f"{replica} lacks {len(keys)} of {total} acknowledged keys ({_some(keys)})")
-        for key, view in differing.items():
-            values = ", ".join(f"{replica} has {value}" for replica, value in view.items())
-            raise Indeterminate(f"the replicas disagree on the key {key}: {values}")
+    def _unsettled(self, f: str, keys: list[int]) -> list[int]:
+        """Reads the keys at every replica, and returns those that are worth another read."""
+        values: dict[int, set[int | None]] = {key: set() for key in keys}
 
-    def _switch_to(self, server: str) -> None:
-        """Unlike _disconnect(), it keeps the timer of the current operation."""
-        if server != self.server:
-            self._is_connected = False
-            self.close()
-            self.server, self.connection = server, self.connect(server)
-            self._is_connected = True
+        def read(key: int) -> Any:
+            values[key].add(found := _number(self.read(key), "read"))
+            return found
+
+        for replica in self._replicas:
+            for key in keys:
+                self._move_to(replica)
+                self.perform(f, functools.partial(read, key), read_only=True, key=key,
+                             value=str(replica), poll=True)
+        return [key for key in keys if None in values[key] or len(values[key]) > 1]
+
+    def _final_probes(self, home: str) -> tuple[list[_Probe], list[_Probe]]:
+        if not self._eventual:
+            return super()._final_probes(home)
+        keys = sorted({2 * self.unique(), *self._unwritten[-_RETRIED_KEYS:]})
+        return [], [(server, key, functools.partial(self._probe_write, key))
+                    for server in (self.servers if self._probed else [home]) for key in keys]
 
 
 class HttpStore(Store):
@@ -322,18 +363,16 @@ def _stored_number(found: Any) -> int | None:
     return int(found) if int(found) > 0 else None
 
 
-def _some(items: Sequence[object]) -> str:
-    return ", ".join(map(str, items[:3])) + (", ..." if len(items) > 3 else "")
-
-
-class Jobs(Workload):
+class Jobs(_Polling):
     """Submits jobs, which must all finish. The cluster file needs no `check`."""
+
+    _model = "jobs"
+    _functions = "submit", "check-job", "await-new-job", "final-check"
 
     def __init__(self, servers: Sequence[str], **options: Any) -> None:
         super().__init__(servers, **options)
         self._unfinished: list[int | str] = []  # the one that was checked last is at the end
-        self._submitted = 0
-        self._not_found = ""
+        self._newest: int | str = ""
 
     @abc.abstractmethod
     def submit(self) -> int | str:
@@ -346,41 +385,60 @@ class Jobs(Workload):
     def step(self) -> None:
         self.perform("submit", self._submit)
         for job in self._unfinished[:2]:  # a system may keep results only for a while
-            self.perform("check-job", lambda: "done" if self._check(job) else "not done",
-                         read_only=True, value=job)
+            self._perform_check("check-job", job)
 
     def final(self) -> None:
         self.perform("submit", self._submit)  # the system must still take work
-        # Each operation has its own fingerprint, so a lost job does not hide a stuck worker.
-        newest = self._unfinished[-1]
-        self.perform("await-new-job", lambda: self._await_jobs([newest]), read_only=True)
-        if self._unfinished:
-            self.perform("await-jobs", lambda: self._await_jobs(self._unfinished), read_only=True)
+        began = time.monotonic()
+        while self._unfinished:
+            is_last = self._has_expired and self._newest not in self._unfinished
+            # Results may expire, so one job cannot stand for the others.
+            for job in [each for each in self._unfinished if each != self._newest]:
+                is_answered = self._perform_check("final-check" if is_last else "check-job", job)
+                if is_last and is_answered and job in self._unfinished:
+                    self._unfinished.remove(job)
+            if self._newest in self._unfinished:
+                self._attempt(self._await_new_job, True,
+                              dict(f="await-new-job", value=self._newest, final=True, poll=True))
+            if self._unfinished:
+                self._back_off(began, longest=15)
 
     def _submit(self) -> int | str:
         job = self.submit()
         _require(type(job) in (int, str), "submit() must return an int or a text", job)
-        always(job not in self._unfinished, "each unfinished job has its own id", job)
-        self._unfinished.append(job)
-        self._submitted += 1
+        if job not in self._unfinished:
+            self._unfinished.append(job)
+        self._newest = job
         return job
 
-    def _check(self, job: int | str) -> bool:
+    def _perform_check(self, f: str, job: int | str) -> bool:
         self._unfinished.append(job)  # an error must not keep the others from their turns
         self._unfinished.remove(job)
+        return self._attempt(lambda: self._state(job), True,
+                             dict(f=f, value=job, final=self._is_final, poll=self._is_final))
+
+    def _state(self, job: int | str) -> str:
         try:
             if _condition(self.is_done(job), "is_done") is False:
-                return False
-        except _NotFound as error:  # a result may exist only once the job is done
-            self._not_found = f"; {error}"
-            return False
-        self._unfinished.remove(job)
-        return True
+                return "not done"
+        except _NotFound:  # a result may exist only once the job is done
+            return "not found"
+        if job in self._unfinished:
+            self._unfinished.remove(job)
+        return "done"
 
-    def _await_jobs(self, needed: Collection[int | str]) -> None:
-        """Also checks the other jobs, whose results may expire."""
-        self._not_found = ""
-        jobs = [job for job in list(self._unfinished) if not self._check(job)]
-        if any(job in needed for job in jobs):
-            raise Indeterminate(f"{len(jobs)} of {self._submitted} jobs did not finish "
-                                f"({_some(jobs)}){self._not_found}")
+    def _await_new_job(self) -> str:
+        """Fails until the job is done, because a system that runs no new job is stuck."""
+        if (state := self._state(self._newest)) != "done":
+            raise Indeterminate(f"the job is {state}")
+        return state
+
+    def _final_probes(self, home: str) -> tuple[list[_Probe], list[_Probe]]:
+        def submit() -> bool:
+            return self._attempt(self._submit, False, dict(f="submit", final=True, probe=True))
+
+        def check() -> bool:
+            return self._attempt(lambda: self._state(self._newest), True,
+                                 dict(f="check-job", value=self._newest, final=True, probe=True))
+
+        return [], [(server, None, each) for server in self._probed for each in (submit, check)]

@@ -12,9 +12,9 @@ namespace {
 
 // Fields that are read, and the metadata that Jepsen's tests commonly add.
 constexpr std::string_view kKnownFields[] = {
-    "type",      "f",        "value", "process",      "time",    "index",  "key",
-    "client",    "exact",    "group", "final",        "initial", "final?", "error",
-    "exception", "op-index", "node",  "ordain/check", "probe"};
+    "type",      "f",        "value", "process",      "time",    "index",          "key",
+    "client",    "exact",    "group", "final",        "initial", "final?",         "error",
+    "exception", "op-index", "node",  "ordain/check", "probe",   "ordain/response"};
 constexpr std::string_view kValueLikeFields[] = {
     "value",  "val",    "v",   "values", "input",  "arg",      "args",    "argument",  "data",
     "output", "result", "res", "ret",    "return", "response", "success", "succeeded", "ok"};

@@ -5,6 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/check/isolation/check.h"
+#include "sim/check/isolation/dirty_writes.h"
 #include "sim/check/isolation/import.h"
 #include "sim/check/model/initial.h"
 
@@ -84,6 +85,17 @@ Answer answer_at(const Judgement& judged, Level level) {
   return Answer::Unknown;
 }
 
+void doubt_dirty_writes(const Transactions& transactions, Result& result, Judgement& out) {
+  isolation::Verdict& verdict = result.levels[index_of(Level::ReadUncommitted)];
+  if (transactions.type != isolation::DataType::Register || verdict != isolation::Verdict::Holds ||
+      result[Level::ReadCommitted] == isolation::Verdict::Holds)
+    return;
+  std::string sign = isolation::sign_of_dirty_write(transactions);
+  if (sign.empty()) return;
+  verdict = isolation::Verdict::Unknown;
+  out.anomalies.push_back({"undecided", {}, std::move(sign)});
+}
+
 ModelVerdict decide_model(const Judgement& judged, const ConsistencyModel& model) {
   ModelVerdict out{Answer::Violated, std::string(model.name)};
   if (answer_at(judged, model.weaker) == Answer::Violated) {
@@ -96,6 +108,11 @@ ModelVerdict decide_model(const Judgement& judged, const ConsistencyModel& model
   const Answer stronger = answer_at(judged, model.stronger);
   if (stronger == Answer::Holds) return {};
   out.answer = Answer::Unknown;
+  if (model.stronger == Level::ReadUncommitted &&
+      !judged.anomalies.empty()) {  // it needs no search
+    out.why_unknown = judged.anomalies.back().explanation;
+    return out;
+  }
   out.why_unknown =
       stronger == Answer::Unknown
           ? "the search budget ran out: the transactions have too many possible orders"
@@ -167,15 +184,16 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
   out.operations = result.transactions;
   count_observations(transactions, out);
   out.steps = result.steps;
+  for (const check::isolation::Finding& finding : result.anomalies) {
+    out.anomalies.push_back({finding.name(), finding.transactions, finding.explanation});
+  }
+  doubt_dirty_writes(transactions, result, out);
   for (size_t i = 0; i < check::isolation::kLevels; ++i) {
     if (!result.judged[i]) continue;
     const std::string name(check::isolation::level_name(static_cast<Level>(i)));
     out.levels.emplace_back(name, answer_of(result.levels[i]));
   }
   out.answer = answer_of(result[asked_for(request, result)]);
-  for (const check::isolation::Finding& finding : result.anomalies) {
-    out.anomalies.push_back({finding.name(), finding.transactions, finding.explanation});
-  }
   out.findings = result.anomalies;
   if (!request.property.empty() && request.property != "isolation" &&
       !check::isolation::level_named(request.property)) {

@@ -186,7 +186,7 @@ bool observes(const check::Operation& op) {
     case check::Verb::Txn:
       return !op.argument.items().empty() || !op.result.items().empty();
     default:
-      return op.f == "echo" || op.f == "poll";
+      return op.f == "echo" || op.f == "poll" || op.f == "submit";
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/verdict/check_initial_state.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/verdict/check_recording.h"
@@ -219,6 +220,7 @@ Judgement judge_every_reading(const CheckRequest& request, History history) {
   const bool nil_is_open =
       request.reading.nil == Reading::Nil::Recognised && !history.test.is_map();
   Judgement first = judge_likeliest(request, std::move(history));
+  if (is_polled_model(first.model) && first.history.test.is_map()) return first;
   if (first.answer == Answer::Unknown && refute_by_totals(request, first)) return first;
   if (first.answer == Answer::Holds) {
     check_repeated_elements(first);

@@ -1,11 +1,12 @@
 #include "sim/check/verdict/claims.h"
 
-#include <map>
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/packed_list.h"
+#include "sim/check/workload/losses.h"
 
 namespace ordain::check::verdict {
 namespace {
@@ -35,11 +36,10 @@ std::set<Value> accounted_elements(const History& history, const Operation& read
 
 // Counts the elements that were acknowledged before a read or a drain began, and that it lacks.
 Claim loss_claim(const History& history, const Operation& read, std::vector<uint32_t>& witnesses) {
-  constexpr size_t kListed = 3;
   const std::vector<Operation>& all = history.operations;
   const std::set<Value> accounted = accounted_elements(history, read);
   std::set<Value> acknowledged;
-  std::map<uint32_t, uint32_t> lost;  // operations by the position of their completion
+  workload::Losses lost;
   for (uint32_t i = 0; i < all.size(); ++i) {
     const Operation& op = all[i];
     const Verb verb = verb_of(op.f);
@@ -47,25 +47,23 @@ Claim loss_claim(const History& history, const Operation& read, std::vector<uint
     if (!adds || op.key != read.key || op.outcome != Outcome::Ok || op.complete > read.invoke)
       continue;
     if (acknowledged.insert(op.argument).second && !accounted.contains(op.argument))
-      lost[op.complete] = i;
+      lost.push_back({op.argument, i});
   }
   if (lost.empty()) return {};
-  std::vector<std::string> listed;
-  for (auto each = lost.begin(); each != lost.end() && listed.size() <= kListed; ++each) {
-    listed.push_back(listed.size() < kListed ? claimed_value(all[each->second].argument) : "...");
-  }
-  const uint32_t first = lost.begin()->second, last = lost.rbegin()->second;
-  witnesses.insert(witnesses.end(), {first, last});
-  const std::string from = format_seconds(all[first].complete_time);
-  const std::string to = format_seconds(all[last].complete_time);
-  const std::string elements = lost.size() == 1 ? "the element " + listed.front() + ", which was"
-                                                : std::to_string(lost.size()) + " of " +
-                                                      std::to_string(acknowledged.size()) +
-                                                      " elements (" + join(listed, ", ") + "),";
+  workload::sort_losses(history, lost);
+  witnesses.insert(witnesses.end(), {lost.front().update, lost.back().update});
   return {claimed_call(history, read),
-          " lacks " + elements + " acknowledged " +
-              (from == to ? "at " : "between " + from + " and ") + to,
-          Time{all[last].complete_time}, lost.size()};
+          " lacks " + workload::losses_text(history, lost, acknowledged.size(), "element"),
+          Time{all[lost.back().update].complete_time}, lost.size()};
+}
+
+// The explanation of a polled model is one sentence already.
+Claim polled_claim(const History& history, const Anomaly& found, std::vector<uint32_t>& witnesses) {
+  if (found.name != "lost") return {found.explanation};
+  const size_t lost = found.cycle.size() - 1;
+  const uint32_t last = found.cycle[lost - 1];
+  witnesses.insert(witnesses.end(), {found.cycle.front(), last});
+  return {found.explanation, "", Time{history.operations[last].complete_time}, lost};
 }
 
 Claim linearization_claim(const Judgement& judged, const lin::Explanation& why,
@@ -107,6 +105,7 @@ Claim claim_of(const Judgement& judged, std::vector<uint32_t>& witnesses) {
   if (judged.explanation) return linearization_claim(judged, *judged.explanation, witnesses);
   const History& history = judged.history;
   const Anomaly& found = judged.anomalies.front();
+  if (is_polled_model(judged.model)) return polled_claim(history, found, witnesses);
   for (const isolation::Finding& finding : judged.findings) {
     if (finding.name() == found.name) return claim_of(finding, history);
   }

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/conclusion/successes.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/check_isolation.h"
 #include "sim/check/verdict/claims.h"
@@ -243,8 +244,13 @@ Ruling cluster_consistency(const Judgement& judged) {
   const Anomaly& anomaly = all.front();
   Ruling out = Ruling::violation({}, anomaly.name,
                                  anomaly.name + ": " + readable_explanation(anomaly.explanation));
-  if (judged.explanation && judged.explanation->proof)
+  const bool has_proof = judged.explanation && judged.explanation->proof;
+  if (has_proof) {  // the search's own account would only repeat it
     out.related = judged.explanation->proof->witnesses;
+    out.reason = anomaly.name + ": " +
+                 readable_explanation(judged.explanation->words.front() + "\n" +
+                                      judged.explanation->proof->words);
+  }
   out.claim = claim_of(judged, out.related);
   if (out.claim.observation.empty()) out.claim = counter_claim(judged);
   out.is_too_high = is_counter_too_high(judged);
@@ -252,10 +258,15 @@ Ruling cluster_consistency(const Judgement& judged) {
     const auto line = [&](uint32_t i) { return std::to_string(judged.history.operations[i].line); };
     out.operations = {anomaly.cycle.back()};
     const uint32_t first = out.related.front();
+    const Value& element =
+        is_polled_model(judged.model) ? anomaly.element : judged.history.operations[first].argument;
     out.reason = anomaly.name + ": " + out.claim.text() + "\nThe operation on line " + line(first) +
-                 " of history.edn adds " +
-                 shortened(judged.history.operations[first].argument.edn(), 40) +
-                 ", and the one on line " + line(anomaly.cycle.back()) + " lacks it.";
+                 " of history.edn adds " + shortened(element.edn(), 40) + ", and the one on line " +
+                 line(anomaly.cycle.back()) + " lacks it.";
+    return out;
+  }
+  if (is_polled_model(judged.model)) {
+    out.operations = anomaly.cycle;
     return out;
   }
   std::vector<std::string> times;
@@ -268,7 +279,7 @@ Ruling cluster_consistency(const Judgement& judged) {
     times.push_back(judged.history.client(op.process) + "'s " + invocation_text(op) + " ran from " +
                     format_seconds(op.invoke_time) + " to " + format_seconds(op.complete_time));
   }
-  if (!times.empty()) out.reason += "\n(" + join(times, ";\n") + ")";
+  if (!times.empty() && !has_proof) out.reason += "\n(" + join(times, ";\n") + ")";
   if (!out.operations.empty()) out.reason += "\nLine numbers refer to this run's history.edn.";
   return out;
 }

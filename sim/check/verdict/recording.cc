@@ -99,7 +99,18 @@ void Recording::report(const Ruling& ruling, std::string_view property, Report& 
   for (const uint32_t operation : ruling.related) {
     shown.insert({spans_[operation].first, spans_[operation].last});
   }
-  for (const size_t index : shown) violation.witnesses.push_back(records_[index].event);
+  std::map<size_t, size_t> invocations;  // by completion
+  for (const Span& span : spans_) invocations[span.last] = span.first;
+  constexpr size_t kMostQuotes = 4;
+  size_t quotes = 0;
+  for (const size_t index : shown) {
+    violation.witnesses.push_back(records_[index].event);
+    const NamedCall* witness = named_call(records_[index].op);
+    if (witness == nullptr || witness->response.empty() || ++quotes > kMostQuotes) continue;
+    violation.reason += "\nThe response to " +
+                        named_call(records_[invocations.at(index)].op)->text +
+                        " was: " + witness->response;
+  }
   violation.plain_reason = ruling.plain_reason;
   violation.claim = ruling.claim;
   const NamedCall* call = named_call(at.op);

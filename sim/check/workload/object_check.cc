@@ -5,6 +5,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/model/initial.h"
 #include "sim/check/model/model.h"
 
@@ -29,12 +30,14 @@ std::string models_and_workloads() {
 
 order::Verdict ObjectCheck::run() {
   std::map<Value, std::vector<uint32_t>> objects;
+  const bool is_one_object = is_polled_model(name_of(workload_));
   size_t finals = 0, incomplete = 0;
   for (uint32_t i = 0; i < history_.operations.size(); ++i) {
     has_final_marks_ |= op(i).is_final;
     finals += op(i).is_final ? 1 : 0;
     incomplete += op(i).is_final && op(i).outcome != Outcome::Ok ? 1 : 0;
-    if (op(i).outcome != Outcome::Failed && !is_setup(op(i).f)) objects[op(i).key].push_back(i);
+    if (op(i).outcome != Outcome::Failed && !is_setup(op(i).f))
+      objects[is_one_object ? Value() : op(i).key].push_back(i);
   }
   const std::optional<Model> model = model_of(workload_);
   for (auto& [key, operations] : objects) {
@@ -48,7 +51,7 @@ order::Verdict ObjectCheck::run() {
     check_object();
   }
   key_ = Value();
-  if (incomplete != 0 && incomplete < finals)
+  if (!is_one_object && incomplete != 0 && incomplete < finals)
     note(std::to_string(incomplete) + " of the " + std::to_string(finals) +
          " final reads did not complete; the verdict covers only the others");
   if (verdict_.steps == 0 && verdict_.holds == order::Holds::Yes)
@@ -75,6 +78,10 @@ void ObjectCheck::check_object() {
       return check_total_queue(*this);
     case Workload::Echo:
       return check_echo(*this);
+    case Workload::EventualKv:
+      return check_eventual_kv(*this);
+    case Workload::Jobs:
+      return check_jobs(*this);
     case Workload::Kafka:
       return check_kafka(*this);
     case Workload::UniqueIds:
@@ -132,6 +139,16 @@ void ObjectCheck::violation(const char* name, std::vector<uint32_t> operations, 
   if (verdict_.findings.size() < kMostFindings)
     verdict_.findings.push_back(
         {name, std::move(operations), std::move(words), std::move(element)});
+}
+
+void ObjectCheck::report_losses(Losses losses, size_t acknowledged, const std::string& subject,
+                                const std::string& noun) {
+  sort_losses(history_, losses);
+  std::vector<uint32_t> operations;
+  for (const Loss& loss : losses) operations.push_back(loss.update);
+  operations.push_back(losses.front().read);
+  violation("lost", std::move(operations),
+            subject + losses_text(history_, losses, acknowledged, noun), losses.front().element);
 }
 
 void ObjectCheck::undecided(const std::string& reason) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/check/workload/losses.h"
 #include "sim/check/workload/workload.h"
 
 namespace ordain::check::workload {
@@ -46,6 +47,9 @@ class ObjectCheck {
   void count_observation() { ++verdict_.steps; }
   void violation(const char* name, std::vector<uint32_t> operations, std::string words,
                  Value element = {});
+  // Reports "lost", with all the updates and then the read that lacks the first. Requires a loss.
+  void report_losses(Losses losses, size_t acknowledged, const std::string& subject,
+                     const std::string& noun);
   void undecided(const std::string& reason);
   // Gives the reason, unless a read that would have counted returned nil: then names --nil.
   void undecided_without_read(const std::string& reason);
@@ -69,6 +73,8 @@ void check_bank(ObjectCheck& check);
 void check_counter(ObjectCheck& check);
 void check_echo(ObjectCheck& check);
 void check_eventual_counter(ObjectCheck& check);  // g-counter and pn-counter
+void check_eventual_kv(ObjectCheck& check);
+void check_jobs(ObjectCheck& check);
 void check_kafka(ObjectCheck& check);
 void check_long_fork(ObjectCheck& check);
 void check_set(ObjectCheck& check);  // set, set-full and broadcast

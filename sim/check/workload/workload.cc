@@ -5,6 +5,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/workload/object_check.h"
 
 namespace ordain::check::workload {
@@ -30,7 +31,9 @@ constexpr Named kNames[] = {{Workload::Bank, "bank", Model::Bank},
                             {Workload::TotalQueue, "total-queue", Model::Queue},
                             {Workload::TotalQueue, "queue", Model::Queue},
                             {Workload::Echo, "echo", std::nullopt},
-                            {Workload::Kafka, "kafka", std::nullopt}};
+                            {Workload::Kafka, "kafka", std::nullopt},
+                            {Workload::EventualKv, kEventualKv, std::nullopt},
+                            {Workload::Jobs, kJobs, std::nullopt}};
 
 bool is_counter_update(Verb verb) {
   return verb == Verb::Increment || verb == Verb::Decrement || verb == Verb::AddAndGet ||

@@ -25,7 +25,9 @@ enum class Workload : uint8_t {
   UniqueIds,
   TotalQueue,
   Echo,
-  Kafka
+  Kafka,
+  EventualKv,
+  Jobs
 };
 
 const char* name_of(Workload workload);

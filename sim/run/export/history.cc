@@ -69,6 +69,7 @@ void write_json_line(const HistoryLine& line, std::string& text) {
   }
   if (line.exact) out.field("exact", true);
   if (!line.server.empty()) out.field("node", line.server);
+  if (!line.response.empty()) out.field("ordain/response", line.response);
   if (line.initial) {
     out.key("initial");
     write_value(out, *line.initial);
@@ -101,6 +102,7 @@ void write_history_edn(const HistoryLine& line, std::string& out) {
   if (!line.error.is_nil()) out += ", :error " + line.error.edn();
   if (line.exact) out += ", :exact true";
   if (!line.server.empty()) out += ", :node " + check::Value(line.server).edn();
+  if (!line.response.empty()) out += ", :ordain/response " + check::Value(line.response).edn();
   if (line.initial) out += ", :initial " + line.initial->edn();
   if (line.eventual) out += ", :consistency :eventual";
   if (line.test.is_map()) out += ", :ordain/check " + line.test.edn();

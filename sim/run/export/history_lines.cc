@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/check/client_processes.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/recorded.h"
 #include "sim/core/group_names.h"
@@ -185,11 +186,17 @@ class HistoryLines {
       line.is_final = call->is_final;
       line.is_probe = call->is_probe;
       line.error = call->error;
+      line.response = call->response;
       if (!call->servers.empty()) line.server = call->servers.back();
       if (lines_ == 0 && stores_.size() == 1 && store.test.is_map()) {
         line.test = call->key.is_nil() ? store.test
                                        : store.test.with(check::Value::keyword("keys"),
                                                          check::Value::boolean(true));
+        const check::Value* given = store.test.field("model");
+        const std::string model =
+            check::model_in_force(given != nullptr ? given->text() : "", history_);
+        if (!model.empty())
+          line.test = line.test.with(check::Value::keyword("model"), std::string_view(model));
       }
     }
     if (!called && store.introduced.insert(line.key).second) {

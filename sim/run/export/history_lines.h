@@ -51,6 +51,7 @@ struct HistoryLine {
   std::string_view server{};              // the last of NamedCall::servers
   const std::string* key_word = nullptr;  // a story's word for `key`
   bool is_probe = false;
+  std::string_view response{};  // NamedCall::response
 };
 
 // Calls `write` for each event in order. The line's views are valid during the call only.

@@ -26,7 +26,9 @@ def respond_to_job(method, job):
     """Every tenth job takes 20 s, and has no record until then."""
     if method == "POST":
         job = str(1 if MODE == "same_id" else int(time.time() * 1e6))
-        if MODE != "drops" or count % 5:
+        if MODE == "stops" and has_restarted:
+            store(job, 9999)
+        else:
             store(job, 20 if count % 10 == 1 else 0.3)
         return "202 Accepted", json.dumps({"id": job})
     if job not in values or time.time() < sum(values[job]):
@@ -49,6 +51,8 @@ def respond_to_http(method, path, body):
         if key not in values:
             return "404 Not Found", ""
         return "200 OK", json.dumps({key if count % 2 else "Value": values[key][1]})
+    if MODE == "aborts" and count % 3 == 0:
+        return "200 OK", '{"state": "aborted"}'
     if is_odd and count % 7 == 1:
         return "202 Accepted", "queued"
     store(key, json.loads(body)["value"])
@@ -91,6 +95,7 @@ log.seek(0)
 for record in log.read().splitlines():
     values.update({} if MODE == "forgets" else json.loads(record))
     IS_REPLICATED &= MODE != "gossips_until_restart"
+has_restarted = log.tell() > 0
 sockets, count, gossip_at = [socket.create_server(("0.0.0.0", 7000))], 0, time.time() + 15
 while True:
     if IS_REPLICATED and time.time() > gossip_at:  # long after the final reads have begun

@@ -155,10 +155,14 @@ int TestCommand::one_run() {
   if (report.shown == nullptr && (!passed || run.names.groups().is_cluster_file())) {
     report.timeline = story_->text(run.violation());
   }
-  report.timeline.insert(0, stack_paragraphs(test, results_->path(), palette_));
+  const std::string stacks = stack_paragraphs(test, results_->path(), palette_);
+  report.timeline.insert(0, stacks);
   if (!test.setup.nodes.empty()) {
+    // At a limit of the runner, as in an endless loop, the stack is the explanation.
+    const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
     report.timeline.insert(
-        0, setup_section(test.setup, palette_) + (report.timeline.empty() ? "" : "\n"));
+        is_at_limit ? stacks.size() : 0,
+        setup_section(test.setup, palette_) + (report.timeline.empty() ? "" : "\n"));
   }
   report.workload_statistics = workload_lines(test, palette_) + last_state_lines(saved, palette_) +
                                labelled(palette_, "seed", own_seed()) +
