@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/simulator.h"
@@ -359,6 +360,20 @@ std::vector<FaultRule> read_faults(const At& at, const FaultContext& context, Re
   }
   check_ids(at, out, reading);
   return out;
+}
+
+void check_kept_faults(const At& at, const std::vector<FaultRule>& rules, Reading& reading) {
+  const size_t before = reading.count();
+  std::vector<uint32_t> kept;
+  Codec<std::vector<uint32_t>>::read(at, kept, {}, reading);
+  if (reading.count() > before || rules.empty()) return;
+  std::set<uint32_t> ids;
+  for (uint32_t i = 0; i < rules.size(); ++i) ids.insert(rules[i].id == kByPlace ? i : rules[i].id);
+  for (size_t i = 0; i < kept.size(); ++i) {
+    if (ids.contains(kept[i])) continue;
+    reading.problem(at.element(i), "no fault has the id " + std::to_string(kept[i]), "",
+                    R"(use a fault's "id", or else its position in "faults", from 0)");
+  }
 }
 
 }  // namespace ordain

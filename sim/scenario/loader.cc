@@ -241,6 +241,8 @@ void Loader::read_faults_and_swarm(bool sound_groups) {
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }
+  if (top_.keep_faults.value != nullptr)
+    check_kept_faults(top_.keep_faults.at(), out_.faults, reading_);
   if (top_.events.value != nullptr)
     read_story_rules(top_.events.at(), context, registry_, out_, reading_);
   if (top_.playground.value != nullptr && top_.groups.value != nullptr) {

@@ -196,6 +196,10 @@ void add_world(Table<Top>& table) {
       .later("clocks", &Top::clocks, NestedAs::object, clock_table(), "clock skew and drift")
       .later("faults", &Top::faults, NestedAs::list, fault_table(),
              "the faults to inject, and their triggers")
+      .field("keep_faults", &Top::keep_faults,
+             "the ids of the faults that the shrinker must leave as they are; default: all in a "
+             "scenario with a lab's driver, and otherwise none")
+      .with_schema(Codec<std::vector<uint32_t>>::schema({}), "list of whole numbers")
       .field("events", &Top::events,
              "a story: actions, faults and expected results, in their order")
       .with_schema(events_schema(), "list of entries: a fault, or one of the protocol's actions")

@@ -77,6 +77,7 @@ struct Top {
   Ratio buggify{};
   Raw events{}, playground{};
   bool disturbed = false;
+  Raw keep_faults{};
 };
 
 std::shared_ptr<const Table<Top>> top_table();

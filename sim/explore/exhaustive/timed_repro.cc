@@ -210,7 +210,8 @@ Value timed_tree(const Scenario& scenario, const Registry& registry, const Timed
   const SiteNames names(make_cast(make_run_spec(scenario, registry)));
   const Value delay = Codec<Duration>::write(kTimedDelay);
   Value tree = scenario.tree;
-  for (const char* key : {"clocks", "swarm", "explore", "repro", "limits", "max_down"})
+  for (const char* key :
+       {"clocks", "swarm", "explore", "repro", "limits", "max_down", "keep_faults"})
     tree.erase(key);
   if (Value* regions = tree.find("regions")) {
     for (Value& region : regions->items) region.erase("latency");

@@ -209,7 +209,7 @@ Scenario quiet_scenario(const Scenario& failing, const Recording& recording, boo
                         const Registry& registry) {
   Value tree = failing.tree;
   for (const char* key : {"faults", "overrides", "machines", "fault_semantics", "explore", "reach",
-                          "about", "expect", "repro", "buggify"}) {
+                          "about", "expect", "repro", "buggify", "keep_faults"}) {
     tree.erase(key);
   }
   if (Value* regions = tree.find("regions")) {

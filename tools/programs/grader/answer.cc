@@ -21,8 +21,9 @@ constexpr uint64_t kMostPendingEvents = 100'000;
 constexpr std::string_view kFreeKeys[] = {"nodes",  "clients",  "network",   "disk",
                                           "clocks", "faults",   "max_down",  "duration",
                                           "seed",   "liveness", "overrides", "buggify"};
-constexpr std::string_view kIgnoredKeys[] = {"$schema", "name",   "about", "mutants", "properties",
-                                             "reach",   "limits", "repro", "expect",  "explore"};
+constexpr std::string_view kIgnoredKeys[] = {"$schema",    "name",    "about",      "mutants",
+                                             "properties", "reach",   "limits",     "repro",
+                                             "expect",     "explore", "keep_faults"};
 
 // The grader may be root, so it follows no link to a file that the student could not read.
 Value read_answer_file(const std::string& folder, const std::string& file) {
