@@ -3,6 +3,7 @@
 
 An entry is a "###" section. Its command after "# fails: PATTERN (VERSION, run N, N CPU s)" must
 find a violation whose "property: reason" matches the pattern. A command after "# passes" must pass.
+With "PATTERN; shrunk: FAULT", a step of the shrunk run must also match the pattern FAULT.
 """
 import argparse
 import json
@@ -31,6 +32,7 @@ class Unexpected(Exception):
 class Entry:
     title: str
     anomaly: str
+    decisive_fault: str
     failing: list[str]
     passing: list[str]
 
@@ -43,7 +45,8 @@ def read_entries(page):
             sys.exit(f'{page.name}: "{title}" needs commands in the form that --help describes')
         if "/faults" in found[0]:
             sys.exit(f'{page.name}: "{title}" must leave its faults to --nemesis')
-        yield Entry(title, found[1], shlex.split(found[2]), shlex.split(found[3] or ""))
+        anomaly, _, fault = found[1].partition("; shrunk: ")
+        yield Entry(title, anomaly, fault, shlex.split(found[2]), shlex.split(found[3] or ""))
 
 
 def cpu_seconds():
@@ -90,8 +93,12 @@ def shrink(options, entry, repro):
     cluster = [word for pair in zip(entry.failing, entry.failing[1:])
                if pair[0] in ("--cluster", "--var") for word in pair]
     shrunk = Path(repro).with_suffix(".shrunk.json")
-    ordain(options, ["shrink", repro, "--out", str(shrunk), "--replays", str(SHRINK_REPLAYS),
-                     "--jobs", "1", *cluster], 0)
+    # A named fault must survive the whole default budget, as in the entry's own command.
+    budget = [] if entry.decisive_fault else ["--replays", str(SHRINK_REPLAYS)]
+    story = ordain(options, ["shrink", repro, "--out", str(shrunk), "--jobs", "1", *budget,
+                             *cluster], 0)["story"]
+    if not re.search(entry.decisive_fault, story):
+        raise Unexpected(f'no step of the shrunk run matches "{entry.decisive_fault}":\n{story}')
     require_anomaly(entry, ordain(options, ["replay", str(shrunk), *cluster], 0)["violations"])
     print("  shrunk faults:", json.dumps(json.loads(shrunk.read_text()).get("faults", [])))
 

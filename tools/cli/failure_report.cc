@@ -65,7 +65,8 @@ std::string violated_rows(const Violation& found, const std::string& where,
   return labelled(palette, "violated",
                   palette.paint(Colour::bold, violation.property) + " " + where) +
          labelled(palette, "", reason) +
-         (steps.needs ? labelled(palette, "needs", steps.needs->text()) : "");
+         (steps.needs ? labelled(palette, "needs", steps.needs->text()) : "") +
+         (steps.original_loss.empty() ? "" : labelled(palette, "shrinking", steps.original_loss));
 }
 
 std::string last_state_lines(const api::SavedFailure& saved, const Palette& palette) {

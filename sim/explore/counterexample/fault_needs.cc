@@ -8,11 +8,14 @@
 namespace ordain {
 namespace {
 
-std::string needed_fault_text(NeededFault kind, uint64_t times) {
-  const std::string noun = replace_all(std::string(enum_name(kind)), "_", " ");
-  if (kind == NeededFault::clock_skew) return noun;
+std::string counted_fault(const std::string& noun, uint64_t times) {
   if (times == 1) return "one " + noun;
   return std::to_string(times) + " " + noun + (noun.ends_with('s') ? "es" : "s");
+}
+
+std::string needed_fault_text(NeededFault kind, uint64_t times) {
+  const std::string noun = replace_all(std::string(enum_name(kind)), "_", " ");
+  return kind == NeededFault::clock_skew ? noun : counted_fault(noun, times);
 }
 
 std::string power_loss_details(const FaultNeeds& needs) {
@@ -39,7 +42,14 @@ std::string power_loss_details(const FaultNeeds& needs) {
 
 std::string FaultNeeds::text() const {
   std::vector<std::string> parts;
-  for (const auto& [kind, times] : faults) {
+  for (auto [kind, times] : faults) {
+    if (const auto words = nemesis_words.find(kind); words != nemesis_words.end()) {
+      for (const auto& [word, named] : words->second) {
+        parts.push_back(counted_fault(word + " fault", named));
+        times -= named;
+      }
+      if (times == 0) continue;
+    }
     std::string part = needed_fault_text(kind, times);
     if (kind <= NeededFault::clean_restart && servers_at_once > 1 && parts.empty()) {
       const bool is_only_stop =

@@ -32,6 +32,8 @@ struct FaultNeeds {
   NeededTear tear = NeededTear::none;
   std::vector<FileSystem> file_systems{};  // on which its power losses cause it
   bool is_upper_bound = false;             // the shrinker did not finish, so less may suffice
+  // Divides the message faults, disk faults and damaged files by their words for --nemesis.
+  std::map<NeededFault, std::map<std::string, uint64_t>> nemesis_words{};
 };
 
 }  // namespace ordain

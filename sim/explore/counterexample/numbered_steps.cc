@@ -132,6 +132,7 @@ void NumberedSteps::write(JsonWriter& out, std::string_view time_name) const {
     out.key("needs");
     needs->write(out);
   }
+  if (!original_loss.empty()) out.field("original_loss", original_loss);
   if (delays_messages) out.field("delays_messages", true);
   if (!overdue_nodes.empty()) out.field("overdue_nodes", overdue_nodes);
   if (liveness) {

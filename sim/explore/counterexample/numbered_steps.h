@@ -98,6 +98,7 @@ struct NumberedSteps {
   bool of_programs = false;      // the servers are programs
   std::string violating_node{};  // the name of `violation.node` in this run
   std::shared_ptr<const FaultNeeds> needs{};  // null unless this is a shrunk run of programs
+  std::string original_loss{};  // sentences, if shrinking has changed the lost update or its cause
 
   std::string length() const;  // "17 steps", "4 steps, then 528 after healing"
   bool empty() const { return ending.empty(); }

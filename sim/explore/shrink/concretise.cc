@@ -1,8 +1,10 @@
 #include "sim/explore/shrink/concretise.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/core/choice.h"
+#include "sim/explore/shrink/kept_faults.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/story.h"
@@ -89,7 +91,10 @@ std::vector<FaultRule> with_amounts(const FaultRule& rule, const StruckFault& st
 class Lister {
  public:
   Lister(const Scenario& scenario, const Drawn& drawn, Reactions reactions)
-      : drawn_(drawn), reactions_(reactions), context_{scenario.nodes, drawn.network, drawn.disk} {}
+      : drawn_(drawn),
+        reactions_(reactions),
+        marked_(kept_faults_of(scenario.tree)),
+        context_{scenario.nodes, drawn.network, drawn.disk} {}
 
   Value list(const std::vector<StruckFault>& struck) const {
     Value out = Value::array();
@@ -105,21 +110,35 @@ class Lister {
       const Time at = fault.time + Duration{later ? 1 : 0};
       for (const FaultRule& one : with_amounts(listed(fault, at), fault)) add(one, out);
     }
+    if (!marked_.empty()) add_unused_ids(out.items);
     return out;
   }
 
  private:
   bool kept(const FaultRule& rule) const {
+    if (marked_.contains(rule.id)) return true;
     if (rule.trigger.after_writes) return true;  // no time lies between two writes of a step
     return reactions_ == Reactions::all_kept ||
            (reactions_ == Reactions::kept && rule.trigger.kind == TriggerKind::fact);
   }
   void add(const FaultRule& rule, Value& out) const {
-    out.items.push_back(write_fault(rule, context_));
+    const auto marked = marked_.find(rule.id);
+    out.items.push_back(marked != marked_.end() ? marked->second : write_fault(rule, context_));
+  }
+  // A fault's default id is its position, which may be the id of a kept rule.
+  static void add_unused_ids(std::vector<Value>& faults) {
+    std::set<uint64_t> used;
+    for (const Value& fault : faults) used.insert(number_at(fault, "/id", kByPlace));
+    uint64_t next = 0;
+    for (Value& fault : faults) {
+      while (used.contains(next)) ++next;
+      if (fault.find("id") == nullptr) fault.set("id", count_value(next++));
+    }
   }
 
   const Drawn& drawn_;
   Reactions reactions_;
+  KeptFaults marked_;
   WriteContext context_;
 };
 

@@ -23,7 +23,7 @@ bool is_changeable(std::string_view key) {
 bool is_understood(std::string_view key) {
   return is_changeable(key) ||
          is_listed(key, {"$schema", "name", "inputs", "properties", "limits", "explore", "configs",
-                         "hosts", "fault_semantics", "count", "on", "reach"});
+                         "hosts", "fault_semantics", "count", "on", "reach", "keep_faults"});
 }
 
 bool is_same_value(const Value* a, const Value* b) {

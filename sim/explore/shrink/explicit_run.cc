@@ -44,9 +44,9 @@ ExplicitRun explicit_run(const Scenario& failing, const Registry& registry, cons
 Judge guarded_judge(const Scenario& failing, const Value& start, const Registry& registry,
                     const Wanted& wanted, Timing timing) {
   const Scenario scenario = read_scenario(start, failing.source, registry);
-  PreparedRun prepared = prepare_run(scenario, registry);
-  prepared.spec.liveness.grace = {};  // it has no faults
-  const RunResult result = prepared.run();
+  RunSpec spec = candidate_spec(scenario, registry, wanted);
+  if (!wanted.short_wait) spec.liveness.grace = {};  // it has no faults
+  const RunResult result = run(spec, scenario.seed);
   const auto within = [&](Timing kind) {
     return judge_of(registry, wanted,
                     std::make_shared<const Envelope>(failing, scenario, result, kind, registry));

@@ -8,6 +8,7 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/early_responses.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/scenario/named_faults.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -31,6 +32,18 @@ std::optional<NeededFault> needed_fault_of(const Action& action) {
   return found == by_name.end() ? std::nullopt : std::optional(found->second);
 }
 
+// Counts a fault of a kind that covers several words of --nemesis under its own word.
+void count_nemesis_word(NeededFault kind, const Action& action, FaultNeeds& out) {
+  const bool has_settings = kind == NeededFault::disk_fault || kind == NeededFault::damaged_file;
+  if (!has_settings && kind != NeededFault::message_fault) return;
+  for (const NamedFault& row : named_faults()) {
+    if (!row.applies_to(TestSubject::cluster) || (row.matches != nullptr) != has_settings) continue;
+    if (!row.is_injected_by(action)) continue;
+    ++out.nemesis_words[kind][std::string(row.name)];
+    return;
+  }
+}
+
 // Requires the run's trace.
 bool ends_with_kill(const StruckFault& stop, const RunResult& result) {
   return std::any_of(result.trace.begin(), result.trace.end(), [&](const TraceEvent& event) {
@@ -48,16 +61,23 @@ FaultNeeds count_needed_faults(const Value& tree, const RunResult& result, Time 
     if (kind == NeededFault::clean_restart && ends_with_kill(fault, result))
       kind = NeededFault::forced_stop;
     ++out.faults[*kind];
+    count_nemesis_word(*kind, fault.action, out);
     if (*kind <= NeededFault::clean_restart)
       out.servers_at_once = std::max<uint64_t>(out.servers_at_once, fault.nodes.size());
     const auto* stop = fault.action.as<faults::Crash>();
-    if (stop != nullptr && stop->damage) ++out.faults[NeededFault::damaged_file];
+    if (stop == nullptr || !stop->damage) continue;
+    ++out.faults[NeededFault::damaged_file];
+    count_nemesis_word(NeededFault::damaged_file, fault.action, out);
   }
   // Settings and overrides cause these without a fault rule.
   const auto add = [&](NeededFault kind, uint64_t times) {
-    if (times > 0) out.faults.try_emplace(kind, times);
+    return times > 0 && out.faults.try_emplace(kind, times).second;
   };
-  add(NeededFault::message_fault, result.messages.lost + result.messages.duplicated);
+  if (add(NeededFault::message_fault, result.messages.lost + result.messages.duplicated)) {
+    auto& words = out.nemesis_words[NeededFault::message_fault];
+    if (result.messages.lost > 0) words["loss"] = result.messages.lost;
+    if (result.messages.duplicated > 0) words["duplicate"] = result.messages.duplicated;
+  }
   for (const char* name : {kDiskError, kStuckWrite, "lying_fsync", "bit_rot", "read_error"})
     add(NeededFault::disk_fault, count_of_effect(result.faults, name));
   add(NeededFault::clock_skew, tree.find("clocks") != nullptr ? 1 : 0);
@@ -97,13 +117,20 @@ Value with_config_choice(Value tree, const std::string& key, Enum choice) {
   return with_member(std::move(tree), "config", key, Value::string(std::string(enum_name(choice))));
 }
 
+Wanted with_full_wait(Wanted wanted) {
+  wanted.short_wait.reset();
+  return wanted;
+}
+
 class MilderFaults {
  public:
   MilderFaults(const Registry& registry, const Wanted& wanted, Search& search)
       : judge_(judge_of(registry, wanted)),
+        full_judge_(judge_of(registry, with_full_wait(wanted))),
         search_(search),
         scenario_(read_scenario(search.best(), "the shrunk run", registry)),
-        may_stop_cleanly_(scenario_.nodes.is_cluster_file() && !wanted.is_goal) {}
+        may_stop_cleanly_(scenario_.nodes.is_cluster_file() && !wanted.is_goal),
+        has_kept_faults_(!wanted.kept_faults.empty()) {}
 
   FaultNeeds find(bool is_minimal) {
     Value exact_clocks = search_.best();
@@ -114,7 +141,8 @@ class MilderFaults {
     if (out.faults.contains(NeededFault::power_loss)) soften_power_losses(out);
     const bool has_one_stop = out.faults.size() == 1 && out.faults.begin()->second == 1 &&
                               out.faults.begin()->first <= NeededFault::clean_restart;
-    out.is_upper_bound = !out.faults.empty() && (is_cut_short_ || !(is_minimal || has_one_stop));
+    out.is_upper_bound =
+        !out.faults.empty() && (is_cut_short_ || has_kept_faults_ || !(is_minimal || has_one_stop));
     return out;
   }
 
@@ -265,30 +293,45 @@ class MilderFaults {
     const FileSystem own = first.front().file_system;
     needs.file_systems = {own};
     if (own == FileSystem::only_synced) return;
-    const Value pinned = with_config_choice(search_.best(), "file_system", own);
-    TearUnit unit = TearUnit::sector;
-    for (const TearUnit milder : {TearUnit::write, TearUnit::page}) {
-      if (!adopt(with_some_loss_seed(with_config_choice(pinned, "tear_unit", milder)))) continue;
-      unit = milder;
-      break;
+    const bool is_usual = own == FileSystem::ext4 || own == FileSystem::xfs;
+    const Value start = search_.best();
+    for (const TearUnit unit : {TearUnit::write, TearUnit::page, TearUnit::sector}) {
+      const Value tree =
+          unit == TearUnit::sector ? start : with_config_choice(start, "tear_unit", unit);
+      if (adopt_mildest(tree, unit, {FileSystem::ext4, FileSystem::xfs}, needs)) return;
+      if (!is_usual && adopt_mildest(tree, unit, {own}, needs)) return;
     }
-    const auto recurs_on = [&](FileSystem other) {
-      return other == own ||
-             with_some_loss_seed(with_config_choice(search_.best(), "file_system", other));
-    };
-    std::vector<FileSystem> usual{FileSystem::ext4, FileSystem::xfs};
-    std::erase_if(usual, std::not_fn(recurs_on));
-    needs = needs_of(search_.best(), search_.trial());
-    needs.file_systems = usual.empty() ? std::vector{own} : usual;
-    needs.tear = unit == TearUnit::write    ? NeededTear::none
-                 : unit == TearUnit::sector ? NeededTear::sector
-                 : leaves_zeros()           ? NeededTear::zeros
-                                            : NeededTear::page;
+    needs.tear = NeededTear::sector;  // the time has ended
   }
 
-  bool leaves_zeros() const {
+  // Adopts the run with the mildest tear, and names only the file systems that fail with this tear.
+  bool adopt_mildest(const Value& tree, TearUnit unit, std::initializer_list<FileSystem> systems,
+                     FaultNeeds& needs) {
+    bool has_adopted = false;
+    for (const FileSystem system : systems) {
+      const std::optional<Recurrence> found =
+          with_some_loss_seed(with_config_choice(tree, "file_system", system));
+      if (!found) continue;
+      const NeededTear tear = unit == TearUnit::write     ? NeededTear::none
+                              : unit == TearUnit::sector  ? NeededTear::sector
+                              : leaves_zeros(found->tree) ? NeededTear::zeros
+                                                          : NeededTear::page;
+      if (!has_adopted || tear < needs.tear) {
+        has_adopted = adopt(found);
+        needs = needs_of(found->tree, found->trial);
+        needs.tear = tear;
+        needs.file_systems = {system};
+      } else if (tear == needs.tear &&
+                 full_judge_.try_out(found->tree, UINT64_MAX).ending == Ending::same) {
+        needs.file_systems.push_back(system);
+      }
+    }
+    return has_adopted;
+  }
+
+  bool leaves_zeros(const Value& tree) const {
     std::set<LostBytes> kinds;
-    for (const PowerLoss& loss : search_.replay({}).power_losses) {
+    for (const PowerLoss& loss : judge_.run(tree, {}).power_losses) {
       for (const FileLoss& file : loss.files) {
         for (const LostRange& range : file.ranges) kinds.insert(range.kind);
       }
@@ -296,10 +339,10 @@ class MilderFaults {
     return kinds.contains(LostBytes::zeros) && !kinds.contains(LostBytes::earlier);
   }
 
-  Judge judge_;
+  Judge judge_, full_judge_;
   Search& search_;
   Scenario scenario_;
-  bool may_stop_cleanly_;
+  bool may_stop_cleanly_, has_kept_faults_;
   bool is_cut_short_ = false;
 };
 

@@ -84,7 +84,9 @@ bool run_halving_passes(Search& search);
 // The same, and then tries other seeds for what is left.
 bool run_removing_passes(Search& search);
 // For real servers: a few dozen replays. Returns whether no single fault can be removed.
-bool run_server_passes(Search& search, const OtherFailure& other_failure = nullptr);
+// It stores the result of isolate_decisive_fault() in `decisive_call`.
+bool run_server_passes(Search& search, const OtherFailure& other_failure = nullptr,
+                       std::optional<CrashPoint>* decisive_call = nullptr);
 // Briefly runs the passes that shrinking by steps cannot replace: they change the cluster.
 void run_cluster_passes(Search& search);
 

@@ -42,11 +42,19 @@ Search::Search(Judge judge, Value start, Trial trial, const ShrinkOptions& optio
 void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
   pass_ = std::move(name);
   pass_over_ = false;
+  restriction_ = nullptr;
   const uint64_t left = options_.max_replays - std::min(replays_, options_.max_replays);
   pass_replays_ = replays_ + std::min((left + share - 1) / share, most);
   if (shares_work_) reserved_work_ = work_left_ - work_left_ / share;
   const Clock::time_point now = Clock::now();
   pass_end_ = now + (end_ - now) / static_cast<int64_t>(share);
+}
+
+Search Search::with_judge(Judge judge, Trial trial) const {
+  Search out(std::move(judge), best_, std::move(trial), options_, replays_);
+  out.limit_work(work_left_, least_replays_);
+  out.end_ = out.pass_end_ = end_ - std::chrono::nanoseconds(time_left().ns / 2);
+  return out;
 }
 
 void Search::take_counts_of(const Search& part) {
@@ -165,6 +173,16 @@ bool Search::attempt_if(Value candidate, const Accepts& accepts) {
   return first_that(is_better, {std::move(candidate)}).has_value();
 }
 
+std::optional<Trial> Search::failing_trial(Value candidate) {
+  std::optional<Trial> out;
+  const auto keep = [&](const Trial& trial) {
+    if (trial.ending == Ending::same) out = trial;
+    return false;
+  };
+  first_that(keep, {std::move(candidate)});
+  return out;
+}
+
 void Search::restart(Judge judge, Value start, Trial trial) {
   judge_ = std::move(judge);
   best_ = std::move(start);
@@ -187,6 +205,7 @@ void Search::insist(const Value& candidate) {
 
 // Makes the candidate the best unless the judge objects; the trial remembers an objection.
 bool Search::adopt(const Value& candidate, Trial& trial) {
+  if (restriction_ && !restriction_(candidate, trial)) return false;
   trial.allowed = trial.allowed && (!judge_.confirms || judge_.confirms(candidate, trial));
   if (!trial.allowed) return false;
   best_ = candidate;

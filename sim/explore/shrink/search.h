@@ -58,6 +58,8 @@ class Search {
   bool attempt(Value candidate) { return first_of({std::move(candidate)}).has_value(); }
   // The same, if the candidate also passes a test that is too costly for every trial.
   bool attempt_if(Value candidate, const std::function<bool(const Trial&)>& accepts);
+  // Returns the candidate's trial if it has the same violation; the best stays.
+  std::optional<Trial> failing_trial(Value candidate);
   // Continues from another form of the best, with the judge for that form.
   void restart(Judge judge, Value start, Trial trial);
   // Says the same run in another way: only if it stays the same, event by event.
@@ -76,8 +78,14 @@ class Search {
   // One in so many of the replays and of the time that are left is what the pass may use, up to
   // `most` replays.
   void begin_pass(std::string name, uint64_t share, uint64_t most = ~uint64_t{0});
+  // Until the next pass begins, a candidate must also pass this test to become the best.
+  using Restriction = std::function<bool(const Value& tree, const Trial& trial)>;
+  void restrict_pass(Restriction restriction) { restriction_ = std::move(restriction); }
   // Counts replays that were made elsewhere against the budget.
   void charge(uint64_t replays) { replays_ += replays; }
+  // Returns a search with the same best and budget, but with half of the time, for a judge whose
+  // trials differ. `trial` is that judge's.
+  Search with_judge(Judge judge, Trial trial) const;
   // Takes over the counts of a search that has continued from this one's number of replays.
   void take_counts_of(const Search& part);
   // Also ends the search after so much work (Trial::work), but not before `least_replays`.
@@ -125,6 +133,7 @@ class Search {
   std::map<Digest128, Trial> known_;  // by the candidate's text
   std::set<Digest128> was_best_;      // no pass goes back to what another has left
   std::string pass_;
+  Restriction restriction_;
   uint64_t replays_ = 0;
   uint64_t work_ = 0;
   uint64_t improvements_ = 0;

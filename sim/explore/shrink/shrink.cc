@@ -9,9 +9,11 @@
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/coarse_stage.h"
+#include "sim/explore/shrink/decisive_fault.h"
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/milder_faults.h"
 #include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/short_wait.h"
 #include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/run/undecided_label.h"
@@ -79,8 +81,8 @@ Value ordered(Value tree) {
   take({"$schema", "name", "about", "protocol", "nodes", "groups", "hosts", "config", "mutants",
         "inputs", "network", "disk", "machines", "clocks", "clients"});
   for (size_t i = 0; i < tree.keys.size(); ++i) out.set(tree.keys[i].name, tree.items[i]);
-  take({"faults", "events", "properties", "duration", "liveness", "limits", "seed", "overrides",
-        "expect", "repro"});
+  take({"faults", "keep_faults", "events", "properties", "duration", "liveness", "limits", "seed",
+        "overrides", "expect", "repro"});
   return out;
 }
 
@@ -172,11 +174,12 @@ std::optional<StepStage::Result> remove_steps_of_programs(StepStage& stage,
 
 // Returns whether no pass can remove anything more.
 bool run_program_passes(const Scenario& failing, const Registry& registry, const Wanted& wanted,
-                        const StepStage& stage, shrinking::Search& search) {
+                        const StepStage& stage, shrinking::Search& search, OriginalLoss& loss) {
   const Value first = search.best();
   const auto count_steps = [&](const Value& tree, const shrinking::Trial& trial) {
     return stage.count_steps(tree, trial);
   };
+  loss.decisive_call = isolate_decisive_fault(search);
   search.begin_pass("fewer stalls", 1);
   search.allow_longer_runs();  // a program with fewer stalls gets more done
   fewer_stalls(search, other_failures(failing, registry, wanted, search));
@@ -243,21 +246,34 @@ std::optional<StepStage::Result> keep_smaller(std::optional<StepStage::Result> s
   return stepped;
 }
 
-void describe_best(const Scenario& failing, const Registry& registry, const Wanted& wanted,
-                   shrinking::Search& search, ShrinkOutcome& out) {
+// Ends a search with the mildest faults. `out.shrunk.steps` is 0 if they have changed the run.
+void soften_best(const Registry& registry, const Wanted& wanted, shrinking::Search& search,
+                 OriginalLoss& loss, ShrinkOutcome& out) {
+  const auto lacks_call = [&] {
+    return loss.decisive_call && !has_call_like(*loss.decisive_call, search.trial());
+  };
+  loss.is_call_replaced = lacks_call();
   const Digest128 harshest = search.trial().digest;
-  const auto needs = find_milder_faults(registry, wanted, out.minimal, search);
-  const bool is_milder = search.trial().digest != harshest;
-  if (is_milder) out.shrunk = search.trial().size;
+  out.minimal = out.minimal && wanted.kept_faults.empty();
+  out.steps.needs = find_milder_faults(registry, wanted, out.minimal, search);
+  if (search.trial().digest != harshest) out.shrunk = search.trial().size;
+  // A milder fault that needs no crash point has not replaced the call by another.
+  if (!search.trial().crash_points.empty()) loss.is_call_replaced = lacks_call();
+}
+
+void describe_best(const Scenario& failing, const Registry& registry, const OriginalLoss& loss,
+                   shrinking::Search& search, ShrinkOutcome& out) {
   out.violation = search.trial().violation;
-  const Explanation explanation = explain(search, registry);
+  Explanation explanation = explain(search, registry);
   out.story = join(explanation.lines, "\n") + "\n";
   out.mermaid = explanation.mermaid;
+  explanation.steps.needs = out.steps.needs;
   out.steps = explanation.steps;
-  out.steps.needs = needs;
-  if (is_milder || has_program_clients(failing, registry)) out.shrunk.steps = out.steps.count;
-  out.scenario =
-      shrunk_repro(failing, search.best(), search.replay({}), registry, out, explanation);
+  if (out.steps.needs && out.shrunk.steps == 0) out.shrunk.steps = out.steps.count;
+  const RunResult result = search.replay({.record_history = !loss.update.empty()});
+  if (loss.decisive_call || has_program_clients(failing, registry))
+    out.steps.original_loss = loss.difference_from(missing_update(out.violation, result));
+  out.scenario = shrunk_repro(failing, search.best(), result, registry, out, explanation);
 }
 
 // An interrupt stops programs at once, so no replay can describe the best run.
@@ -279,39 +295,64 @@ void keep_best_so_far(const Scenario& failing, const Registry& registry,
   out.scenario = shrunk_repro(failing, search.best(), result, registry, out, {});
 }
 
+void add_counts(const shrinking::Search& search, ShrinkOutcome& out) {
+  out.replays += search.replays();
+  out.slips += search.slips();
+  out.slipped.assign(search.slipped().begin(), search.slipped().end());
+}
+
+// If the result of the short wait recovers in the full one, the search starts again with that.
+void minimise_cluster(const Scenario& failing, const Registry& registry, const Wanted& wanted,
+                      Timing timing, shrinking::Search& search, OriginalLoss loss,
+                      ShrinkOutcome& out) {
+  const auto run_all_passes = [&](const Wanted& goal, shrinking::Search& part) {
+    out.minimal =
+        run_server_passes(part, other_failures(failing, registry, goal, part), &loss.decisive_call);
+    out.in_budget = !part.cut_short();
+    add_counts(part, out);
+    soften_best(registry, goal, part, loss, out);
+  };
+  bool is_confirmed = false;
+  if (const std::optional<ShortWait> brief = find_short_wait(registry, wanted, search)) {
+    shrinking::Search part = search.with_judge(
+        guarded_judge(failing, search.best(), registry, brief->wanted, timing), brief->trial);
+    run_all_passes(brief->wanted, part);
+    const Judge judge = judge_of(registry, wanted);
+    const Trial full = judge.try_out(part.best(), UINT64_MAX);
+    is_confirmed = full.ending == Ending::same;
+    if (is_confirmed) search.restart(judge, part.best(), full);
+    if (is_confirmed) search.take_counts_of(part);
+  }
+  if (!is_confirmed) run_all_passes(wanted, search);
+  out.shrunk = search.trial().size;
+  describe_best(failing, registry, loss, search, out);
+}
+
 void minimise(const Scenario& failing, const Registry& registry, const Wanted& wanted,
               const ShrinkOptions& options, StepStage& stage, shrinking::Search& search,
-              ShrinkOutcome& out) {
-  const Value first = search.best();
+              OriginalLoss loss, ShrinkOutcome& out) {
   std::optional<StepStage::Result> stepped;
-  if (has_program_clients(failing, registry)) {
-    out.minimal = run_server_passes(search, other_failures(failing, registry, wanted, search));
-    out.shrunk = search.trial().size;
-    out.in_budget = !search.cut_short();
+  out.original.steps = stage.count_steps(search.best(), search.trial());
+  if (has_programs(failing, registry)) {
+    out.minimal = run_program_passes(failing, registry, wanted, stage, search, loss);
+    stepped = remove_steps_of_programs(stage, search);
+  } else if (failing.story) {
+    out.minimal = run_story_passes(search);
   } else {
-    out.original.steps = stage.count_steps(first, search.trial());
-    if (has_programs(failing, registry)) {
-      out.minimal = run_program_passes(failing, registry, wanted, stage, search);
-      stepped = remove_steps_of_programs(stage, search);
-    } else if (failing.story) {
-      out.minimal = run_story_passes(search);
-    } else {
-      stepped = shrink_native({failing, registry, wanted, options, search}, stage, search, out);
-    }
-    stepped = keep_smaller(std::move(stepped), stage, search, out);
+    stepped = shrink_native({failing, registry, wanted, options, search}, stage, search, out);
   }
-  out.replays = search.replays();
-  out.slips = search.slips();
-  out.slipped.assign(search.slipped().begin(), search.slipped().end());
+  stepped = keep_smaller(std::move(stepped), stage, search, out);
+  add_counts(search, out);
   out.steps_replayed = stage.work();
   out.by_steps = stepped.has_value();
-  if (!stepped) {
-    describe_best(failing, registry, wanted, search, out);
-    return;
-  }
+  const auto finish = [&](shrinking::Search& last) {
+    soften_best(registry, wanted, last, loss, out);
+    describe_best(failing, registry, loss, last, out);
+  };
+  if (!stepped) return finish(search);
   shrinking::Search last(judge_of(registry, wanted), std::move(stepped->tree),
                          std::move(stepped->trial), options);
-  describe_best(failing, registry, wanted, last, out);
+  finish(last);
 }
 
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
@@ -322,7 +363,8 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     return out;
   }
   const RunSpec spec = prepare_run(failing, registry).spec;
-  const RunResult found = with_undecided_label(run(spec, failing.seed));
+  const RunResult found = with_undecided_label(
+      run(spec, failing.seed, {.record_history = has_programs(failing, registry)}));
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
@@ -345,12 +387,19 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   const bool has_own_budget =
       options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
   if (wanted.of_programs && !has_own_budget) {
-    search.limit_work(kProgramWork, kClusterReplays + (has_stalls(first) ? kReplaysForStalls : 0));
+    search.limit_work(kProgramWork,
+                      kClusterReplays + (has_stalls(first) ? kReplaysForStalls : 0) +
+                          (may_have_decisive_call(search) ? kReplaysForDecisiveFault : 0));
   } else if (!has_own_budget && options.time == kNoShrinkTimeLimit) {
     search.share_work(kProtocolWork);
   }
+  const OriginalLoss loss{missing_update(*violation, found)};
   try {
-    minimise(failing, registry, wanted, options, stage, search, out);
+    if (has_program_clients(failing, registry)) {
+      minimise_cluster(failing, registry, wanted, timing, search, loss, out);
+    } else {
+      minimise(failing, registry, wanted, options, stage, search, loss, out);
+    }
   } catch (const Interrupted&) {
     if (search.improvements() == 0) throw;
     keep_best_so_far(failing, registry, search, out);
@@ -377,7 +426,7 @@ ShrinkOutcome shrink_and_verify(const Scenario& failing, const Registry& registr
 
 ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
                      const ShrinkOptions& options) {
-  const Scenario drawn = prepare_run(failing, registry).scenario;
+  const Scenario drawn = with_kept_faults_listed(prepare_run(failing, registry).scenario);
   if (!has_programs(failing, registry)) return shrink_drawn(drawn, registry, options);
   ShrinkOptions limits = options;
   limits.jobs = 1;  // the candidates of several jobs would fork from threads

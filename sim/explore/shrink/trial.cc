@@ -57,6 +57,15 @@ uint64_t work_of_inputs(const Value& tree) {
   return bytes / kInputBytesPerWork;
 }
 
+RunSpec candidate_spec(const Scenario& scenario, const Registry& registry, const Wanted& wanted) {
+  RunSpec spec = prepare_run(scenario, registry).spec;
+  if (wanted.short_wait) {
+    spec.liveness.bound = wanted.short_wait->bound;
+    spec.liveness.grace = wanted.short_wait->grace;
+  }
+  return spec;
+}
+
 RunResult with_undecided_label(RunResult result) {
   if (std::optional<Violation> label = shrinkable_label(result)) result.violations = {*label};
   return result;
@@ -147,13 +156,15 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
               const Envelope* envelope, uint64_t max_events) {
   Trial out;
   if (!wanted.of_programs) out.work = kWorkOfCandidate + kWorkOfJsonValue * count_json_values(tree);
+  out.allowed = has_kept_faults(tree, wanted.kept_faults);
+  if (!out.allowed) return out;
   RunResult result;
   Scenario scenario;
   try {
     scenario = read_scenario(tree, "candidate", registry);
     out.allowed = envelope == nullptr || envelope->allows(scenario);
     if (!out.allowed) return out;
-    RunSpec spec = prepare_run(scenario, registry).spec;
+    RunSpec spec = candidate_spec(scenario, registry, wanted);
     spec.limits.events = std::min(spec.limits.events, max_events);
     if (wanted.skips_grace) spec.liveness.grace = {};
     RunOptions options;
@@ -174,6 +185,7 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
       wanted.of_programs ? work_of_programs(result, out.size.nodes) : work_of_inputs(tree);
   out.work += result.events + extra_work;
   out.in_liveness = !result.core.empty();
+  if (out.in_liveness) out.waited = result.virtual_time - Time{scenario.duration.ns};
   out.digest = result.digest;
   out.ending = Ending::none;
   if (result.violations.empty()) return out;
@@ -181,6 +193,9 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   out.violation = found != nullptr ? *found : result.violations.front();
   out.ending = found != nullptr ? Ending::same : Ending::other;
   if (found == nullptr || !out.allowed) return out;
+  for (const StruckFault& fault : result.struck) {
+    if (fault.call && fault.time <= found->time) out.crash_points.push_back(fault.call->point);
+  }
   out.allowed = envelope == nullptr || envelope->allows(scenario, result);
   if (!wanted.by_planted_bug) return out;
   RunResult correct = run_correct(scenario, registry, max_events);
@@ -190,11 +205,6 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   out.ending = Ending::other;
   out.violation = correct.violations.front();
   return out;
-}
-
-RunResult run_tree(const Value& tree, const Registry& registry, const RunOptions& options) {
-  const Scenario scenario = read_scenario(tree, "candidate", registry);
-  return prepare_run(scenario, registry).run(options);
 }
 
 }  // namespace
@@ -222,6 +232,7 @@ Wanted wanted_from(const Scenario& scenario, const Registry& registry, const Run
   Wanted out{violation.property, violation.fingerprint};
   out.reason = violation.reason;
   out.pending = violation.pending;
+  out.kept_faults = kept_faults_of(scenario.tree);
   out.of_programs = has_programs(scenario, registry);
   const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
   out.is_undecided = is_undecided_label(violation);
@@ -255,12 +266,13 @@ Judge judge_of(const Registry& registry, Wanted wanted,
                              trial.size.events);
     };
   }
+  out.run = [&registry, wanted](const Value& tree, const RunOptions& options) {
+    const Scenario scenario = read_scenario(tree, "candidate", registry);
+    return run(candidate_spec(scenario, registry, wanted), scenario.seed, options);
+  };
   out.try_out = [&registry, wanted = std::move(wanted), envelope](const Value& tree,
                                                                   uint64_t max_events) {
     return try_out(tree, registry, wanted, envelope.get(), max_events);
-  };
-  out.run = [&registry](const Value& tree, const RunOptions& options) {
-    return run_tree(tree, registry, options);
   };
   out.overrides_with = [&registry](const Value& tree, Overrides more) {
     Scenario scenario = read_scenario(tree, "candidate", registry);

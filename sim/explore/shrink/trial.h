@@ -8,9 +8,14 @@
 #include <string>
 
 #include "sim/explore/shrink/envelope.h"
+#include "sim/explore/shrink/kept_faults.h"
 #include "sim/explore/shrink/shrink.h"
 
 namespace ordain::shrinking {
+
+struct LivenessWait {
+  Duration bound, grace;
+};
 
 // What must recur.
 struct Wanted {
@@ -26,11 +31,16 @@ struct Wanted {
   bool of_programs = false;
   bool skips_grace = false;   // a goal counts as missed at its bound: cheap, but it proves nothing
   bool is_undecided = false;  // the run must be undecided for the same reason (undecided_label.h)
+  KeptFaults kept_faults{};
+  std::optional<LivenessWait> short_wait{};  // replaces the scenario's (short_wait.h)
 };
 
 // Describes a violation of the scenario's run. It runs the scenario again to fill in the flags.
 Wanted wanted_from(const Scenario& scenario, const Registry& registry, const RunResult& result,
                    const Violation& violation);
+
+// Returns the scenario's run with the wait that candidates get.
+RunSpec candidate_spec(const Scenario& scenario, const Registry& registry, const Wanted& wanted);
 
 // Lists the label of an undecided run as its violation, if such a run can be shrunk.
 RunResult with_undecided_label(RunResult result);
@@ -57,6 +67,9 @@ struct Trial {
   bool allowed = true;  // false: outside the envelope; if also `invalid`, it was not run
   uint64_t work = 0;    // its events, with more for its set-up (budget.h)
   uint64_t events_after_healing = 0;
+  Duration waited{};  // from healing to the end of the run
+  std::vector<CrashPoint>
+      crash_points{};  // of the faults before a `same` violation, in their order
 };
 
 // Estimates how much of a run is left to shrink. The wait for a goal cannot be shortened.

@@ -40,14 +40,6 @@ bool has_crash_rule(const Scenario& scenario) {
                      [](const Value& fault) { return fault.find("crash") != nullptr; });
 }
 
-// Such faults are part of the driver's script. Without one of them, or with it at a fixed time, the
-// driver may reject a correct program too.
-bool has_scripted_faults(const Scenario& scenario) {
-  return driver_node(scenario.nodes).valid() &&
-         std::ranges::any_of(scenario.faults,
-                             [](const FaultRule& rule) { return rule.trigger.message != nullptr; });
-}
-
 // The saved run violates no property, so only its description can say what is wrong with it.
 void describe_lost_points(const Grading& grading, const LabTest& test, const Finding& finding,
                           Scenario& scenario) {
@@ -158,7 +150,7 @@ Example Examples::make(const LabTest& test, const Finding& finding) {
   Example out{scenario.seed};
   if (finding.status == TestStatus::not_graded) return out;
   if (finding.only_grader_checks()) describe_lost_points(grading_, test, finding, scenario);
-  out.may_shrink_further = finding.worth_shrinking && !has_scripted_faults(test.scenario);
+  out.may_shrink_further = finding.worth_shrinking;
   until_stopped(grading_, [&] { replay(test, scenario, finding, out); });
   return out;
 }

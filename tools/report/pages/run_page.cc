@@ -38,6 +38,8 @@ std::string page_heading(const RunPage& page) {
   if (title != headline) out += element("p class=why", html(headline));
   if (page.steps.needs)
     out += element("p id=needs", "Needs " + element("b", html(page.steps.needs->text()))) + "\n";
+  if (!page.steps.original_loss.empty())
+    out += element("p class=why", html(page.steps.original_loss)) + "\n";
   std::string reason = shortened(page.reason, kLongestReason);
   const std::string first_line = reason.substr(0, reason.find('\n'));
   const bool states_loss = page.violation && page.violation->claim.lost > 0;

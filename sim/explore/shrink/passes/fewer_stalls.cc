@@ -279,7 +279,7 @@ OtherFailure other_failures(const Scenario& failing, const Registry& registry, c
   for (Value& rule : rules) rule.erase("share_of_runs");
   return [&, rules](uint64_t nth) {
     Value tree = with_faults(failing.tree, rules);
-    for (const char* key : {"overrides", "expect", "repro"}) tree.erase(key);
+    for (const char* key : {"overrides", "expect", "repro", "keep_faults"}) tree.erase(key);
     set_seed(tree, failing.seed + nth);
     const Scenario other = read_scenario(tree, failing.source, registry);
     RunResult result = prepare_run(other, registry).run();

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "sim/explore/shrink/decisive_fault.h"
 #include "sim/explore/shrink/noise.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
@@ -217,12 +218,14 @@ void try_other_moments(Search& search, Duration start) {
 
 }  // namespace
 
-bool run_server_passes(Search& search, const OtherFailure& other_failure) {
+bool run_server_passes(Search& search, const OtherFailure& other_failure,
+                       std::optional<CrashPoint>* decisive_call) {
   search.allow_longer_runs();
   const std::vector<Value>& faults = faults_of(search.best());
   const Duration first_fault = faults.empty() ? Duration{} : time_at(faults.front(), "at");
   search.begin_pass("truncate", 1);
   end_after_violation(search, seconds(2));  // with other faults, it may come a little later
+  if (decisive_call != nullptr) *decisive_call = isolate_decisive_fault(search);
   search.begin_pass("drop faults", 1);
   try_fault_bursts(search, first_fault);
   search.begin_pass("fewer stalls", 1);

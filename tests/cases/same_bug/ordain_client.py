@@ -1,0 +1,1 @@
+../../../tools/examples/ordain_client.py
