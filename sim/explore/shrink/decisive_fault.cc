@@ -73,7 +73,7 @@ bool may_have_decisive_call(const Search& search) {
   const std::vector<Value>& faults = faults_of(search.best());
   const auto is_timed = [](const Value& fault) { return fault.find("at") != nullptr; };
   return since && faults.size() > 1 && !search.trial().crash_points.empty() &&
-         std::ranges::all_of(faults, is_timed);
+         std::all_of(faults.begin(), faults.end(), is_timed);
 }
 
 std::optional<CrashPoint> isolate_decisive_fault(Search& search) {
@@ -101,8 +101,8 @@ std::optional<CrashPoint> isolate_decisive_fault(Search& search) {
 }
 
 bool has_call_like(const CrashPoint& call, const Trial& trial) {
-  return std::ranges::any_of(
-      trial.crash_points, [&](const CrashPoint& each) { return is_same_kind_of_call(each, call); });
+  return std::any_of(trial.crash_points.begin(), trial.crash_points.end(),
+                     [&](const CrashPoint& each) { return is_same_kind_of_call(each, call); });
 }
 
 std::string missing_update(const Violation& violation, const RunResult& result) {

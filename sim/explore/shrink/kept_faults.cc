@@ -33,9 +33,11 @@ KeptFaults kept_faults_of(const Value& tree) {
 }
 
 bool has_kept_faults(const Value& tree, const KeptFaults& required) {
-  return std::ranges::equal(kept_faults_of(tree), required, [](const auto& a, const auto& b) {
-    return write_value_inline(a.second) == write_value_inline(b.second);
-  });
+  const KeptFaults found = kept_faults_of(tree);
+  return std::equal(found.begin(), found.end(), required.begin(), required.end(),
+                    [](const auto& a, const auto& b) {
+                      return write_value_inline(a.second) == write_value_inline(b.second);
+                    });
 }
 
 }  // namespace ordain::shrinking

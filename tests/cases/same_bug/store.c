@@ -1,8 +1,9 @@
 // A set with two bugs, which lose different numbers. Every third number rewrites its file: that of
 // the even numbers is first removed, and that of the odd ones is first truncated.
 //
-// In the mode "late", the removal happens only after a restart. The other modes lose nothing.
-// "stuck" refuses numbers from its second restart on, and "slow" also for 95 s after its first.
+// In the mode "late", the removal happens only after a restart, and in "early" the truncation is
+// harmless after one. The other modes lose nothing. "stuck" refuses numbers from its second restart
+// on, and "slow" also for 95 s after its first.
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <signal.h>
@@ -25,7 +26,11 @@ static void add(int number) {
   const int odd = number % 2;
   char* unwritten = texts[odd] + strlen(texts[odd]);
   sprintf(unwritten, "%d ", number);
-  if (number % 3 == 0 && (is("both") || (is("late") && (odd || restarts > 0)))) {
+  if (is("early") && odd && restarts > 0) {
+    dprintf(files[odd], " ");
+    if (ftruncate(files[odd], unwritten - texts[odd])) exit(1);
+  } else if (number % 3 == 0 &&
+             (is("both") || is("early") || (is("late") && (odd || restarts > 0)))) {
     if (odd ? ftruncate(files[odd], 0) : unlink(names[odd])) exit(1);
     if (!odd) files[odd] = open_log(names[odd]);
     unwritten = texts[odd];
