@@ -5,6 +5,7 @@
 #include "protocols/mapreduce/files/requests.h"
 #include "sim/base/int128.h"
 #include "sim/base/text.h"
+#include "sim/world/world.h"
 
 namespace ordain::mapreduce {
 namespace {
@@ -22,10 +23,11 @@ Duration longest_idle(Duration waits, Duration ping, uint32_t copies) {
 }  // namespace
 
 JobProgress::JobProgress(Duration waits, Duration ping, uint32_t copies)
-    : longest_idle_(longest_idle(waits, ping, copies)) {}
+    : longest_idle_(longest_idle(waits, ping, copies)), ping_(ping) {}
 
 void JobProgress::on_started(const TaskKey& task, Time now) {
   on_activity(now);
+  idle_since_.reset();
   if (healed_) ++starts_[task];
 }
 
@@ -40,13 +42,36 @@ void JobProgress::on_computing(const TaskKey& task, Time now) {
 
 void JobProgress::on_finished(const TaskKey& task, Time now) {
   on_activity(now);
+  idle_since_.reset();
   if (finished_.insert(task).second) on_advance(now);
 }
 
 void JobProgress::on_advance(Time now) {
   on_activity(now);
   last_advance_ = now;
+  idle_since_.reset();
   starts_.clear();
+}
+
+void JobProgress::on_advance(uint64_t step, Time now) {
+  if (!healed_ || steps_.insert(step).second) on_advance(now);
+}
+
+// A transfer that ends within one ping does not explain why a request is repeated.
+void JobProgress::watch(const World& world, uint8_t work_timer, uint8_t read_timer) {
+  const auto is_work = [&](const World::Enabled& event) {
+    const bool is_timer = event.kind == PendingKind::timer;
+    if (is_timer && event.timer == work_timer) return true;
+    const bool is_transfer = (is_timer && event.timer == read_timer) ||
+                             event.kind == PendingKind::message ||
+                             event.kind == PendingKind::disk_write;
+    return is_transfer && event.time - world.now() > ping_;
+  };
+  if (std::ranges::any_of(world.enabled(), is_work)) {
+    idle_since_.reset();
+  } else if (!idle_since_) {
+    idle_since_ = world.now();
+  }
 }
 
 bool JobProgress::repeats_tasks() const {
@@ -56,6 +81,7 @@ bool JobProgress::repeats_tasks() const {
 
 std::string JobProgress::evidence(Time now) const {
   if (!last_activity_ || now - *last_activity_ > longest_idle_) return "";
+  if (idle_since_ && now - *idle_since_ > longest_idle_) return "";
   if (repeats_tasks() && now - last_advance_ > longest_idle_) return "";
   return std::to_string(finished_.size()) + (finished_.size() == 1 ? " task has" : " tasks have") +
          " finished, and the job was last active " + format_seconds((now - *last_activity_).ns) +

@@ -1,6 +1,9 @@
 // Distinguishes a job that only needs more time from one that hangs or livelocks. Workers report
 // long activities with a fact about once a second, and a job's liveness goal passes the facts about
 // tasks to a JobProgress. MapReduce and RDD both use it.
+//
+// A worker that hangs may repeat such a fact for ever. Activity is therefore progress only while
+// tasks start or finish, or while a processor, a disk or a link is busy.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +16,7 @@
 #include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 #include "sim/base/time.h"
+#include "sim/run/work_watcher.h"
 
 namespace ordain::mapreduce {
 
@@ -53,6 +57,10 @@ class JobProgress {
   void on_finished(const TaskKey& task, Time now);
   // Records a step that is never repeated, such as the first completion of a task.
   void on_advance(Time now);
+  // The same for a step that a faulty master may repeat. `step` is a hash of its fact.
+  void on_advance(uint64_t step, Time now);
+  // The workers' timers with these names wait for a processor and for a disk.
+  void watch(const World& world, uint8_t work_timer, uint8_t read_timer);
   // The job starts from the beginning.
   void on_restart() { finished_.clear(); }
 
@@ -63,11 +71,14 @@ class JobProgress {
 
  private:
   Duration longest_idle_;  // of a healthy job
+  Duration ping_;
   bool healed_ = false;
   std::set<TaskKey> finished_;          // at least once
   std::map<TaskKey, uint32_t> starts_;  // since healing and since the last advance
   std::optional<Time> last_activity_;
   Time last_advance_;
+  std::set<uint64_t> steps_;        // since healing
+  std::optional<Time> idle_since_;  // no task has started or finished, and nothing was busy
 };
 
 }  // namespace ordain::mapreduce

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/mapreduce/worker.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 
@@ -140,7 +141,7 @@ void JobEnds::on(const MapCompleted& completed, const FactEvent& at, Report&) {
 }
 
 void JobEnds::on(const RoundEnded& ended, const FactEvent& at, Report&) {
-  tasks.on_advance(at.time);
+  tasks.on_advance(hash_of(ended), at.time);
   open_maps.clear();
   last_round_ended = ended.round + 1 == ended.of;
 }
@@ -152,6 +153,11 @@ void JobEnds::on(const Computing& computing, const FactEvent& at, Report&) {
 void JobEnds::on(const Halted&, const FactEvent& at, Report&) {
   halted.insert(at.node);
   excused = !healed.empty() && !core_suffices(healed);
+}
+
+void JobEnds::watch(const World& world) {
+  tasks.watch(world, static_cast<uint8_t>(WorkerTimer::work),
+              static_cast<uint8_t>(WorkerTimer::read));
 }
 
 void JobEnds::on_heal(const std::vector<NodeId>& core) {

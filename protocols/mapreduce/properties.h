@@ -91,7 +91,8 @@ struct EndsInTime : Hears<EndsInTime, RoundEnded, WorkerLost, CopyReplaced> {
 // While the master and a worker are left, and every block on somebody's disk. A node that has
 // halted is not left.
 struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStarted, MapCompleted,
-                       RecordSkipped, RoundEnded, Computing, Serving, Halted> {
+                       RecordSkipped, RoundEnded, Computing, Serving, Halted>,
+                 WorkWatcher {
   static constexpr PropertyText kText{
       "job_ends", "the job finishes as long as the master and one worker survive",
       PropertyKind::eventually};
@@ -104,7 +105,9 @@ struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStar
   void on(const OutputRead& read, const FactEvent&, Report&) { done = read.task + 1 == read.of; }
   void on(const TaskStarted& started, const FactEvent& at, Report&);
   void on(const MapCompleted& completed, const FactEvent& at, Report&);
-  void on(const RecordSkipped&, const FactEvent& at, Report&) { tasks.on_advance(at.time); }
+  void on(const RecordSkipped& skipped, const FactEvent& at, Report&) {
+    tasks.on_advance(hash_of(skipped), at.time);
+  }
   void on(const RoundEnded& ended, const FactEvent& at, Report&);
   void on(const Computing& computing, const FactEvent& at, Report&);
   void on(const Serving&, const FactEvent& at, Report&) { tasks.on_activity(at.time); }
@@ -116,6 +119,7 @@ struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStar
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
+  void watch(const World& world) override;
 
   Config config;
   std::map<BlockId, std::set<NodeId>> holders;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/rdd/executor.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 
@@ -9,6 +10,16 @@ namespace ordain::rdd {
 namespace {
 
 std::string number(uint64_t value) { return std::to_string(value); }
+
+bool is_checkpoint_stage(const Program& program, uint32_t stage) {
+  return !program.stages[stage].shuffles() &&
+         program.actions[program.stages[stage].action].kind == ActionKind::checkpoint;
+}
+
+// The driver itself has the output of any other stage.
+bool stays_on_executors(const Program& program, uint32_t stage) {
+  return program.stages[stage].shuffles() || is_checkpoint_stage(program, stage);
+}
 
 }  // namespace
 
@@ -45,16 +56,55 @@ void OnlyLostMadeAgain::on(const TaskStarted& started, const FactEvent& at, Repo
   for (const auto& [stage, partition] : missing) {
     if (stage == started.stage) lost.push_back(number(partition));
   }
-  const std::string others =
-      lost.empty() ? ""
-                   : std::string(": of that stage, the driver had marked only partition") +
-                         (lost.size() == 1 ? " " : "s ") + shortened(ordain::join(lost, ", "), 60) +
-                         " as lost";
-  report.violated(name(),
-                  name_of(started.executor) + " recomputes " +
-                      partition_name(started.stage, started.partition) + ", which was not lost" +
-                      others,
-                  at);
+  const std::string others = lost.empty() ? ""
+                                          : std::string(": of that stage, only partition") +
+                                                (lost.size() == 1 ? " " : "s ") +
+                                                shortened(ordain::join(lost, ", "), 60) +
+                                                (lost.size() == 1 ? " was lost" : " were lost");
+  const std::string what =
+      name_of(started.executor) + " recomputes " + partition_name(started.stage, started.partition);
+  if (program == nullptr || stays_on_executors(*program, started.stage))
+    return report.violated(name(), what + ", which was not lost" + others, at);
+  if (repeated_result) return;
+  repeated_result = {std::string(name()), what + ", whose result the driver already has", at.event,
+                     at.time, at.node};
+}
+
+// A recomputed result is usually committed twice, and one_commit_a_partition then takes precedence.
+void OnlyLostMadeAgain::finish(Report& report) {
+  if (repeated_result && report.violations().empty()) report.add(*repeated_result, "result");
+}
+
+void OnlyLostMadeAgain::on(const TaskEnded& ended, const FactEvent&, Report&) {
+  const Output output{ended.stage, ended.partition};
+  there.insert(output);
+  missing.erase(output);
+  if (program != nullptr && stays_on_executors(*program, ended.stage))
+    holders[output] = ended.executor;
+}
+
+// No other fact says which copies of a checkpoint the driver can reach.
+void OnlyLostMadeAgain::on(const OutputLost& lost, const FactEvent&, Report&) {
+  if (program != nullptr && !is_checkpoint_stage(*program, lost.stage)) return;
+  there.erase({lost.stage, lost.partition});
+  missing.insert({lost.stage, lost.partition});
+}
+
+void OnlyLostMadeAgain::lose_outputs_on(NodeId executor) {
+  for (const auto& [output, holder] : holders) {
+    if (holder == executor && there.erase(output) > 0) missing.insert(output);
+  }
+}
+
+void OneCommitAPartition::on(const OutputLost& lost, const FactEvent&, Report&) {
+  if (stays_on_executors(*program, lost.stage)) committed.erase({lost.stage, lost.partition});
+}
+
+void OneCommitAPartition::lose_outputs_on(NodeId executor) {
+  if (trusts_reports) return;
+  std::erase_if(committed, [&](const auto& entry) {
+    return entry.second.executor == executor && stays_on_executors(*program, entry.first.first);
+  });
 }
 
 void OneCommitAPartition::on(const TaskEnded& ended, const FactEvent& at, Report& report) {
@@ -71,10 +121,15 @@ void OneCommitAPartition::on(const TaskEnded& ended, const FactEvent& at, Report
                     what + " was committed by " + name_of(ended.executor) +
                         ", whose attempt had been abandoned",
                     at);
+  } else if (!trusts_reports && deleted_files.contains({output, ended.file, ended.executor})) {
+    report.violated(
+        name(),
+        what + " was committed by " + name_of(ended.executor) + ", which had deleted its file", at);
   }
 }
 
 void OneCommitAPartition::on(const FileDeleted& deleted, const FactEvent& at, Report& report) {
+  deleted_files.insert({{deleted.stage, deleted.partition}, deleted.file, at.node});
   const auto counts = committed.find({deleted.stage, deleted.partition});
   if (counts == committed.end() || counts->second.file != deleted.file) return;
   report.violated(name(),
@@ -180,6 +235,11 @@ void ProgramEnds::on(const DataLimitExceeded& exceeded, const FactEvent&, Report
 void ProgramEnds::on(const Halted&, const FactEvent& at, Report&) {
   halted.insert(at.node);
   excused = excused || (!healed.empty() && !core_suffices(healed));
+}
+
+void ProgramEnds::watch(const World& world) {
+  tasks.watch(world, static_cast<uint8_t>(ExecutorTimer::work),
+              static_cast<uint8_t>(ExecutorTimer::read));
 }
 
 void ProgramEnds::on_heal(const std::vector<NodeId>& core) {

@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -43,38 +44,51 @@ struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
 // A partition's output, as the driver's facts tell of it.
 using Output = std::pair<uint32_t, uint32_t>;  // stage and partition
 
-struct OnlyLostMadeAgain : Hears<OnlyLostMadeAgain, ProgramStarted, TaskStarted, TaskEnded,
-                                 OutputLost, StageRolledBack> {
+// An output is lost if its executor is lost or excluded, or fails to serve a fetch. A result that
+// the driver has received is never lost.
+struct OnlyLostMadeAgain
+    : Hears<OnlyLostMadeAgain, ProgramStarted, TaskStarted, TaskEnded, OutputLost, StageRolledBack,
+            ExecutorLost, FetchFailed, ExclusionChanged> {
   static constexpr PropertyText kText{"only_lost_made_again",
                                       "a partition is recomputed only if it is lost (section 2.1)"};
+  OnlyLostMadeAgain() = default;
+  explicit OnlyLostMadeAgain(const Config& config)
+      : program(config.rules().has(quirk::reported_losses_trusted) ? nullptr : config.plan) {}
   void on(const ProgramStarted&, const FactEvent&, Report&) {
     there.clear();
     missing.clear();
+    holders.clear();
   }
   void on(const TaskStarted& started, const FactEvent& at, Report& report);
-  void on(const TaskEnded& ended, const FactEvent&, Report&) {
-    there.insert({ended.stage, ended.partition});
-    missing.erase({ended.stage, ended.partition});
+  void on(const TaskEnded& ended, const FactEvent&, Report&);
+  void on(const OutputLost& lost, const FactEvent&, Report&);
+  void on(const ExecutorLost& lost, const FactEvent&, Report&) { lose_outputs_on(lost.executor); }
+  void on(const FetchFailed& failed, const FactEvent&, Report&) { lose_outputs_on(failed.holder); }
+  void on(const ExclusionChanged& change, const FactEvent&, Report&) {
+    if (change.excluded) lose_outputs_on(change.executor);
   }
-  void on(const OutputLost& lost, const FactEvent&, Report&) {
-    there.erase({lost.stage, lost.partition});
-    missing.insert({lost.stage, lost.partition});
-  }
+  void lose_outputs_on(NodeId executor);
+  void finish(Report& report) override;
   void on(const StageRolledBack& rolled_back, const FactEvent&, Report&) {
     std::erase_if(there, [&](const Output& output) { return output.first == rolled_back.stage; });
   }
 
   std::set<Output> there;
-  std::set<Output> missing{};  // lost, and not yet recomputed
-  BOOST_DESCRIBE_CLASS(OnlyLostMadeAgain, (), (there, missing), (), ())
+  std::set<Output> missing{};                  // lost, and not yet recomputed
+  std::map<Output, NodeId> holders{};          // of the outputs that executors hold
+  std::shared_ptr<const Program> program{};    // null: the driver's reports of losses are trusted
+  std::optional<Violation> repeated_result{};  // the first one
+  BOOST_DESCRIBE_CLASS(OnlyLostMadeAgain, (), (there, missing, holders), (), ())
 };
 
 struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStarted, TaskGivenUp,
-                                   TaskEnded, OutputLost, StageRolledBack, FileDeleted> {
+                                   TaskEnded, OutputLost, StageRolledBack, FileDeleted, FileWritten,
+                                   ExecutorLost, FetchFailed, ExclusionChanged> {
   static constexpr PropertyText kText{
       "one_commit_a_partition",
       "only one attempt at each partition commits, and never an abandoned one"};
-  explicit OneCommitAPartition(const Config& config) : program(config.plan) {}
+  explicit OneCommitAPartition(const Config& config)
+      : program(config.plan), trusts_reports(config.rules().has(quirk::reported_losses_trusted)) {}
   void on(const ProgramStarted&, const FactEvent&, Report&) {
     committed.clear();
     running.clear();
@@ -86,17 +100,21 @@ struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStar
     running.erase({{given_up.stage, given_up.partition}, given_up.executor});
   }
   void on(const TaskEnded& ended, const FactEvent& at, Report& report);
-  void on(const OutputLost& lost, const FactEvent&, Report&) {
-    // The driver itself has what actions ask for, but not a checkpoint.
-    const Stage& stage = program->stages[lost.stage];
-    if (stage.shuffles() || program->actions[stage.action].kind == ActionKind::checkpoint)
-      committed.erase({lost.stage, lost.partition});
+  void on(const OutputLost& lost, const FactEvent&, Report&);
+  void on(const ExecutorLost& lost, const FactEvent&, Report&) { lose_outputs_on(lost.executor); }
+  void on(const FetchFailed& failed, const FactEvent&, Report&) { lose_outputs_on(failed.holder); }
+  void on(const ExclusionChanged& change, const FactEvent&, Report&) {
+    if (change.excluded) lose_outputs_on(change.executor);
   }
+  void lose_outputs_on(NodeId executor);
   void on(const StageRolledBack& rolled_back, const FactEvent&, Report&) {
     std::erase_if(committed,
                   [&](const auto& entry) { return entry.first.first == rolled_back.stage; });
   }
   void on(const FileDeleted& deleted, const FactEvent& at, Report& report);
+  void on(const FileWritten& written, const FactEvent& at, Report&) {
+    deleted_files.erase({{written.stage, written.partition}, written.file, at.node});
+  }
 
   struct Commit {
     NodeId executor;
@@ -105,6 +123,8 @@ struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStar
   std::shared_ptr<const Program> program;
   std::map<Output, Commit> committed;
   std::set<std::pair<Output, NodeId>> running;
+  std::set<std::tuple<Output, uint64_t, NodeId>> deleted_files{};
+  bool trusts_reports = false;
 };
 
 struct ShuffleComplete : Hears<ShuffleComplete, ProgramStarted, TaskStarted, TaskEnded, OutputLost,
@@ -180,10 +200,10 @@ struct EndsInTime : Hears<EndsInTime, ProgramEnded> {
 
 // While the driver and one executor are left, and a copy of each block that nobody can make again.
 // A node that has halted is not left.
-struct ProgramEnds
-    : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, PartitionKept, FileWritten,
-            TaskEnded, LineageCut, TaskStarted, Computing, Serving, ExecutorLost, ExecutorReturned,
-            DataLimitExceeded, Halted, JobSubmitted> {
+struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, PartitionKept,
+                           FileWritten, TaskEnded, LineageCut, TaskStarted, Computing, Serving,
+                           ExecutorLost, ExecutorReturned, DataLimitExceeded, Halted, JobSubmitted>,
+                     WorkWatcher {
   static constexpr PropertyText kText{
       "program_ends", "all actions finish as long as the driver and one executor survive",
       PropertyKind::eventually};
@@ -224,6 +244,7 @@ struct ProgramEnds
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
+  void watch(const World& world) override;
 
   void need(const BlockId& block, uint64_t since);
   bool is_left(NodeId node, const std::vector<NodeId>& core) const;

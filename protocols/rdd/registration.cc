@@ -144,6 +144,7 @@ Config config_of_nodes(const ClusterPlan& plan) {
     shared.plan = program_of(shared, inputs_of(mapreduce::job_inputs(plan)));
   Config config = shared;
   config.executors = plan.servers - 1;
+  plan.rules().store_in(config);
   return config;
 }
 
@@ -180,7 +181,6 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of_nodes(plan);
   config.mutants = planted_mutants(mutants(), plan);
-  plan.rules().store_in(config);
   const auto shared = std::make_shared<const Config>(std::move(config));
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Driver>(shared, 1, out);

@@ -8,7 +8,11 @@ namespace ordain::rdd {
 void Driver::take(const TaskResult& result, NodeId from, Ctx& ctx) {
   std::vector<RunningTask>& attempts = seat(from).attempts;
   const TaskOrder& order = result.order;
-  (void)stages.at(order.stage).tasks.at(order.partition);  // a message may say anything
+  // A message may say anything.
+  const mapreduce::Task& task = stages.at(order.stage).tasks.at(order.partition);
+  const bool is_repeated =
+      task.status == mapreduce::Status::completed && task.done_by == order.attempt;
+  if (is_repeated && !ctx.config().rules().has(quirk::repeated_results_commit)) return;
   const auto running = std::find_if(
       attempts.begin(), attempts.end(),
       [&](const RunningTask& candidate) { return candidate.order.attempt == order.attempt; });

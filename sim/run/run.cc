@@ -18,6 +18,7 @@
 #include "sim/fault/sampled_rules.h"
 #include "sim/run/grace_period.h"
 #include "sim/run/signature.h"
+#include "sim/run/work_watcher.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/story_progress.h"
 
@@ -202,6 +203,7 @@ bool Run::step() {
 }
 
 [[gnu::always_inline]] inline void Run::take_step() {
+  const Time previous_step = world_.now();
   try {
     if (!world_.step(deadline_)) return end_phase();
   } catch (const std::bad_alloc&) {
@@ -222,6 +224,7 @@ bool Run::step() {
     if (phase_ == Phase::liveness && monitor_.has_eventual_invariants())
       follow_eventual_invariants();
   }
+  if (phase_ == Phase::liveness) call_work_watchers(monitor_, world_, previous_step);
   if (world_.story() != nullptr) follow_story();
   if (runs_programs_) {
     if (advance_timed_properties(monitor_, world_) && phase_ == Phase::safety) {

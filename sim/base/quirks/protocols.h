@@ -18,6 +18,12 @@ inline constexpr Quirk locking_reader_votes_twice = ended_by("0.11");
 inline constexpr Quirk catch_up_stalls_leader = ended_by("0.11");
 // A story passes its RDD jobs directly to the driver, and the cluster has no client.
 inline constexpr Quirk rdd_jobs_without_client = ended_by("0.12");
+// RDD's properties count a partition as lost if and only if the driver reports it so.
+inline constexpr Quirk reported_losses_trusted = ended_by("0.12");
+// Two of RDD's mutants also commit an attempt again when its report is repeated.
+inline constexpr Quirk repeated_results_commit = ended_by("0.12");
+// The sharded store's owners and moved writes are checked only when a shard arrives.
+inline constexpr Quirk moves_checked_on_arrival = ended_by("0.12");
 // Leases are timed by the clock that can jump.
 inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
 // A node that crashed before its first write halts as if it had lost its disk.

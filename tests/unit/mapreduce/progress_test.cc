@@ -6,6 +6,8 @@
 
 #include "protocols/builtin.h"
 #include "protocols/mapreduce/files/damage.h"
+#include "protocols/mapreduce/messages.h"
+#include "protocols/rdd/messages.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain::mapreduce {
@@ -65,6 +67,34 @@ TEST(JobProgress, ALongReadOfAPersistedPartitionDoesNotTimeOut) {
 TEST(JobProgress, TasksThatRestartForEverAreAViolation) {
   EXPECT_EQ(run_livelock("mapreduce/word_count").verdict, Verdict::violation);
   EXPECT_EQ(run_livelock("rdd/word_count").verdict, Verdict::violation);
+}
+
+// Runs a job whose handlers omit some effects, as if a statement were missing.
+Verdict verdict_without(const std::string& name, bool (*is_omitted)(const Effect&)) {
+  struct Omitter : StepObserver {
+    bool (*matches)(const Effect&) = nullptr;
+    void on_step(World& /*world*/, const HandlerStep& step) override {
+      // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast): the world's list is not const
+      std::erase_if(const_cast<EffectList*>(step.effects)->effects, matches);
+    }
+  } omitter;
+  omitter.matches = is_omitted;
+  const Scenario scenario = test::load(test::scenario_path(name));
+  return run(make_run_spec(scenario, builtin_registry()), 1, {.steps = &omitter}).verdict;
+}
+
+TEST(JobProgress, RequestsThatAreServedForEverAreAViolation) {
+  const auto is_data = [](const Effect& effect) {
+    return effect.payload.is<Pieces>() || effect.payload.is<rdd::FetchedBlocks>();
+  };
+  EXPECT_EQ(verdict_without("mapreduce/word_count", is_data), Verdict::violation);
+  EXPECT_EQ(verdict_without("rdd/word_count", is_data), Verdict::violation);
+}
+
+TEST(JobProgress, TasksThatReportComputingWithoutAProcessorAreAViolation) {
+  const auto is_work = [](const Effect& effect) { return effect.kind == EffectKind::work; };
+  EXPECT_EQ(verdict_without("mapreduce/word_count", is_work), Verdict::violation);
+  EXPECT_EQ(verdict_without("rdd/word_count", is_work), Verdict::violation);
 }
 
 TEST(JobProgress, AHangAndALivelockHaveDifferentFingerprints) {

@@ -57,13 +57,34 @@ TEST(RddProperties, AResultThatSerialEvaluationDoesNotGiveBreaksIt) {
 TEST(RddProperties, MakingAgainWhatIsThereBreaksItWhatIsLostDoesNot) {
   auto all = told<OnlyLostMadeAgain>();
   all.fact(TaskStarted{0, 1, n2}).fact(TaskStarted{0, 1, n3, Reason::speculative});
-  all.fact(TaskEnded{0, 1, n2}).fact(OutputLost{0, 1, n2}).fact(TaskStarted{0, 1, n3});
+  all.fact(TaskEnded{0, 1, n2}).fact(ExecutorLost{n2}).fact(TaskStarted{0, 1, n3});
   EXPECT_EQ(all.fact(TaskEnded{0, 1, n3}).reason(), "");
   EXPECT_EQ(all.fact(TaskStarted{0, 1, n2}).reason(),
             "n2 recomputes partition 1 of stage 0, which was not lost");
   auto stage = told<OnlyLostMadeAgain>();
-  stage.fact(TaskEnded{0, 1, n2}).fact(OutputLost{0, 2, n3}).fact(OutputLost{1, 0, n3});
-  EXPECT_TRUE(stage.fact(TaskStarted{0, 1, n2}).reason().ends_with("only partition 2 as lost"));
+  stage.fact(TaskEnded{0, 1, n2}).fact(TaskEnded{0, 2, n3}).fact(ExecutorLost{n3});
+  EXPECT_TRUE(stage.fact(TaskStarted{0, 1, n2}).reason().ends_with("only partition 2 was lost"));
+}
+
+TEST(RddProperties, ALossFollowsFromWhereTheOutputWasAndNotFromTheDriversReport) {
+  const auto recompute_after = [](auto all, const auto& fact) {
+    all.fact(TaskStarted{0, 1, n2}).fact(TaskEnded{0, 1, n2}).fact(fact);
+    return all.fact(TaskStarted{0, 1, n3}).fact(TaskEnded{0, 1, n3}).reason();
+  };
+  EXPECT_EQ(recompute_after(told<OnlyLostMadeAgain>(), ExclusionChanged{n2, true}), "");
+  EXPECT_EQ(recompute_after(told<OnlyLostMadeAgain>(), FetchFailed{1, 0, n3, n2}), "");
+  EXPECT_NE(recompute_after(told<OnlyLostMadeAgain>(), OutputLost{0, 1, n2}), "");
+  EXPECT_EQ(recompute_after(told<OneCommitAPartition>(), ExecutorLost{n2}), "");
+  EXPECT_NE(recompute_after(told<OneCommitAPartition>(), ExecutorLost{n4}), "");
+}
+
+TEST(RddProperties, CommittingADeletedFileBreaksItUnlessItWasWrittenAgain) {
+  for (const bool rewrites : {false, true}) {
+    auto all = told<OneCommitAPartition>();
+    all.fact(TaskStarted{1, 0, n1}).fact(FileDeleted{1, 0, 7});
+    if (rewrites) all.fact(FileWritten{1, 0, 7});
+    EXPECT_EQ(all.fact(TaskEnded{1, 0, n1, 0, 7}).reason().empty(), rewrites);
+  }
 }
 
 TEST(RddProperties, ASecondOutputBreaksItAndSoDoesOneThatWasGivenUp) {
