@@ -1,6 +1,7 @@
 #include "protocols/sharding/store/properties.h"
 
 #include <algorithm>
+#include <set>
 
 #include "protocols/sharding/store/tell.h"
 #include "sim/base/text.h"
@@ -26,6 +27,52 @@ void OneOwner::on(const ShardArrived& arrived, const FactEvent& at, Report& repo
     report.violated(name(), what + ", and so does " + name_of(owners.next), at, "two");
   }
   owners.next = at.node;
+  View& view = views[at.node];
+  view.has_shard = view.has_shard || view.taken.number == arrived.number;
+  if (has_rollback) compare_views(at, report);
+}
+
+void OneOwner::on(const ConfigurationMade& made, const FactEvent&, Report&) {
+  configurations[made.number] = made;
+}
+
+void OneOwner::on(const ConfigurationTakenUp& taken, const FactEvent& at, Report& report) {
+  View& view = views[at.node];
+  if (setting.checks_only_arrivals || taken.incarnation < view.taken.incarnation) return;
+  has_rollback = has_rollback || taken.number < view.taken.number;
+  view = {taken, view.has_shard && taken.number == view.taken.number};
+  if (has_rollback) compare_views(at, report);
+}
+
+// Returns false for a key that has never moved.
+bool OneOwner::serves(NodeId group, uint64_t key) const {
+  const View& view = views.at(group);
+  NodeId owner;
+  for (const auto& [number, move] : configurations) {
+    if (key < move.first || key >= move.end) continue;
+    if (number > view.taken.number) return move.from == group;
+    if (number == view.taken.number) return move.to == group && view.has_shard;
+    owner = move.to;
+  }
+  return owner == group;
+}
+
+// The owner changes only at the bounds of moved ranges, so these keys stand for all.
+void OneOwner::compare_views(const FactEvent& at, Report& report) const {
+  std::set<uint64_t> bounds;
+  for (const auto& [number, move] : configurations) bounds.insert({move.first, move.end});
+  for (const uint64_t key : bounds) {
+    if (!serves(at.node, key)) continue;
+    for (const auto& [other, view] : views) {
+      if (other == at.node || !serves(other, key)) continue;
+      return report.violated(
+          name(),
+          name_of(at.node) + " serves k" + std::to_string(key) + " in configuration " +
+              std::to_string(views.at(at.node).taken.number) + ", while " + name_of(other) +
+              " serves it in configuration " + std::to_string(view.taken.number),
+          at, "rollback");
+    }
+  }
 }
 
 // What an earlier life of the group has to tell is late.
@@ -44,6 +91,7 @@ void ConfigurationsMonotone::on(const ConfigurationTakenUp& taken, const FactEve
 
 void NoWriteLost::on(const commit::KeyWritten& written, const FactEvent& at, Report& report) {
   const auto [first, fresh] = writes[written.key].emplace(written.place, written.txn);
+  if (fresh && !setting.checks_only_arrivals) check_writer(written, at, report);
   if (fresh || first->second == written.txn) return;
   report.violated(name(),
                   name_of(first->second) + " and " + name_of(written.txn) +
@@ -52,10 +100,39 @@ void NoWriteLost::on(const commit::KeyWritten& written, const FactEvent& at, Rep
                   at, "replaced");
 }
 
+// A former owner may report a write late, but the shard must then have arrived with it.
+void NoWriteLost::check_writer(const commit::KeyWritten& written, const FactEvent& at,
+                               Report& report) {
+  const auto last = std::find_if(transfers.rbegin(), transfers.rend(), [&](const Transfer& move) {
+    return move.keys.has(written.key) && (move.to == at.node || move.unreported);
+  });
+  if (last == transfers.rend() || last->to == at.node) return;
+  if (const uint64_t unreported = last->unreported.value_or(0); unreported > 0) {
+    last->unreported = unreported - 1;
+    return;
+  }
+  report.violated(name(),
+                  "a move lost data: " + name_of(at.node) + " applies " + name_of(written.txn) +
+                      " to k" + std::to_string(written.key) + " after the shard has moved to " +
+                      name_of(last->to),
+                  at, "missing");
+}
+
+// A restarted controller reports its configuration again.
+void NoWriteLost::on(const ConfigurationMade& made, const FactEvent&, Report&) {
+  if (std::ranges::count(transfers, made.number, &Transfer::number) == 0)
+    transfers.push_back({made.number, {made.first, made.end}, made.to});
+}
+
 void NoWriteLost::on(const ShardArrived& arrived, const FactEvent& at, Report& report) {
   uint64_t known = 0;
   for (auto key = writes.lower_bound(arrived.first); key != writes.lower_bound(arrived.end); ++key)
     known += key->second.size();
+  auto move = std::ranges::find(transfers, arrived.number, &Transfer::number);
+  if (move == transfers.end() || move->unreported)
+    move =
+        transfers.insert(transfers.end(), {arrived.number, {arrived.first, arrived.end}, at.node});
+  move->unreported = arrived.writes - std::min(known, arrived.writes);
   if (known <= arrived.writes) return;
   report.violated(
       name(),

@@ -5,8 +5,11 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <vector>
 
 #include "protocols/commit/facts.h"
+#include "protocols/commit/placement.h"
 #include "protocols/sharding/store/facts.h"
 #include "sim/check/hears.h"
 
@@ -15,12 +18,18 @@ namespace ordain::sharded_store {
 struct Setting {
   uint32_t sites = 0;
   uint32_t clients = 0;
+  bool checks_only_arrivals = false;  // quirk::moves_checked_on_arrival
 };
 
-struct OneOwner : Hears<OneOwner, ShardLeft, ShardArrived> {
+struct OneOwner
+    : Hears<OneOwner, ShardLeft, ShardArrived, ConfigurationMade, ConfigurationTakenUp> {
   static constexpr PropertyText kText{"one_owner",
                                       "a shard has one owner per configuration, which serves it "
                                       "only after the previous owner has released it"};
+  OneOwner() = default;
+  explicit OneOwner(const Setting& cluster) : setting(cluster) {}
+  void on(const ConfigurationMade& made, const FactEvent& at, Report& report);
+  void on(const ConfigurationTakenUp& taken, const FactEvent& at, Report& report);
   void on(const ShardLeft& left, const FactEvent& at, Report& report);
   void on(const ShardArrived& arrived, const FactEvent& at, Report& report);
 
@@ -30,7 +39,22 @@ struct OneOwner : Hears<OneOwner, ShardLeft, ShardArrived> {
     BOOST_DESCRIBE_CLASS(Owners, (), (left, next), (), ())
   };
   std::map<uint64_t, Owners> moves;  // by configuration: each moves one shard at most
-  BOOST_DESCRIBE_CLASS(OneOwner, (), (moves), (), ())
+
+  // A group that returns to an old configuration serves its old shards again, without any move.
+  struct View {
+    ConfigurationTakenUp taken{1, 0};
+    bool has_shard = false;  // that this configuration moves to the group
+    BOOST_DESCRIBE_CLASS(View, (), (taken, has_shard), (), ())
+  };
+  Setting setting{};
+  std::map<uint64_t, ConfigurationMade> configurations{};
+  std::map<NodeId, View> views{};
+  bool has_rollback = false;
+  BOOST_DESCRIBE_CLASS(OneOwner, (), (moves, configurations, views, has_rollback), (), ())
+
+ private:
+  bool serves(NodeId group, uint64_t key) const;
+  void compare_views(const FactEvent& at, Report& report) const;
 };
 
 struct ConfigurationsMonotone : Hears<ConfigurationsMonotone, ConfigurationTakenUp> {
@@ -45,14 +69,30 @@ struct ConfigurationsMonotone : Hears<ConfigurationsMonotone, ConfigurationTaken
 
 // A key's writes are counted where it lies. If one stays behind when the key moves, another one
 // takes its place.
-struct NoWriteLost : Hears<NoWriteLost, commit::KeyWritten, ShardArrived> {
+struct NoWriteLost : Hears<NoWriteLost, commit::KeyWritten, ShardArrived, ConfigurationMade> {
   static constexpr PropertyText kText{"no_write_lost",
                                       "a shard keeps every committed write when it moves"};
+  NoWriteLost() = default;
+  explicit NoWriteLost(const Setting& cluster) : setting(cluster) {}
+  void on(const ConfigurationMade& made, const FactEvent& at, Report& report);
   void on(const commit::KeyWritten& written, const FactEvent& at, Report& report);
   void on(const ShardArrived& arrived, const FactEvent& at, Report& report);
 
   std::map<uint64_t, std::map<uint64_t, commit::Txn>> writes;  // by key and place
-  BOOST_DESCRIBE_CLASS(NoWriteLost, (), (writes), (), ())
+
+  struct Transfer {
+    uint64_t number = 0;  // of the configuration
+    commit::KeyRange keys;
+    NodeId to;
+    std::optional<uint64_t> unreported{};  // once it has arrived: its writes without a fact so far
+    BOOST_DESCRIBE_CLASS(Transfer, (), (number, keys, to, unreported), (), ())
+  };
+  Setting setting{};
+  std::vector<Transfer> transfers{};  // the latest one is last
+  BOOST_DESCRIBE_CLASS(NoWriteLost, (), (writes, transfers), (), ())
+
+ private:
+  void check_writer(const commit::KeyWritten& written, const FactEvent& at, Report& report);
 };
 
 struct DoneOnce : Hears<DoneOnce, commit::KeyWritten> {

@@ -9,6 +9,7 @@
 #include "protocols/sharding/store/properties.h"
 #include "protocols/sharding/store/server.h"
 #include "protocols/sharding/store/tell.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/probes.h"
@@ -92,7 +93,9 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return out;
 }
 
-Setting setting_of(const ClusterPlan& plan) { return {plan.servers, plan.clients}; }
+Setting setting_of(const ClusterPlan& plan) {
+  return {plan.servers, plan.clients, plan.rules().has(quirk::moves_checked_on_arrival)};
+}
 
 bool moved(const Fact& fact) { return fact.as<ShardArrived>().writes > 0; }
 bool astray(const Fact& fact) {
@@ -106,7 +109,7 @@ bool with_balance(const void* config) { return static_cast<const Config*>(config
 // What is judged stands before what is only counted.
 std::vector<PropertyEntry> with_own(std::vector<PropertyEntry> of_family) {
   std::vector<PropertyEntry> out;
-  add_properties(property_rows<Setting, OneOwner, ConfigurationsMonotone, NoWriteLost, DoneOnce,
+  add_properties(property_rows<Setting, ConfigurationsMonotone, OneOwner, NoWriteLost, DoneOnce,
                                ShardsSettle, ExternalConsistency>(),
                  setting_of, out);
   for (PropertyEntry& entry : of_family) out.push_back(std::move(entry));

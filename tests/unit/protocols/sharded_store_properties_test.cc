@@ -57,6 +57,17 @@ TEST(OneOwner, TwoThatServeItBreakItOneThatSaysSoTwiceDoesNot) {
   EXPECT_NE(told.reason().find("and so does n3"), std::string::npos);
 }
 
+TEST(OneOwner, AFormerOwnerThatReturnsToItsOldConfigurationBreaksIt) {
+  Told<OneOwner> told;
+  told.fact(n1, ConfigurationMade{2, 0, 4, n2, n3, 2});
+  told.fact(n2, ConfigurationTakenUp{2, 0}).fact(n2, ShardLeft{2, 0, 4});
+  told.fact(n3, ConfigurationTakenUp{2, 0}).fact(n3, ShardArrived{2, 0, 4, 0});
+  EXPECT_EQ(told.reason(), "");
+  told.fact(n2, ConfigurationTakenUp{1, 0});
+  EXPECT_EQ(told.reason(),
+            "n2 serves k0 in configuration 1, while n3 serves it in configuration 2");
+}
+
 TEST(ConfigurationsMonotone, AGroupThatGoesBackBreaksItOneThatTellsItLateDoesNot) {
   Told<ConfigurationsMonotone> told;
   told.fact(n2, ConfigurationTakenUp{2, 0}).fact(n3, ConfigurationTakenUp{1, 0});
@@ -82,6 +93,20 @@ TEST(NoWriteLost, AShardThatArrivesWithTooLittleBreaksIt) {
   EXPECT_EQ(told.reason(), "");
   told.fact(n2, ShardArrived{3, 0, 4, 1});
   EXPECT_EQ(told.reason(), "a move lost data: of 2 writes to k0-k3, only 1 arrived at n2");
+}
+
+TEST(NoWriteLost, AFormerOwnersWriteBreaksItUnlessTheShardArrivedWithIt) {
+  Told<NoWriteLost> told;
+  told.fact(n3, ShardArrived{2, 0, 4, 1}).fact(n2, KeyWritten{t1, 0, 1});
+  EXPECT_EQ(told.reason(), "");
+  told.fact(n2, KeyWritten{t2, 1, 1});
+  EXPECT_EQ(told.reason(), "a move lost data: n2 applies t2 to k1 after the shard has moved to n3");
+}
+
+TEST(NoWriteLost, ANewOwnerMayWriteAlthoughItsReportOfTheArrivalWasLost) {
+  Told<NoWriteLost> told;
+  told.fact(n3, ShardArrived{2, 0, 4, 0}).fact(n1, ConfigurationMade{3, 0, 4, n3, n2, 2});
+  EXPECT_EQ(told.fact(n2, KeyWritten{t1, 0, 1}).reason(), "");
 }
 
 TEST(DoneOnce, ASecondAttemptThatIsCarriedOutBreaksIt) {

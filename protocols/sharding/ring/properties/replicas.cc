@@ -1,6 +1,7 @@
 #include "protocols/sharding/ring/properties/replicas.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "sim/check/by_node.h"
 
@@ -91,6 +92,25 @@ void WritesArrive::on(const Found& found, const FactEvent& at, Report&) {
   causality_.found(at.node, found.key, found.value);
 }
 
+// A key's writes must be there together. One that a server drops while another is still on its way
+// is therefore owed again.
+void WritesArrive::on(const Held& held, const FactEvent& at, Report&) {
+  const auto next = owed_.lower_bound({held.key, std::numeric_limits<int64_t>::min()});
+  const bool is_owed = next != owed_.end() && next->first == held.key;
+  if (is_owed && held.place == 1) replaced_ = replicas_.values(at.node, held.key);
+  replicas_.on(held, at.node);
+  if (!complete(held)) return;
+  if (is_owed) {
+    const std::vector<int64_t>& now = replicas_.values(at.node, held.key);
+    for (const int64_t value : due_.at(held.key)) {
+      if (causality_.any_covers(replaced_, value, held.key) &&
+          !causality_.any_covers(now, value, held.key))
+        owed_.emplace(held.key, value);
+    }
+  }
+  settle();
+}
+
 void WritesArrive::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
   if (what != Lifecycle::restarted) return;
   causality_.restarted(node);
@@ -100,7 +120,8 @@ void WritesArrive::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, R
 void WritesArrive::on_heal(const std::vector<NodeId>& core) {
   replicas_.heal(core);
   if (replicas_.gone() >= w_) return;
-  for (const auto& [key, values] : causality_.acknowledged()) {
+  due_ = causality_.acknowledged();
+  for (const auto& [key, values] : due_) {
     for (const int64_t value : values) owed_.emplace(key, value);
   }
   settle();

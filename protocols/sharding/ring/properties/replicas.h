@@ -60,6 +60,7 @@ class WritesArrive : public Hears<WritesArrive, Found, Held, HandedOver, RingAdo
   explicit WritesArrive(const Config& config) : w_(config.w), replicas_(config) {}
   bool wants_operations() const override { return true; }
   void on(const Found& found, const FactEvent& at, Report&);
+  void on(const Held& held, const FactEvent& at, Report&);
   void on(const auto& told, const FactEvent& at, Report&) {
     replicas_.on(told, at.node);
     if (complete(told)) settle();
@@ -75,7 +76,9 @@ class WritesArrive : public Hears<WritesArrive, Found, Held, HandedOver, RingAdo
   uint32_t w_;
   Causality causality_;
   Replicas replicas_;
-  std::set<std::pair<uint64_t, int64_t>> owed_;  // by key
+  std::set<std::pair<uint64_t, int64_t>> owed_;   // by key
+  std::map<uint64_t, std::vector<int64_t>> due_;  // at healing, by key
+  std::vector<int64_t> replaced_;                 // by the versions that a server is reporting
 };
 
 // New writes set replicas apart again for a moment: what counts is that each key's owners have all
