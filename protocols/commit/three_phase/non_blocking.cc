@@ -9,8 +9,14 @@ using commit::Outcome;
 using commit::Vote;
 using commit::Voted;
 
-void NonBlocking::on(const Voted& voted, const FactEvent& at, Report&) {
-  if (judges && voted.vote == Vote::yes) uncertain.insert({voted.txn, at.node});
+void NonBlocking::on(const Voted& voted, const FactEvent& at, Report& report) {
+  if (!judges || voted.vote != Vote::yes) return;
+  uncertain.insert({voted.txn, at.node});
+  if (!committed.contains(voted.txn)) return;
+  report.violated(name(),
+                  name_of(at.node) + " becomes uncertain about " + name_of(voted.txn) +
+                      ", which has already committed",
+                  at);
 }
 
 void NonBlocking::on(const PreCommitted& moved, const FactEvent& at, Report&) {
@@ -19,6 +25,7 @@ void NonBlocking::on(const PreCommitted& moved, const FactEvent& at, Report&) {
 
 void NonBlocking::on(const Decided& decided, const FactEvent& at, Report& report) {
   uncertain.erase({decided.txn, at.node});
+  if (judges && decided.outcome == Outcome::commit) committed.insert(decided.txn);
   const auto first = uncertain.lower_bound({decided.txn, NodeId(0)});
   const bool anybody = first != uncertain.end() && first->first == decided.txn;
   if (decided.outcome != Outcome::commit || !anybody) return;

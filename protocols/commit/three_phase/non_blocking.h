@@ -24,7 +24,8 @@ struct NonBlocking : Hears<NonBlocking, commit::Voted, PreCommitted, commit::Dec
 
   bool judges;
   std::set<std::pair<commit::Txn, NodeId>> uncertain;
-  BOOST_DESCRIBE_CLASS(NonBlocking, (), (judges, uncertain), (), ())
+  std::set<commit::Txn> committed{};
+  BOOST_DESCRIBE_CLASS(NonBlocking, (), (judges, uncertain, committed), (), ())
 };
 
 }  // namespace ordain::three_phase

@@ -43,6 +43,13 @@ TEST(NonBlocking, ACommitWhileAnOperationalSiteIsUncertainBreaksIt) {
   EXPECT_EQ(told.reason(), "n1 commits t1 while n3 is uncertain");
 }
 
+TEST(NonBlocking, AYesVoteAfterTheCommitBreaksIt) {
+  Told told;
+  told.fact(n1, Decided{t2, Outcome::commit, Reason::none});
+  told.fact(n3, Voted{t2, Vote::yes, Reason::none});
+  EXPECT_EQ(told.reason(), "n3 becomes uncertain about t2, which has already committed");
+}
+
 TEST(NonBlocking, OnceAllArePreCommittedOrHaveCrashedItHolds) {
   Told all;
   all.fact(n3, PreCommitted{t1, n1});
