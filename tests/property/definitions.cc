@@ -38,13 +38,17 @@ class DefinitionComparison {
     PreparedRun prepared = prepare_run(scenario, builtin_registry(), seed);
     if (!select_property(prepared)) return;
     Run run(prepared.spec, seed);
-    const std::string defined = first_violation(run, prepared.scenario);
+    std::string defined = first_violation(defined_.definition, run, prepared.scenario);
     const RunResult result = run.finish();
     const auto found =
         std::ranges::find(result.violations, defined_.property, &Violation::property);
     const bool is_reported = found != result.violations.end();
     // A handler that throws has changed its state, but has reported nothing.
     if (!is_reported && std::ranges::any_of(result.violations, is_node_failure)) return;
+    if (is_reported && defined.empty() && defined_.before_sync) {
+      Run again(prepared.spec, seed);
+      defined = first_violation(defined_.before_sync, again, prepared.scenario);
+    }
     ++(defined.empty() ? held_ : violated_);
     if (is_reported != defined.empty()) return;
     ADD_FAILURE() << scenario.source << options << " --seed " << seed << "\n  " << defined_.property
@@ -103,8 +107,9 @@ class DefinitionComparison {
   }
 
   // Steps the run to its end.
-  std::string first_violation(Run& run, const Scenario& scenario) const {
-    const Definition definition = defined_.definition;
+  static std::string first_violation(const Definition& fresh, Run& run, const Scenario& scenario) {
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): calls change its state
+    const Definition definition = fresh;
     const World& world = run.world();
     RunState state{scenario, world, std::vector<InspectedNode>(world.size())};
     const auto evaluate = [&] {

@@ -38,6 +38,9 @@ struct DefinedProperty {
   std::vector<DefinitionCase> further_cases{};
   bool runs_liveness_phase = false;  // otherwise a run ends when it heals
   uint64_t thorough_seeds = 20;      // for each swarm, and for each mutant under swarms
+  // The same definition, if it also counts steps whose writes are pending. A crash can lose their
+  // facts, so the property may report these violations, but need not.
+  Definition before_sync{};
 };
 
 // Runs the protocol's swarms, and each mutant in its own scenario and under the swarms, with no
