@@ -35,10 +35,12 @@ class DefinitionComparison {
   explicit DefinitionComparison(const DefinedProperty& defined) : defined_(defined) {}
 
   void compare(const Scenario& scenario, uint64_t seed, const std::string& options = "") {
+    if (!defined_.reads_replica_groups && scenario.groups.size() > 1) return;
     PreparedRun prepared = prepare_run(scenario, builtin_registry(), seed);
     if (!select_property(prepared)) return;
-    Run run(prepared.spec, seed);
-    std::string defined = first_violation(defined_.definition, run, prepared.scenario);
+    StepRecorder steps;
+    Run run(prepared.spec, seed, {.steps = &steps});
+    std::string defined = first_violation(defined_.definition, run, steps, prepared.scenario);
     const RunResult result = run.finish();
     const auto found =
         std::ranges::find(result.violations, defined_.property, &Violation::property);
@@ -46,9 +48,10 @@ class DefinitionComparison {
     // A handler that throws has changed its state, but has reported nothing.
     if (!is_reported && std::ranges::any_of(result.violations, is_node_failure)) return;
     if (is_reported && defined.empty() && defined_.before_sync) {
-      Run again(prepared.spec, seed);
-      defined = first_violation(defined_.before_sync, again, prepared.scenario);
+      Run again(prepared.spec, seed, {.steps = &steps});
+      defined = first_violation(defined_.before_sync, again, steps, prepared.scenario);
     }
+    if (result.undecided_cause.kind == UndecidedKind::too_few_healthy) return;
     ++(defined.empty() ? held_ : violated_);
     if (is_reported != defined.empty()) return;
     ADD_FAILURE() << scenario.source << options << " --seed " << seed << "\n  " << defined_.property
@@ -107,7 +110,8 @@ class DefinitionComparison {
   }
 
   // Steps the run to its end.
-  static std::string first_violation(const Definition& fresh, Run& run, const Scenario& scenario) {
+  static std::string first_violation(const Definition& fresh, Run& run, StepRecorder& steps,
+                                     const Scenario& scenario) {
     // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): calls change its state
     const Definition definition = fresh;
     const World& world = run.world();
@@ -117,6 +121,8 @@ class DefinitionComparison {
         state.inspected[id.value] =
             inspect_node(world.table(id), world.slot(id), world.is_up(id), world.barrier(id));
       }
+      state.steps = steps.take();
+      state.core = run.core();
       const std::string wrong = definition(state);
       return wrong.empty() ? "" : wrong + ", at " + std::to_string(world.now().ns) + "ns";
     };

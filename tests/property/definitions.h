@@ -8,6 +8,7 @@
 
 #include "sim/check/node_states.h"
 #include "sim/scenario/scenario.h"
+#include "tests/property/recorded_steps.h"
 
 namespace ordain::test {
 
@@ -17,7 +18,13 @@ struct RunState {
   const World& world;
   std::vector<InspectedNode> inspected;  // by the world's ids
   bool has_ended = false;
+  std::vector<RecordedStep> steps{};  // the handlers called since the previous state
+  std::vector<NodeId> core{};         // the healthy nodes, once the run has healed
 
+  template <class Config>
+  const Config& config() const {
+    return scenario.groups.back().plan.config_as<Config>();
+  }
   NodeStates nodes(uint16_t group = 0) const;
 };
 
@@ -41,6 +48,7 @@ struct DefinedProperty {
   // The same definition, if it also counts steps whose writes are pending. A crash can lose their
   // facts, so the property may report these violations, but need not.
   Definition before_sync{};
+  bool reads_replica_groups = true;  // otherwise scenarios with several groups are left out
 };
 
 // Runs the protocol's swarms, and each mutant in its own scenario and under the swarms, with no
