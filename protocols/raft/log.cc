@@ -5,6 +5,7 @@
 namespace ordain::raft {
 
 void Log::compact_to(uint64_t index) {
+  SIM_ASSERT(index == base_.index || holds(index));
   const auto gone = static_cast<int64_t>(index - base_.index);
   base_ = {index, term_at(index), prefix_hash(index)};
   slots_.erase(slots_.begin(), slots_.begin() + gone);

@@ -52,7 +52,10 @@ class Log {
   }
 
   // Requires base_index() < index <= last_index().
-  const Payload& payload(uint64_t index) const { return slot(index).entry; }
+  const Payload& payload(uint64_t index) const {
+    SIM_ASSERT(holds(index));
+    return slot(index).entry;
+  }
   bool holds_configuration(uint64_t index) const { return payload(index).is<ConfigEntry>(); }
   const Entry& entry(uint64_t index) const { return payload(index).as<Entry>(); }
 
