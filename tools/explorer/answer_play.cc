@@ -47,6 +47,7 @@ class Writer {
                     .with("messages", messages())
                     .with("why_not", obstacles())
                     .with("chosen", chosen());
+    if (const auto& others = play_.others()) out.set("other_violations", violations(*others));
     if (play_.why_stopped().empty()) return out;
     const char* cause = play_.run().result().violations.empty() ? "limit" : "violation";
     out.set("stopped", Value::object()
@@ -91,6 +92,16 @@ class Writer {
   bool is_offered(Performer performer) const {
     return std::any_of(story_.offered.begin(), story_.offered.end(),
                        [&](const StoryEntry& entry) { return entry.performer == performer; });
+  }
+
+  static Value violations(const OtherProperties& others) {
+    Value out = Value::array();
+    for (const Violation& violation : others.violations()) {
+      out.items.push_back(Value::object()
+                              .with("property", Value::string(violation.property))
+                              .with("reason", Value::string(violation.reason)));
+    }
+    return out;
   }
 
   Value properties() const {

@@ -37,9 +37,10 @@ std::string played_detail(const TraceEvent& event, const OpenedRun& run) {
 
 }  // namespace
 
-Play::Play(const Scenario& start, const Registry& registry)
+Play::Play(const Scenario& start, const Registry& registry, bool is_challenge)
     : story_(prepare_run(start, registry, start.seed).scenario, registry),
       run_(story_.scenario(), start.seed, registry, kMostEvents, true) {
+  if (is_challenge) others_.emplace(scenario(), registry);
   Reading unused;
   controls_ = read_playground(*scenario().tree.find("playground"), run_.protocol(0),
                               scenario().group().plan.servers, unused);
@@ -67,6 +68,7 @@ void Play::act(const Value& entry) {
 
 void Play::extend(Time end) {
   run_.extend(end, [&](const World& stepped, uint32_t step) { take(stepped, step); });
+  if (others_) others_->follow(now(), world().trace().count());
   has_ended_ = run_.timeline().head().phase() == Run::Phase::ended;
   if (run_.result().violations.empty()) return;
   run_.set_tree(saved());  // an explanation runs variants of it
@@ -119,7 +121,7 @@ std::unique_ptr<Play> Play::shortened(size_t entries, Time end) const {
   tree.find("events")->items.resize(entries);
   tree.set("duration", Codec<Time>::write(std::max(end, kPlayStart)));
   return std::make_unique<Play>(read_scenario(std::move(tree), scenario().source, run_.registry()),
-                                run_.registry());
+                                run_.registry(), others_.has_value());
 }
 
 Time Play::next_event() {

@@ -6,6 +6,7 @@
 #include "sim/core/vector_clock.h"
 #include "sim/scenario/playground.h"
 #include "tools/explorer/opened_run.h"
+#include "tools/explorer/other_properties.h"
 
 namespace ordain::explorer {
 
@@ -24,7 +25,7 @@ class Play {
   };
 
   // Runs to the scenario's "duration", or else to its last "at". Throws InputError.
-  Play(const Scenario& start, const Registry& registry);
+  Play(const Scenario& start, const Registry& registry, bool is_challenge = false);
 
   void advance(Time until);
   // Appends the entry at the current time. If it throws InputError, nothing has changed.
@@ -43,6 +44,7 @@ class Play {
   const Scenario& scenario() const { return story_.scenario(); }
   const PlaygroundText& controls() const { return controls_; }
   const std::map<MessageId, Flight>& flights() const { return flights_; }
+  const std::optional<OtherProperties>& others() const { return others_; }  // of a challenge
   OpenedRun& run() { return run_; }
   World& world() { return run_.timeline().head().world(); }
 
@@ -53,6 +55,7 @@ class Play {
 
   GrowingStory story_;
   OpenedRun run_;
+  std::optional<OtherProperties> others_;
   PlaygroundText controls_;
   std::map<MessageId, Flight> flights_;
   std::map<NodeId, std::string> last_texts_;  // of each node's moments

@@ -141,7 +141,7 @@ void Session::play(Session& session, const Question& question, std::string& out)
   if (what == "play") {
     current = std::make_unique<Play>(load_scenario(question.text("scenario"), kScenario,
                                                    session.registry_, question.texts("settings")),
-                                     session.registry_);
+                                     session.registry_, question.yes("challenge"));
     session.run_.reset();
   } else if (!current) {
     throw InputError("question",

@@ -5,7 +5,7 @@ import type {At, Json, Moment, Opened} from './protocol';
 export type Entry = {[key: string]: Json}; // of a scenario's "events"
 
 export type PlayRequest =
-  | {do: 'play'; scenario: string; settings?: string[]} // opens it, and runs to its duration
+  | {do: 'play'; scenario: string; settings?: string[]; challenge?: boolean} // opens it, and runs to its duration
   | {do: 'advance'; until_ns: number; one_step?: boolean} // one step ends at a delivery or a timer
   | {do: 'act'; entry: Entry; at_ns?: number} // by default at the current time
   | {do: 'undo'} // removes the last entry, and returns to its time
@@ -24,6 +24,7 @@ export interface Played {
   moments: Moment[]; // new ones
   entries: StoryLine[]; // new ones
   stopped?: {cause: 'violation' | 'limit'; text: string};
+  other_violations?: {property: string; reason: string}[]; // of the safety properties that a challenge leaves out
   state: At; // a node is null if it has not changed since the previous response
   controls: NodeControls[];
   messages: InFlight[];

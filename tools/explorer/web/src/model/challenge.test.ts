@@ -7,6 +7,7 @@ import {loadChallenge} from './challenge';
 import {loadTexts} from './lesson.svelte';
 import {readLessonState} from './lesson_attempts';
 import type {Library} from './library';
+import {entryOf, suggested} from './play/requests';
 
 const kScenarios = new URL('../../../../../scenarios/', import.meta.url);
 const kLessons = readdirSync(new URL('lessons', kScenarios)).filter(name => /^[a-z]/.test(name));
@@ -16,11 +17,19 @@ it.each(kLessons)('%s: the playground reports the violation, and the lesson acce
   const core = await coreInNode(), file = `lessons/${name}`, texts = await loadTexts(library, file, core);
   const {scenario, violates, back} = await loadChallenge(library, file, core);
   const {events} = JSON.parse(texts.lesson.split('```json answer').at(-1)!.split('```')[0]);
-  expect((await core.ask({do: 'play', scenario})).opened.violations).toEqual([]);
+  expect((await core.ask({do: 'play', scenario, challenge: true})).opened.violations).toEqual([]);
   for (const {at, ...entry} of events) await core.ask({do: 'act', entry, at_ns: parseInt(at) * 1e6});
   const {opened} = await core.ask({do: 'advance', until_ns: 5e9});
   expect(opened.violations.map(({property}) => property)).toEqual([violates]);
 
   const {part, attempts} = readLessonState(readAddress(back({events, time: opened.end_ns})).about);
   expect(await core.ask({do: 'grade', ...texts, part, settings: attempts[part]!.settings})).toMatchObject({right: true});
+});
+
+it('suggests A and then B in the challenge that asks for them', async () => {
+  const core = await coreInNode(), {scenario} = await loadChallenge(library, 'lessons/paxos.md', core);
+  const {actions: [propose]} = await core.ask({do: 'play', scenario, challenge: true});
+  expect(suggested(propose, [], false)).toEqual(['A']);
+  const {entries} = await core.ask({do: 'act', entry: entryOf(propose, ['A'])});
+  expect(suggested(propose, entries, false)).toEqual(['B']);
 });

@@ -29,7 +29,7 @@
     let playground: Playground | undefined;
     try {
       const core = await startCore(), lesson = asked.get('lesson'), packed = asked.get('text');
-      playground = new Playground(core);
+      playground = new Playground(core, Boolean(lesson));
       const challenge = lesson ? await loadChallenge(library, lesson, core) : undefined;
       if (challenge) {
         if (!(await playground.open(challenge.scenario))) throw playground.failed;

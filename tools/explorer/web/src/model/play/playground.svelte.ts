@@ -32,7 +32,7 @@ export class Playground {
   private queue: Promise<unknown> = Promise.resolve();
   private sought = 0;
 
-  constructor(private readonly core: Core) {
+  constructor(private readonly core: Core, private readonly isChallenge = false) {
     this.trace = new GrowingRun(core);
     this.explorer = new Explorer(core);
     this.explorer.hidden = this.explorer.focus.honest = true;
@@ -144,7 +144,7 @@ export class Playground {
     });
   }
   private async load(scenario: string, settings: string[]): Promise<void> {
-    const played = await this.core.ask({do: 'play', scenario, settings});
+    const played = await this.core.ask({do: 'play', scenario, settings, challenge: this.isChallenge});
     this.scenario = (await this.core.ask({do: 'saved'})).scenario;
     await this.show(played, played);
     this.explorer.experiment.plan = {scenario: this.scenario, changes: []};

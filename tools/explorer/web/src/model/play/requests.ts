@@ -3,6 +3,7 @@ import type {Action, Entry, StoryLine} from '../../core/play_protocol';
 import {title} from '../story';
 
 const kKeys = 'xyzabcdefghij';
+const kLetters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const kWords = ['red', 'blue', 'green', 'yellow', 'purple', 'orange'];
 
 export const labelOf = ({name, text, arguments: all}: Action) => (all.length ? `${title(name)}…` : title(text));
@@ -21,6 +22,7 @@ export function suggested(action: Action, story: StoryLine[], spreads: boolean):
   return action.arguments.map(({type, example}) => {
     if (type === 'key' && uses && spreads && action.name === 'put') return kKeys[uses % kKeys.length];
     if (type !== 'value' || !uses) return example;
+    if (/^[A-Z]$/.test(example)) return kLetters[(kLetters.indexOf(example) + uses) % kLetters.length];
     return /^\d+$/.test(example) ? String(Number(example) + uses) : kWords[(kWords.indexOf(example) + uses) % kWords.length];
   });
 }

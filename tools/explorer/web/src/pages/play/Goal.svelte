@@ -15,7 +15,7 @@
   <div>
     <h2 aria-live="polite">{solved ? 'Solved' : challenge.title}</h2>
     <Prose text={solved ? challenge.why : challenge.goal} folder="lessons/" />
-    {#if !solved && violations.length}<p>You violated another property. The challenge asks for: {title(challenge.violates)}.</p>{/if}
+    {#if !solved && (violations.length || playground.now.other_violations?.length)}<p>You violated another property. The challenge asks for: {title(challenge.violates)}.</p>{/if}
     {#if !solved && challenge.hint}<details><summary>Hint</summary><Prose text={challenge.hint} /></details>{/if}
   </div>
   <a class={['act', {strong: solved}]} href={back}>Back to the lesson</a>

@@ -1,25 +1,29 @@
 <!-- The checkers' verdict so far, and the bug that is switched on. -->
 <script lang="ts">
   import type {Playground} from '../../model/play/playground.svelte';
-  import {prose, sentence, violated} from '../../model/story';
+  import {prose, sentence, title, violated} from '../../model/story';
   import Icon from '../../ui/Icon.svelte';
   import Checks from '../../ui/panel/Checks.svelte';
 
   const {playground}: {playground: Playground} = $props();
   const {opened, stopped} = $derived(playground.now), violation = $derived(opened.violations.at(0));
+  const others = $derived(playground.now.other_violations ?? []), headline = $derived(violation ?? others.at(0));
+  const rest = $derived(violation ? others : others.slice(1)), warns = $derived(Boolean(stopped ?? headline));
   let open = $state(false);
 </script>
 
-<div class={['verdict', {stopped}]}>
+<div class={['verdict', {stopped, warns}]}>
   <details bind:open>
     <summary>
-      <Icon name={stopped ? 'warning' : 'check'} size={14} />
-      <b aria-live="polite">{violation ? violated(violation.property) : stopped ? 'Undecided' : 'No checked property is violated'}</b>
+      <Icon name={warns ? 'warning' : 'check'} size={14} />
+      <b aria-live="polite">{headline ? violated(headline.property) : stopped ? 'Undecided' : 'No checked property is violated'}</b>
       <Icon name="more" size={12} />
     </summary>
     {#if open}<Checks explorer={playground.explorer} only={playground.offer.properties} />{/if}
   </details>
-  {#if stopped}<p>{prose(sentence(violation?.reason ?? stopped.text))}</p>{/if}
+  {#if headline}<p>{prose(sentence(headline.reason))}</p>{/if}
+  {#if stopped && !violation}<p>{prose(sentence(stopped.text))}</p>{/if}
+  {#if rest.length}<p><b>Also violated:</b> {rest.map(({property}) => title(property)).join(', ')}</p>{/if}
   {#each opened.mutants as {name, about} (name)}<p><b>Bug:</b> {prose(about)}</p>{/each}
 </div>
 
@@ -28,6 +32,7 @@
   summary { display: flex; align-items: center; gap: 8px; min-height: 30px; color: var(--good); cursor: pointer; }
   b { flex: 1; font-weight: 600; }
   p { padding-bottom: 6px; }
-  .stopped { border-color: var(--fault); font-size: 15px; }
-  .stopped summary { color: var(--fault); }
+  .stopped { font-size: 15px; }
+  .warns { border-color: var(--fault); }
+  .warns summary { color: var(--fault); }
 </style>

@@ -1,0 +1,59 @@
+#include "tools/explorer/other_properties.h"
+
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/fault/story.h"
+#include "sim/scenario/additions.h"
+
+namespace ordain::explorer {
+namespace {
+
+RunSpec spec_with_other_properties(Scenario scenario, const Registry& registry) {
+  for (ScenarioGroup& group : scenario.groups) {
+    std::vector<std::string> others;
+    for (const PropertyEntry& one : all_properties(*registry.find(group.protocol), group.plan)) {
+      if (one.kind == PropertyKind::always && !is_listed(one.name, group.properties))
+        others.push_back(one.name);
+    }
+    group.properties = std::move(others);
+  }
+  return make_run_spec(scenario, registry);
+}
+
+bool is_response_event(const TraceEvent& event) {
+  return event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
+}
+
+}  // namespace
+
+OtherProperties::OtherProperties(const Scenario& scenario, const Registry& registry)
+    : run_(spec_with_other_properties(scenario, registry), scenario.seed,
+           {.record_trace = true, .stop_at_violation = false}) {}
+
+void OtherProperties::follow(Time end, uint64_t events) {
+  Trace& trace = run_.world().trace();
+  bool has_response = false;
+  run_.set_end(end);
+  while (trace.count() < events && run_.step_before_end()) {
+    has_response = has_response || std::ranges::any_of(trace.events(), is_response_event);
+    trace.forget_events();
+  }
+  add(run_.report().violations());
+  if (!has_response) return;
+  Run ended = run_;  // some properties check the history only at the end of a run
+  while (ended.step()) {
+  }
+  add(ended.finish().violations);
+}
+
+void OtherProperties::add(const std::vector<Violation>& found) {
+  for (const Violation& violation : found) {
+    if (violation.kind != ViolationKind::safety || violation.property == kStoryProperty) continue;
+    if (violation.event >= run_.world().trace().count()) continue;
+    if (std::ranges::count(violations_, violation.property, &Violation::property) == 0)
+      violations_.push_back(violation);
+  }
+}
+
+}  // namespace ordain::explorer
