@@ -59,7 +59,9 @@ class LibraryConverges final : public PropertyOf<LibraryConverges, raft::CoreCon
   }
 };
 
-raft::Setting raft_setting(const ClusterPlan& plan) { return {plan.servers, nullptr}; }
+raft::Setting raft_setting(const ClusterPlan& plan) {
+  return {plan.servers, nullptr, plan.rules()};
+}
 
 // A library does not say who voted for it, or why it changes its role.
 std::string tell_raft_fact(const FactEvent& event) {

@@ -303,7 +303,8 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 }
 
 Setting setting_of(const ClusterPlan& plan) {
-  return {plan.servers, std::static_pointer_cast<const Config>(plan.config), plan.rules()};
+  return {plan.servers, std::static_pointer_cast<const Config>(plan.config), plan.rules(),
+          is_playground(plan)};
 }
 
 }  // namespace

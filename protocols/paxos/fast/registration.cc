@@ -69,7 +69,8 @@ paxos::Setting setting_of(const ClusterPlan& plan) {
           plan.operations,
           plan.servers,
           paxos::planned_quorums<Config>(plan),
-          plan.story_clients};
+          plan.story_clients,
+          plan.rules()};
 }
 
 }  // namespace

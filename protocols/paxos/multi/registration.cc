@@ -10,6 +10,7 @@
 #include "protocols/paxos/multi/server.h"
 #include "protocols/paxos/multi/tell.h"
 #include "sim/base/quirks/protocols.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"
@@ -162,6 +163,13 @@ Setting setting_of(const ClusterPlan& plan) {
   if (config.members.empty()) out.members = NodeBits::first(plan.servers);
   for (const Change& change : config.reconfigure) {
     out.changes.push_back(NodeBits::of(change.members));
+  }
+  out.rules = plan.rules();
+  if (!plan.story || out.rules.has(quirk::healing_ignores_requested_members)) return out;
+  for (const StoryEntry& entry : plan.story->entries) {
+    const auto* request = std::any_cast<kv::MemberRequest>(&entry.call.argument);
+    if (request != nullptr && request->change != kv::MemberChange::transfer)
+      out.requested_changes += entry.repeats;
   }
   return out;
 }

@@ -1,5 +1,6 @@
 #include "protocols/paxos/properties/choosing.h"
 
+#include "sim/base/quirks/protocols.h"
 #include "sim/check/by_node.h"
 
 namespace ordain::paxos {
@@ -29,7 +30,7 @@ void Agreement::on(const Learned& learned, const FactEvent& at, Report& report) 
     first = learned.value;
     learner = at.node;
   }
-  if (first == learned.value) return;
+  if (first == learned.value) return compare_learned_with_chosen(at, report);
   report.violated(name(),
                   name_of(at.node) + " learns that " + text(learned.value) + " is chosen, but " +
                       name_of(learner) + " had learned " + text(first),
@@ -38,8 +39,17 @@ void Agreement::on(const Learned& learned, const FactEvent& at, Report& report) 
 
 void Agreement::judge(const Chosen& chosen, const FactEvent& at, Report& report) {
   const Chosen& before = ledger.chosen().front();
-  if (before.value == chosen.value) return;
+  if (before.value == chosen.value) return compare_learned_with_chosen(at, report);
   report.violated(name(), text(chosen) + " is chosen after " + text(before), at, "chosen");
+}
+
+void Agreement::compare_learned_with_chosen(const FactEvent& at, Report& report) const {
+  if (first == kNoValue || ledger.chosen().empty() || ledger.is_chosen(first)) return;
+  if (rules_.has(quirk::partial_consensus_checks)) return;
+  report.violated(name(),
+                  text(ledger.chosen().front()) + " is chosen, but " + name_of(learner) +
+                      " has learned " + text(first),
+                  at, "learned");
 }
 
 void LearnedImpliesChosen::on(const Learned& learned, const FactEvent& at, Report& report) {

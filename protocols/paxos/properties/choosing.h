@@ -29,7 +29,7 @@ struct Validity : Hears<Validity, Accepted, Recovered> {
 struct Agreement : Hears<Agreement, Accepted, Recovered, Learned> {
   static constexpr PropertyText kText{
       "agreement", "only a single value is chosen, and learners learn only that value (2.1)"};
-  explicit Agreement(const Setting& setting) : ledger(setting.quorums) {}
+  explicit Agreement(const Setting& setting) : ledger(setting.quorums), rules_(setting.rules) {}
   void on(const Learned& learned, const FactEvent& at, Report& report);
   void on(const auto& vote, const FactEvent& at, Report& report) {
     if (ledger.note(vote, at.node)) judge(ledger.chosen().back(), at, report);
@@ -40,6 +40,10 @@ struct Agreement : Hears<Agreement, Accepted, Recovered, Learned> {
   Value first = kNoValue;  // that was learnt
   NodeId learner;          // of that; not described, as it decides only what a report says
   BOOST_DESCRIBE_CLASS(Agreement, (), (ledger, first), (), ())
+
+ private:
+  void compare_learned_with_chosen(const FactEvent& at, Report& report) const;
+  EngineRules rules_;
 };
 
 struct LearnedImpliesChosen : Hears<LearnedImpliesChosen, Accepted, Recovered, Learned> {

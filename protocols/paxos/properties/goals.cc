@@ -25,7 +25,10 @@ bool DecidedInCore::reached() const { return still_waiting().empty(); }
 std::string DecidedInCore::pending() const {
   std::string names;
   for (NodeId node : still_waiting()) names += (names.empty() ? "" : ", ") + name_of(node);
-  return names.empty() ? "" : "the chosen value has not been learned by " + names;
+  if (names.empty()) return "";
+  return (votes_.chosen().empty() ? "no value is chosen, so none has been learned by "
+                                  : "the chosen value has not been learned by ") +
+         names;
 }
 
 namespace {

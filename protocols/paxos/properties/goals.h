@@ -4,6 +4,7 @@
 #include "protocols/kv/operations_complete.h"
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/properties/setting.h"
+#include "protocols/paxos/properties/vote_ledger.h"
 #include "sim/check/by_node.h"
 #include "sim/check/hears.h"
 
@@ -16,9 +17,14 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
       "decided_in_core",
       "after healing, every learner in the healthy quorum learns the chosen value",
       PropertyKind::eventually};
-  explicit DecidedInCore(const Setting& setting) : learners_(setting.learners) {}
-  void on(const Accepted&, const FactEvent& at, Report&) { servers_[at.node].voted = true; }
+  explicit DecidedInCore(const Setting& setting)
+      : learners_(setting.learners), votes_(setting.quorums) {}
+  void on(const Accepted& vote, const FactEvent& at, Report&) {
+    votes_.note(vote, at.node);
+    servers_[at.node].voted = true;
+  }
   void on(const Recovered& kept, const FactEvent& at, Report&) {
+    votes_.note(kept, at.node);
     servers_[at.node].voted = kept.voted.valid();
   }
   void on(const Learned&, const FactEvent& at, Report&) { servers_[at.node].learned = true; }
@@ -35,6 +41,7 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
   std::vector<NodeId> still_waiting() const;
 
   uint32_t learners_;
+  VoteLedger votes_;
   ByNode<Server> servers_;
   std::vector<NodeId> core_;
 };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "protocols/paxos/quorums.h"
+#include "sim/base/rule_versions.h"
 
 namespace ordain::paxos {
 
@@ -12,6 +13,7 @@ struct Setting {
   uint32_t learners = 0;  // the first so many servers
   Quorums quorums;
   uint32_t story_clients = 0;
+  EngineRules rules{};
 };
 
 }  // namespace ordain::paxos

@@ -84,8 +84,8 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 
 Setting setting_of(const ClusterPlan& plan) {
   const Config config = config_of<Config>(plan);
-  return {plan.servers,           plan.clients,     plan.operations,
-          config.learner_count(), config.quorums(), plan.story_clients};
+  return {plan.servers,     plan.clients,       plan.operations, config.learner_count(),
+          config.quorums(), plan.story_clients, plan.rules()};
 }
 
 }  // namespace

@@ -18,6 +18,12 @@ inline constexpr Quirk locking_reader_votes_twice = ended_by("0.11");
 inline constexpr Quirk catch_up_stalls_leader = ended_by("0.11");
 // A story passes its RDD jobs directly to the driver, and the cluster has no client.
 inline constexpr Quirk rdd_jobs_without_client = ended_by("0.12");
+// Raft's leader_completeness is checked only at elections, and Multi-Paxos's safe_at only at
+// proposals. Paxos's agreement does not compare learned values with chosen ones, and Multi-Paxos
+// counts no votes for a ballot's second value.
+inline constexpr Quirk partial_consensus_checks = ended_by("0.12");
+// Healing may stop Multi-Paxos servers that a story's unfinished join or leave needs.
+inline constexpr Quirk healing_ignores_requested_members = ended_by("0.12");
 // Leases are timed by the clock that can jump.
 inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
 // A node that crashed before its first write halts as if it had lost its disk.

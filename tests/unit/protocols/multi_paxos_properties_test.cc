@@ -41,6 +41,19 @@ Told<P>& votes(Told<P>& told, const std::vector<NodeId>& acceptors, uint64_t val
   return told;
 }
 
+TEST(MultiPaxosAgreement, TwoValuesOfOneBallotAreBothCounted) {
+  Told<Agreement> told;
+  EXPECT_FALSE(votes(votes(told, {n1, n2, n3}), {n3, n4}, 8).broken());
+  EXPECT_TRUE(votes(told, {n5}, 8).broken());
+}
+
+TEST(MultiPaxosSafeAt, ALateChoiceIsComparedWithEveryHigherProposal) {
+  Told<SafeAt> told;
+  told.fact(n4, Proposed{1, {2, n4}, 8}).fact(n5, Proposed{1, {3, n5}, 7});
+  EXPECT_FALSE(votes(told, {n1, n2}).broken());
+  EXPECT_TRUE(votes(told, {n3}).broken());
+}
+
 TEST(MultiPaxosAgreement, TwoValuesWithAQuorumEachBreakIt) {
   Told<Agreement> told;
   votes(told, {n1, n2, n3});

@@ -236,12 +236,25 @@ TEST(PaxosLinearizable, TwoWinnersBreakItALoserThatReadsTheWinnersValueDoesNot) 
   EXPECT_FALSE(told.operation(c2, Function::read, OpPhase::ok, 2, 7).broken());
 }
 
+TEST(PaxosAgreement, ALearnedValueIsComparedWithTheChosenOneInEitherOrder) {
+  Told<Agreement> early(five()), late(five());
+  EXPECT_FALSE(early.fact(n4, Learned{8, {1, n1}, k123}).broken());
+  for (const NodeId acceptor : {n1, n2, n3}) {
+    early.fact(acceptor, vote(2, n1, 7));
+    late.fact(acceptor, vote(2, n1, 7));
+  }
+  EXPECT_TRUE(early.broken());
+  EXPECT_TRUE(late.fact(n4, Learned{8, {1, n1}, k123}).broken());
+}
+
 TEST(PaxosDecidedInCore, WaitsForTheLearnersOfTheCoreOnceOneOfItHasVoted) {
   Told<DecidedInCore> told(five());
   told.fact(n4, vote(1, n1, 7));
   told.property.on_heal({n1, n2, n3, c1});
   EXPECT_TRUE(told.property.reached());  // nobody of the core has accepted anything
-  told.fact(n1, vote(1, n1, 7)).fact(n1, Learned{7, {1, n1}, k123});
+  told.fact(n1, vote(1, n1, 7));
+  EXPECT_EQ(told.property.pending(), "no value is chosen, so none has been learned by n1, n2, n3");
+  told.fact(n2, vote(1, n1, 7)).fact(n1, Learned{7, {1, n1}, k123});
   EXPECT_EQ(told.property.pending(), "the chosen value has not been learned by n2, n3");
   told.fact(n2, Learned{7, {1, n1}, k123}).fact(n3, Learned{7, {1, n1}, k123});
   EXPECT_TRUE(told.property.reached());

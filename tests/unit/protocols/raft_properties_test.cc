@@ -115,6 +115,24 @@ TEST(RaftLeaderCompleteness, ALeaderWithAnotherEntryThereBreaksIt) {
   EXPECT_TRUE(told.fact(n2, Elected{2, 1, {}}).broken());
 }
 
+TEST(RaftLeaderCompleteness, ALateCommitIsComparedWithTheLogAtTheElection) {
+  Told<LeaderCompleteness> told;
+  told.fact(n2, Appended{1, 1, 11}).fact(n2, Appended{2, 1, 12}).fact(n2, Elected{3, 2, {}});
+  told.fact(n2, Truncated{1, 0, false}).fact(n2, Appended{1, 2, 21});
+  EXPECT_FALSE(Told(told).fact(n1, Committed{1, 1, 11, 1, true}).broken());
+  EXPECT_EQ(told.fact(n1, Committed{1, 2, 21, 2, true}).reason(),
+            "entry 1 was committed in term 2, but n2 had become leader of term 3 with a different "
+            "entry at that index");
+}
+
+TEST(RaftLeaderCompleteness, AHigherCommitDoesNotHideOneThatConflictsWithIt) {
+  Told<LeaderCompleteness> told;
+  told.fact(n1, Appended{1, 2, 21}).fact(n1, Appended{2, 2, 22}).fact(n2, Appended{1, 1, 11});
+  told.fact(n1, Committed{2, 2, 22, 2, true}).fact(n2, Committed{1, 1, 11, 2, false});
+  EXPECT_FALSE(told.broken());
+  EXPECT_TRUE(told.fact(n1, Elected{3, 2, {}}).broken());
+}
+
 // The late winner: its term is older than the one in which the entry was committed.
 TEST(RaftLeaderCompleteness, EntriesCommittedInTheLeadersOwnOrLaterTermsAreNotCompared) {
   Told<LeaderCompleteness> told;

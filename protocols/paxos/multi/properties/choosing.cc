@@ -1,5 +1,7 @@
 #include "protocols/paxos/multi/properties/choosing.h"
 
+#include "sim/base/quirks/protocols.h"
+
 namespace ordain::multi_paxos {
 namespace {
 
@@ -49,20 +51,41 @@ void LearnedImpliesChosen::on(const Applied& applied, const FactEvent& at, Repor
                   at, "replica");
 }
 
-void SafeAt::on(const Accepted& vote, const FactEvent& at, Report&) {
-  if (!votes_.accept(vote, at.node)) return;
-  votes_.choose(vote.slot, vote.ballot, vote.value);
+SafeAt::SafeAt(const Setting& setting)
+    : votes_(setting), only_at_proposals_(setting.rules.has(quirk::partial_consensus_checks)) {}
+
+// A vote proves a proposal, whose own fact a crash of the leader may have lost.
+void SafeAt::on(const Accepted& vote, const FactEvent& at, Report& report) {
+  if (!only_at_proposals_) on(Proposed{vote.slot, vote.ballot, vote.value}, at, report);
+  if (votes_.accept(vote, at.node)) choose(vote.slot, {vote.ballot, vote.value}, at, report);
 }
 
 void SafeAt::on(const Proposed& proposed, const FactEvent& at, Report& report) {
-  const Ballot ballot = proposed.ballot;
-  const Votes::Decision& decision = votes_.decision(proposed.slot);
-  if (!decision.chosen() || decision.ballot >= ballot || decision.value == proposed.value) return;
-  report.violated(name(),
-                  name_of(at.node) + " proposes a value" + in_slot(proposed.slot) + " in ballot " +
-                      paxos::name_of(ballot) + " that differs from the one chosen in ballot " +
-                      paxos::name_of(decision.ballot),
-                  at);
+  Proposal now{proposed.ballot, proposed.value};
+  compare(proposed.slot, now, votes_.decision(proposed.slot), at, report);
+  if (proposed.slot >= proposals_.size()) proposals_.resize(proposed.slot + 1);
+  auto& [highest, rival] = proposals_[proposed.slot];
+  if (now.ballot > highest.ballot) std::swap(now, highest);
+  if (now.value != highest.value && now.ballot >= rival.ballot) rival = now;
+}
+
+void SafeAt::choose(uint64_t slot, const Proposal& chosen, const FactEvent& at, Report& report) {
+  votes_.choose(slot, chosen.ballot, chosen.value);
+  if (only_at_proposals_ || slot >= proposals_.size()) return;
+  const auto& [highest, rival] = proposals_[slot];
+  compare(slot, highest.value != chosen.value ? highest : rival, chosen, at, report);
+}
+
+void SafeAt::compare(uint64_t slot, const Proposal& proposal, const Proposal& chosen,
+                     const FactEvent& at, Report& report) const {
+  if (chosen.value == proposal.value || !chosen.chosen() || chosen.ballot >= proposal.ballot)
+    return;
+  report.violated(
+      name(),
+      name_of(proposal.ballot.node) + (at.fact.is<Proposed>() ? " proposes" : " has proposed") +
+          " a value" + in_slot(slot) + " in ballot " + paxos::name_of(proposal.ballot) +
+          " that differs from the one chosen in ballot " + paxos::name_of(chosen.ballot),
+      at);
 }
 
 void OneValuePerBallot::compare(uint64_t slot, const Seen& now, const FactEvent& at,

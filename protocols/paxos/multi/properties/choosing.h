@@ -42,24 +42,35 @@ class LearnedImpliesChosen
   Votes votes_;
 };
 
-// Judged at the proposal, long before a second value can be chosen.
+// Checked at the proposal or at the choice, whichever comes last.
 class SafeAt : public Hears<SafeAt, Accepted, Chosen, Proposed, DiskLost, Reconfigured> {
  public:
   static constexpr PropertyText kText{
       "safe_at",
       "once a value is chosen, every proposal in a higher ballot has that value (Paxos Made "
       "Simple, P2b; PMMC, invariant A5)"};
-  explicit SafeAt(const Setting& setting) : votes_(setting) {}
-  void on(const Accepted& vote, const FactEvent& at, Report&);
-  void on(const Chosen& chosen, const FactEvent&, Report&) {
-    votes_.choose(chosen.slot, chosen.ballot, chosen.value);
+  explicit SafeAt(const Setting& setting);
+  void on(const Accepted& vote, const FactEvent& at, Report& report);
+  void on(const Chosen& chosen, const FactEvent& at, Report& report) {
+    choose(chosen.slot, {chosen.ballot, chosen.value}, at, report);
   }
   void on(const Proposed& proposed, const FactEvent& at, Report& report);
   void on(const DiskLost&, const FactEvent& at, Report&) { votes_.lose(at.node); }
   void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }
 
  private:
+  using Proposal = Votes::Decision;
+  struct Proposals {
+    Proposal highest;
+    Proposal rival;  // the highest with another value
+  };
+  void choose(uint64_t slot, const Proposal& chosen, const FactEvent& at, Report& report);
+  void compare(uint64_t slot, const Proposal& proposal, const Proposal& chosen, const FactEvent& at,
+               Report& report) const;
+
   Votes votes_;
+  bool only_at_proposals_;
+  std::vector<Proposals> proposals_;  // by slot
 };
 
 class OneValuePerBallot : public Hears<OneValuePerBallot, Proposed, Accepted> {

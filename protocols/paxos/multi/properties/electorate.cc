@@ -15,6 +15,8 @@ bool Electorate::can_decide(const std::vector<NodeId>& servers) const {
       executed = std::max(executed, executed_.values()[server.value]);
   }
   if (present.count() == setting_.servers) return true;
+  // A request that has timed out may still take effect, and no fact names its members before that.
+  if (configurations_.count() <= setting_.requested_changes) return false;
   for (size_t i = configurations_.in_force(executed + 1); i < configurations_.count(); ++i) {
     if (!has_majority(voters, configurations_.members(i))) return false;
   }

@@ -1,18 +1,24 @@
 #include "protocols/paxos/multi/properties/votes.h"
 
+#include "sim/base/quirks/protocols.h"
+
 namespace ordain::multi_paxos {
+
+Votes::Key Votes::key(uint64_t slot, const Ballot& ballot, uint64_t value) const {
+  return {slot, ballot, rules_.has(quirk::partial_consensus_checks) ? 0 : value};
+}
 
 Votes::Tally& Votes::tally(uint64_t slot, const Ballot& ballot, uint64_t value) {
   if (slot >= slots_.size()) slots_.resize(slot + 1);
   Tally& first = slots_[slot].first;
   if (!first.ballot.valid()) first = {ballot, value};
-  if (first.ballot == ballot) return first;
-  return others_.try_emplace({slot, ballot}, Tally{ballot, value}).first->second;
+  if (key(slot, first.ballot, first.value) == key(slot, ballot, value)) return first;
+  return others_.try_emplace(key(slot, ballot, value), Tally{ballot, value}).first->second;
 }
 
 bool Votes::accept(const Accepted& vote, NodeId acceptor) {
   Tally& at = tally(vote.slot, vote.ballot, vote.value);
-  if (at.value != vote.value) return false;  // two values in one ballot: another property's affair
+  if (at.value != vote.value) return false;  // only with quirk::partial_consensus_checks
   at.standing.add(acceptor);
   at.ever.add(acceptor);
   if (at.complete) return false;
@@ -23,8 +29,8 @@ bool Votes::accept(const Accepted& vote, NodeId acceptor) {
 bool Votes::had_quorum(uint64_t slot, const Ballot& ballot, uint64_t value) const {
   if (slot >= slots_.size()) return false;
   const Tally* at = &slots_[slot].first;
-  if (at->ballot != ballot) {
-    const auto found = others_.find({slot, ballot});
+  if (key(slot, at->ballot, at->value) != key(slot, ballot, value)) {
+    const auto found = others_.find(key(slot, ballot, value));
     if (found == others_.end()) return false;
     at = &found->second;
   }
@@ -49,7 +55,7 @@ void Votes::lose(NodeId acceptor) {
     if (!is_quorum(at.standing, slot)) at.standing.remove(acceptor);
   };
   for (uint64_t slot = 1; slot < slots_.size(); ++slot) take_back(slots_[slot].first, slot);
-  for (auto& [where, at] : others_) take_back(at, where.first);
+  for (auto& [where, at] : others_) take_back(at, std::get<0>(where));
 }
 
 bool Votes::is_quorum(NodeBits voters, uint64_t slot) const {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <tuple>
 #include <vector>
 
 #include "protocols/paxos/ballot.h"
@@ -19,7 +20,7 @@ using paxos::Ballot;
 
 class Votes {
  public:
-  explicit Votes(const Setting& setting) : configurations_(setting) {}
+  explicit Votes(const Setting& setting) : configurations_(setting), rules_(setting.rules) {}
 
   // What is chosen in a slot: set once.
   struct Decision {
@@ -52,11 +53,14 @@ class Votes {
     Tally first;
     Decision decision;
   };
+  using Key = std::tuple<uint64_t, Ballot, uint64_t>;
+  Key key(uint64_t slot, const Ballot& ballot, uint64_t value) const;
   Tally& tally(uint64_t slot, const Ballot& ballot, uint64_t value);
 
   Configurations configurations_;
-  std::vector<Slot> slots_;                              // by number: the first ballot seen there
-  std::map<std::pair<uint64_t, Ballot>, Tally> others_;  // the rare others
+  EngineRules rules_;
+  std::vector<Slot> slots_;      // by number: the first ballot seen there
+  std::map<Key, Tally> others_;  // the rare others
 };
 
 }  // namespace ordain::multi_paxos
