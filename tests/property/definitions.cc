@@ -150,7 +150,9 @@ NodeStates RunState::nodes(uint16_t group) const {
 void expect_agreement(const DefinedProperty& defined) {
   DefinitionComparison comparison(defined);
   const uint64_t seeds = is_thorough() ? defined.thorough_seeds : 1;
-  const std::vector<Scenario> swarms = swarms_of_protocol(defined.protocol);
+  std::vector<Scenario> swarms = swarms_of_protocol(defined.protocol);
+  if (!defined.reads_replica_groups)
+    std::erase_if(swarms, [](const Scenario& swarm) { return swarm.groups.size() > 1; });
   for (const Scenario& swarm : swarms) {
     for (uint64_t seed = 1; seed <= seeds; ++seed) comparison.compare(swarm, seed);
   }

@@ -154,7 +154,8 @@ void expect_defined_by(const std::string& property,
                           .property = property,
                           .definition = OverServers<Invariant>(true),
                           .further_cases = cases,
-                          .before_sync = OverServers<Invariant>(false)});
+                          .before_sync = OverServers<Invariant>(false),
+                          .reads_replica_groups = false});
 }
 
 // n1 and n3 both win term 2, and n3 overwrites an entry that only n1 has.

@@ -126,8 +126,9 @@ TEST(MultiPaxosSafeAt, ProposingAnotherValueAboveTheBallotOfAChosenOneBreaksIt) 
 
 TEST(MultiPaxosSafeAt, TheSameValueALowerBallotOrAValueNotYetChosenDoNot) {
   Told<SafeAt> told;
-  votes(told, {n1, n2}).fact(n4, Proposed{1, {2, n4}, 8});
-  votes(told, {n3}).fact(n4, Proposed{1, {3, n4}, 7}).fact(n2, Proposed{1, {0, n2}, 9});
+  Told<SafeAt> unchosen;
+  EXPECT_FALSE(votes(unchosen, {n1, n2}).fact(n4, Proposed{1, {2, n4}, 8}).broken());
+  votes(told, {n1, n2, n3}).fact(n4, Proposed{1, {3, n4}, 7}).fact(n2, Proposed{1, {0, n2}, 9});
   EXPECT_FALSE(told.broken());
 }
 
