@@ -55,7 +55,7 @@ class Ctx {
     return source_.healthy_servers != nullptr ? *source_.healthy_servers : std::vector<NodeId>{};
   }
 
-  // --- messages: a send to oneself is delivered at once and never lost
+  // --- messages: a send to oneself is delivered at once, unless the node crashes first
   template <class M>
   void send(NodeId to, M message) {
     send_payload(to, Payload::make(std::move(message)));

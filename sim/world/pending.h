@@ -28,7 +28,7 @@ struct Pending {
 
 inline constexpr uint8_t kCopy = 1;    // the second copy of a duplicated message
 inline constexpr uint8_t kServed = 2;  // a slow node has spent its service time on it
-// It waits in the memory of its receiver, paused or slow, whose incarnation is noted.
+// It waits in the memory of its receiver (paused, slow or its sender), whose incarnation is noted.
 inline constexpr uint8_t kArrived = 4;
 // It has passed its receiver's downlink.
 inline constexpr uint8_t kReceived = 8;

@@ -1,6 +1,7 @@
 // What a handler asked for, carried out in order.
 #include <algorithm>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/core/causal_step.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
@@ -18,7 +19,11 @@ namespace ordain {
     trace_.message(now_, EventKind::send, 0, effect.channel, node, to, 0, 0, effect.payload);
     const uint8_t awaited =
         story_ && message_faults_ ? MessageFaults(*this).note_send(node, effect, 0) : 0;
-    transmit(node, to, effect.channel, std::move(effect.payload), 0, Duration{}, awaited);
+    const uint32_t slot =
+        transmit(node, to, effect.channel, std::move(effect.payload), 0, Duration{}, awaited);
+    if (engine_rules_.has(quirk::own_messages_survive_crashes)) return;
+    pool_[slot].flags |= kArrived;  // it waits in the node's memory, so a crash discards it
+    pool_[slot].incarnation = population_.status(node).incarnation;
     return;
   }
   uint32_t number = 0;

@@ -21,6 +21,9 @@ std::vector<World::Enabled> World::waiting() const {
       event.number = timer.key;
       event.time = timer.deadline;
     } else if (pending.kind == PendingKind::message) {
+      if (pending.from == pending.node && (pending.flags & kArrived) != 0 &&
+          pending.incarnation != population_.status(pending.node).incarnation)
+        continue;  // a crash has discarded it
       event.message = &pending.payload;
     } else if (pending.kind == PendingKind::disk_write &&
                pending.incarnation != population_.status(pending.node).incarnation) {

@@ -287,6 +287,16 @@ TEST(ThreePhaseCommit_7_5, AfterATotalFailureItAbortsOnceAllHaveRecoveredUndecid
   EXPECT_EQ(n.facts<TotalFailure>().size(), 1u);
 }
 
+TEST(ThreePhaseCommit_7_5, ARecoveredProcessCountsOnceTowardsATotalFailure) {
+  Harness n = voter();
+  n.crash_and_recover();
+  n.deliver(Absent{kTxn}, n2);
+  n.deliver(Absent{kTxn}, n3);
+  EXPECT_EQ(decided(n), std::nullopt);
+  n.deliver(Absent{kTxn}, n1);
+  EXPECT_EQ(decided(n), Outcome::abort);
+}
+
 // --- a quorum
 
 TEST(QuorumCommit, AProcessWritesWhomItFollowsAndHowFarItIsBeforeItAnswers) {

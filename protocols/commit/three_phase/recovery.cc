@@ -3,6 +3,7 @@
 // crashed, a total failure, nobody can; but who had decided to commit would have it in its log.
 #include "protocols/commit/three_phase/facts.h"
 #include "protocols/commit/three_phase/server.h"
+#include "sim/base/quirks/protocols.h"
 
 namespace ordain::three_phase {
 
@@ -40,7 +41,9 @@ void Server::handle(const Absent& message, NodeId from, Ctx& ctx) {
 // all said it at the same time.
 void Server::end_if_all_absent(Txn txn, Ctx& ctx) {
   const Doubt& doubt = doubts.at(txn);
-  if (doubt.also_absent.size() + 1 < doubt.participants.size()) return;
+  std::set<NodeId> absent = doubt.also_absent;
+  absent.insert(ctx.config().rules.has(quirk::absent_site_counts_twice) ? kNoNode : site.self);
+  if (absent.size() < doubt.participants.size()) return;
   ctx.fact(TotalFailure{txn});
   learn(txn, Outcome::abort, Reason::interrupted, ctx);
 }

@@ -14,6 +14,8 @@ inline constexpr Quirk long_bank_search = ended_by("0.10");
 inline constexpr Quirk retry_storms = ended_by("0.8");
 // The mutant tp.reader_keeps_locks also votes no on a duplicate Prepare.
 inline constexpr Quirk locking_reader_votes_twice = ended_by("0.11");
+// A site of three-phase commit counts its own Absent as that of another site.
+inline constexpr Quirk absent_site_counts_twice = ended_by("0.12");
 // A Multi-Paxos leader stalls if another server's decisions settle all of its open slots.
 inline constexpr Quirk catch_up_stalls_leader = ended_by("0.11");
 // A story passes its RDD jobs directly to the driver, and the cluster has no client.

@@ -41,8 +41,8 @@
 // signature. ORDAIN_STRICT_WARNINGS lets -Werror apply to these warnings, and ORDAIN_NO_WARNINGS
 // turns them off.
 //
-// A crash discards the node's members, its timers and the effects that wait for its disk. Messages
-// that it has already sent stay in flight.
+// A crash discards the node's members, its timers, its messages to itself and the effects that wait
+// for its disk, however soon it restarts. Its messages to other nodes stay in flight.
 //
 // CONTEXT
 //
