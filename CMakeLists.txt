@@ -11,17 +11,17 @@ include(tools/cmake/layers.cmake)
 
 # The simulator
 ordain_layer(sim_base      sim/base)
+ordain_layer(sim_platform  sim/platform  sim_base ${CMAKE_DL_LIBS})
 ordain_layer(sim_core      sim/core      sim_base)
 ordain_layer(sim_net       sim/net       sim_core)
 ordain_layer(sim_disk      sim/disk      sim_core)
 ordain_layer(sim_clock     sim/clock     sim_core)
 ordain_layer(sim_machine   sim/machine   sim_core)
 ordain_layer(sim_fault     sim/fault     sim_net sim_disk sim_clock)
-ordain_layer(sim_world     sim/world     sim_fault sim_machine)
+ordain_layer(sim_world     sim/world     sim_fault sim_machine sim_platform)
 ordain_layer(sim_check     sim/check     sim_core)
 ordain_layer(sim_run       sim/run       sim_world sim_check)
-ordain_layer(sim_platform  sim/platform  sim_base ${CMAKE_DL_LIBS})
-ordain_layer(sim_scenario  sim/scenario  sim_run sim_platform)
+ordain_layer(sim_scenario  sim/scenario  sim_run)
 ordain_layer(sim_explore   sim/explore   sim_scenario)
 
 ordain_family(kv         sim_scenario)  # the layer protocols_kv, in protocols/kv

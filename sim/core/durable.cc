@@ -1,6 +1,22 @@
 #include "sim/core/durable.h"
 
+#include "sim/core/disk_misuse.h"
+
 namespace ordain {
+namespace {
+
+[[noreturn, gnu::cold, gnu::noinline]] void refuse_append(const DurableArea& area, uint8_t where,
+                                                          uint64_t index) {
+  const uint64_t next = area.first_index + area.log.size();
+  const char* advice = index > next           ? "a log has no gaps"
+                       : area.log.back().torn ? "remove its torn record with truncate_from() first"
+                                              : "to replace records, call truncate_from() first";
+  throw DiskMisuse("appended at index " + std::to_string(index) + ", but the log's next index is " +
+                       std::to_string(next) + ": " + advice,
+                   where);
+}
+
+}  // namespace
 
 const Durable& Durable::none() {
   static const Durable empty;
@@ -26,7 +42,7 @@ void Durable::apply(EffectKind kind, uint8_t where, uint64_t index, Payload valu
       break;
     case EffectKind::append:
       if (area.log.empty()) area.first_index = index;
-      SIM_ASSERT(index == area.first_index + area.log.size());
+      if (index != area.first_index + area.log.size()) refuse_append(area, where, index);
       area.log.push_back({std::move(value), torn, torn});
       break;
     case EffectKind::truncate_from:

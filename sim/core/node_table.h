@@ -102,6 +102,9 @@ class NodeTable {
   virtual std::shared_ptr<const SocketUse> sockets_used(uint32_t /*slot*/) const { return {}; }
   // Describes what write_json() writes. Ask the inner_table().
   virtual NodeShape shape() const { return {}; }
+  virtual std::string area_name(uint8_t area) const { return std::to_string(area); }
+  // Leaks the state of a node whose handler has crashed, and puts a placeholder there.
+  virtual void abandon(uint32_t /*slot*/) {}
 
  protected:
   // At the end of each handler.
@@ -335,6 +338,16 @@ class TypedNodes final : public NodeTable {
     return kMessageShapes<typename N::Messages>;
   }
   NodeShape shape() const override { return node_shape<N>(); }
+  std::string area_name(uint8_t area) const override {
+    if constexpr (requires { requires DescribedEnum<typename N::Area>; }) {
+      const std::string_view name = detail::name_of<typename N::Area>(area);
+      if (name != "?") return std::string(name);
+    }
+    return NodeTable::area_name(area);
+  }
+  void abandon(uint32_t slot) override {
+    std::construct_at(nodes_.data() + slot, *config_, kNoNode);
+  }
   std::shared_ptr<const FileImage> program_folder([[maybe_unused]] uint32_t slot) const override {
     if constexpr (requires { nodes_[slot].program_folder(); }) return nodes_[slot].program_folder();
     return {};

@@ -50,6 +50,12 @@ void Payload::release() {
   detail::free_to_heap_or_pool(header_, static_cast<uint32_t>(sizeof(Header)) + type->bytes);
 }
 
+void Payload::refuse_as(const MessageType& wanted) const {
+  throw AssertionError("as<" + std::string(wanted.name) +
+                       ">() was called on a payload that holds " +
+                       std::string(header_ != nullptr ? header_->type->name : "nothing"));
+}
+
 uint64_t Payload::renamed_hash(const Encoder& out) const {
   Encoder encoded;
   encoded.rename_nodes(out.renaming());

@@ -122,6 +122,7 @@ class Payload {
   };
   const void* body() const { return header_ + 1; }
   uint64_t renamed_hash(const Encoder& out) const;
+  [[noreturn, gnu::cold]] void refuse_as(const MessageType& wanted) const;
   void release();
 
   Header* header_ = nullptr;
@@ -243,7 +244,7 @@ bool Payload::is() const {
 
 template <class M>
 const M& Payload::as() const {
-  SIM_ASSERT(is<M>());
+  if (!is<M>()) refuse_as(kMessageType<M>);
   return *static_cast<const M*>(body());
 }
 

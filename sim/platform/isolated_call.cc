@@ -14,6 +14,8 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/platform/handler_guard.h"
+
 namespace ordain::platform {
 namespace {
 
@@ -50,6 +52,7 @@ void detach_from_parent() {
   for (int signal = 1; signal < NSIG; ++signal) {
     if (std::signal(signal, SIG_DFL) == SIG_IGN) std::signal(signal, SIG_IGN);
   }
+  disable_handler_guard();
   std::atexit([] { ::_exit(1); });
   const rlimit no_core{0, 0};
   ::setrlimit(RLIMIT_CORE, &no_core);

@@ -12,6 +12,7 @@
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/check/timed_property.h"
+#include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
 #include "sim/core/shared_boot.h"
 #include "sim/disk/disk_effect.h"
@@ -97,6 +98,14 @@ bool has_only_requests(const RunResult& result, const Report& report) {
   return healing == TimedProperty::Healing::now;
 }
 
+void start_nodes(World& world) {
+  try {
+    world.start();
+  } catch (const DiskMisuse&) {
+    SIM_ASSERT(!world.observations().failures.empty());
+  }
+}
+
 }  // namespace
 
 void RunResult::count(const OpEvent& op) {
@@ -153,7 +162,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   world_.choices().enable_buggify(spec.buggify);
   world_.trace().set_recording(options_.record_trace);
   try {
-    world_.start();
+    start_nodes(world_);
     observe();
     if (world_.story() != nullptr) follow_story();
     if (monitor_.reads_states()) monitor_.check_states(world_);
@@ -208,7 +217,9 @@ bool Run::step() {
     throw;
   } catch (const RunAborted&) {
     throw;
-  } catch (const std::exception& error) {  // not a node's doing, and still a finding
+  } catch (const DiskMisuse&) {
+    SIM_ASSERT(!world_.observations().failures.empty());  // the world has named the node
+  } catch (const std::exception& error) {                 // not a node's doing, and still a finding
     monitor_.broken(kNoNode, error.what(), world_.trace().count(), world_.now());
   }
   if (!world_.observations().empty()) {

@@ -29,6 +29,7 @@ class MixedNodes final : public NodeTable {
   bool copyable() const override { return common().copyable(); }
   std::string_view timer_name(uint8_t timer) const override { return common().timer_name(timer); }
   std::string_view pick_name(uint8_t pick) const override { return common().pick_name(pick); }
+  std::string area_name(uint8_t area) const override { return common().area_name(area); }
   std::span<const MessageShape> message_shapes() const override {
     return common().message_shapes();
   }
@@ -80,6 +81,7 @@ class MixedNodes final : public NodeTable {
     holder(slot).begin_liveness_phase(slot, window);
     befall(window);
   }
+  void abandon(uint32_t slot) override { holder(slot).abandon(slot); }
   bool takes_actions() const override { return common().takes_actions(); }
   void act(uint32_t slot, const ActionCall* call, const CtxSource& window) override {
     holder(slot).act(slot, call, window);

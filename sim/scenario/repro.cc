@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/run/engine_version.h"
@@ -74,11 +75,20 @@ class ReproReader {
   const Scenario& scenario_;
 };
 
-Value expectation_of(const RunResult& result) {
+// A node's failure, such as a crash, may violate a property that its protocol does not list.
+bool can_be_expected(const Violation& violation, const Scenario& scenario) {
+  if (violation.kind != ViolationKind::node_failure) return violation.property != kNoException;
+  return std::any_of(
+      scenario.groups.begin(), scenario.groups.end(),
+      [&](const ScenarioGroup& group) { return is_listed(violation.property, group.properties); });
+}
+
+Value expectation_of(const RunResult& result, const Scenario& scenario) {
   Value expect = Value::object();
   if (result.violations.empty()) {
     expect.set("verdict", Value::string(std::string(enum_name(result.verdict))));
-  } else if (result.violations.size() == 1 && result.violations.front().property != kNoException) {
+  } else if (result.violations.size() == 1 &&
+             can_be_expected(result.violations.front(), scenario)) {
     expect.set("violates", Value::string(result.violations.front().property));
   } else {
     expect.set("verdict", Value::string("violation"));
@@ -125,7 +135,7 @@ Value make_repro(const Scenario& scenario, const RunResult& result, uint64_t fin
   const bool exact = result.seed < (uint64_t{1} << 53);
   tree.set("seed", exact ? Value::number(std::to_string(result.seed))
                          : Value::string("0x" + hex64(result.seed)));
-  tree.set("expect", expectation_of(result));
+  tree.set("expect", expectation_of(result, scenario));
   tree.set("repro", std::move(repro));
   return tree;
 }

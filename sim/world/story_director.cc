@@ -5,6 +5,7 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/world/handler_call.h"
 
 namespace ordain {
 namespace {
@@ -356,7 +357,7 @@ std::string StoryDirector::name(NodeId server) const {
 void World::act(NodeId node, const ActionCall* call) {
   const CtxSource source = window(node, group(node));
   StoryDirector(*this).note_handler();
-  handle(node, [&] { population_.table(node).act(slot(node), call, source); });
+  handle(node, [&] { HandlerCall{population_.table(node), slot(node), source}.act(call); });
 }
 
 }  // namespace ordain

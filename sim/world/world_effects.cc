@@ -3,6 +3,7 @@
 
 #include "sim/base/quirks/simulator.h"
 #include "sim/core/causal_step.h"
+#include "sim/core/disk_misuse.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
@@ -173,7 +174,7 @@ void World::Leader::take(NodeId reporter, const Fact& reported) {
     case EffectKind::output:
       return output(node, effect);
     default:
-      SIM_ASSERT(!is_write(effect.kind));  // a node that writes declares its Area
+      if (is_write(effect.kind)) refuse_missing_disk();
   }
 }
 

@@ -3,11 +3,13 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/core/disk_misuse.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/file_report.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/world/driver_node.h"
+#include "sim/world/handler_call.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/message_faults.h"
@@ -48,6 +50,22 @@ void leave_page_cache(Barrier& unit) {
 uint64_t count_unforced_records(const Barrier& unit) {
   return std::count_if(unit.unforced.begin(), unit.unforced.end(),
                        [](const Effect& write) { return !write.payload.is<FileChangeRecord>(); });
+}
+
+void record_failure(World& world, NodeId node, const std::exception& error) {
+  world.observations().failures.push_back(failure_of(error, node, world.table(node), world.groups(),
+                                                     world.now(), world.trace().count()));
+}
+
+// A wrong write may reach the disk only when its node stops. The exception then ends the step.
+template <class Write>
+void write_survivors(World& world, NodeId node, Write write) {
+  try {
+    write();
+  } catch (const DiskMisuse& error) {
+    record_failure(world, node, error);
+    throw;
+  }
 }
 
 }  // namespace
@@ -103,12 +121,10 @@ void World::boot(NodeId node) {
   const uint32_t slot = population_.slot(node);
   NodeTable& table = population_.table(node);
   const CtxSource sight = window(node, group(node));
-  const NodeId self = (*groups_)[sight.group].inside(node);
   if (story_) StoryDirector(*this).note_handler();
   handle(node, [&] {
     const Durable& disk = unit != nullptr ? unit->disk.contents() : Durable::none();
-    table.boot(slot, self, again ? &disk : nullptr);
-    table.start(slot, sight);
+    HandlerCall{table, slot, sight}.boot(again ? &disk : nullptr);
     using Cause = HandlerStep::Cause;
     if (watches_steps_) note_step(node, again ? Cause::restart : Cause::start);
   });
@@ -123,13 +139,7 @@ void World::fail(NodeId node, const std::exception& error) {
   }
   effects_.clear();
   if (dynamic_cast<const NodeUndecided*>(&error) != nullptr) throw OverBudget(error.what());
-  NodeFailure failure{node, error.what(), now_, trace_.count()};
-  failure.is_assertion = dynamic_cast<const AssertionError*>(&error) != nullptr;
-  if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
-    failure.property = named->property();
-    failure.signature = named->signature();
-  }
-  observations_.failures.push_back(std::move(failure));
+  record_failure(*this, node, error);
   stop(node);
 }
 
@@ -176,12 +186,12 @@ void World::kill(NodeId node) {
   if (!status.up) return;
   if (const DiskUnit* unit = disk_of(node)) report_survivors(node, unit->disk.last_queued());
   end_process(node);
-  settle_killed_node(effects_, disk_of(node), now_);
+  write_survivors(*this, node, [&] { settle_killed_node(effects_, disk_of(node), now_); });
   observations_.lifecycle.push_back({node, false, now_, trace_.count(), status.incarnation});
   trace_.plain(now_, EventKind::crash, 1, node, 0, 0);
   const CtxSource source = window(node, group(node));
   handle(node, [&] {
-    status.kernel_up = population_.table(node).kill(population_.slot(node), source);
+    status.kernel_up = HandlerCall{population_.table(node), slot(node), source}.kill();
     settle_killed_node(effects_, disk_of(node), now_);
   });
 }
@@ -194,7 +204,9 @@ void World::stop(NodeId node) {
   Disk::CrashLoss loss;
   if (DiskUnit* unit = disk_of(node)) {
     const uint64_t queued = unit->disk.last_queued();
-    loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
+    write_survivors(*this, node, [&] {
+      loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
+    });
     report_survivors(node, queued - loss.lost_unsynced);
     if (loss.lost_unsynced + loss.lost_acknowledged == 0) leave_page_cache(*unit);
     loss.lost_unsynced += count_unforced_records(*unit);
@@ -391,7 +403,7 @@ void World::heal(const std::vector<NodeId>& core) {
     NodeTable& table = population_.table(node);
     CtxSource source = window(node, group(node));
     source.healthy_servers = &healthy[group(node)];
-    handle(node, [&] { table.begin_liveness_phase(population_.slot(node), source); });
+    handle(node, [&] { HandlerCall{table, slot(node), source}.begin_liveness_phase(); });
   }
 }
 

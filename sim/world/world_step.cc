@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/base/quirks/simulator.h"
+#include "sim/world/handler_call.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
@@ -225,7 +226,7 @@ void World::deliver(uint32_t slot) {
   const NodeId sender = (*groups_)[pending.channel].inside(from);
   pool_.recycle(slot);
   handle(node, [&] {
-    if (!table.deliver(population_.slot(node), payload, sender, sight)) {
+    if (!HandlerCall{table, population_.slot(node), sight}.deliver(payload, sender)) {
       count_unhandled(table, payload);
     }
     if (watches_steps_) note_step(node, HandlerStep::Cause::message, &payload);
@@ -257,7 +258,7 @@ void World::fire_timer(uint32_t slot) {
   const CtxSource sight = window(node, channel);
   if (story_) StoryDirector(*this).note_handler();
   handle(node, [&] {
-    table.timer(population_.slot(node), name, key, sight);
+    HandlerCall{table, population_.slot(node), sight}.timer(name, key);
     if (watches_steps_) note_step(node, HandlerStep::Cause::timer, nullptr, name);
   });
 }

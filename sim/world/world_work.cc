@@ -1,4 +1,5 @@
 // What a machine does for its nodes: their work and reading, which take time and end in a timer.
+#include "sim/core/disk_misuse.h"
 #include "sim/core/file_report.h"
 #include "sim/core/job_result.h"
 #include "sim/disk/disk_effect.h"
@@ -75,7 +76,7 @@ void World::follow_plan(const Processors& processors) {
 
 void World::read(NodeId node, const Effect& effect) {
   DiskUnit* unit = disk_of(node);
-  SIM_ASSERT(unit != nullptr);  // a node that reads declares its Area
+  if (unit == nullptr) refuse_missing_disk();
   const auto bytes = static_cast<uint64_t>(effect.delay.ns);
   const uint32_t place = claim_timer(node, effect, TimerSlot::State::armed);
   const Time done = now_ + unit->disk.transfer(now_, bytes, unit->config);

@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "sim/base/rng.h"
+#include "sim/core/disk_misuse.h"
 #include "sim/core/output.h"
 #include "tools/live/step.h"
 #include "tools/live/turn.h"
@@ -191,6 +192,7 @@ void Node::release(Effect& effect, const EffectList& list) {
     case EffectKind::work:
       return timers_.work(name, effect.delay);
     case EffectKind::read:
+      if (!storage_) refuse_missing_disk();
       return timers_.set(name, storage_->reading(static_cast<uint64_t>(effect.delay.ns)));
     case EffectKind::cancel_timer:
       return timers_.cancel(name);
@@ -204,7 +206,7 @@ void Node::release(Effect& effect, const EffectList& list) {
       if (effect.payload.is<LogLine>()) return;  // live mode records no log lines
       return tell(EventKind::output, 0, effect.channel, kNoNode, 0, 0, effect.payload);
     default:
-      SIM_ASSERT(!is_write(effect.kind));
+      if (is_write(effect.kind)) refuse_missing_disk();
   }
 }
 

@@ -7,7 +7,8 @@ list(TRANSFORM sim_explore_paths PREPEND sim/explore/)
 set(tools_api_paths history.cc inspect.cc run.cc seeds.cc text_delta.cc)
 list(TRANSFORM tools_api_paths PREPEND tools/api/)
 list(APPEND ordain_set_apart tools/explorer/lesson/lesson_file.cc)
-set_target_properties(sim_scenario PROPERTIES LINK_LIBRARIES sim_run INTERFACE_LINK_LIBRARIES sim_run)
+set_target_properties(sim_world PROPERTIES LINK_LIBRARIES "sim_fault;sim_machine"
+  INTERFACE_LINK_LIBRARIES "sim_fault;sim_machine")
 set_target_properties(tools_api PROPERTIES LINK_LIBRARIES sim_explore INTERFACE_LINK_LIBRARIES sim_explore)
 
 # Every saved page contains the module, so only the event loop and Raft keep the faster -Os.

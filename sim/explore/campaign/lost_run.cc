@@ -5,6 +5,7 @@
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/guided_run.h"
+#include "sim/platform/handler_guard.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/prepared_run.h"
 
@@ -89,6 +90,7 @@ std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits l
   PoolTasks tasks;
   tasks.count = 1;
   tasks.work = [&](uint32_t) {
+    platform::disable_handler_guard();  // the run is expected to end its process
     WireWriter out;
     const auto save = [&] {
       const std::string record = std::exchange(out, {}).take();
@@ -158,6 +160,7 @@ std::optional<Violation> replay_lost(const Scenario& scenario, const Registry& r
   PoolTasks tasks;
   tasks.count = 1;
   tasks.work = [&](uint32_t) {
+    platform::disable_handler_guard();
     prepare_run(scenario, registry).run();
     return std::string();
   };

@@ -23,6 +23,7 @@
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_alarm.h"
 #include "sim/explore/campaign/worker_watch.h"
+#include "sim/platform/handler_guard.h"
 #include "sim/platform/platform.h"
 
 namespace ordain {
@@ -193,6 +194,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   setrlimit(RLIMIT_CORE, &no_core);
   std::set_new_handler([] { _exit(kOutOfMemory); });
   dup2(worker.complaints, STDERR_FILENO);
+  const uint64_t crashes = platform::survived_handler_crashes();
   for (;;) {
     uint32_t number = shared_->at[worker.slot];
     if (number == kNone) number = take_number();
@@ -211,6 +213,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
     stop_worker_alarm();
     write_all(pipe, message.take());
     shared_->at[worker.slot] = kNone;
+    if (platform::survived_handler_crashes() != crashes) _exit(0);  // its memory may be corrupt
   }
 }
 

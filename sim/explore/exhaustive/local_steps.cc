@@ -4,6 +4,8 @@
 #include <exception>
 
 #include "sim/base/quirks/simulator.h"
+#include "sim/core/disk_misuse.h"
+#include "sim/world/handler_call.h"
 
 namespace ordain {
 namespace {
@@ -26,6 +28,7 @@ void LocalEffects::clear() {
   choices.clear();
   write_begun = 0;
   failure.clear();
+  failed_property.clear();
 }
 
 bool LocalSteps::Odometer::answer(const Site& site, uint64_t bound, uint64_t& value) {
@@ -104,19 +107,17 @@ void LocalSteps::run(const LocalState& before, const LocalEvent& event) {
       boot(event.kind == LocalEvent::Kind::restart);
       break;
     case LocalEvent::Kind::deliver:
-      handle([&](const CtxSource& window) {
-        nodes_->deliver(kScratch, event.message, event.from, window);
-      });
+      handle([&](const HandlerCall& call) { call.deliver(event.message, event.from); });
       break;
     case LocalEvent::Kind::timer:
       cancel_timer(event.timer);
-      handle([&](const CtxSource& window) {
-        nodes_->timer(kScratch, event.timer.name, event.timer.key, window);
-      });
+      handle([&](const HandlerCall& call) { call.timer(event.timer.name, event.timer.key); });
       break;
     case LocalEvent::Kind::disk:
-      complete_write();
-      submit_write();
+      handle([&](const HandlerCall&) {
+        complete_write();
+        submit_write();
+      });
       break;
     case LocalEvent::Kind::crash:
       crash();
@@ -129,15 +130,23 @@ void LocalSteps::run(const LocalState& before, const LocalEvent& event) {
 template <class Handler>
 void LocalSteps::handle(Handler&& handler) {
   try {
-    handler(CtxSource{&asked_, &choices_, picks_.data(), &cast_.groups, {}, state_.node, 0, 0});
+    const CtxSource source{&asked_, &choices_, picks_.data(), &cast_.groups, {}, state_.node, 0, 0};
+    handler(HandlerCall{*nodes_, kScratch, source});
     apply_effects();
   } catch (const std::bad_alloc&) {
     throw;  // no failure of the node: the search is undecided
   } catch (const std::exception& error) {
     asked_.clear();
-    effects_.failure = error.what();
+    record_failure(error);
     crash();
   }
+}
+
+void LocalSteps::record_failure(const std::exception& error) {
+  if (!effects_.failure.empty()) return;
+  const NodeFailure failure = failure_of(error, state_.node, *nodes_, cast_.groups, {}, 0);
+  effects_.failure = failure.what;
+  effects_.failed_property = failure.property.empty() ? "no_exception" : failure.property;
 }
 
 void LocalSteps::boot(bool again) {
@@ -147,10 +156,9 @@ void LocalSteps::boot(bool again) {
           {},
           {},
           again ? Lifecycle::restarted : Lifecycle::started});
-  handle([&](const CtxSource& window) {
+  handle([&](const HandlerCall& call) {
     const Durable& disk = state_.disk != nullptr ? state_.disk->disk.contents() : Durable::none();
-    nodes_->boot(kScratch, state_.node, again ? &disk : nullptr);
-    nodes_->start(kScratch, window);
+    call.boot(again ? &disk : nullptr);
   });
 }
 
@@ -161,8 +169,12 @@ void LocalSteps::crash() {
   if (state_.disk != nullptr) {
     Barrier& barrier = own_disk();
     const uint64_t queued = barrier.disk.last_queued();
-    const Disk::CrashLoss loss =
-        barrier.disk.crash(state_.node, Time{}, disk_config_, choices_, false);
+    Disk::CrashLoss loss{.lost_unsynced = queued};
+    try {
+      loss = barrier.disk.crash(state_.node, Time{}, disk_config_, choices_, false);
+    } catch (const DiskMisuse& error) {
+      record_failure(error);
+    }
     if (!rules_.has(quirk::surviving_writes_unreported)) {
       barrier.release_facts_up_to(
           queued - loss.lost_unsynced,
@@ -179,9 +191,7 @@ void LocalSteps::handle_own_messages() {
   while (!own_messages_.empty()) {
     const LocalEffects::Send next = std::move(own_messages_.front());
     own_messages_.erase(own_messages_.begin());
-    handle([&](const CtxSource& window) {
-      nodes_->deliver(kScratch, next.message, state_.node, window);
-    });
+    handle([&](const HandlerCall& call) { call.deliver(next.message, state_.node); });
   }
 }
 
@@ -230,7 +240,7 @@ void LocalSteps::release(Effect& effect, const EffectList& list) {
     case EffectKind::output:
       return;
     default:
-      SIM_ASSERT(!is_write(effect.kind));  // a node that writes declares its Area
+      if (is_write(effect.kind)) refuse_missing_disk();
   }
 }
 
@@ -253,6 +263,7 @@ void LocalSteps::complete_write() {
 }
 
 void LocalSteps::set_timer(const Effect& effect) {
+  if (effect.kind == EffectKind::read && state_.disk == nullptr) refuse_missing_disk();
   const LocalTimer timer{effect.name, effect.channel, effect.number};
   effects_.timers.push_back({timer, effect.delay, true});
   const auto at = std::lower_bound(state_.timers.begin(), state_.timers.end(), timer);

@@ -5,7 +5,7 @@
 // An event may lead to several states: each random choice that it meets and that exploration does
 // not fix (how much of an unsynced write a crash keeps; picks among few values, if asked for) is
 // tried with every value. All others get the benign value 0, and clocks stand still at 0.
-// A message to oneself is handled at once, within the step, as no other event can come before it.
+// A message to oneself is handled at once, within the step, so it never outlives a crash.
 #pragma once
 
 #include <compare>
@@ -74,6 +74,7 @@ struct LocalEffects {
   std::vector<ChoiceRecord> choices;  // every pick, and what a crash lost
   uint64_t write_begun = 0;           // the number of the last disk write that now takes its time
   std::string failure;                // the node threw this, and stopped
+  std::string failed_property{};
 
   void clear();
 };
@@ -123,6 +124,7 @@ class LocalSteps {
   void run(const LocalState& before, const LocalEvent& event);
   template <class Handler>
   void handle(Handler&& handler);
+  void record_failure(const std::exception& error);
   void boot(bool again);
   void crash();
   void report(LocalEffects::Seen seen);

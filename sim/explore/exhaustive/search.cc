@@ -174,21 +174,21 @@ bool Search::stops() {
 
 // The ledgers behind a violation mean nothing, so what follows from it is not looked at.
 void Search::judge(uint32_t parent, const Successors::Successor& one) {
-  const StepGraph& graph = model_.graph();
+  StepGraph& graph = model_.graph();
   if (one.violation != 0) {
     for (const Violation& violation : graph.ledgers().violations()[one.violation - 1]) {
       found(violation, parent, one.step);
     }
   }
-  if (one.failed) {
-    Violation violation;
-    violation.property = "no_exception";
-    violation.node = one.step.node;
-    if (parent != StateStore::kNone) {
-      const uint32_t local = model_.local(store_.words(parent), one.step.node);
-      violation.reason = graph.failure(local, one.step.event);
+  if (one.failed && parent != StateStore::kNone) {
+    const uint32_t local = model_.local(store_.words(parent), one.step.node);
+    found(graph.violation(local, one.step.event), parent, one.step);
+  } else if (one.failed) {
+    for (NodeId node(0); node.value < model_.nodes(); ++node.value) {
+      const uint32_t unborn = graph.unborn(node);
+      if (graph.outcomes(unborn, kStartEvent).first[starts_.back()[node.value]].failed)
+        found(graph.violation(unborn, kStartEvent), parent, one.step);
     }
-    found(violation, parent, one.step);
   }
   if (options_.stop_at_violation) result_.cut = CutBy::violation;
 }

@@ -41,7 +41,9 @@ uint32_t StepGraph::take(uint32_t state, EventCode event) {
     }
     if (!effects.failure.empty()) {
       outcome.failed = true;
-      failures_.emplace(std::pair{state, event}, effects.failure);
+      Violation failed{effects.failed_property, effects.failure, 0, {}, before.node};
+      failed.kind = ViolationKind::node_failure;
+      failures_.emplace(std::pair{state, event}, std::move(failed));
     }
     outcomes_.push_back(outcome);
     ++span.count;
@@ -74,6 +76,10 @@ uint32_t StepGraph::number(NodeId from, const LocalEffects::Send& send) {
 }
 
 const std::string& StepGraph::failure(uint32_t state, EventCode event) const {
+  return violation(state, event).reason;
+}
+
+const Violation& StepGraph::violation(uint32_t state, EventCode event) const {
   return failures_.at({state, event});
 }
 

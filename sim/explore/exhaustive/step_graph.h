@@ -70,6 +70,8 @@ class StepGraph {
   LocalEvent event_of(uint32_t state, EventCode event) const;
 
   const std::string& failure(uint32_t state, EventCode event) const;
+  // Returns the same failure as a violation. Requires that an outcome of the event has failed.
+  const Violation& violation(uint32_t state, EventCode event) const;
 
   LocalSteps& steps() { return steps_; }
   const LocalSteps& steps() const { return steps_; }
@@ -104,7 +106,7 @@ class StepGraph {
   std::vector<Span> spans_;
   std::vector<Outcome> outcomes_;
   std::vector<uint32_t> sends_;
-  std::map<std::pair<uint32_t, EventCode>, std::string> failures_;
+  std::map<std::pair<uint32_t, EventCode>, Violation> failures_;
 };
 
 }  // namespace ordain

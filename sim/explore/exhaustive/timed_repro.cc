@@ -255,7 +255,7 @@ std::optional<TimedRepro> timed_repro(const Scenario& scenario, const Registry& 
   const std::string& property = found.violation.property;
   const std::optional<TimedSchedule> schedule = schedule_path(model, found.path, why);
   if (!schedule) return std::nullopt;
-  const bool listed = property != "no_exception";
+  const bool listed = found.violation.kind != ViolationKind::node_failure;
   Value tree = timed_tree(scenario, registry, *schedule, property);
   if (!listed) tree.set("expect", Value::object().with("verdict", Value::string("violation")));
   const Scenario timed = read_scenario(std::move(tree), scenario.source, registry);

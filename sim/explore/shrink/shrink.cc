@@ -10,6 +10,7 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/coarse_stage.h"
 #include "sim/explore/shrink/explain.h"
+#include "sim/explore/shrink/in_worker.h"
 #include "sim/explore/shrink/milder_faults.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/step_stage.h"
@@ -378,7 +379,8 @@ ShrinkOutcome shrink_and_verify(const Scenario& failing, const Registry& registr
 ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
                      const ShrinkOptions& options) {
   const Scenario drawn = prepare_run(failing, registry).scenario;
-  if (!has_programs(failing, registry)) return shrink_drawn(drawn, registry, options);
+  if (!has_programs(failing, registry))
+    return isolate_crashes(shrink_drawn, drawn, registry, options);
   ShrinkOptions limits = options;
   limits.jobs = 1;  // the candidates of several jobs would fork from threads
   const RepeatedRuns repeated;

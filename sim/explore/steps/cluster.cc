@@ -6,9 +6,11 @@
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/core/causal_step.h"
+#include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/explore/counterexample/late_timers.h"
+#include "sim/world/handler_call.h"
 
 namespace ordain::stepwise {
 
@@ -113,7 +115,7 @@ void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
       means.group, heard,     node.clock.steps(now_)};
   const auto let_go = [&](Effect& effect, const EffectList& list) { release(id, effect, list); };
   try {
-    handler(population_.table(id), population_.slot(id), window);
+    handler(HandlerCall{population_.table(id), population_.slot(id), window});
     if (node.barrier) {
       node.barrier->carry_out(effects_, let_go, [&] { submit_write(id); });
     } else {
@@ -126,22 +128,15 @@ void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
   } catch (const RunAborted&) {
     throw;
   } catch (const std::exception& error) {
-    NodeFailure& failure =
-        seen_.failures.emplace_back(NodeFailure{id, error.what(), now_, events_});
-    failure.is_assertion = dynamic_cast<const AssertionError*>(&error) != nullptr;
-    if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
-      failure.property = named->property();
-      failure.signature = named->signature();
-    }
+    seen_.failures.push_back(failure_of(error, id, population_.table(id), groups_, now_, events_));
     stop(id);
   }
   effects_.clear();
 }
 
 void SteppedCluster::receive(NodeId id, NodeId from, uint16_t channel, const Payload& payload) {
-  handle(id, channel, [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
-    table.deliver(slot, payload, groups_[channel].inside(from), window);
-  });
+  handle(id, channel,
+         [&](const HandlerCall& call) { call.deliver(payload, groups_[channel].inside(from)); });
 }
 
 // A node that never stops sending to itself is cut short. The timed run then differs.
@@ -188,9 +183,8 @@ void SteppedCluster::fire(const Step& step, Time at, size_t place) {
   timers.erase(timers.begin() + static_cast<ptrdiff_t>(place));
   if (timer.works) processors_of(step.node).finish(step.node, static_cast<uint32_t>(timer.nth));
   if (timetable_ != nullptr) timetable_->fires(step.node, timer.nth, at - timer.deadline);
-  handle(step.node, timer.channel, [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
-    table.timer(slot, timer.name, timer.key, window);
-  });
+  handle(step.node, timer.channel,
+         [&](const HandlerCall& call) { call.timer(timer.name, timer.key); });
   handle_own_messages();
 }
 
@@ -200,8 +194,10 @@ void SteppedCluster::finish_write(const Step& step, Time at) {
   if (timetable_ != nullptr) {
     timetable_->becomes_durable(step.node, node.write, at - node.write_began);
   }
-  complete_write(step.node);
-  submit_write(step.node);
+  handle(step.node, 0, [&](const HandlerCall&) {
+    complete_write(step.node);
+    submit_write(step.node);
+  });
   handle_own_messages();
 }
 
@@ -249,10 +245,9 @@ void SteppedCluster::boot(NodeId id) {
   const bool again = node.starts > 0;
   node.up = true;
   seen_.lifecycle.push_back({id, true, now_, events_++, node.starts++});
-  handle(id, population_.group(id), [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
+  handle(id, population_.group(id), [&](const HandlerCall& call) {
     const Durable& disk = node.barrier ? node.barrier->disk.contents() : Durable::none();
-    table.boot(slot, groups_[window.group].inside(id), again ? &disk : nullptr);
-    table.start(slot, window);
+    call.boot(again ? &disk : nullptr);
   });
 }
 
@@ -268,8 +263,13 @@ void SteppedCluster::stop(NodeId id) {
   }
   if (node.barrier) {
     const uint64_t queued = node.barrier->disk.last_queued();
-    const Disk::CrashLoss loss =
-        node.barrier->disk.crash(id, now_, disk_, choices_, may_damage(id));
+    Disk::CrashLoss loss{.lost_unsynced = queued};
+    try {
+      loss = node.barrier->disk.crash(id, now_, disk_, choices_, may_damage(id));
+    } catch (const DiskMisuse& error) {
+      seen_.failures.push_back(
+          failure_of(error, id, population_.table(id), groups_, now_, events_));
+    }
     node.damaged = node.damaged || loss.lost_acknowledged > 0;
     if (!rules_.has(quirk::surviving_writes_unreported)) {
       node.barrier->release_facts_up_to(
@@ -312,7 +312,7 @@ void SteppedCluster::release(NodeId id, Effect& effect, const EffectList& list) 
           {list.operations[effect.number], groups_[channel].inside(id), now_, events_++, channel});
 
     default:
-      SIM_ASSERT(!is_write(effect.kind));  // a node that writes declares its Area
+      if (is_write(effect.kind)) refuse_missing_disk();
   }
 }
 
@@ -333,6 +333,7 @@ void SteppedCluster::send(NodeId id, Effect& effect) {
 void SteppedCluster::set_timer(NodeId id, const Effect& effect) {
   cancel_timer(id, effect);
   Node& node = nodes_[id.value];
+  if (effect.kind == EffectKind::read && !node.barrier) refuse_missing_disk();
   Timer timer{effect.number,
               0,
               now_,

@@ -44,6 +44,10 @@
 // A crash discards the node's members, its timers, its messages to itself and the effects that wait
 // for its disk, however soon it restarts. Its messages to other nodes stay in flight.
 //
+// A handler that throws or misuses its disk violates `no_exception`. One that fails an assert() or
+// gets SIGSEGV, SIGBUS, SIGFPE, SIGILL or SIGABRT violates `no_crash`, and its node's state is
+// lost. Ordain catches none of these signals if the process already handles one, as sanitizers do.
+//
 // CONTEXT
 //
 // A context is valid only during its handler. Effects are applied after the handler returns, in the

@@ -1,9 +1,9 @@
 // Simulates one seed or a range of seeds, in the calling process and thread.
 //
 // A run depends only on the scenario, the seed and the engine version. No option here changes its
-// digest, except that stop_at_violation decides where the run ends. An exception or a failed
-// assertion in a handler becomes a violation; a segmentation fault or an endless loop is not
-// caught. fuzz() survives those, since it uses worker processes.
+// digest, except that stop_at_violation decides where the run ends. An exception or a crash
+// in a handler becomes a violation (node.h). An endless loop is not caught; fuzz() survives it,
+// since it uses worker processes.
 #pragma once
 
 #include <ordain/control.h>
