@@ -21,9 +21,10 @@ struct CrashCause {
 inline void prepare_handler_guard() {}
 inline CrashCause last_crash() { return {}; }
 inline void remember_crash(const std::string& /*description*/) {}
-template <class Work>
-bool returns(Work work) {
-  work();
+inline uint64_t survived_handler_crashes() { return 0; }
+template <class Work, class... Arguments>
+bool returns(Work work, Arguments... arguments) {
+  work(arguments...);
   return true;
 }
 #else
@@ -54,14 +55,15 @@ inline thread_local HandlerExit handler_exit{};
 #endif
 
 // Returns false if `work` crashes, which skips its destructors. Exceptions pass through.
-template <class Work>
-[[gnu::noinline]] bool returns(Work work) {
+// Arguments cost less than captures, because they stay in registers.
+template <class Work, class... Arguments>
+[[gnu::noinline]] bool returns(Work work, Arguments... arguments) {
   if (ORDAIN_SET_JUMP(handler_exit.target) != 0) return false;
   struct Scope {
     ~Scope() { handler_exit.is_set = false; }
   } const scope;
   handler_exit.is_set = true;
-  work();
+  work(arguments...);
   return true;
 }
 #endif

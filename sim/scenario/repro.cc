@@ -77,7 +77,8 @@ class ReproReader {
 
 // A node's failure, such as a crash, may violate a property that its protocol does not list.
 bool can_be_expected(const Violation& violation, const Scenario& scenario) {
-  if (violation.kind != ViolationKind::node_failure) return violation.property != kNoException;
+  if (violation.kind != ViolationKind::node_failure && violation.property != "no_crash")
+    return violation.property != kNoException;
   return std::any_of(
       scenario.groups.begin(), scenario.groups.end(),
       [&](const ScenarioGroup& group) { return is_listed(violation.property, group.properties); });

@@ -9,37 +9,39 @@ void HandlerCall::boot(const Durable* disk) const {
   if (source.groups->subject() == TestSubject::protocol) platform::prepare_handler_guard();
   const NodeId self = (*source.groups)[source.group].inside(source.node);
   if (!platform::returns([&] { table.boot(slot, self, disk); }))
-    throw_crash(disk != nullptr ? "recover" : table.kind());
-  if (!platform::returns([&] { table.start(slot, source); })) throw_crash("on_start");
+    throw_crash(*this, disk != nullptr ? "recover" : table.kind());
+  if (!platform::returns([&] { table.start(slot, source); })) throw_crash(*this, "on_start");
 }
 
 bool HandlerCall::kill() const {
   bool handled = false;
-  if (!platform::returns([&] { handled = table.kill(slot, source); })) throw_crash("on_kill");
+  if (!platform::returns([&] { handled = table.kill(slot, source); }))
+    throw_crash(*this, "on_kill");
   return handled;
 }
 
 void HandlerCall::act(const ActionCall* call) const {
   if (!platform::returns([&] { table.act(slot, call, source); }))
-    throw_crash(call != nullptr ? "on_action" : "on_action_timeout");
+    throw_crash(*this, call != nullptr ? "on_action" : "on_action_timeout");
 }
 
 void HandlerCall::begin_liveness_phase() const {
   if (!platform::returns([&] { table.begin_liveness_phase(slot, source); }))
-    throw_crash("on_liveness_phase");
+    throw_crash(*this, "on_liveness_phase");
 }
 
-void HandlerCall::throw_crash(std::string_view function, std::string_view argument) const {
+void HandlerCall::throw_crash(HandlerCall call, std::string_view function,
+                              std::string_view argument) {
   const platform::CrashCause cause = platform::last_crash();
-  std::string handler(table.kind());
+  std::string handler(call.table.kind());
   handler.append("::").append(function).append("(").append(argument).append(")");
-  const std::string reason =
-      source.groups->name(source.node) + " " + cause.what + cause.place + " in " + handler;
+  const std::string reason = call.source.groups->name(call.source.node) + " " + cause.what +
+                             cause.place + " in " + handler;
   platform::remember_crash(reason);
-  table.abandon(slot);
-  source.effects->clear();  // their number may depend on the size of the stack
+  call.table.abandon(call.slot);
+  call.source.effects->clear();  // their number may depend on the size of the stack
   // The handlers that host a program are Ordain's own.
-  if (source.groups->subject() != TestSubject::protocol)
+  if (call.source.groups->subject() != TestSubject::protocol)
     throw RunAborted("internal error: the host of " + reason);
   throw NodeError("no_crash", reason, handler + " " + cause.what);
 }

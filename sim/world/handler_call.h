@@ -22,21 +22,27 @@ struct HandlerCall {
   void boot(const Durable* disk) const;
   bool deliver(const Payload& message, NodeId from) const {
     bool handled = false;
-    if (!platform::returns([&] { handled = table.deliver(slot, message, from, source); }))
-      throw_crash("on", message.name());
+    const auto work = [&handled](auto* nodes, auto place, auto* payload, auto sender, auto* ctx) {
+      handled = nodes->deliver(place, *payload, sender, *ctx);
+    };
+    if (!platform::returns(work, &table, slot, &message, from, &source))
+      throw_crash(*this, "on", message.name());
     return handled;
   }
   void timer(uint8_t name, uint64_t key) const {
-    if (!platform::returns([&] { table.timer(slot, name, key, source); }))
-      throw_crash("on_timer", table.timer_name(name));
+    const auto work = [name, key](auto* nodes, auto place, auto* ctx) {
+      nodes->timer(place, name, key, *ctx);
+    };
+    if (!platform::returns(work, &table, slot, &source))
+      throw_crash(*this, "on_timer", table.timer_name(name));
   }
   bool kill() const;
   void act(const ActionCall* call) const;
   void begin_liveness_phase() const;
 
  private:
-  [[noreturn, gnu::cold]] void throw_crash(std::string_view function,
-                                           std::string_view argument = {}) const;
+  [[noreturn, gnu::cold]] static void throw_crash(HandlerCall call, std::string_view function,
+                                                  std::string_view argument = {});
 };
 
 // Describes an exception from the node's handler or disk.

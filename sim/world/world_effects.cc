@@ -11,6 +11,26 @@
 #include "sim/world/world.h"
 
 namespace ordain {
+namespace {
+
+// A wrong write must fail with the same trace whether or not it was written through, so it is tried
+// again in the disk's queue. Returns the effects from `failed` on. Operations without effect stand
+// for the `written` records before it, of which the last `forced` were unforced ones.
+[[gnu::cold, gnu::noinline]] EffectList unwritten(const EffectList& asked, const Effect& failed,
+                                                  Barrier& unit, size_t forced, uint64_t written,
+                                                  const DiskMisuse& misuse) {
+  Effect nothing;
+  nothing.kind = EffectKind::truncate_before;
+  nothing.name = misuse.area().value_or(0);
+  unit.unforced.erase(unit.unforced.begin(),
+                      unit.unforced.begin() + static_cast<ptrdiff_t>(forced));
+  unit.unforced.insert(unit.unforced.begin(), written, nothing);
+  EffectList rest = asked;
+  rest.effects.erase(rest.effects.begin(), rest.effects.begin() + (&failed - asked.effects.data()));
+  return rest;
+}
+
+}  // namespace
 
 [[gnu::always_inline]] inline void World::send(NodeId node, Effect& effect) {
   const NodeId to = effect.to;
@@ -228,13 +248,21 @@ void World::apply_effects(NodeId node) {
     } else if (effect.urgent) {
       unit.unforced.push_back(std::move(effect));
     } else {
-      for (Effect& earlier : unit.unforced) unit.disk.write_through(earlier);
-      records += unit.unforced.size();
+      size_t forced = 0;
+      try {
+        for (; forced < unit.unforced.size(); ++forced, ++records)
+          unit.disk.write_through(unit.unforced[forced]);
+        if (effect.kind != EffectKind::flush) unit.disk.write_through(effect);
+      } catch (const DiskMisuse& misuse) {
+        EffectList rest = unwritten(effects_, effect, unit, forced, records, misuse);
+        unit.carry_out(
+            rest, [](Effect&, const EffectList&) {}, [&] { submit_write(node, unit); });
+        throw;
+      }
       unit.unforced.clear();
       if (effect.kind == EffectKind::flush) {
         end_write();
       } else {
-        unit.disk.write_through(effect);
         ++records;
       }
     }

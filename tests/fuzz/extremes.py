@@ -58,11 +58,11 @@ def maxima(schema: Any, pointer: str, before: Setting = ()) -> Iterator[Setting]
 
 
 def run(program: str, file: Path, settings: Setting) -> tuple[str, str]:
-    """Returns how the run ended, and its error output."""
-    words = [program, "run", str(file), "--quiet"] + [f"--set={one}" for one in settings]
+    """Returns how the run ended, and its output."""
+    words = [program, "run", str(file), "--format=json"] + [f"--set={one}" for one in settings]
     with tempfile.TemporaryFile("w+", errors="replace") as errors:
         child = subprocess.Popen(
-            words, stdout=subprocess.DEVNULL, stderr=errors,
+            words, stdout=errors, stderr=errors,
             preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES,) * 2))
         terminated = False
         while child.poll() is None:
@@ -113,6 +113,7 @@ def main() -> int:
             for settings in cases:
                 end, errors = run(arguments.program, file, settings)
                 fine = end in ("stopped", "status 0", "status 1", "status 2", "status 4")
+                fine = fine and '"property":"no_crash"' not in errors
                 counts[end if fine else "wrong"] += 1
                 if not fine:
                     print(protocol, *settings, end, errors[:200], flush=True)

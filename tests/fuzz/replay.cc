@@ -11,9 +11,12 @@
 #include <string>
 #include <vector>
 
+#include "sim/platform/handler_guard.h"
+
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size);
 
 int main(int argc, char** argv) {
+  ordain::platform::disable_handler_guard();
   std::vector<std::filesystem::path> files;
   for (int i = 1; i < argc; ++i) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(argv[i])) {

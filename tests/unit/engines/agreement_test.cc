@@ -35,6 +35,7 @@ struct Generated {
   struct Config {
     uint64_t seed = 0;
     bool has_slow_disk = false;
+    bool skips_indexes = false;
   };
 
   uint64_t hash = 0, last_index = 0;
@@ -70,13 +71,14 @@ struct Generated {
       if (kind == 7) ctx.put(Area::only, Token{hash});
       if (kind == 8) ctx.append(Area::only, ++last_index, Token{hash});
       if (kind == 9) ctx.append_unforced(Area::only, ++last_index, Token{hash});
+      if (kind == 11 && ctx.config().skips_indexes) ++last_index;
       if (kind == 10) ctx.flush();
     }
   }
 };
 
-RunSpec generated_spec(uint64_t seed) {
-  const Generated::Config config{seed, seed % 2 == 0};
+RunSpec generated_spec(uint64_t seed, bool skips_indexes = false) {
+  const Generated::Config config{seed, seed % 2 == 0, skips_indexes};
   const Distribution varying = Distribution::uniform(nanoseconds(1), milliseconds(3));
   const std::array delays{Distribution::constant({}), Distribution::constant(milliseconds(1)),
                           varying};
@@ -248,6 +250,20 @@ TEST(Engines, DisagreeIfOwnMessagesSurviveACrash) {
     if (!is_model_path(spec, seed, coverage)) return;
   }
   FAIL() << "the comparison does not notice the old behaviour";
+}
+
+// A run whose choices are recorded does not take the fast path for instant writes.
+TEST(Engines, AWrongAppendHasOneDigestOnBothPathsToTheDisk) {
+  size_t failures = 0;
+  for (uint64_t seed = 1; seed < 400; seed += 2) {
+    RunSpec spec = generated_spec(seed, true);
+    spec.limits.events = 500;
+    std::vector<ChoiceRecord> choices;
+    const RunResult fast = run(spec, seed);
+    ASSERT_EQ(fast.digest, run(spec, seed, {.choices = &choices}).digest) << "seed " << seed;
+    failures += fast.violations.size();
+  }
+  EXPECT_GT(failures, 100U);
 }
 
 // Scripts and the shrinker use this engine.

@@ -132,6 +132,11 @@ TEST_F(HandlerCrash, ShrinksToTheStepsThatLeadToIt) {
   EXPECT_LE(std::stoi(saved("small.json").find("shrunk")->find("steps")->text), 3);
 }
 
+TEST_F(HandlerCrash, ShowsTheStateBeforeTheHandler) {
+  write(R"("in": "timer")");
+  expect_says("run s.json --state n2", 1, "ticks 1 ");
+}
+
 TEST_F(HandlerCrash, ACampaignSurvivesADestroyedHeap) {
   write(R"("does": "overrun")");
   expect_says("fuzz s.json --runs 3 --seed 1", 1, "no_crash");
