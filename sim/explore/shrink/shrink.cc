@@ -11,6 +11,7 @@
 #include "sim/explore/shrink/coarse_stage.h"
 #include "sim/explore/shrink/decisive_fault.h"
 #include "sim/explore/shrink/explain.h"
+#include "sim/explore/shrink/in_worker.h"
 #include "sim/explore/shrink/milder_faults.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/short_wait.h"
@@ -427,7 +428,8 @@ ShrinkOutcome shrink_and_verify(const Scenario& failing, const Registry& registr
 ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
                      const ShrinkOptions& options) {
   const Scenario drawn = with_kept_faults_listed(prepare_run(failing, registry).scenario);
-  if (!has_programs(failing, registry)) return shrink_drawn(drawn, registry, options);
+  if (!has_programs(failing, registry))
+    return isolate_crashes(shrink_drawn, drawn, registry, options);
   ShrinkOptions limits = options;
   limits.jobs = 1;  // the candidates of several jobs would fork from threads
   const RepeatedRuns repeated;
