@@ -67,7 +67,8 @@ void JobProgress::watch(const World& world, uint8_t work_timer, uint8_t read_tim
                              event.kind == PendingKind::disk_write;
     return is_transfer && event.time - world.now() > ping_;
   };
-  if (std::ranges::any_of(world.enabled(), is_work)) {
+  const std::vector<World::Enabled> events = world.enabled();
+  if (std::any_of(events.begin(), events.end(), is_work)) {
     idle_since_.reset();
   } else if (!idle_since_) {
     idle_since_ = world.now();

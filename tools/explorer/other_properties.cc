@@ -36,7 +36,7 @@ void OtherProperties::follow(Time end, uint64_t events) {
   bool has_response = false;
   run_.set_end(end);
   while (trace.count() < events && run_.step_before_end()) {
-    has_response = has_response || std::ranges::any_of(trace.events(), is_response_event);
+    for (const TraceEvent& event : trace.events()) has_response |= is_response_event(event);
     trace.forget_events();
   }
   add(run_.report().violations());
@@ -51,7 +51,10 @@ void OtherProperties::add(const std::vector<Violation>& found) {
   for (const Violation& violation : found) {
     if (violation.kind != ViolationKind::safety || violation.property == kStoryProperty) continue;
     if (violation.event >= run_.world().trace().count()) continue;
-    if (std::ranges::count(violations_, violation.property, &Violation::property) == 0)
+    const auto is_same = [&](const Violation& known) {
+      return known.property == violation.property;
+    };
+    if (std::none_of(violations_.begin(), violations_.end(), is_same))
       violations_.push_back(violation);
   }
 }

@@ -120,7 +120,8 @@ void NoWriteLost::check_writer(const commit::KeyWritten& written, const FactEven
 
 // A restarted controller reports its configuration again.
 void NoWriteLost::on(const ConfigurationMade& made, const FactEvent&, Report&) {
-  if (std::ranges::count(transfers, made.number, &Transfer::number) == 0)
+  const auto is_same = [&](const Transfer& each) { return each.number == made.number; };
+  if (std::none_of(transfers.begin(), transfers.end(), is_same))
     transfers.push_back({made.number, {made.first, made.end}, made.to});
 }
 
@@ -128,7 +129,8 @@ void NoWriteLost::on(const ShardArrived& arrived, const FactEvent& at, Report& r
   uint64_t known = 0;
   for (auto key = writes.lower_bound(arrived.first); key != writes.lower_bound(arrived.end); ++key)
     known += key->second.size();
-  auto move = std::ranges::find(transfers, arrived.number, &Transfer::number);
+  auto move = std::find_if(transfers.begin(), transfers.end(),
+                           [&](const Transfer& each) { return each.number == arrived.number; });
   if (move == transfers.end() || move->unreported)
     move =
         transfers.insert(transfers.end(), {arrived.number, {arrived.first, arrived.end}, at.node});
