@@ -45,6 +45,8 @@ class MutatedTable final : public NodeTable {
   }
   std::string_view timer_name(uint8_t which) const override { return inner_->timer_name(which); }
   std::string_view pick_name(uint8_t pick) const override { return inner_->pick_name(pick); }
+  std::string area_name(uint8_t area) const override { return inner_->area_name(area); }
+  void abandon(uint32_t slot) override { inner_->abandon(slot); }
   const NodeTable& inner_table(NodeId self) const override { return inner_->inner_table(self); }
 
  private:
@@ -68,7 +70,12 @@ Registry with_hidden_mutant(const Registry& registry, const std::string& mutant)
   for (Protocol protocol : registry.protocols()) {
     Slip mutator = nullptr;
     for (const MutantEntry& entry : protocol.mutants) {
-      if (entry.name == mutant) mutator = entry.slip;
+      if (entry.name != mutant) continue;
+      mutator = entry.slip;
+      // A scenario that does not name the mutant no longer requests its property.
+      for (PropertyEntry& property : protocol.properties) {
+        if (property.name == entry.violates) property.on_request = false;
+      }
     }
     protocol.mutants.clear();
     protocol.build = [build = protocol.build, mutant, mutator](const ClusterPlan& plan) {

@@ -9,6 +9,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/explore/campaign/campaign.h"
+#include "sim/explore/campaign/tally.h"
 #include "sim/scenario/json_reader.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
@@ -70,7 +71,7 @@ Found first_detection(const Scenario& scenario, CampaignOptions options) {
   while (!out.found && options.runs > 0) {
     const ScenarioOutcome outcome =
         run_campaign({{scenario, scenario.source}}, builtin_registry(), options).scenarios.front();
-    out.found = !outcome.failures.empty() && !outcome.failures.front().first.violations.empty();
+    out.found = has_violation(outcome);
     out.runs += outcome.runs;
     options.runs -= outcome.runs;
     options.first_seed += outcome.runs;
