@@ -5,7 +5,6 @@
 #include "protocols/mapreduce/files/requests.h"
 #include "sim/base/int128.h"
 #include "sim/base/text.h"
-#include "sim/world/world.h"
 
 namespace ordain::mapreduce {
 namespace {
@@ -58,20 +57,13 @@ void JobProgress::on_advance(uint64_t step, Time now) {
 }
 
 // A transfer that ends within one ping does not explain why a request is repeated.
-void JobProgress::watch(const World& world, uint8_t work_timer, uint8_t read_timer) {
-  const auto is_work = [&](const World::Enabled& event) {
-    const bool is_timer = event.kind == PendingKind::timer;
-    if (is_timer && event.timer == work_timer) return true;
-    const bool is_transfer = (is_timer && event.timer == read_timer) ||
-                             event.kind == PendingKind::message ||
-                             event.kind == PendingKind::disk_write;
-    return is_transfer && event.time - world.now() > ping_;
-  };
-  const std::vector<World::Enabled> events = world.enabled();
-  if (std::any_of(events.begin(), events.end(), is_work)) {
+void JobProgress::watch(const PendingWork& work, uint8_t work_timer, uint8_t read_timer) {
+  const auto read = work.timers.find(read_timer);
+  if (work.timers.contains(work_timer) || work.transfers - work.now > ping_ ||
+      (read != work.timers.end() && read->second - work.now > ping_)) {
     idle_since_.reset();
   } else if (!idle_since_) {
-    idle_since_ = world.now();
+    idle_since_ = work.now;
   }
 }
 

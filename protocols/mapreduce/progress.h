@@ -16,7 +16,7 @@
 #include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 #include "sim/base/time.h"
-#include "sim/run/work_watcher.h"
+#include "sim/check/work_watcher.h"
 
 namespace ordain::mapreduce {
 
@@ -60,7 +60,7 @@ class JobProgress {
   // The same for a step that a faulty master may repeat. `step` is a hash of its fact.
   void on_advance(uint64_t step, Time now);
   // The workers' timers with these names wait for a processor and for a disk.
-  void watch(const World& world, uint8_t work_timer, uint8_t read_timer);
+  void watch(const PendingWork& work, uint8_t work_timer, uint8_t read_timer);
   // The job starts from the beginning.
   void on_restart() { finished_.clear(); }
 

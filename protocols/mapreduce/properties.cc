@@ -155,8 +155,8 @@ void JobEnds::on(const Halted&, const FactEvent& at, Report&) {
   excused = !healed.empty() && !core_suffices(healed);
 }
 
-void JobEnds::watch(const World& world) {
-  tasks.watch(world, static_cast<uint8_t>(WorkerTimer::work),
+void JobEnds::watch(const PendingWork& work) {
+  tasks.watch(work, static_cast<uint8_t>(WorkerTimer::work),
               static_cast<uint8_t>(WorkerTimer::read));
 }
 

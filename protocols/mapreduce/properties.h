@@ -119,7 +119,7 @@ struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStar
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
-  void watch(const World& world) override;
+  void watch(const PendingWork& work) override;
 
   Config config;
   std::map<BlockId, std::set<NodeId>> holders;

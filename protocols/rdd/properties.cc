@@ -237,8 +237,8 @@ void ProgramEnds::on(const Halted&, const FactEvent& at, Report&) {
   excused = excused || (!healed.empty() && !core_suffices(healed));
 }
 
-void ProgramEnds::watch(const World& world) {
-  tasks.watch(world, static_cast<uint8_t>(ExecutorTimer::work),
+void ProgramEnds::watch(const PendingWork& work) {
+  tasks.watch(work, static_cast<uint8_t>(ExecutorTimer::work),
               static_cast<uint8_t>(ExecutorTimer::read));
 }
 

@@ -244,7 +244,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
-  void watch(const World& world) override;
+  void watch(const PendingWork& work) override;
 
   void need(const BlockId& block, uint64_t since);
   bool is_left(NodeId node, const std::vector<NodeId>& core) const;

@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/prepared_run.h"
 
 namespace ordain::explorer {
 namespace {
@@ -13,12 +14,13 @@ RunSpec spec_with_other_properties(Scenario scenario, const Registry& registry) 
   for (ScenarioGroup& group : scenario.groups) {
     std::vector<std::string> others;
     for (const PropertyEntry& one : all_properties(*registry.find(group.protocol), group.plan)) {
-      if (one.kind == PropertyKind::always && !is_listed(one.name, group.properties))
+      if (one.kind == PropertyKind::always && !one.on_request &&
+          !is_listed(one.name, group.properties))
         others.push_back(one.name);
     }
     group.properties = std::move(others);
   }
-  return make_run_spec(scenario, registry);
+  return prepare_run(scenario, registry).spec;
 }
 
 bool is_response_event(const TraceEvent& event) {

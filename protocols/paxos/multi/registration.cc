@@ -10,12 +10,12 @@
 #include "protocols/paxos/multi/server.h"
 #include "protocols/paxos/multi/tell.h"
 #include "sim/base/quirks/protocols.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/story_reader.h"
 #include "sim/scenario/work_checks.h"
 
 namespace ordain::multi_paxos {
