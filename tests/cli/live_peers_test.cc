@@ -235,7 +235,7 @@ TEST_F(LivePeers, AreNamedWhereANodeFindsAnErrorInWhatTheySay) {
   Caller caller(port_, kSecret);
   caller.say(frame);
   while (broke_.empty() && !HasFatalFailure()) hear();
-  EXPECT_NE(broke_.find("assertion failed"), std::string::npos) << broke_;
+  EXPECT_NE(broke_.find("holds RequestVote"), std::string::npos) << broke_;
   EXPECT_NE(broke_.find("at AppendEntries from n2"), std::string::npos) << broke_;
 }
 
