@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/json_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
