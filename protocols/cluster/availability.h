@@ -65,7 +65,7 @@ class Availability {
 
   const Row* find(const Id& id) const;
   std::vector<const Row*> failing() const;  // in the order of their scopes
-  // Returns a row of a function that the clients still attempt in vain, or null.
+  // Returns a row of a function whose attempts keep failing, or null.
   const Row* blocked_function(Time now) const;
   // Returns whether the client of the row's last failure will probably make another attempt.
   bool is_retried(const Row& row) const;

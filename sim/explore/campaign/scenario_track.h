@@ -38,12 +38,12 @@ struct ScenarioTrack {
   std::set<uint64_t> reported;                   // blocks, by their numbers
   std::set<std::pair<Verdict, uint64_t>> found;  // fingerprints, also of runs not yet counted
   std::map<uint64_t, std::string> abandoned;     // the values of --seed, by run
-  // Of the block under way:
+  // Of the current block:
   std::unique_ptr<SearchStrategy> strategy;
   KnownStates seen;  // by any run
   Tally block{scenario};
   int64_t block_ms = 0;
-  std::vector<Learned> to_learn;  // of the batch under way
+  std::vector<Learned> to_learn;  // of the current batch
 };
 
 inline bool is_last_resort(const ScenarioTrack& track) {
