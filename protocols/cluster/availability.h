@@ -1,7 +1,7 @@
 // The table that decides whether a cluster has recovered. Each row has the last success of some
 // operations, and their failures since.
 //   1. Each function, and each function of a key, that has worked must work again at some server.
-//   2. Each server must respond again. A refusal is a response, and is only quoted.
+//   2. Each server must respond again, unless it was removed. A refusal is only quoted.
 //   3. A key or a server is exempt if such requests also fail in the run without faults.
 //   4. A row is stuck only after repeated attempts since healing.
 #pragma once

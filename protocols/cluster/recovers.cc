@@ -76,6 +76,7 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   using Scope = Availability::Scope;
   enum class Gate : uint8_t { not_reached, closed, open };  // before the final reads
 
+  void take_status(const MaintenanceStatus& status);
   Payload move_gate(Time now);
   Payload end_round(Time now);
   bool must_work(const Row& row) const;
@@ -86,7 +87,7 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   const Row* stuck_final_operation(Time now) const;
   std::vector<const ServerLayout*> servers_with_faults() const;
   bool is_untried_replica(const std::string& other, const Row& row, Time since) const;
-  Undecided doubt_about_client(const Row& row, Time until) const;
+  Undecided doubt_about(const Row& row, Time until) const;
   std::string last_errors(const Row& row) const;
   StuckSymptom describe(const Row& row, Time until) const;
 
@@ -110,7 +111,8 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   std::map<NodeId, FactEvent> restarts_;  // of the servers that do not listen yet
   std::set<NodeId> exited_;
   bool has_unfinished_maintenance_ = false;
-  bool may_have_removed_server_ = false;  // the command of an admin task can do anything
+  std::set<std::string> removed_;  // the targets of the admin tasks that say so
+  std::string undeclared_task_;    // one that has run, and does not say whether it removes a server
 };
 
 void Recovers::on_fact(const FactEvent& event, Report& /*report*/) {
@@ -127,16 +129,23 @@ void Recovers::on_fact(const FactEvent& event, Report& /*report*/) {
     waiting_.erase(event.node);
     table_.forget(event.node);
   } else if (event.fact.is<MaintenanceStatus>()) {
-    const auto status = event.fact.as<MaintenanceStatus>();
-    const bool is_working = status.problem == MaintenanceProblem::unfinished;
-    has_unfinished_maintenance_ = status.busy || is_working;
-    may_have_removed_server_ |=
-        is_working && layout_->procedures.at(status.procedure).kind == MaintenanceKind::admin;
+    take_status(event.fact.as<MaintenanceStatus>());
   } else if (event.fact.as<RestartProgress>().closed_port == 0) {
     restarts_.erase(event.node);
   } else if (event.node.value < servers_) {
     restarts_.insert_or_assign(event.node, event);
   }
+}
+
+// A task counts once it has begun, because a failed command may have taken effect.
+void Recovers::take_status(const MaintenanceStatus& status) {
+  const bool is_working = status.problem == MaintenanceProblem::unfinished;
+  has_unfinished_maintenance_ = status.busy || is_working;
+  if (!is_working) return;
+  const Procedure& task = layout_->procedures.at(status.procedure);
+  if (task.kind == MaintenanceKind::admin && !task.removes) undeclared_task_ = task.label();
+  if (task.removes == true)
+    removed_.insert(servers_with_faults().at(status.server.value)->host.name);
 }
 
 void Recovers::finish(Report& report) {
@@ -213,7 +222,7 @@ Payload Recovers::end_round(Time now) {
 bool Recovers::must_work(const Row& row) const {
   const bool is_server = row.id.scope == Scope::server;
   if (only_functions_ || row.id.scope < Scope::key) return false;
-  if (is_server && (row.call().is_answered || may_have_removed_server_ || !longest_wait_))
+  if (is_server && (row.call().is_answered || removed_.contains(row.id.server) || !longest_wait_))
     return false;
   if (!control_) return true;
   const std::vector<const Row*> usual = control_->failing();
@@ -292,12 +301,16 @@ bool Recovers::is_untried_replica(const std::string& other, const Row& row, Time
          (!only_functions_ && links_.has_port_for_clients(other));
 }
 
-Undecided Recovers::doubt_about_client(const Row& row, Time until) const {
+Undecided Recovers::doubt_about(const Row& row, Time until) const {
   const check::NamedCall& call = row.call();
   const Time since = recently_before(call.is_probe ? row.last.time : until);
   if (!row.contacted_at || *row.contacted_at < since) {
     return other_explanation("no contact",
                              "the client contacts no server, so it may not reconnect");
+  }
+  if (row.id.scope == Scope::server && !undeclared_task_.empty()) {
+    return other_explanation("removal", undeclared_task_ + " may have removed " + row.id.server +
+                                            R"(, so set its "removes" to true or false)");
   }
   if (!call.is_answered || call.is_poll || (only_functions_ && call.f.starts_with("await")))
     return {};
@@ -342,7 +355,7 @@ StuckSymptom Recovers::describe(const Row& row, Time until) const {
                              " after the faults ended; " + last_errors(row);
   return {{std::string(kName), reason, at.event, at.time, at.client},
           call.is_answered ? row.id.function : "no_response",
-          doubt_about_client(row, until),
+          doubt_about(row, until),
           !call.is_answered && row.timeouts * 2 > row.failures.size()};
 }
 

@@ -17,7 +17,7 @@ struct StopFields {
 };
 
 struct TaskFields {
-  Raw command, steps, env, role, target;
+  Raw command, steps, env, role, target, removes;
   Duration timeout = cluster::Procedure{}.timeout;
 };
 
@@ -28,6 +28,7 @@ Table<TaskFields> task_table() {
       .field("env", &TaskFields::env, "environment variables by name")
       .field("role", &TaskFields::role, "the role of the task's targets")
       .field("target", &TaskFields::target, "the target for --nemesis")
+      .field("removes", &TaskFields::removes, "whether the target leaves the cluster")
       .field("timeout", &TaskFields::timeout, "the time after which a command is killed")
       .at_least(milliseconds(1))
       .at_most(kLongestMaintenanceStep);
@@ -82,6 +83,8 @@ std::string read_task_object(const At& at, const ClusterFile& file, AdminTask& t
   }
   task.environment = read_environment(fields.env, reading);
   task.procedure.timeout = fields.timeout;
+  if (fields.removes.value != nullptr)
+    Codec<bool>::read(fields.removes.at(), task.procedure.removes.emplace(), {}, reading);
   std::vector<std::string> roles, targets{"any", "all", "leader", "follower"};
   for (const Role& role : file.servers) {
     if (role.has_faults) roles.push_back(role.name);
