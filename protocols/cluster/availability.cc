@@ -112,6 +112,7 @@ void Availability::add_to_servers(const check::Operation& op, const OpRecord& re
     if (call.is_answered) responders_.insert(server);
     if (!is_ok) failed_at_[server] = record.time;
     if (!is_ok && server != call.servers.back()) continue;
+    latest_[server] = {Scope::server, 0, server, function};
     for (const check::Value& key : std::set{check::Value(), call.key}) {
       Row& cell = row({Scope::server, 0, server, function, key});
       if (!cell.failures.empty() && cell.call().is_answered != call.is_answered)
@@ -227,6 +228,11 @@ std::vector<const Availability::Row*> Availability::refusals() const {
     } else if (has_lost_key(each)) {
       out.back() = each;
     }
+  }
+  std::map<std::string, Id> others = latest_;
+  for (const Row* each : out) others.erase(each->id.server);
+  for (const auto& [server, id] : others) {
+    if (failing_.contains(id)) out.push_back(find(id));
   }
   return out;
 }

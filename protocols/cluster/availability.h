@@ -69,7 +69,8 @@ class Availability {
   const Row* blocked_function(Time now) const;
   // Returns whether the client of the row's last failure will probably make another attempt.
   bool is_retried(const Row& row) const;
-  // Returns one lasting row for each server and function that has any.
+  // Returns one lasting row for each server and function that has any. For each other server whose
+  // last operation has failed, that row follows: no client has returned to it.
   std::vector<const Row*> refusals() const;
   // Returns the time from which a failure no longer belongs to the whole cluster's recovery.
   std::optional<Time> recovered_at() const { return recovered_at_; }
@@ -105,6 +106,7 @@ class Availability {
   std::map<std::pair<NodeId, uint64_t>, Open> open_;
   std::map<NodeId, uint64_t> completions_;  // of the running clients
   std::map<std::string, Time> failed_at_;   // by server
+  std::map<std::string, Id> latest_;        // by server: the row of its last operation
   std::set<std::string> responders_;
   std::set<std::tuple<NodeId, std::string, std::string>> routes_;  // as in has_sent()
   std::optional<Time> healed_at_, recovered_at_;

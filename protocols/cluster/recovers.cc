@@ -152,8 +152,9 @@ void Recovers::finish(Report& report) {
   report.decided(kName);
   if (only_functions_ || !pending().empty() || abandoned_) return;
   for (const Row* row : table_.refusals()) {
-    report.probe(row->id.server + (row->call().is_answered ? " refuses " : " ignores ") +
-                 row->id.function);
+    const std::string fails = row->call().is_answered ? " refuses " : " ignores ";
+    report.probe(row->id.server +
+                 (row->is_lasting() ? fails + row->id.function : " is not retried"));
   }
 }
 
@@ -326,10 +327,12 @@ Undecided Recovers::doubt_about(const Row& row, Time until) const {
 // A key's very last error may be a follower's, so those of the other servers follow it.
 std::string Recovers::last_errors(const Row& row) const {
   const auto quoted = [](const check::NamedCall& call) {
-    if (call.servers.empty()) return call.text;
-    return call.text +
-           (call.is_answered ? ", after a response from " : ", with no response from ") +
-           call.servers.back();
+    std::string text = call.text;
+    if (!call.servers.empty()) {
+      text += (call.is_answered ? ", after a response from " : ", with no response from ") +
+              call.servers.back();
+    }
+    return call.text.find(call.response) == text.npos ? text + " (" + call.response + ")" : text;
   };
   std::string out = "the last error was " + quoted(row.call());
   for (const ServerLayout& server : layout_->servers) {

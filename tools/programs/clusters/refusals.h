@@ -12,8 +12,9 @@ struct ServerRefusal {
   std::string server, f;
   bool answered = false;
   std::string error;  // the last one
+  bool retried = true;  // false: the clients have left the server, so it may also have recovered
 };
-BOOST_DESCRIBE_STRUCT(ServerRefusal, (), (server, f, answered, error))
+BOOST_DESCRIBE_STRUCT(ServerRefusal, (), (server, f, answered, error, retried))
 
 // Returns none unless the run is a cluster's, and has passed.
 std::vector<ServerRefusal> lasting_refusals(const programs::TestRun& test);
