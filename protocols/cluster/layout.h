@@ -39,6 +39,7 @@ struct ServerLayout {
   bool has_first_args = false;
   StopPolicy stop{};
   std::vector<LogPattern> patterns{};
+  std::vector<std::string> procfile_command{};  // only for replicas_by_name.h
 };
 
 // A command on the set-up host: a server's readiness check, or one of the file's "setup".

@@ -7,6 +7,7 @@
 
 #include "protocols/cluster/availability.h"
 #include "protocols/cluster/messages.h"
+#include "protocols/cluster/replicas_by_name.h"
 #include "protocols/cluster/server_links.h"
 #include "sim/base/assert.h"
 #include "sim/base/quirks/program_tests.h"
@@ -86,7 +87,7 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   bool is_stuck(const Row& row) const;
   const Row* stuck_final_operation(Time now) const;
   std::vector<const ServerLayout*> servers_with_faults() const;
-  bool is_untried_replica(const std::string& other, const Row& row, Time since) const;
+  bool is_untried_replica(const ServerLayout& server, const Row& row, Time since) const;
   Undecided doubt_about(const Row& row, Time until) const;
   std::string last_errors(const Row& row) const;
   StuckSymptom describe(const Row& row, Time until) const;
@@ -288,18 +289,20 @@ std::vector<const ServerLayout*> Recovers::servers_with_faults() const {
   return out;
 }
 
-// Returns whether the row's requests might succeed if the client sent them to `other`.
-bool Recovers::is_untried_replica(const std::string& other, const Row& row, Time since) const {
+// Returns whether the row's requests might succeed if the client sent them to `server`.
+bool Recovers::is_untried_replica(const ServerLayout& server, const Row& row, Time since) const {
+  const std::string& other = server.host.name;
   const std::string& refuser = row.call().servers.back();
   if (other == refuser || table_.has_failed_since(other, since)) return false;
+  if (only_functions_) return is_replica_by_name(*layout_, server, refuser);
   // A client that sends only its other keys there knows the shards.
   const Row* key = table_.find({Scope::key, 0, "", row.id.function, row.call().key});
-  if (!only_functions_ && key != nullptr && is_stuck(*key) &&
+  if (key != nullptr && is_stuck(*key) &&
       table_.has_sent(row.last.client, row.id.function, other))
     return false;
   return links_.is_peer(other, refuser) ||
          table_.find({Scope::server, 0, other, row.id.function}) != nullptr ||
-         (!only_functions_ && links_.has_port_for_clients(other));
+         links_.has_port_for_clients(other);
 }
 
 Undecided Recovers::doubt_about(const Row& row, Time until) const {
@@ -316,7 +319,7 @@ Undecided Recovers::doubt_about(const Row& row, Time until) const {
   if (!call.is_answered || call.is_poll || (only_functions_ && call.f.starts_with("await")))
     return {};
   for (const ServerLayout& other : layout_->servers) {
-    if (!is_untried_replica(other.host.name, row, since)) continue;
+    if (!is_untried_replica(other, row, since)) continue;
     return other_explanation("no failover",
                              call.servers.back() + " refuses it, but " + other.host.name +
                                  " may be the leader now, so the client may need to fail over");

@@ -239,6 +239,8 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
       out.servers.back().restart = role.restart;
       out.servers.back().has_first_args = !role.first_args.empty();
       out.servers.back().stop = role.stop;
+      if (file->has_procfile_rules)
+        out.servers.back().procfile_command = expand(role.command, *file, node);
     }
   }
   out.role_names = names_of_roles(*file);
