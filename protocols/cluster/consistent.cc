@@ -7,19 +7,17 @@
 #include "protocols/cluster/check_command.h"
 #include "protocols/cluster/config.h"
 #include "protocols/cluster/judge_history.h"
-#include "protocols/cluster/maintenance.h"
 #include "protocols/cluster/messages.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
-#include "sim/check/polling_property.h"
 #include "sim/check/verdict/prefix_checks.h"
 #include "sim/program/declared_rule.h"
 
 namespace ordain::cluster {
 namespace {
 
-class Consistent final : public PropertyOf<Consistent, PollingProperty> {
+class Consistent final : public PropertyOf<Consistent> {
  public:
   Consistent(std::shared_ptr<const Layout> layout, const ClusterPlan& plan)
       : layout_(std::move(layout)),
@@ -30,7 +28,7 @@ class Consistent final : public PropertyOf<Consistent, PollingProperty> {
   std::string_view name() const override { return kConsistent; }
   std::vector<const FactType*> facts() const override {
     std::vector<const FactType*> out =
-        fact_types<ClientExited, AssertionHeld, OwnWorkload, MaintenanceStatus, RoundEnded>();
+        fact_types<ClientExited, AssertionHeld, OwnWorkload>();
     if (declarations_)
       out.insert(out.end(), declarations_->facts.begin(), declarations_->facts.end());
     return out;
@@ -39,12 +37,6 @@ class Consistent final : public PropertyOf<Consistent, PollingProperty> {
     const auto checks_it = [&](const hosting::Invariant& rule) { return passes(rule, event); };
     if (event.fact.is<ClientExited>()) {
       exited_.insert(event.node);
-      polling_.erase(event.node);
-    } else if (event.fact.is<RoundEnded>()) {
-      polling_.erase(event.node);
-    } else if (event.fact.is<MaintenanceStatus>()) {
-      const auto status = event.fact.as<MaintenanceStatus>();
-      is_in_maintenance_ = status.busy || status.problem == MaintenanceProblem::unfinished;
     } else if (event.fact.is<OwnWorkload>()) {
       is_own_workload_ = true;
     } else if (!has_other_check_) {
@@ -56,13 +48,7 @@ class Consistent final : public PropertyOf<Consistent, PollingProperty> {
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report& report) override {
     history_.push_back(record);
-    if (const check::NamedCall& call = *check::named_call(record.op);
-        check::is_polled_model(call.model)) {
-      if (record.op.phase != OpPhase::invoke) polling_.erase(record.client);
-      if (record.op.phase == OpPhase::ok && call.is_final && !call.is_probe)
-        polling_.insert(record.client);
-      return;
-    }
+    if (check::is_polled_model(check::named_call(record.op)->model)) return;
     if (!rules_.has(quirk::no_prefix_checks) && prefixes_.is_due_after(record.op) &&
         report.violations().empty() && !may_be_application()) {
       judge(check::verdict::TestRule::prefix, report);
@@ -84,9 +70,6 @@ class Consistent final : public PropertyOf<Consistent, PollingProperty> {
                        R"(file's "check" a "command" or a "model")");
     }
   }
-  bool is_polling() const override { return !polling_.empty(); }
-  bool is_in_maintenance() const override { return is_in_maintenance_; }
-  Payload end_of_polling() const override { return Payload::make(EndPolling{}); }
 
  private:
   // A later operation may then show that "read" and "write" are the application's own.
@@ -107,8 +90,7 @@ class Consistent final : public PropertyOf<Consistent, PollingProperty> {
   EngineRules rules_;
   check::verdict::PrefixSchedule prefixes_;
   std::vector<OpRecord> history_;
-  std::set<NodeId> exited_, polling_;
-  bool is_in_maintenance_ = false;
+  std::set<NodeId> exited_;
   bool has_other_check_ = false;  // an assertion or an invariant was evaluated
   bool is_own_workload_ = false;
 };

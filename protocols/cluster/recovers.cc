@@ -6,12 +6,14 @@
 #include <utility>
 
 #include "protocols/cluster/availability.h"
+#include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/replicas_by_name.h"
 #include "protocols/cluster/server_links.h"
 #include "sim/base/assert.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
+#include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
 #include "sim/check/recovery_property.h"
 #include "sim/run/export/event_text.h"
@@ -46,7 +48,7 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   }
   void on_fact(const FactEvent& event, Report& report) override;
   bool wants_operations() const override { return is_on_; }
-  void on_operation(const OpRecord& record, Report& /*report*/) override { table_.take(record); }
+  void on_operation(const OpRecord& record, Report& /*report*/) override;
   std::string pending() const override {
     return is_on_ && exited_.size() < clients_ ? "a client is running" : "";
   }
@@ -71,6 +73,9 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   }
   std::optional<StuckSymptom> symptom(Time now) const override;
   bool has_seen_timeout() const override { return table_.has_timeout(); }
+  bool is_in_maintenance() const override { return has_unfinished_maintenance_; }
+  std::string_view judge_of_polls() const override { return polling_.empty() ? "" : kConsistent; }
+  Payload end_of_polling() const override { return Payload::make(EndPolling{}); }
 
  private:
   using Row = Availability::Row;
@@ -110,7 +115,7 @@ class Recovers final : public PropertyOf<Recovers, RecoveryProperty> {
   Time round_began_{}, previous_round_began_{};
   std::optional<Time> first_retry_;
   std::map<NodeId, FactEvent> restarts_;  // of the servers that do not listen yet
-  std::set<NodeId> exited_;
+  std::set<NodeId> exited_, polling_;
   bool has_unfinished_maintenance_ = false;
   std::set<std::string> removed_;  // the targets of the admin tasks that say so
   std::string undeclared_task_;    // one that has run, and does not say whether it removes a server
@@ -124,10 +129,12 @@ void Recovers::on_fact(const FactEvent& event, Report& /*report*/) {
   } else if (event.fact.is<RoundEnded>()) {
     SIM_ASSERT(in_rounds_.contains(event.node));
     waiting_.insert(event.node);
+    polling_.erase(event.node);
   } else if (event.fact.is<ClientExited>()) {
     exited_.insert(event.node);
     in_rounds_.erase(event.node);
     waiting_.erase(event.node);
+    polling_.erase(event.node);
     table_.forget(event.node);
   } else if (event.fact.is<MaintenanceStatus>()) {
     take_status(event.fact.as<MaintenanceStatus>());
@@ -136,6 +143,15 @@ void Recovers::on_fact(const FactEvent& event, Report& /*report*/) {
   } else if (event.node.value < servers_) {
     restarts_.insert_or_assign(event.node, event);
   }
+}
+
+void Recovers::on_operation(const OpRecord& record, Report& /*report*/) {
+  table_.take(record);
+  const check::NamedCall& call = *check::named_call(record.op);
+  if (record.op.phase == OpPhase::invoke || !check::is_polled_model(call.model)) return;
+  polling_.erase(record.client);
+  if (record.op.phase == OpPhase::ok && call.is_final && !call.is_probe)
+    polling_.insert(record.client);
 }
 
 // A task counts once it has begun, because a failed command may have taken effect.
@@ -379,9 +395,7 @@ std::optional<StuckSymptom> Recovers::symptom(Time now) const {
   } else if (!out && row != nullptr) {
     out = describe(*row, now);
   }
-  if (out && has_unfinished_maintenance_) {
-    out->excuse = other_explanation("maintenance", "an admin task has not finished");
-  } else if (out && table_.has_revived_since(recently_before(now))) {
+  if (out && table_.has_revived_since(recently_before(now))) {
     out->excuse = other_explanation(
         "slow", "other operations have only just recovered, so raise /liveness/grace");
   }

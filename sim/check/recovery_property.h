@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/check/property.h"
@@ -39,6 +40,11 @@ class RecoveryProperty : public Property {
                             const SocketUse& sockets) = 0;  // of either run
   virtual std::optional<StuckSymptom> symptom(Time now) const = 0;
   virtual bool has_seen_timeout() const = 0;
+  virtual bool is_in_maintenance() const = 0;
+  // While a client polls for data that the servers lack, returns the property that will judge its
+  // last reads. Otherwise returns "".
+  virtual std::string_view judge_of_polls() const = 0;
+  virtual Payload end_of_polling() const = 0;  // makes the clients record those reads
 };
 
 }  // namespace ordain

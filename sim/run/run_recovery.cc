@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/check/polling_property.h"
 #include "sim/check/recovery_property.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/run/run.h"
@@ -18,16 +17,11 @@ Duration cluster_grace(const RunSpec& spec) {
   return spec.liveness.grace > Duration{} ? spec.liveness.grace : kClusterGrace;
 }
 
-template <class Kind>
-Kind* find_property(const Monitor& monitor) {
+RecoveryProperty* recovery_property(const Monitor& monitor) {
   for (const auto& property : monitor.of(0).properties()) {
-    if (auto* found = dynamic_cast<Kind*>(property.get())) return found;
+    if (auto* found = dynamic_cast<RecoveryProperty*>(property.get())) return found;
   }
   return nullptr;
-}
-
-RecoveryProperty* recovery_property(const Monitor& monitor) {
-  return find_property<RecoveryProperty>(monitor);
 }
 
 bool are_servers_up(const World& world) {
@@ -81,7 +75,7 @@ Undecided stuck_because(std::string signature, std::string clause) {
 }
 
 // After these events, a correct server may refuse to work until an operator repairs it.
-Undecided reason_to_stay_down(const World& world, const Report& report, bool is_hang) {
+Undecided reason_to_stay_down(const World& world, const Report& report, const RecoveryProperty& property, bool is_hang) {
   const auto& servers = world.groups().servers();
   if (!world.damage_counts().empty() ||
       std::any_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_damaged(id); }))
@@ -93,6 +87,8 @@ Undecided reason_to_stay_down(const World& world, const Report& report, bool is_
   for (const auto& [text, times] : report.known_failures()) {
     if (times > 0) return stuck_because("known", "a known failure has occurred");
   }
+  if (property.is_in_maintenance())
+    return stuck_because("maintenance", "an admin task has not finished");
   return {};
 }
 
@@ -127,18 +123,17 @@ bool would_fail_now(Monitor monitor, const World& world) {
 }
 
 // Returns why it would prove nothing that the servers have not caught up, or an empty reason.
-Undecided excuse_for_lag(const World& world, const Report& report,
-                         const PollingProperty& property) {
-  Undecided out = reason_to_stay_down(world, report, false);
+Undecided excuse_for_lag(const World& world, const Monitor& monitor, const RecoveryProperty& recovery) {
+  Undecided out = reason_to_stay_down(world, monitor.report(), recovery, false);
   if (!are_servers_up(world)) out = stuck_because("down", "a server is down");
-  if (property.is_in_maintenance())
-    out = stuck_because("maintenance", "an admin task has not finished");
   if (out.reason.empty()) return out;
+  out.property = recovery.judge_of_polls();
   Report missing;
-  property.clone()->finish(missing);
+  for (const auto& property : monitor.of(0).properties()) {
+    if (property->name() == out.property) property->clone()->finish(missing);
+  }
   if (!missing.undecided().empty())
     out.reason = missing.undecided_cause().reason + "; " + out.reason;
-  out.property = property.name();
   return out;
 }
 
@@ -166,18 +161,18 @@ void Run::follow_recovery() {
 // the grace period.
 void Run::reach_cluster_deadline() {
   constexpr Duration kTimeForLastReads = seconds(60);
-  const auto* polls = find_property<PollingProperty>(monitor_);
-  if (polls != nullptr && polls->is_polling() && grace_periods_ < 2) {
+  RecoveryProperty* property = recovery_property(monitor_);
+  if (property == nullptr) return;
+  if (!property->judge_of_polls().empty() && grace_periods_ < 2) {
     if (would_fail_now(monitor_, world_)) return;
     liveness_.grace = grace_periods_ == 0 ? cluster_grace(*cluster_) : kTimeForLastReads;
     if (grace_periods_ == 0) return extend_deadline();
-    Undecided excuse = excuse_for_lag(world_, report(), *polls);
+    Undecided excuse = excuse_for_lag(world_, monitor_, *property);
     if (!excuse.reason.empty()) return result_.set_undecided(std::move(excuse));
-    notify_clients(world_, sizes_[0].clients, polls->end_of_polling());
+    notify_clients(world_, sizes_[0].clients, property->end_of_polling());
     return extend_deadline();
   }
-  RecoveryProperty* property = recovery_property(monitor_);
-  if (property == nullptr || !may_recover(world_, result_)) return;
+  if (!may_recover(world_, result_)) return;
   if (!property->needs_more_time(world_.now()) && liveness_.grace == Duration{}) return;
   if (grace_periods_ > 0 && property->passes_without_faults() == true) return;
   if (would_fail_now(monitor_, world_)) return;
@@ -205,7 +200,7 @@ void Run::judge_recovery() {
     if (!hang.reason.empty()) result_.set_undecided(std::move(hang));
     return;
   }
-  const Undecided by_design = reason_to_stay_down(world_, report(), symptom->is_hang);
+  const Undecided by_design = reason_to_stay_down(world_, report(), *property, symptom->is_hang);
   for (Undecided excuse : {stuck_excuse_, by_design, symptom->excuse}) {
     if (excuse.reason.empty()) continue;
     excuse.reason = symptom->violation.reason + "; " + excuse.reason;
