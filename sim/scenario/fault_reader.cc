@@ -366,7 +366,7 @@ void check_kept_faults(const At& at, const std::vector<FaultRule>& rules, Readin
   const size_t before = reading.count();
   std::vector<uint32_t> kept;
   Codec<std::vector<uint32_t>>::read(at, kept, {}, reading);
-  if (reading.count() > before || rules.empty()) return;
+  if (reading.count() > before) return;
   std::set<uint32_t> ids;
   for (uint32_t i = 0; i < rules.size(); ++i) ids.insert(rules[i].id == kByPlace ? i : rules[i].id);
   for (size_t i = 0; i < kept.size(); ++i) {

@@ -37,7 +37,7 @@ std::shared_ptr<const AnyTable> swarm_table();
 Trigger read_pattern(const At& at, const FaultContext& context, Reading& reading);
 FaultRule read_fault(const At& at, const FaultContext& context, Reading& reading);
 std::vector<FaultRule> read_faults(const At& at, const FaultContext& context, Reading& reading);
-// Checks "keep_faults". A scenario may have lost all of its rules, as with `--nemesis none`.
+// Checks that each id in "keep_faults" is that of a rule.
 void check_kept_faults(const At& at, const std::vector<FaultRule>& rules, Reading& reading);
 SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading);
 

@@ -49,7 +49,9 @@ void replace_swarm(Value& tree, const FaultSelection& selection) {
 
 void select_swarm_faults(Value& tree, const FaultSelection& selection) {
   if (selection.all().empty()) return;
-  if (selection.has_only({NemesisKind::none})) tree.erase("faults");
+  if (selection.has_only({NemesisKind::none})) {
+    for (const char* key : {"faults", "keep_faults"}) tree.erase(key);
+  }
   selection.has(NemesisKind::automatic) ? add_default_swarm(tree) : replace_swarm(tree, selection);
   if (!selection.has(NemesisKind::process_kill)) return;
   Value& swarm = *tree.find("swarm");

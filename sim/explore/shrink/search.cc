@@ -50,6 +50,10 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
   pass_end_ = now + (end_ - now) / static_cast<int64_t>(share);
 }
 
+void Search::forgo(uint64_t replays) {
+  options_.max_replays -= std::min(replays, options_.max_replays);
+}
+
 Search Search::with_judge(Judge judge, Trial trial) const {
   Search out(std::move(judge), best_, std::move(trial), options_, replays_);
   out.limit_work(work_left_, least_replays_);

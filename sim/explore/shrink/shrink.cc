@@ -321,8 +321,13 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
     const Judge judge = judge_of(registry, wanted);
     const Trial full = judge.try_out(part.best(), UINT64_MAX);
     is_confirmed = full.ending == Ending::same;
-    if (is_confirmed) search.restart(judge, part.best(), full);
-    if (is_confirmed) search.take_counts_of(part);
+    if (is_confirmed) {
+      search.restart(judge, part.best(), full);
+      search.take_counts_of(part);
+    } else {
+      out.replays -= search.replays();  // both searches count these
+      search.forgo(out.replays);
+    }
   }
   if (!is_confirmed) run_all_passes(wanted, search);
   out.shrunk = search.trial().size;
