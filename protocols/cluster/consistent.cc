@@ -27,8 +27,7 @@ class Consistent final : public PropertyOf<Consistent> {
         rules_(plan.rules()) {}
   std::string_view name() const override { return kConsistent; }
   std::vector<const FactType*> facts() const override {
-    std::vector<const FactType*> out =
-        fact_types<ClientExited, AssertionHeld, OwnWorkload>();
+    std::vector<const FactType*> out = fact_types<ClientExited, AssertionHeld, OwnWorkload>();
     if (declarations_)
       out.insert(out.end(), declarations_->facts.begin(), declarations_->facts.end());
     return out;

@@ -313,8 +313,7 @@ bool Recovers::is_untried_replica(const ServerLayout& server, const Row& row, Ti
   if (only_functions_) return is_replica_by_name(*layout_, server, refuser);
   // A client that sends only its other keys there knows the shards.
   const Row* key = table_.find({Scope::key, 0, "", row.id.function, row.call().key});
-  if (key != nullptr && is_stuck(*key) &&
-      table_.has_sent(row.last.client, row.id.function, other))
+  if (key != nullptr && is_stuck(*key) && table_.has_sent(row.last.client, row.id.function, other))
     return false;
   return links_.is_peer(other, refuser) ||
          table_.find({Scope::server, 0, other, row.id.function}) != nullptr ||

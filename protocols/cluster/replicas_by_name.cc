@@ -24,7 +24,8 @@ std::string guessed_program(const ServerLayout& server) {
 
 }  // namespace
 
-bool is_replica_by_name(const Layout& layout, const ServerLayout& other, const std::string& server) {
+bool is_replica_by_name(const Layout& layout, const ServerLayout& other,
+                        const std::string& server) {
   return std::any_of(layout.servers.begin(), layout.servers.end(), [&](const ServerLayout& own) {
     return own.host.name == server &&
            (guessed_role(own) == guessed_role(other) ||

@@ -75,7 +75,8 @@ Undecided stuck_because(std::string signature, std::string clause) {
 }
 
 // After these events, a correct server may refuse to work until an operator repairs it.
-Undecided reason_to_stay_down(const World& world, const Report& report, const RecoveryProperty& property, bool is_hang) {
+Undecided reason_to_stay_down(const World& world, const Report& report,
+                              const RecoveryProperty& property, bool is_hang) {
   const auto& servers = world.groups().servers();
   if (!world.damage_counts().empty() ||
       std::any_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_damaged(id); }))
@@ -123,7 +124,8 @@ bool would_fail_now(Monitor monitor, const World& world) {
 }
 
 // Returns why it would prove nothing that the servers have not caught up, or an empty reason.
-Undecided excuse_for_lag(const World& world, const Monitor& monitor, const RecoveryProperty& recovery) {
+Undecided excuse_for_lag(const World& world, const Monitor& monitor,
+                         const RecoveryProperty& recovery) {
   Undecided out = reason_to_stay_down(world, monitor.report(), recovery, false);
   if (!are_servers_up(world)) out = stuck_because("down", "a server is down");
   if (out.reason.empty()) return out;

@@ -155,12 +155,15 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
   for (const clusters::ServerRefusal& each : clusters::lasting_refusals(test)) {
     const std::string failure = each.f + (each.error.empty() ? "" : ": " + each.error);
     if (each.retried) {
-      out += labelled(palette, std::exchange(label, ""),
-                      each.server + (each.answered ? " still refuses " : " still ignores ") + failure);
+      out +=
+          labelled(palette, std::exchange(label, ""),
+                   each.server + (each.answered ? " still refuses " : " still ignores ") + failure);
     } else {
       warnings += labelled(palette, "warning",
-                           each.server + " may not have recovered, because no client returned to "
-                           "it after a failed " + failure);
+                           each.server +
+                               " may not have recovered, because no client returned to "
+                               "it after a failed " +
+                               failure);
     }
   }
   if (is_cluster) return out + warnings;

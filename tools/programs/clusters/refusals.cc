@@ -16,8 +16,8 @@ std::vector<ServerRefusal> lasting_refusals(const programs::TestRun& test) {
     const check::Value& error = row->call().error;
     const std::string text =
         error.is_text() || error.is_nil() ? std::string(error.text()) : error.json();
-    out.push_back(
-        {row->id.server, row->id.function, row->call().is_answered, shortened(text, 200), row->is_lasting()});
+    out.push_back({row->id.server, row->id.function, row->call().is_answered, shortened(text, 200),
+                   row->is_lasting()});
   }
   return out;
 }

@@ -11,7 +11,7 @@ namespace ordain::clusters {
 struct ServerRefusal {
   std::string server, f;
   bool answered = false;
-  std::string error;  // the last one
+  std::string error;    // the last one
   bool retried = true;  // false: the clients have left the server, so it may also have recovered
 };
 BOOST_DESCRIBE_STRUCT(ServerRefusal, (), (server, f, answered, error, retried))
