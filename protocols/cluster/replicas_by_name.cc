@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/base/text.h"
+#include "sim/base/strings.h"
 
 namespace ordain::cluster {
 namespace {

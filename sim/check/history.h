@@ -84,6 +84,8 @@ struct History {
   size_t before_healing = 0;              // no longer set
   std::vector<bool> is_between_faults{};  // by operation
 
+  std::map<uint32_t, Value> responses{};  // by operation: the status and first bytes, if recorded
+
   // Returns an option as the user sets it: "--initial-by-key", or "check.initial_by_key".
   std::string option(std::string name) const;
   // Returns the name of the server that got an operation's request: "n2", or "client 3's server".

@@ -150,6 +150,7 @@ void Reader::take(const Form& form) {
     record_.test = *test;
   }
   if (record_.test.is_map()) event.error = label_of(map.field("error"));
+  if (record_.test.is_map()) event.response = label_of(map.field("ordain/response"));
   for (const char* name : {"final?", "final"})
     if (const Value* marked = map.field(name)) event.is_final |= marked->is_true();
   if (const Value* marked = map.field("probe")) event.is_probe = marked->is_true();

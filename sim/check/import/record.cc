@@ -27,6 +27,7 @@ struct Annotations {
   uint32_t group = Event::kNoLabel;
   uint32_t initial = Event::kNoLabel;
   uint32_t error = Event::kNoLabel;
+  uint32_t response = Event::kNoLabel;
   bool exact = false;
 };
 
@@ -101,6 +102,7 @@ void Matcher::add(Event& event) {
   if (event.group != Event::kNoLabel) annotations.group = event.group;
   if (event.initial != Event::kNoLabel) annotations.initial = event.initial;
   annotations.error = event.error;
+  annotations.response = event.response;
   annotations.exact |= event.exact;
 }
 
@@ -260,6 +262,8 @@ void apply_labels(History& history, const std::vector<Annotations>& annotations,
     }
     if (annotations[i].error != Event::kNoLabel)
       history.errors.emplace(i, labels[annotations[i].error]);
+    if (annotations[i].response != Event::kNoLabel)
+      history.responses.emplace(i, labels[annotations[i].response]);
     if (annotations[i].initial == Event::kNoLabel) continue;
     const Value& initial = labels[annotations[i].initial];
     const Value& known = history.initials.emplace(op.key, initial).first->second;

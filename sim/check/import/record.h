@@ -35,6 +35,7 @@ struct Event {
   bool exact = false;         // a nil was observed, whatever the reading says
   uint32_t error = kNoLabel;  // index into Record::labels; only with Record::test
   bool is_probe = false;
+  uint32_t response = kNoLabel;  // index into Record::labels
 };
 
 struct Record {
@@ -44,7 +45,7 @@ struct Record {
   std::map<int64_t, std::string> called;               // by number: clients that have a name, too
   uint32_t others = 0;                                 // events of the nemesis
   uint32_t odd_time = 0;              // the line of a :time that is no whole number; 0: none
-  std::vector<Value> labels{};        // the values of :group, :initial and :error
+  std::vector<Value> labels{};        // the values of :group, :initial, :error and the like
   std::vector<std::string> doubts{};  // see History::doubts
   bool eventual = false;              // see History::eventual
   Value test{};                       // see History::test

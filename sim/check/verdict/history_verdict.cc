@@ -1,9 +1,11 @@
 #include "sim/check/verdict/history_verdict.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/named_call.h"
 #include "sim/check/verdict/check_alternative.h"
 #include "sim/check/verdict/history_rules.h"
 #include "sim/check/verdict/odd_values.h"
@@ -63,6 +65,24 @@ Judgement check_cluster_history(CheckRequest request, const TestPlan& plan, Hist
   return readings::judge_every_reading(request, std::move(history));
 }
 
+// The client may have misread a response. A run shows the reason, and `ordain check` the notes.
+Ruling with_responses(Ruling ruling, History& history) {
+  constexpr size_t kMostQuotes = 4;
+  std::set<uint32_t> shown(ruling.operations.begin(), ruling.operations.end());
+  shown.insert(ruling.related.begin(), ruling.related.end());
+  size_t quotes = 0;
+  for (const auto& [index, response] : history.responses) {
+    if (!shown.contains(index) || ++quotes > kMostQuotes) continue;
+    const Operation& op = history.operations[index];
+    const NamedCall call{.f = op.f, .key = op.key, .value = op.argument, .is_final = op.is_final};
+    const std::string quote =
+        "response to " + call_text(call, false) + " was: " + std::string(response.text());
+    ruling.reason += "\nThe " + quote;
+    history.notes.push_back("the " + quote);
+  }
+  return ruling;
+}
+
 // Leaves the checker's details in `judged`.
 Ruling rule_on_consistency(const CheckRequest& request, const TestPlan& plan, History history,
                            Judgement& judged) {
@@ -78,7 +98,8 @@ Ruling rule_on_consistency(const CheckRequest& request, const TestPlan& plan, Hi
     return usable;
   }
   judged = check_cluster_history(request, plan, std::move(history));
-  if (judged.answer != Answer::Holds) return cluster_consistency(judged);
+  if (judged.answer != Answer::Holds)
+    return with_responses(cluster_consistency(judged), judged.history);
   return rule_on_successes(judged.history, plan, RuleScope::history, RuleScope::history);
 }
 

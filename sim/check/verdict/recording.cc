@@ -54,6 +54,10 @@ History Recording::history(const TestPlan& plan) const {
   Reading reading;
   if (std::all_of(records_.begin(), records_.end(), has_key)) reading.keys = Reading::Keys::Pairs;
   std::map<NodeId, ClientProcesses> clients = processes_of(records_, plan.servers);
+  const auto label = [&](Value value) {
+    all.labels.push_back(std::move(value));
+    return static_cast<uint32_t>(all.labels.size() - 1);
+  };
   for (const OpRecord& record : records_) {
     const NamedCall& call = *named_call(record.op);
     ClientProcesses& processes = clients.at(record.client);
@@ -68,9 +72,8 @@ History Recording::history(const TestPlan& plan) const {
     event.is_final = call.is_final;
     event.is_probe = call.is_probe;
     all.called.try_emplace(event.process, processes.client());
-    if (call.error.is_nil()) continue;
-    event.error = static_cast<uint32_t>(all.labels.size());
-    all.labels.push_back(call.error);
+    if (!call.error.is_nil()) event.error = label(call.error);
+    if (!call.response.empty()) event.response = label(std::string_view(call.response));
   }
   History out = assemble(std::move(all), reading);
   out.options_are_keys = plan.workload.empty();
@@ -99,18 +102,7 @@ void Recording::report(const Ruling& ruling, std::string_view property, Report& 
   for (const uint32_t operation : ruling.related) {
     shown.insert({spans_[operation].first, spans_[operation].last});
   }
-  std::map<size_t, size_t> invocations;  // by completion
-  for (const Span& span : spans_) invocations[span.last] = span.first;
-  constexpr size_t kMostQuotes = 4;
-  size_t quotes = 0;
-  for (const size_t index : shown) {
-    violation.witnesses.push_back(records_[index].event);
-    const NamedCall* witness = named_call(records_[index].op);
-    if (witness == nullptr || witness->response.empty() || ++quotes > kMostQuotes) continue;
-    violation.reason += "\nThe response to " +
-                        named_call(records_[invocations.at(index)].op)->text +
-                        " was: " + witness->response;
-  }
+  for (const size_t index : shown) violation.witnesses.push_back(records_[index].event);
   violation.plain_reason = ruling.plain_reason;
   violation.claim = ruling.claim;
   const NamedCall* call = named_call(at.op);

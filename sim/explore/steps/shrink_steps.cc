@@ -273,7 +273,7 @@ class StepShrinker {
       const std::string& name = failing_.nodes[group_of(smaller.kept.front().front())].name;
       settings = shrinking::group_alone(std::move(settings), name, failing_.nodes);
     }
-    for (const char* key : {"faults", "overrides", "clocks"}) settings.erase(key);
+    for (const char* key : {"faults", "keep_faults", "overrides", "clocks"}) settings.erase(key);
     for (const char* key : {"nodes", "clients"}) {
       const Value* value = smaller.tree.find(key);
       value != nullptr ? static_cast<void>(settings.set(key, *value)) : settings.erase(key);
