@@ -4,6 +4,8 @@
 Some servers of recovery/server.c are killed once, and are then broken for a while or permanently.
   - A cluster that is correct or only slow, or that recovers, must pass.
   - If a server permanently refuses what another one does, the run must pass and quote the refusal.
+  - If it is silent instead, the run must pass if an admin task has removed it, and be undecided
+    after a task that does not say whether it removes a server.
   - Any other permanent breakage must fail.
   - The names of the files and of the Procfile's lines must not matter.
 """
@@ -26,6 +28,10 @@ TOPOLOGIES = ["single", "gateways", "shards", "leader", "replicas"]
 MANNERS = ["hang", "error", "close", "not_listening", "stale", "slow"]
 CLIENTS = {"resp": "RespStore({})",
            "http": "HttpStore({}, read='GET /{{key}}/0', write='PUT /{{key}}/{{value}}')"}
+# The settings of an admin task. Its target is the first killed server, or else the idle worker.
+TASKS = {"removes": {"removes": True}, "removes_worker": {"removes": True},
+         "keeps": {"removes": False}, "undeclared": {}}
+Names = list[tuple[str, str]]
 # The lines and files of servers 0 to 2, and of an idle worker.
 NAMES = [[("db", "store"), ("left", "west"), ("right", "east"), ("worker", "idle")],
          [("node1", "app"), ("node2", "app"), ("node3", "app"), ("node4", "app")]]
@@ -37,16 +43,17 @@ class Cluster:
     topology: str
     others: str  # what a server does with the requests for which it is not responsible
     client: str
-    killed: list
+    killed: list[int]
     manner: str
-    functions: list
-    keys: list
+    functions: list[str]
+    keys: list[int]
     seconds: int
+    task: str  # empty: none
 
-    def servers(self):
+    def servers(self) -> list[int]:
         return [0] if self.topology == "single" else [1, 2]
 
-    def responsible(self, function, key):
+    def responsible(self, function: str, key: int) -> set[int]:
         """Returns the servers that should serve a request after the restarts."""
         if self.topology == "shards":
             return {key % 2 + 1}
@@ -54,21 +61,24 @@ class Cluster:
             return {2 if 1 in self.killed else 1}
         return set(self.servers())
 
-    def right_verdicts(self):
+    def right_verdicts(self) -> set[str]:
         if self.seconds < FOREVER or self.manner == "slow":
             return {"passed"}
-        if self.manner == "not_listening":
-            never_answered = (self.topology, self.others, self.killed) == ("leader", "ignored", [2])
-            return {"passed", "failed"} if never_answered else {"failed"}
-        duties = [self.responsible(*each) for each in itertools.product(self.functions, self.keys)]
-        if not any(servers & set(self.killed) for servers in duties):
+        is_deaf = self.manner == "not_listening"
+        broken = (["read", "write"], [0, 1, 2]) if is_deaf else (self.functions, self.keys)
+        duties = [self.responsible(*each) for each in itertools.product(*broken)]
+        if not is_deaf and not any(servers & set(self.killed) for servers in duties):
             return {"passed"}
-        if self.manner == "error" and all(servers - set(self.killed) for servers in duties):
+        if self.manner == "stale" or not all(servers - set(self.killed) for servers in duties):
+            return {"failed"}
+        if self.manner == "error":
             return {"quoted"}
-        return {"failed"}
+        silent = {"removes": "passed", "undeclared": "undecided"}.get(self.task, "failed")
+        never_answered = (self.topology, self.others, self.killed) == ("leader", "ignored", [2])
+        return {"passed", silent} if never_answered else {silent}
 
 
-def generate(seed):
+def generate(seed: int) -> Cluster:
     """Any 30 consecutive seeds have each pair of a topology and a manner."""
     choose = random.Random(seed).choice
     topology, manner = TOPOLOGIES[seed % len(TOPOLOGIES)], MANNERS[seed % len(MANNERS)]
@@ -77,10 +87,11 @@ def generate(seed):
                    [0] if topology == "single" else choose([[1], [2], [1, 2]]), manner,
                    ["read"] if is_stale else choose([["read"], ["write"], ["read", "write"]]),
                    choose([[0], [1], [2], [0, 1, 2], [0, 1, 2]]),
-                   FOREVER if is_stale else choose([0, 20, 100, 250, *[FOREVER] * 4]))
+                   FOREVER if is_stale else choose([0, 20, 100, 250, *[FOREVER] * 4]),
+                   choose([*TASKS, "", "", ""]))
 
 
-def write_project(folder, cluster, names):
+def write_project(folder: Path, cluster: Cluster, names: Names) -> None:
     lines = [f"{names[3][0]}: ./{names[3][1]}"]
     for number in sorted({0, *cluster.servers()}):
         topology = cluster.topology if number else "single"
@@ -90,30 +101,39 @@ def write_project(folder, cluster, names):
     (folder / "Procfile").write_text("\n".join(lines) + "\nclient: /usr/bin/python3 -S load.py\n")
     client = CLIENTS[cluster.client].format([f"localhost:{7000 + n}" for n in cluster.servers()])
     (folder / "load.py").write_text(f"import ordain_common\nordain_common.{client}.run()\n")
+    admin = {"work": {"command": ["/bin/true"], **TASKS.get(cluster.task, {})}}
+    (folder / "admin.json").write_text(json.dumps({"procfile": "Procfile", "admin": admin}))
     for _, file in names:
         shutil.copy(folder / "server", folder / file)
 
 
-def verdict(options, cluster, names):
+def verdict(options: argparse.Namespace, cluster: Cluster, names: Names) -> tuple[str, str]:
     """Returns the verdict, and a text for a disagreement."""
     folder = options.out / f"{cluster.seed}_{names[0][0]}"
     shutil.copytree(options.out / "template", folder)
     write_project(folder, cluster, names)
-    faults = [{"at": "7s", "kill": names[number][0], "for": "500ms"} for number in cluster.killed]
+    faults: list[object] = [{"at": "7s", "kill": names[number][0], "for": "500ms"}
+                            for number in cluster.killed]
+    if cluster.task:
+        target = names[3 if cluster.task == "removes_worker" else cluster.killed[0]][0]
+        faults.append({"at": "6s", "admin": {"task": "work", "target": target}})
     done = subprocess.run(
-        [options.program, "test", "--cluster", "Procfile", "--seed", str(cluster.seed), "--jobs",
-         "1", "--time-limit", "8", "--set", f"/faults={json.dumps(faults)}", "--no-shrink",
-         "--no-store"], cwd=folder, capture_output=True, text=True, check=False)
+        [options.program, "test", "--cluster", "admin.json" if cluster.task else "Procfile",
+         "--seed", str(cluster.seed), "--jobs", "1", "--time-limit", "8", "--set",
+         f"/faults={json.dumps(faults)}", "--no-shrink", "--no-store"],
+        cwd=folder, capture_output=True, text=True, check=False)
     if "programs cannot run here" in done.stderr:
         sys.exit(77)
     result = {0: "passed", 1: "failed", 4: "undecided"}.get(done.returncode, "error")
     is_quoted = "out of order" in " ".join(done.stdout.split())
     if result == "passed" and cluster.seconds == FOREVER and is_quoted:
         result = "quoted"
+    if "may not have recovered" in " ".join(done.stdout.split()):
+        result += ", with an untried server"
     return result, done.stdout + done.stderr
 
 
-def check(options, seed):
+def check(options: argparse.Namespace, seed: int) -> tuple[str, str, bool]:
     cluster = generate(seed)
     right = cluster.right_verdicts()
     result, output = verdict(options, cluster, NAMES[0])
@@ -125,7 +145,7 @@ def check(options, seed):
     return " or ".join(sorted(right)), result, result in right
 
 
-def main(scratch):
+def main(scratch: str) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
     parser.add_argument("--first", type=int, default=1, help="the first cluster's seed")
