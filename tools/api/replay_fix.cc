@@ -7,6 +7,7 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/inputs.h"
+#include "sim/world/driver_node.h"
 #include "tools/api/replay_nearby.h"
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
@@ -35,6 +36,19 @@ RunOutcome run_saved_schedule(const Registry& registry, const PreparedRun& prepa
   excused.summary = excused.passed() ? "no property is violated" : out.conclusion.summary;
   set_conclusion(out, std::move(excused));
   return out;
+}
+
+// A shrunk run may end while a deadline is open, so a lab's driver gets time to finish. Only a pass
+// counts, because the rest of its script may need something that the shrinker has removed.
+RunOutcome run_until_decided(const Registry& registry, PreparedRun prepared,
+                             const RunOptions& options) {
+  RunOutcome out = run_saved_schedule(registry, prepared, options);
+  if (out.status != Status::undecided || !is_shrunk(out.scenario) ||
+      !driver_node(out.scenario.nodes).valid())
+    return out;
+  prepared.spec.duration += seconds(600);
+  RunOutcome longer = run_saved_schedule(registry, prepared, options);
+  return longer.conclusion.passed() ? longer : out;
 }
 
 bool has_recurred(const ReplayOutcome& out) {
@@ -160,7 +174,7 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   ReplayOutcome out{{}, {prepared.scenario, {}, Names(Groups(), {})}, saved};
   if (is_lost(saved)) out.run = replay_in_worker(registry, prepared, saved, options.control);
   out.in_worker = out.run.violation() != nullptr;
-  if (!out.in_worker) out.run = run_saved_schedule(registry, prepared, options);
+  if (!out.in_worker) out.run = run_until_decided(registry, prepared, options);
   out.same_verdict = has_same_verdict(saved, out.run.result);
   out.missed_faults = warn_of_missed_faults(out.run);
   set_conclusion(out, out.run.conclusion);

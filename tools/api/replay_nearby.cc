@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/explore/shrink/kept_faults.h"
+
 namespace ordain::api {
 namespace {
 
@@ -90,7 +92,9 @@ std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro, bo
 std::vector<std::string> calm_schedule(const Scenario& repro) {
   const Duration longer = repro.duration + std::clamp(repro.duration, seconds(5), seconds(600));
   std::vector<std::string> out{"/duration=" + format_duration(longer)};
-  if (!repro.faults.empty()) out.emplace_back("/faults=[]");
+  Value kept = Value::array();
+  for (const auto& [id, fault] : shrinking::kept_faults_of(repro.tree)) kept.items.push_back(fault);
+  if (!repro.faults.empty()) out.push_back("/faults=" + write_value_inline(kept));
   if (!repro.overrides.empty()) out.emplace_back("/overrides={}");
   if (repro.tree.at_pointer("/clients/only") != nullptr) {
     Value clients = *repro.tree.find("clients");

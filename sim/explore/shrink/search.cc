@@ -51,7 +51,8 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
 }
 
 void Search::forgo(uint64_t replays) {
-  options_.max_replays -= std::min(replays, options_.max_replays);
+  charge(replays);
+  least_replays_ += replays;
 }
 
 Search Search::with_judge(Judge judge, Trial trial) const {

@@ -83,7 +83,7 @@ class Search {
   void restrict_pass(Restriction restriction) { restriction_ = std::move(restriction); }
   // Counts replays that were made elsewhere against the budget.
   void charge(uint64_t replays) { replays_ += replays; }
-  // Lowers the limit on replays, but not the minimum of limit_work().
+  // The same, but they do not count towards the minimum of limit_work().
   void forgo(uint64_t replays);
   // Returns a search with the same best and budget, but with half of the time, for a judge whose
   // trials differ. `trial` is that judge's.

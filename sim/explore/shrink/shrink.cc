@@ -325,8 +325,8 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
       search.restart(judge, part.best(), full);
       search.take_counts_of(part);
     } else {
-      out.replays -= search.replays();  // both searches count these
-      search.forgo(out.replays);
+      search.forgo(out.replays - search.replays());
+      out.replays = 0;  // this search now counts them
     }
   }
   if (!is_confirmed) run_all_passes(wanted, search);

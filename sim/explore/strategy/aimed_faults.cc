@@ -148,6 +148,16 @@ std::vector<std::string> AimedFaults::settings() const {
   }
   std::vector<std::string> out;
   if (!same) out.push_back("/faults=" + write_value_inline(faults));
+  if (const Value* listed = scenario_.tree.find("keep_faults"); listed != nullptr && !same) {
+    Value kept = *listed;
+    for (uint32_t place = 0; place < scenario_.faults.size(); ++place) {
+      const std::string id = std::to_string(id_of_rule(scenario_.faults[place], place));
+      if (is_replaced(place))
+        std::erase_if(kept.items, [&](const Value& one) { return one.text == id; });
+    }
+    if (kept.items.size() < listed->items.size())
+      out.push_back("/keep_faults=" + write_value_inline(kept));
+  }
   if (plan_.duration == scenario_.duration) return out;
   out.push_back("/duration=" + format_duration(plan_.duration));
   if (scenario_.liveness.on) {
