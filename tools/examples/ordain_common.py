@@ -181,12 +181,6 @@ class _Polling(Workload):
         if select.select([0], [], [], pause)[0]:
             self._has_expired |= _input_line() == b"timeout"
 
-    def _end_round(self) -> bool:
-        self._print(type="wait")
-        while (line := _input_line()) == b"timeout":  # another client was still polling
-            pass
-        return line == b"retry"
-
 
 class Store(_Polling, Register):
     """A Register that fails over by default, and whose replicas may only converge.
@@ -261,7 +255,7 @@ class Store(_Polling, Register):
             return super()._final_probes(home)
         keys = sorted({2 * self.unique(), *self._unwritten[-_RETRIED_KEYS:]})
         return [], [(server, key, functools.partial(self._probe_write, key))
-                    for server in (self.servers if self._probed else [home]) for key in keys]
+                    for server in self._write_probed or [home] for key in keys]
 
 
 class HttpStore(Store):
