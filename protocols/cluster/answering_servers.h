@@ -25,6 +25,8 @@ class AnsweringServers {
     uint64_t request = 0, response = 0;  // the latest ones
     uint16_t connecting_port = 0;        // the client's, until the server accepts the connection
     uint64_t refusal = 0;                // of a connection
+    uint16_t request_port = 0;
+    uint64_t own_response = 0;  // to the port of the request that was then the latest
   };
 
   std::map<std::string, Traffic> traffic_;    // by server

@@ -258,11 +258,13 @@ Ruling cluster_consistency(const Judgement& judged) {
     const auto line = [&](uint32_t i) { return std::to_string(judged.history.operations[i].line); };
     out.operations = {anomaly.cycle.back()};
     const uint32_t first = out.related.front();
-    const Value& element =
-        is_polled_model(judged.model) ? anomaly.element : judged.history.operations[first].argument;
+    const std::string effect =
+        is_polled_model(judged.model)
+            ? "is the first that is lost, as line " + line(anomaly.cycle.back()) + " shows."
+            : "adds " + shortened(judged.history.operations[first].argument.edn(), 40) +
+                  ", and the one on line " + line(anomaly.cycle.back()) + " lacks it.";
     out.reason = anomaly.name + ": " + out.claim.text() + "\nThe operation on line " + line(first) +
-                 " of history.edn adds " + shortened(element.edn(), 40) + ", and the one on line " +
-                 line(anomaly.cycle.back()) + " lacks it.";
+                 " of history.edn " + effect;
     return out;
   }
   if (is_polled_model(judged.model)) {

@@ -69,7 +69,10 @@ Judgement check_cluster_history(CheckRequest request, const TestPlan& plan, Hist
 Ruling with_responses(Ruling ruling, History& history) {
   constexpr size_t kMostQuotes = 4;
   std::set<uint32_t> shown(ruling.operations.begin(), ruling.operations.end());
-  shown.insert(ruling.related.begin(), ruling.related.end());
+  for (const uint32_t index : ruling.related) {
+    shown.insert(index);
+    if (ruling.claim.lost > 0) break;  // the reason explains only the first loss
+  }
   size_t quotes = 0;
   for (const auto& [index, response] : history.responses) {
     if (!shown.contains(index) || ++quotes > kMostQuotes) continue;

@@ -155,9 +155,9 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
   for (const clusters::ServerRefusal& each : clusters::lasting_refusals(test)) {
     const std::string failure = each.f + (each.error.empty() ? "" : ": " + each.error);
     if (each.retried) {
-      out +=
-          labelled(palette, std::exchange(label, ""),
-                   each.server + (each.answered ? " still refuses " : " still ignores ") + failure);
+      out += labelled(palette, std::exchange(label, ""),
+                      each.server + (each.answered ? " still refuses " : " still ignores ") +
+                          failure + (each.served_before ? "; it served such requests before" : ""));
     } else {
       warnings += labelled(palette, "warning",
                            each.server +

@@ -17,7 +17,7 @@ std::vector<ServerRefusal> lasting_refusals(const programs::TestRun& test) {
     const std::string text =
         error.is_text() || error.is_nil() ? std::string(error.text()) : error.json();
     out.push_back({row->id.server, row->id.function, row->call().is_answered, shortened(text, 200),
-                   row->is_lasting()});
+                   row->is_lasting(), row->successes > 0 && row->id.key == row->call().key});
   }
   return out;
 }

@@ -13,8 +13,9 @@ struct ServerRefusal {
   bool answered = false;
   std::string error;    // the last one
   bool retried = true;  // false: the clients have left the server, so it may also have recovered
+  bool served_before = false;  // the same function and key
 };
-BOOST_DESCRIBE_STRUCT(ServerRefusal, (), (server, f, answered, error, retried))
+BOOST_DESCRIBE_STRUCT(ServerRefusal, (), (server, f, answered, error, retried, served_before))
 
 // Returns none unless the run is a cluster's, and has passed.
 std::vector<ServerRefusal> lasting_refusals(const programs::TestRun& test);
