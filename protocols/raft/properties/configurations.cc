@@ -42,10 +42,19 @@ void QuorumIntersection::on(const Appended& entry, const FactEvent& at, Report&)
 }
 
 void QuorumIntersection::on(const Committed& commit, const FactEvent& at, Report& report) {
+  if (commit.leading && commit.index > highest.index && !only_at_commits)
+    highest = {commit.index, commit.term, logs.of(at.node).configuration};
   if (!changes) return;  // one configuration: its majorities overlap
   const ConfigurationAt& latest = logs.of(at.node);
   if (latest.index <= commit.index && latest.index > committed.index) committed = latest;
   if (commit.leading) judge(commit, at, report);
+}
+
+void QuorumIntersection::on(const ConfigAppended&, const FactEvent& at, Report& report) {
+  follow(at);
+  if (const std::string rival = rival_of(highest); !rival.empty())
+    report.violated(name(),
+                    "index " + std::to_string(highest.index) + " is committed, but " + rival, at);
 }
 
 void QuorumIntersection::follow(const FactEvent& at) {
@@ -77,6 +86,14 @@ void QuorumIntersection::follow(const FactEvent& at) {
 }
 
 void QuorumIntersection::judge(const Committed& commit, const FactEvent& at, Report& report) {
+  const std::string rival = rival_of({commit.index, commit.term, logs.of(at.node).configuration});
+  if (rival.empty()) return;
+  report.violated(
+      name(),
+      name_of(at.node) + " committed index " + std::to_string(commit.index) + ", but " + rival, at);
+}
+
+std::string QuorumIntersection::rival_of(const Commit& commit) const {
   const auto lacks = [&](const End& end) {
     return end.known && (end.index < commit.index || end.term < commit.term);
   };
@@ -85,7 +102,7 @@ void QuorumIntersection::judge(const Committed& commit, const FactEvent& at, Rep
     if (!lacks(ends.values()[i])) holders.insert(NodeId(i));
   }
   // Not committed by its leader's own rule: that is commit_truth's matter.
-  if (!logs.of(at.node).configuration.has_quorum(holders)) return;
+  if (!commit.rule.has_quorum(holders)) return "";
   for (uint32_t i = 0; i < ends.values().size(); ++i) {
     const NodeId server(i);
     const End& end = ends.values()[i];
@@ -93,15 +110,11 @@ void QuorumIntersection::judge(const Committed& commit, const FactEvent& at, Rep
     const Configuration& its = logs.of(server).configuration;
     const ServerSet votes = electors(end);
     if (!its.has_quorum(votes)) continue;
-    report.violated(name(),
-                    name_of(at.node) + " committed index " + std::to_string(commit.index) +
-                        ", but " + name_of(server) +
-                        " lacks that entry and could still be elected by " +
-                        names(votes & (its.voters | its.outgoing)) + " in its configuration of " +
-                        names(its.voters | its.outgoing),
-                    at);
-    return;
+    return name_of(server) + " lacks that entry and could still be elected by " +
+           names(votes & (its.voters | its.outgoing)) + " in its configuration of " +
+           names(its.voters | its.outgoing);
   }
+  return "";
 }
 
 // Those whose logs are not more up-to-date than the candidate's (5.4.1).

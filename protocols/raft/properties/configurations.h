@@ -3,6 +3,7 @@
 
 #include "protocols/raft/properties/log_configurations.h"
 #include "protocols/raft/properties/setting.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/check/hears.h"
 
 namespace ordain::raft {
@@ -34,7 +35,8 @@ struct ConfigMatchesLog
 // Two configurations whose majorities are disjoint may well be in use at once: a server that was
 // cut off does not know the new one, and cannot win, as too many of the old one's voters have moved
 // on. So this asks who could be elected: it looks at the ends of the logs (5.4.1). A log whose end
-// is not known, after a crash say, gets the benefit of the doubt.
+// is not known, after a crash say, gets the benefit of the doubt. It is checked at each commit and
+// at each new configuration.
 struct QuorumIntersection
     : Hears<QuorumIntersection, ConfigAppended, Configured, Truncated, Recovered, Appended,
             Committed, Halted, SnapshotInstalled, ChangeBegan> {
@@ -48,21 +50,32 @@ struct QuorumIntersection
     bool halted = false;
     BOOST_DESCRIBE_CLASS(End, (), (index, term, known, halted), (), ())
   };
-  explicit QuorumIntersection(const Setting& setting) : logs(setting.servers) {
+  struct Commit {
+    uint64_t index = 0;
+    uint64_t term = 0;
+    Configuration rule;  // of its leader
+    BOOST_DESCRIBE_CLASS(Commit, (), (index, term, rule), (), ())
+  };
+  explicit QuorumIntersection(const Setting& setting)
+      : logs(setting.servers), only_at_commits(setting.rules.has(quirk::partial_consensus_checks)) {
     if (setting.servers > 0) ends[NodeId(setting.servers - 1)] = {};  // who reports nothing, too
   }
   void on(const Appended& entry, const FactEvent& at, Report&);
   void on(const Committed& commit, const FactEvent& at, Report& report);
+  void on(const ConfigAppended&, const FactEvent& at, Report& report);
   void on(const auto&, const FactEvent& at, Report&) { follow(at); }
   void follow(const FactEvent& at);
   void judge(const Committed& commit, const FactEvent& at, Report& report);
+  std::string rival_of(const Commit& commit) const;  // describes who could be elected without it
   ServerSet electors(const End& candidate) const;
   bool core_suffices(const std::vector<NodeId>& core) const override;
 
   LogConfigurations logs;
   ByNode<End> ends;
   bool changes = false;  // some server has another configuration than the initial one
-  BOOST_DESCRIBE_CLASS(QuorumIntersection, (), (logs, ends, changes), (), ())
+  Commit highest;
+  bool only_at_commits;
+  BOOST_DESCRIBE_CLASS(QuorumIntersection, (), (logs, ends, changes, highest), (), ())
 
   // For core_suffices() alone, and so not described.
   ByNode<ConfigurationAt> planned;  // the latest that it set out to append, after `index`

@@ -30,9 +30,11 @@ inline constexpr Quirk repeated_results_commit = ended_by("0.12");
 inline constexpr Quirk moves_checked_on_arrival = ended_by("0.12");
 // Raft's leader_completeness is checked only at elections, and Multi-Paxos's safe_at only at
 // proposals. Paxos's agreement does not compare learned values with chosen ones, and Multi-Paxos
-// counts no votes for a ballot's second value.
+// counts no votes for a ballot's second value. Neither quorum_intersection looks at a configuration
+// that follows the commit, and a Multi-Paxos snapshot is not compared with later states.
 inline constexpr Quirk partial_consensus_checks = ended_by("0.12");
-// Healing may stop Multi-Paxos servers that a story's unfinished join or leave needs.
+// Healing may stop Multi-Paxos servers that a story's unfinished join or leave needs. It also
+// ignores the servers that a property requires if that property is switched off.
 inline constexpr Quirk healing_ignores_requested_members = ended_by("0.12");
 // Leases are timed by the clock that can jump.
 inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");

@@ -169,6 +169,14 @@ TEST(MultiPaxosQuorumIntersection, AChoiceWithoutAQuorumOfTheConfigurationInForc
   EXPECT_TRUE(told.broken());
 }
 
+TEST(MultiPaxosQuorumIntersection, AConfigurationThatIsReportedAfterTheChoiceCountsToo) {
+  for (const uint64_t slot : {13U, 14U}) {
+    Told<QuorumIntersection> told;
+    told.fact(n3, Chosen{slot, {1, n3}, 7, {0b11100}}).fact(n1, Reconfigured{1, 10, {0b11}});
+    EXPECT_EQ(told.broken(), slot == 14);
+  }
+}
+
 TEST(MultiPaxosPrefixExecution, ASlotLeftOutOrExecutedTwiceBreaksIt) {
   Told<PrefixExecution> out, twice;
   out.fact(n1, Applied{1, 7, 0, c1, 1}).fact(n1, Applied{3, 7, 0, c1, 2});
@@ -196,6 +204,16 @@ TEST(MultiPaxosStateMachineSafety, AnotherValueOrAnotherStateInASlotBreaksIt) {
   EXPECT_TRUE(snapshot.broken());
   same.fact(n1, Applied{1, 11, 5, c1, 1}).fact(n2, Applied{1, 11, 5, c1, 1});
   EXPECT_FALSE(same.fact(n3, SnapshotInstalled{1, 5}).broken());
+}
+
+TEST(MultiPaxosStateMachineSafety, ASnapshotIsComparedWithLaterStatesOfItsSlot) {
+  for (const uint64_t state : {5U, 6U}) {
+    Told<StateMachineSafety> applied, installed;
+    applied.fact(n2, SnapshotInstalled{1, 5}).fact(n1, Applied{1, 11, state, c1, 1});
+    installed.fact(n2, SnapshotInstalled{1, 5}).fact(n1, SnapshotInstalled{1, state});
+    EXPECT_EQ(applied.broken(), state != 5);
+    EXPECT_EQ(installed.broken(), state != 5);
+  }
 }
 
 TEST(MultiPaxosExactlyOnce, ACommandThatTakesEffectInTwoSlotsBreaksIt) {

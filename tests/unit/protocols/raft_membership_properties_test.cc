@@ -107,6 +107,16 @@ TEST(RaftQuorumIntersection, ADirectSwitchFromThreeToFiveBreaksIt) {
             "its configuration of n1, n2, n3");
 }
 
+TEST(RaftQuorumIntersection, ADirectSwitchAfterTheCommitBreaksItAndAJointOneDoesNot) {
+  for (const bool is_joint : {false, true}) {
+    Told<QuorumIntersection> told(cluster(5));
+    told.fact(n1, Configured{0, bits({1, 2, 3}), {}, {}}).appended({n1, n2, n3}, 1, 1);
+    EXPECT_FALSE(told.appended({n2, n3}, 2, 2).committed(n2, 2, 2).broken());
+    told.config({n1}, 2, 1, bits({1, 2, 3, 4, 5}), is_joint ? bits({1, 2, 3}) : NodeBits{});
+    EXPECT_EQ(told.broken(), !is_joint);
+  }
+}
+
 TEST(RaftQuorumIntersection, AJointConfigurationOnBothMajoritiesDoesNot) {
   Told<QuorumIntersection> told(cluster(5));
   told.fact(n1, Configured{0, bits({1, 2, 3}), {}, {}}).appended({n1, n2, n3}, 1, 1);

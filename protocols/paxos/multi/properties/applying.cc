@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/protocols.h"
+
 namespace ordain::multi_paxos {
 
 void PrefixExecution::on(const Applied& applied, const FactEvent& at, Report& report) {
@@ -17,12 +19,27 @@ void PrefixExecution::on(const Applied& applied, const FactEvent& at, Report& re
 
 void StateMachineSafety::on(const Applied& applied, const FactEvent& at, Report& report) {
   const auto* first = ledger_.applied(applied.slot, {applied.value, applied.state_hash, at.node});
-  if (first == nullptr) return;
+  if (first == nullptr) {
+    const auto early = snapshots_.find(applied.slot);
+    if (early != snapshots_.end() && early->second.state_hash != applied.state_hash)
+      differs(early->second, applied.slot, at, report);
+    return;
+  }
   if (first->entry == applied.value) return differs(*first, applied.slot, at, report);
   report.violated(name(),
                   name_of(first->node) + " and " + name_of(at.node) +
                       " executed different values in slot " + std::to_string(applied.slot),
                   at, "value");
+}
+
+void StateMachineSafety::on(const SnapshotInstalled& installed, const FactEvent& at,
+                            Report& report) {
+  if (const auto* first = ledger_.restored(installed.slot, installed.state_hash))
+    return differs(*first, installed.slot, at, report);
+  if (rules_.has(quirk::partial_consensus_checks)) return;
+  const kv::SameStates::State now{0, installed.state_hash, at.node};
+  const auto& early = snapshots_.emplace(installed.slot, now).first->second;
+  if (early.state_hash != now.state_hash) differs(early, installed.slot, at, report);
 }
 
 void StateMachineSafety::differs(const kv::SameStates::State& first, uint64_t slot,

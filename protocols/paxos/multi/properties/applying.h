@@ -1,6 +1,7 @@
 // What may be said of the replicas from their facts alone.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "protocols/kv/ledgers/applying.h"
@@ -33,17 +34,18 @@ class StateMachineSafety : public Hears<StateMachineSafety, Applied, SnapshotIns
   static constexpr PropertyText kText{"state_machine_safety",
                                       "no two replicas execute different values in the same slot "
                                       "or reach different states (PMMC, invariant R1)"};
+  StateMachineSafety() = default;
+  explicit StateMachineSafety(const Setting& setting) : rules_(setting.rules) {}
   void on(const Applied& applied, const FactEvent& at, Report& report);
-  void on(const SnapshotInstalled& installed, const FactEvent& at, Report& report) {
-    const auto* first = ledger_.restored(installed.slot, installed.state_hash);
-    if (first != nullptr) differs(*first, installed.slot, at, report);
-  }
+  void on(const SnapshotInstalled& installed, const FactEvent& at, Report& report);
 
  private:
   void differs(const kv::SameStates::State& first, uint64_t slot, const FactEvent& at,
                Report& report) const;
 
+  EngineRules rules_;
   kv::SameStates ledger_;
+  std::map<uint64_t, kv::SameStates::State> snapshots_;  // the first one installed, by slot
 };
 
 class ExactlyOnce : public Hears<ExactlyOnce, Applied> {

@@ -103,11 +103,27 @@ void OneValuePerBallot::compare(uint64_t slot, const Seen& now, const FactEvent&
                   at);
 }
 
+QuorumIntersection::QuorumIntersection(const Setting& setting)
+    : votes_(setting), only_at_choices_(setting.rules.has(quirk::partial_consensus_checks)) {}
+
 void QuorumIntersection::on(const Chosen& chosen, const FactEvent& at, Report& report) {
-  if (votes_.is_quorum(chosen.voters, chosen.slot)) return;
+  decisions_.push_back({chosen.slot, chosen.voters, at.node});
+  check(decisions_.back(), at, report);
+}
+
+void QuorumIntersection::on(const Reconfigured& change, const FactEvent& at, Report& report) {
+  votes_.reconfigure(change);
+  if (only_at_choices_) return;
+  std::erase_if(decisions_, [&](const Decision& one) { return one.slot <= change.slot; });
+  for (const Decision& decision : decisions_) check(decision, at, report);
+}
+
+void QuorumIntersection::check(const Decision& decision, const FactEvent& at,
+                               Report& report) const {
+  if (votes_.is_quorum(decision.voters, decision.slot)) return;
   report.violated(name(),
-                  name_of(at.node) + " treats its value as chosen" + in_slot(chosen.slot) +
-                      " without a quorum of that slot's configuration",
+                  name_of(decision.leader) + " treats its value as chosen" +
+                      in_slot(decision.slot) + " without a quorum of that slot's configuration",
                   at);
 }
 

@@ -99,12 +99,21 @@ class QuorumIntersection : public Hears<QuorumIntersection, Chosen, Reconfigured
   static constexpr PropertyText kText{"quorum_intersection",
                                       "each slot is decided by a quorum of that slot's "
                                       "configuration (Reconfiguring a State Machine, 3)"};
-  explicit QuorumIntersection(const Setting& setting) : votes_(setting) {}
+  explicit QuorumIntersection(const Setting& setting);
   void on(const Chosen& chosen, const FactEvent& at, Report& report);
-  void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }
+  void on(const Reconfigured& change, const FactEvent& at, Report& report);
 
  private:
+  struct Decision {
+    uint64_t slot;
+    NodeBits voters;
+    NodeId leader;
+  };
+  void check(const Decision& decision, const FactEvent& at, Report& report) const;
+
   Votes votes_;
+  bool only_at_choices_;
+  std::vector<Decision> decisions_;  // of the slots after the latest change
 };
 
 }  // namespace ordain::multi_paxos
