@@ -11,16 +11,6 @@ namespace {
 
 std::string number(uint64_t value) { return std::to_string(value); }
 
-bool is_checkpoint_stage(const Program& program, uint32_t stage) {
-  return !program.stages[stage].shuffles() &&
-         program.actions[program.stages[stage].action].kind == ActionKind::checkpoint;
-}
-
-// The driver itself has the output of any other stage.
-bool stays_on_executors(const Program& program, uint32_t stage) {
-  return program.stages[stage].shuffles() || is_checkpoint_stage(program, stage);
-}
-
 }  // namespace
 
 void ResultEqualsSerial::on(const JobEnded& ended, const FactEvent& at, Report& report) {
@@ -63,7 +53,7 @@ void OnlyLostMadeAgain::on(const TaskStarted& started, const FactEvent& at, Repo
                                                 (lost.size() == 1 ? " was lost" : " were lost");
   const std::string what =
       name_of(started.executor) + " recomputes " + partition_name(started.stage, started.partition);
-  if (program == nullptr || stays_on_executors(*program, started.stage))
+  if (losses.trusts_reports() || stays_on_executors(*losses.program, started.stage))
     return report.violated(name(), what + ", which was not lost" + others, at);
   if (repeated_result) return;
   repeated_result = {std::string(name()), what + ", whose result the driver already has", at.event,
@@ -79,31 +69,21 @@ void OnlyLostMadeAgain::on(const TaskEnded& ended, const FactEvent&, Report&) {
   const Output output{ended.stage, ended.partition};
   there.insert(output);
   missing.erase(output);
-  if (program != nullptr && stays_on_executors(*program, ended.stage))
-    holders[output] = ended.executor;
+  holders[output] = ended.executor;
 }
 
-// No other fact says which copies of a checkpoint the driver can reach.
-void OnlyLostMadeAgain::on(const OutputLost& lost, const FactEvent&, Report&) {
-  if (program != nullptr && !is_checkpoint_stage(*program, lost.stage)) return;
-  there.erase({lost.stage, lost.partition});
-  missing.insert({lost.stage, lost.partition});
-}
-
-void OnlyLostMadeAgain::lose_outputs_on(NodeId executor) {
+void OnlyLostMadeAgain::follow_losses(const FactEvent& at) {
+  if (!losses.note(at)) return;
   for (const auto& [output, holder] : holders) {
-    if (holder == executor && there.erase(output) > 0) missing.insert(output);
+    if (losses.loses(at.fact, output, holder) && there.erase(output) > 0) missing.insert(output);
   }
 }
 
-void OneCommitAPartition::on(const OutputLost& lost, const FactEvent&, Report&) {
-  if (stays_on_executors(*program, lost.stage)) committed.erase({lost.stage, lost.partition});
-}
-
-void OneCommitAPartition::lose_outputs_on(NodeId executor) {
-  if (trusts_reports) return;
+void OneCommitAPartition::follow_losses(const FactEvent& at) {
+  if (!losses.note(at)) return;
   std::erase_if(committed, [&](const auto& entry) {
-    return entry.second.executor == executor && stays_on_executors(*program, entry.first.first);
+    return stays_on_executors(*program, entry.first.first) &&
+           losses.loses(at.fact, entry.first, entry.second.executor);
   });
 }
 
@@ -121,7 +101,8 @@ void OneCommitAPartition::on(const TaskEnded& ended, const FactEvent& at, Report
                     what + " was committed by " + name_of(ended.executor) +
                         ", whose attempt had been abandoned",
                     at);
-  } else if (!trusts_reports && deleted_files.contains({output, ended.file, ended.executor})) {
+  } else if (!losses.trusts_reports() &&
+             deleted_files.contains({output, ended.file, ended.executor})) {
     report.violated(
         name(),
         what + " was committed by " + name_of(ended.executor) + ", which had deleted its file", at);

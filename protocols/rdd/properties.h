@@ -12,6 +12,7 @@
 
 #include "protocols/rdd/config.h"
 #include "protocols/rdd/facts.h"
+#include "protocols/rdd/output_losses.h"
 #include "sim/check/hears.h"
 
 namespace ordain::rdd {
@@ -41,19 +42,12 @@ struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
   std::string diagnose_violation(const FinalState& state) const override;
 };
 
-// A partition's output, as the driver's facts tell of it.
-using Output = std::pair<uint32_t, uint32_t>;  // stage and partition
-
-// An output is lost if its executor is lost or excluded, or fails to serve a fetch. A result that
-// the driver has received is never lost.
 struct OnlyLostMadeAgain
-    : Hears<OnlyLostMadeAgain, ProgramStarted, TaskStarted, TaskEnded, OutputLost, StageRolledBack,
-            ExecutorLost, FetchFailed, ExclusionChanged> {
+    : HearsLosses<OnlyLostMadeAgain, ProgramStarted, TaskStarted, TaskEnded, StageRolledBack> {
   static constexpr PropertyText kText{"only_lost_made_again",
                                       "a partition is recomputed only if it is lost (section 2.1)"};
   OnlyLostMadeAgain() = default;
-  explicit OnlyLostMadeAgain(const Config& config)
-      : program(config.rules().has(quirk::reported_losses_trusted) ? nullptr : config.plan) {}
+  explicit OnlyLostMadeAgain(const Config& config) : losses(output_losses(config)) {}
   void on(const ProgramStarted&, const FactEvent&, Report&) {
     there.clear();
     missing.clear();
@@ -61,34 +55,29 @@ struct OnlyLostMadeAgain
   }
   void on(const TaskStarted& started, const FactEvent& at, Report& report);
   void on(const TaskEnded& ended, const FactEvent&, Report&);
-  void on(const OutputLost& lost, const FactEvent&, Report&);
-  void on(const ExecutorLost& lost, const FactEvent&, Report&) { lose_outputs_on(lost.executor); }
-  void on(const FetchFailed& failed, const FactEvent&, Report&) { lose_outputs_on(failed.holder); }
-  void on(const ExclusionChanged& change, const FactEvent&, Report&) {
-    if (change.excluded) lose_outputs_on(change.executor);
-  }
-  void lose_outputs_on(NodeId executor);
+  void on(const auto&, const FactEvent& at, Report&) { follow_losses(at); }
+  void follow_losses(const FactEvent& at);
   void finish(Report& report) override;
   void on(const StageRolledBack& rolled_back, const FactEvent&, Report&) {
     std::erase_if(there, [&](const Output& output) { return output.first == rolled_back.stage; });
   }
 
   std::set<Output> there;
-  std::set<Output> missing{};                  // lost, and not yet recomputed
-  std::map<Output, NodeId> holders{};          // of the outputs that executors hold
-  std::shared_ptr<const Program> program{};    // null: the driver's reports of losses are trusted
+  std::set<Output> missing{};  // lost, and not yet recomputed
+  std::map<Output, NodeId> holders{};
+  OutputLosses losses{};
   std::optional<Violation> repeated_result{};  // the first one
-  BOOST_DESCRIBE_CLASS(OnlyLostMadeAgain, (), (there, missing, holders), (), ())
+  BOOST_DESCRIBE_CLASS(OnlyLostMadeAgain, (), (there, missing, holders, losses), (), ())
 };
 
-struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStarted, TaskGivenUp,
-                                   TaskEnded, OutputLost, StageRolledBack, FileDeleted, FileWritten,
-                                   ExecutorLost, FetchFailed, ExclusionChanged> {
+struct OneCommitAPartition
+    : HearsLosses<OneCommitAPartition, ProgramStarted, TaskStarted, TaskGivenUp, TaskEnded,
+                  StageRolledBack, FileDeleted, FileWritten> {
   static constexpr PropertyText kText{
       "one_commit_a_partition",
       "only one attempt at each partition commits, and never an abandoned one"};
   explicit OneCommitAPartition(const Config& config)
-      : program(config.plan), trusts_reports(config.rules().has(quirk::reported_losses_trusted)) {}
+      : program(config.plan), losses(output_losses(config)) {}
   void on(const ProgramStarted&, const FactEvent&, Report&) {
     committed.clear();
     running.clear();
@@ -100,13 +89,8 @@ struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStar
     running.erase({{given_up.stage, given_up.partition}, given_up.executor});
   }
   void on(const TaskEnded& ended, const FactEvent& at, Report& report);
-  void on(const OutputLost& lost, const FactEvent&, Report&);
-  void on(const ExecutorLost& lost, const FactEvent&, Report&) { lose_outputs_on(lost.executor); }
-  void on(const FetchFailed& failed, const FactEvent&, Report&) { lose_outputs_on(failed.holder); }
-  void on(const ExclusionChanged& change, const FactEvent&, Report&) {
-    if (change.excluded) lose_outputs_on(change.executor);
-  }
-  void lose_outputs_on(NodeId executor);
+  void on(const auto&, const FactEvent& at, Report&) { follow_losses(at); }
+  void follow_losses(const FactEvent& at);
   void on(const StageRolledBack& rolled_back, const FactEvent&, Report&) {
     std::erase_if(committed,
                   [&](const auto& entry) { return entry.first.first == rolled_back.stage; });
@@ -124,7 +108,7 @@ struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStar
   std::map<Output, Commit> committed;
   std::set<std::pair<Output, NodeId>> running;
   std::set<std::tuple<Output, uint64_t, NodeId>> deleted_files{};
-  bool trusts_reports = false;
+  OutputLosses losses;
 };
 
 struct ShuffleComplete : Hears<ShuffleComplete, ProgramStarted, TaskStarted, TaskEnded, OutputLost,

@@ -78,6 +78,26 @@ TEST(RddProperties, ALossFollowsFromWhereTheOutputWasAndNotFromTheDriversReport)
   EXPECT_NE(recompute_after(told<OneCommitAPartition>(), ExecutorLost{n4}), "");
 }
 
+TEST(RddProperties, ACheckpointIsLostOnlyIfAnExecutorWithACopyHasFailed) {
+  const Config config = program_over({"a = text().checkpoint()", "a.count()"}, {"a"}, 3, Config{});
+  const auto& actions = config.plan->actions;
+  const auto action = std::ranges::find(actions, ActionKind::checkpoint, &Action::kind);
+  ASSERT_NE(action, actions.end());
+  const uint32_t stage = action->stage;
+  const auto recompute_after_losing = [&](auto all, NodeId executor) {
+    all.fact(PartitionKept{config.plan->stages[stage].dataset, 0, 1, true, 1});  // on n1
+    all.fact(TaskStarted{stage, 0, n2}).fact(TaskEnded{stage, 0, n2});
+    all.fact(ExecutorLost{executor}).fact(OutputLost{stage, 0, n2});
+    return all.fact(TaskStarted{stage, 0, n3}).fact(TaskEnded{stage, 0, n3}).reason();
+  };
+  for (const NodeId lost : {n1, n4}) {
+    const Told<OnlyLostMadeAgain> starts{OnlyLostMadeAgain(config), {}};
+    const Told<OneCommitAPartition> commits{OneCommitAPartition(config), {}};
+    EXPECT_EQ(recompute_after_losing(starts, lost).empty(), lost == n1);
+    EXPECT_EQ(recompute_after_losing(commits, lost).empty(), lost == n1);
+  }
+}
+
 TEST(RddProperties, CommittingADeletedFileBreaksItUnlessItWasWrittenAgain) {
   for (const bool rewrites : {false, true}) {
     auto all = told<OneCommitAPartition>();
