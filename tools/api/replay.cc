@@ -1,5 +1,7 @@
 #include <ordain/replay.h>
 
+#include <algorithm>
+
 #include "sim/check/conclusion/rules.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -24,6 +26,14 @@ RunOptions replay_options(const ReplayOptions& options, const PreparedRun& prepa
         repro, drive(prepared.scenario, prepared.spec, {.stop = out.control.stop}));
   }
   return out;
+}
+
+// A digest covers the events, but not the verdict on them.
+bool recurs_exactly(const Repro& repro, const RunOutcome& run) {
+  const std::vector<Violation>& found = run.result.violations;
+  const auto is_saved = [&](const Violation& one) { return one.property == repro.property; };
+  return repro.digest == run.digest() &&
+         (!repro.fingerprint || std::any_of(found.begin(), found.end(), is_saved));
 }
 
 void warn_of_processor(const std::string& saved, ReplayMode mode) {
@@ -79,7 +89,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
       false,
       in_worker};
   out.same_verdict = has_same_verdict(saved, out.run.result);
-  if (lenient || in_worker ? out.same_verdict : saved.digest == out.run.digest()) return out;
+  if (lenient || in_worker ? out.same_verdict : recurs_exactly(saved, out.run)) return out;
   if (options.mode == ReplayMode::automatic && out.same_verdict && launcher != nullptr &&
       only_system_files_changed(prepared.scenario, *launcher)) {
     out.lenient = true;

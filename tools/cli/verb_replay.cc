@@ -118,7 +118,9 @@ std::string strict_outcome(const api::ReplayOutcome& outcome) {
     return saved_text(repro) + "; the digest is the same";
   }
   const std::string digests =
-      "the digest was " + repro.digest + " and is now " + outcome.run.digest();
+      repro.digest == outcome.run.digest()
+          ? "the digest is the same"
+          : "the digest was " + repro.digest + " and is now " + outcome.run.digest();
   if (!outcome.same_verdict) return "did not reproduce " + saved_text(repro) + "; " + digests;
   return "did not reproduce the saved run exactly; " + digests +
          "; the verdict is the same, which --lenient accepts";
