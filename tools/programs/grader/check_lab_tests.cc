@@ -187,12 +187,13 @@ class LabTestChecker : LabChecker {
   }
 
   // The thresholds of an older lab depend on how its engine ran programs, and the answers on its
-  // seeds, which only exact rules preserve.
+  // seeds, which only exact rules preserve. Without those, it keeps the marks that 0.11 gave.
   void keep_engine_rules(LabTest& test, const Registry& registry) const {
-    const EngineRules rules = EngineRules::of_engine(lab_.engine);
-    const bool keeps_rules =
-        !rules.has(quirk::inexact_rules) || registry.find(test.scenario.protocol)->runs_programs;
-    if (rules.are_old() && keeps_rules && test.scenario.tree.find("fault_semantics") == nullptr) {
+    constexpr std::string_view kInexactLabs = "0.11";
+    EngineRules rules = EngineRules::of_engine(lab_.engine);
+    if (rules.has(quirk::inexact_rules) && !registry.find(test.scenario.protocol)->runs_programs)
+      rules = EngineRules::of_engine(kInexactLabs);
+    if (rules.are_old() && test.scenario.tree.find("fault_semantics") == nullptr) {
       test.scenario = read_scenario(test.scenario.tree, lab_.file(test.scenario_file), registry,
                                     {"/fault_semantics=\"" + std::string(rules.name()) + "\""});
     }
