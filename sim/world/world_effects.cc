@@ -8,6 +8,7 @@
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
 #include "sim/world/story_director.h"
+#include "sim/world/unknown_receiver.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -34,7 +35,7 @@ namespace {
 
 [[gnu::always_inline]] inline void World::send(NodeId node, Effect& effect) {
   const NodeId to = effect.to;
-  SIM_ASSERT(to.value < population_.size());
+  if (to.value >= population_.size()) refuse_receiver(effect);
   ++messages_.sent;
   if (to == node) {  // to oneself: at once, and not over the network
     trace_.message(now_, EventKind::send, 0, effect.channel, node, to, 0, 0, effect.payload);

@@ -102,7 +102,8 @@ void StepCollector::take(const TraceEvent& event) {
     settled_ = event.time + (violation_.time - event.time) / 2;
   }
   const bool to_itself = arrives && event.node == event.peer;
-  if (to_itself) current_ = step_in_progress(event);
+  const bool handler_fails = call_.violates && violation_.kind == ViolationKind::node_failure;
+  if (to_itself) current_ = handler_fails ? nullptr : step_in_progress(event);
   const bool begins = current_ == nullptr || !(to_itself || continues(*current_, event));
   if (begins) current_ = &begin_step(event, call_.number > 0 && is_numbered(event));
   TracedStep& step = *current_;

@@ -11,6 +11,7 @@
 #include "sim/core/node_undecided.h"
 #include "sim/explore/counterexample/late_timers.h"
 #include "sim/world/handler_call.h"
+#include "sim/world/unknown_receiver.h"
 
 namespace ordain::stepwise {
 
@@ -317,7 +318,7 @@ void SteppedCluster::release(NodeId id, Effect& effect, const EffectList& list) 
 }
 
 void SteppedCluster::send(NodeId id, Effect& effect) {
-  SIM_ASSERT(effect.to.value < size());
+  if (effect.to.value >= size()) refuse_receiver(effect);
   ++events_;
   bytes_sent_ += effect.payload.bytes();
   nodes_[id.value].sender = step_->id;

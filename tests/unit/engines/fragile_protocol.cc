@@ -13,8 +13,8 @@ namespace ordain::test {
 namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun, gap,
-                        overwrite, wrong_type)
-BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness)
+                        overwrite, wrong_type, wrong_receiver)
+BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness, own_message)
 BOOST_DEFINE_ENUM_CLASS(FragileTimer, tick)
 BOOST_DEFINE_ENUM_CLASS(FragileArea, journal)
 
@@ -59,9 +59,11 @@ struct Fragile {
   void on_timer(Timer, Context<Node>& ctx) {
     ctx.broadcast(Knock{++ticks});
     ctx.set_timer(Timer::tick, milliseconds(10));
+    if (ctx.config().in == Handler::own_message) ctx.send(ctx.self(), Knock{});
     if (ticks == 2) reach(Handler::timer, ctx);
   }
-  void on(const Knock& knock, NodeId, Context<Node>& ctx) {
+  void on(const Knock& knock, NodeId from, Context<Node>& ctx) {
+    if (from == ctx.self()) reach(Handler::own_message, ctx);
     knocks.push_back(knock.number);
     if (knocks.size() == 2) reach(Handler::message, ctx);
   }
@@ -72,6 +74,7 @@ struct Fragile {
     const Mistake mistake = ctx.config().does;
     crash(mistake);
     if (mistake == Mistake::wrong_type) ticks = Payload().as<Knock>().number;
+    if (mistake == Mistake::wrong_receiver) return ctx.send(NodeId(77), Knock{});
     for (const uint64_t index : {1, mistake == Mistake::gap ? 5 : 1, 9})
       ctx.append(FragileArea::journal, index, Knock{});
   }

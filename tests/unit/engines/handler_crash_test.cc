@@ -132,6 +132,12 @@ TEST_F(HandlerCrash, ShrinksToTheStepsThatLeadToIt) {
   EXPECT_LE(std::stoi(saved("small.json").find("shrunk")->find("steps")->text), 3);
 }
 
+TEST_F(HandlerCrash, AMessageToItselfIsAStepIfItsHandlerCrashes) {
+  write(R"("in": "own_message")");
+  expect_says("run s.json --save-repro r.json", 1, "n2 receives Knock from");
+  expect_says("shrink r.json --out small.json", 0, "n2 receives Knock from");
+}
+
 TEST_F(HandlerCrash, ShowsTheStateBeforeTheHandler) {
   write(R"("in": "timer")");
   expect_says("run s.json --state n2", 1, "ticks 1 ");
@@ -165,6 +171,11 @@ TEST_F(UserProgram, AWrongAppendNamesTheNodeTheAreaAndBothIndexes) {
   }
   write(R"("does": "overwrite", "in": "start")");
   expect_every_command_says("at index 1, but the log's next index is 2: to replace records");
+}
+
+TEST_F(UserProgram, AMessageToAnUnknownNodeNamesItsTypeAndTheId) {
+  write(R"("does": "wrong_receiver")");
+  expect_says("run s.json", 1, "sent Knock to NodeId(77), which is not a node");
 }
 
 TEST_F(UserProgram, OtherMisusesOfTheDiskNameTheMistake) {
