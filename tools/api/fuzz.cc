@@ -52,14 +52,22 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
       out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
       if (!is_wanted || !inputs.empty()) continue;
+      std::vector<std::string> unfit;
       for (CampaignScenario& each :
-           further_scenarios(registry, path, request, out.back().scenario)) {
+           further_scenarios(registry, path, request, out.back().scenario, &unfit)) {
         each.arguments = out.back().arguments;
         if (is_wanted(each)) out.push_back(std::move(each));
       }
+      if (!unfit.empty() &&
+          is_wanted({.scenario = {}, .path = path, .role = ScenarioRole::further_swarm})) {
+        report_warning("these swarms need their own settings, and are left out: " +
+                       join(unfit, ", "));
+      }
     } catch (const InputError& error) {
       for (Problem problem : error.problems()) {
-        problem.place = error.source() + (problem.place.empty() ? "" : ":" + problem.place);
+        problem.place = error.source() +
+                        (error.source().empty() || problem.place.empty() ? "" : ":") +
+                        problem.place;
         problems.push_back(std::move(problem));
       }
     }

@@ -1,6 +1,7 @@
 #include "tools/api/system_scenarios.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include "sim/base/strings.h"
@@ -50,7 +51,8 @@ bool may_have_timing_demands(const Scenario& swarm, const Registry& registry) {
 
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main) {
+                                                const Scenario& main,
+                                                std::vector<std::string>* unfit) {
   const std::vector<std::string> files = find_named_scenario(registry, word).files;
   if (!is_listed(main.source, files) || main.expect.verdict != Verdict::pass) return {};
   const RequestedChange change = requested_change(request, main, registry);
@@ -60,20 +62,26 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
     adapted.settings.push_back({"/reach", "[]"});
   std::vector<CampaignScenario> out;
   std::set<uint64_t> marks{scenario_mark(main)};
+  // Returns false if the request does not fit the candidate.
   const auto add = [&](const ScenarioCandidate& candidate, ScenarioRole role) {
     try {
       Scenario one = GivenInputs(registry, {}).load_candidate(candidate, adapted);
-      if (one.protocol != main.protocol || one.expect.verdict != Verdict::pass) return;
+      if (one.protocol != main.protocol || one.expect.verdict != Verdict::pass) return true;
       prepare_groups(one, registry);
-      if (change == RequestedChange::settings && may_have_timing_demands(one, registry)) return;
+      if (change == RequestedChange::settings && may_have_timing_demands(one, registry))
+        return false;
       if (marks.insert(scenario_mark(one)).second)
         out.push_back({.scenario = std::move(one), .path = word, .role = role});
+      return true;
     } catch (const InputError&) {
       if (request.settings.empty() && request.mutants.empty()) throw;
+      return false;
     }
   };
   for (const std::string& file : files) {
-    if (file != main.source) add(swarm_candidate(file), ScenarioRole::further_swarm);
+    if (file == main.source || add(swarm_candidate(file), ScenarioRole::further_swarm)) continue;
+    if (unfit != nullptr && change == RequestedChange::settings)
+      unfit->push_back(std::filesystem::path(file).stem().string());
   }
   if (const auto own = mutant_candidate(registry, word, request, main.protocol))
     add(*own, ScenarioRole::mutant_scenario);

@@ -98,6 +98,7 @@ struct ScenarioOutcome {
   std::vector<VerdictReason> objections{};  // to the runs together, beyond their failures
   // The values of --seed for the runs that the time limit abandoned. They are not among `runs`.
   std::vector<std::string> unfinished_seeds{};
+  std::string name{};  // of the scenario
 };
 
 // A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.

@@ -39,8 +39,8 @@ std::string with_failed_start(const ScenarioOutcome& outcome, const std::string&
 Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrupted) {
   Conclusion out;
   uint64_t runs = 0, failures = 0, expected = 0, undecided = 0, differed = 0;
-  const char* which = outcomes.size() == 1 ? "" : "in at least one scenario, ";
   for (const ScenarioOutcome& each : outcomes) {
+    const std::string which = outcomes.size() == 1 ? "" : "in " + each.name + ", ";
     runs += each.runs;
     out.evidence.add(each.evidence);
     std::vector<VerdictReason> objections = each.objections;

@@ -22,10 +22,6 @@ bool is_lost(const RunSummary& summary) {
 
 bool is_lost(const Repro& repro) { return repro.digest.empty() && is_lost(repro.property); }
 
-bool is_unfinished(const RunSummary& summary) {
-  return summary.verdict == Verdict::undecided && summary.digest == Digest128{};
-}
-
 Violation violation_of(const WorkResult& result) {
   const std::string_view property = result.end == WorkResult::End::hung        ? kNoHang
                                     : result.end == WorkResult::End::exhausted ? kNoExhaustion

@@ -20,8 +20,6 @@ bool is_lost(std::string_view property);
 // A program that crashes violates no_crash too, but its run has events and a digest.
 bool is_lost(const RunSummary& summary);
 bool is_lost(const Repro& repro);
-// Whether the run was too slow, or was a program's and lost its process. That run is undecided.
-bool is_unfinished(const RunSummary& summary);
 
 // requires that the work was not answered
 Violation violation_of(const WorkResult& result);

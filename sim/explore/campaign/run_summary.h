@@ -66,6 +66,11 @@ RunSummary summarize(const Scenario& scenario, const RunResult& result, bool aim
 
 bool had_faults(const RunSummary& summary);
 
+// Whether the run was too slow, or was a program's and lost its process. That run is undecided.
+inline bool is_unfinished(const RunSummary& summary) {
+  return summary.verdict == Verdict::undecided && summary.digest == Digest128{};
+}
+
 std::string encode_summary(const RunSummary& summary);
 // Throws std::out_of_range when the bytes are not such a summary. Summaries before engine 0.4 do
 // not name their engine: they get `file_engine`, the one in the header of their file.

@@ -6,7 +6,6 @@
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/activity.h"
-#include "sim/explore/campaign/lost_run.h"
 #include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
@@ -97,6 +96,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
   if (input_.subject == TestSubject::cluster) cluster_clients_ = scenario.nodes.clients();
+  outcome_.name = scenario.name;
   input_.is_search = kind == Kind::search;
   input_.is_single_run = kind == Kind::single || kind == Kind::shrunk;
   for (const ScenarioGroup& group : scenario.groups) {
