@@ -32,7 +32,7 @@ void EventualInvariant::explain(Violation& violation) const {
   if (relapses_ == 0) return;
   violation.witnesses = {last_relapse_};
   violation.diagnosis =
-      "after healing, the invariant held " +
+      "after healing, the property held " +
       (relapses_ == 1 ? "once, for " : std::to_string(relapses_) + " times, for at most ") +
       format_seconds(longest_hold_.ns);
   violation.reason += "; " + violation.diagnosis;

@@ -68,18 +68,21 @@ template <class Setting>
 struct PropertyRow {
   PropertyText text;
   std::unique_ptr<Property> (*make)(const Setting& setting);
+  bool advises_healing = false;  // see PropertyEntry
 };
 
 // The rows of these properties, in their order.
 template <class Setting, class... P>
 std::vector<PropertyRow<Setting>> property_rows() {
-  return {{P::kText, [](const Setting& setting) -> std::unique_ptr<Property> {
+  return {{P::kText,
+           [](const Setting& setting) -> std::unique_ptr<Property> {
              if constexpr (std::is_constructible_v<P, const Setting&>) {
                return detail::make_as<Property, P>(setting);
              } else {
                return detail::make_as<Property, P>();
              }
-           }}...};
+           },
+           detail::AdvisesHealing<P>}...};
 }
 
 }  // namespace ordain

@@ -54,6 +54,10 @@ concept IgnoresItsOperations =
   &P::on_operation;
 };
 
+template <class P>
+concept AdvisesHealing =
+    !std::is_same_v<decltype(&P::core_suffices), decltype(&Property::core_suffices)>;
+
 // Emits every warning that applies to the property P, which subscribes to these facts.
 template <class P, class... Facts>
 constexpr void check_property_hooks() {

@@ -4,9 +4,22 @@
 #include <bit>
 #include <utility>
 
+#include "sim/check/healing_adviser.h"
 #include "sim/check/idle_invariant.h"
 
 namespace ordain {
+namespace {
+
+// Returns the progress of a goal that is switched off, or "".
+std::string unchecked_progress(const std::vector<std::unique_ptr<Property>>& properties, Time now) {
+  for (const auto& property : properties) {
+    if (dynamic_cast<const HealingAdviser*>(property.get()) == nullptr) continue;
+    if (std::string text = property->progress(now); !text.empty()) return text;
+  }
+  return "";
+}
+
+}  // namespace
 
 GroupMonitor::GroupMonitor(const GroupSpec& spec) {
   for (const auto& make : spec.properties) properties_.push_back(make());
@@ -111,7 +124,10 @@ void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report)
     if (is_busy && needs_idleness(property)) continue;
     const std::string pending = property->pending();
     if (pending.empty()) continue;
-    if (const std::string progress = property->progress(now); !progress.empty()) {
+    std::string progress = property->progress(now);
+    if (progress.empty() && needs_idleness(property))
+      progress = unchecked_progress(properties_, now);
+    if (!progress.empty()) {
       report.undecided(
           property->name(),
           "still making progress (" + progress + "): raise /duration or /liveness/bound",

@@ -1,6 +1,8 @@
 // The start of a run's liveness phase: the choice of the nodes that are healed.
 #include <algorithm>
 
+#include "sim/check/healing_adviser.h"
+#include "sim/check/idle_invariant.h"
 #include "sim/fault/targets.h"
 #include "sim/run/run.h"
 
@@ -13,6 +15,19 @@ constexpr uint32_t kCoreChoice = 0xFFFF'FFFE;
 std::string too_few_are_healthy(const std::string& group) {
   return "liveness was not checked: the healthy servers" + (group.empty() ? "" : " of " + group) +
          " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
+}
+
+// Idle invariants apply only if healing keeps every server. If they are the only goals, stopping a
+// server would leave nothing to check.
+bool checks_only_idleness(const GroupMonitor& monitor) {
+  bool out = false;
+  for (const auto& property : monitor.properties()) {
+    if (property->kind() != PropertyKind::eventually) continue;
+    if (dynamic_cast<const HealingAdviser*>(property.get()) != nullptr) continue;
+    if (dynamic_cast<const IdleInvariant*>(property.get()) == nullptr) return false;
+    out = true;
+  }
+  return out;
 }
 
 }  // namespace
@@ -64,7 +79,8 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   std::vector<NodeId> all;
   for (uint32_t i = 0; i < members.servers; ++i) all.push_back(NodeId(i));
   const auto most = static_cast<int64_t>(sound.size());
-  const int64_t least = members.parties > 0 ? most : std::min<int64_t>(sizes_[group].quorum, most);
+  const bool keeps_all = members.parties > 0 || checks_only_idleness(monitor_.of(group));
+  const int64_t least = keeps_all ? most : std::min<int64_t>(sizes_[group].quorum, most);
   const auto suffices = [&](const std::vector<NodeId>& servers) {
     return monitor_.core_suffices(group, servers) && can_progress(group, servers);
   };

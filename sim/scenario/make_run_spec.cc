@@ -2,6 +2,9 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
+#include "sim/base/quirks/protocols.h"
+#include "sim/base/strings.h"
+#include "sim/check/healing_adviser.h"
 #include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/prepare_groups.h"
@@ -88,6 +91,31 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   return out;
 }
 
+bool has_selected_goal(const Scenario& scenario, const Registry& registry) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
+      if (entry.kind == PropertyKind::eventually && is_listed(entry.name, group.properties))
+        return true;
+    }
+  }
+  return false;
+}
+
+void add_healing_advisers(const Scenario& scenario, const Registry& registry, RunSpec& spec) {
+  if (!scenario.liveness.on || scenario.rules().has(quirk::healing_ignores_requested_members))
+    return;
+  for (size_t i = 0; i < scenario.groups.size(); ++i) {
+    const ScenarioGroup& group = scenario.groups[i];
+    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+      if (!entry.advises_healing || is_listed(entry.name, group.properties)) continue;
+      if (!has_selected_goal(scenario, registry)) return;
+      spec.groups[i].properties.emplace_back([make = entry.make, plan = group.plan] {
+        return std::make_unique<HealingAdviser>(make(plan));
+      });
+    }
+  }
+}
+
 // Takes the place of the properties in a run that has none, so that the run does not pass.
 class NothingToCheck final : public PropertyOf<NothingToCheck> {
  public:
@@ -159,6 +187,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
     SIM_ASSERT(protocol != nullptr);
     out.groups.push_back(spec_of(group, *protocol));
   }
+  add_healing_advisers(scenario, registry, out);
   if (const std::string reason = why_nothing_is_checked(scenario, registry, scenario.liveness.on);
       !reason.empty()) {
     out.group().properties.push_back([reason] { return std::make_unique<NothingToCheck>(reason); });

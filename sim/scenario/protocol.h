@@ -79,6 +79,8 @@ struct PropertyEntry {
   uint32_t since = 0;
   // It is checked only if "properties" or "expect" names it, or an enabled mutant violates it.
   bool on_request = false;
+  // It overrides core_suffices(), which healing asks even if the property is switched off.
+  bool advises_healing = false;
 };
 
 // A part that a protocol gives to some of a scenario's groups: a group of this name, with or

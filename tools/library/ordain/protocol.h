@@ -181,7 +181,8 @@ void add_property(Protocol& protocol) {
     }
   };
   protocol.properties.push_back({std::string(P::kText.name), std::string(P::kText.about),
-                                 P::kText.kind, make, P::kText.since});
+                                 P::kText.kind, make, P::kText.since, false,
+                                 detail::AdvisesHealing<P>});
 }
 
 struct InvariantText {
