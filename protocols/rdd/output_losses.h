@@ -35,7 +35,10 @@ struct OutputLosses {
   std::shared_ptr<const Program> program{};  // null: the reports are trusted, as in old engines
   std::set<NodeId> failed{};
   std::map<std::pair<uint32_t, uint32_t>, std::set<NodeId>> copies{};  // by dataset and partition
-  BOOST_DESCRIBE_CLASS(OutputLosses, (), (failed, copies), (), ())
+  void encode(Encoder& out) const {
+    ordain::encode(out, failed);
+    ordain::encode(out, copies);
+  }
 };
 
 OutputLosses output_losses(const Config& config);

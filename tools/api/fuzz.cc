@@ -145,7 +145,7 @@ void warn_of_unused_swarms(const FuzzOutcome& outcome) {
   for (size_t i = 0; i < outcome.scenarios.size(); ++i) {
     const ScenarioOutcome& each = outcome.campaign.scenarios[i];
     if (has_violation(each) || outcome.campaign.interrupted) return;
-    if (each.runs == 0 && outcome.scenarios[i].role == ScenarioRole::further_swarm)
+    if (each.runs == 0 && outcome.scenarios[i].role != ScenarioRole::main)
       names.push_back(outcome.scenarios[i].scenario.name);
   }
   if (!names.empty()) report_warning("the campaign ended before any run of " + join(names, ", "));

@@ -133,11 +133,12 @@ bool is_periodic(const Payload& message) {
   return message.is<Load>() || commit::is_liveness_poll(message);
 }
 
+// A step that repeats without limit cannot complete.
 std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) {
-  const size_t changes = plan.config_as<Config>().changes.size();
-  if (changes == 0) return "";
+  const auto& changes = plan.config_as<Config>().changes;
+  if (changes.empty()) return "";
   for (const auto& node : nodes.running<Operator>()) {
-    if (node.state.step < changes)
+    if (node.state.step < changes.size() && changes[node.state.step].times != 0)
       return "the operator's change " + std::to_string(node.state.step + 1);
   }
   return "";
