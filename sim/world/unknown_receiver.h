@@ -9,10 +9,8 @@
 namespace ordain {
 
 [[noreturn, gnu::cold, gnu::noinline]] inline void refuse_receiver(const Effect& send) {
-  const std::string id =
-      send.to.valid() ? "NodeId(" + std::to_string(send.to.value) + ")" : "kNoNode";
-  throw AssertionError("a handler sent " + std::string(send.payload.name()) + " to " + id +
-                       ", which is not a node");
+  throw AssertionError("a handler sent " + std::string(send.payload.name()) +
+                       " to an id that no node has");
 }
 
 }  // namespace ordain

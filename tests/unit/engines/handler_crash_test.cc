@@ -173,9 +173,9 @@ TEST_F(UserProgram, AWrongAppendNamesTheNodeTheAreaAndBothIndexes) {
   expect_every_command_says("at index 1, but the log's next index is 2: to replace records");
 }
 
-TEST_F(UserProgram, AMessageToAnUnknownNodeNamesItsTypeAndTheId) {
+TEST_F(UserProgram, AMessageToAnUnknownNodeNamesItsType) {
   write(R"("does": "wrong_receiver")");
-  expect_says("run s.json", 1, "sent Knock to NodeId(77), which is not a node");
+  expect_says("run s.json", 1, "sent Knock to an id that no node has");
 }
 
 TEST_F(UserProgram, OtherMisusesOfTheDiskNameTheMistake) {
