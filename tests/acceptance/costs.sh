@@ -34,7 +34,12 @@ else
 fi
 line 'a lost key against a passing run, and that run against the baseline' \
   tests/acceptance/convergence_costs.py "$ordain" ${ORDAIN_BASELINE:+"$ORDAIN_BASELINE"}
-[ -n "${ORDAIN_BASELINE:-}" ] || left_out 'a passing run against the baseline' 'set ORDAIN_BASELINE'
+if [ -n "${ORDAIN_BASELINE:-}" ]; then
+  line 'campaigns, against the baseline' \
+    tests/acceptance/campaign_speed.py "$ordain" "$ORDAIN_BASELINE" --runs "$(share 1000)"
+else
+  left_out 'a passing run and campaigns, against the baseline' 'set ORDAIN_BASELINE'
+fi
 line 'a lookup among 100,000 tokens, against a binary search' ./dev bench ring_lookup_ratio --gate
 line 'word count, against the plain loop' \
   ./dev bench "word_count_$([ "$part" = 1 ] && echo 1g || echo 20m)" --gate
