@@ -60,6 +60,8 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain shrink mutants/raft/fig8 --seed 7 --diagram
 )"},
     {"explore", R"(
+  ordain explore raft/put_crash_get           every single fault in a story
+  ordain explore 2pc/short_story --faults 2   and every pair of faults
   ordain explore raft                         every schedule of two elections
   ordain explore raft --crashes 1 --depth 12  the same with a crash
   ordain explore mutants/raft/revote --nodes 3

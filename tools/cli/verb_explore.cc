@@ -12,8 +12,10 @@
 #include "tools/cli/options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/shared_options.h"
+#include "tools/cli/variation_report.h"
 #include "tools/files/output_file.h"
 #include "tools/files/scenario_names.h"
 #include "tools/files/typed_command.h"
@@ -23,7 +25,11 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kExploreNotes =
-    R"(The scenario's "explore" object sets the bounds, and the options override them.
+    R"(In a story, which is a scenario with "events", it tries every placement of one
+fault in the timed run, then of two, and so on within a budget.
+
+Any other scenario is model-checked.
+Its "explore" object sets the bounds, and the options override them.
 The search ignores the scenario's faults, delays and clocks: messages arrive in
 any order and timers fire at any time, as often as the bounds allow.
 To open the explorer in a browser, use `ordain serve`.
@@ -42,11 +48,22 @@ struct ExploreVerb {
   std::string repro;
   std::string page;
   bool all = false;
+  uint32_t faults = 0;
+  uint64_t runs = 0;
+  std::string time, seed;
+  unsigned jobs = 0;
+  std::vector<const CLI::Option*> model_options, story_options;
 
   int execute() const;
 
  private:
   Scenario load() const;
+  void refuse_other_options(const Scenario& loaded) const;
+  void print_header(const Scenario& explored) const;
+  void write_page(std::optional<OutputFile>& file, const std::optional<Scenario>& failing,
+                  const NumberedSteps& steps, const std::string& saved) const;
+  int check_model(const Scenario& loaded, std::optional<OutputFile>& page_file) const;
+  int vary_story(const Scenario& loaded, std::optional<OutputFile>& page_file) const;
 };
 
 // Options are settings of the scenario's "explore", so that both are checked in one place.
@@ -62,23 +79,61 @@ Scenario ExploreVerb::load() const {
   return changed.load();
 }
 
+void ExploreVerb::refuse_other_options(const Scenario& loaded) const {
+  for (const CLI::Option* option : loaded.story ? model_options : story_options) {
+    if (option->count() == 0) continue;
+    if (loaded.story) {
+      throw InputError(option->get_name(),
+                       Problem{"", "applies only to model checking, and this scenario is a story",
+                               "", "limit its search with --faults, --runs or --time"});
+    }
+    throw InputError(option->get_name(),
+                     Problem{"", "applies only to a story, and this scenario is model-checked", "",
+                             R"(use bounds such as --crashes, or add actions under "events")"});
+  }
+}
+
+void ExploreVerb::print_header(const Scenario& explored) const {
+  if (output.quiet || output.json()) return;
+  const Palette palette = output.palette();
+  const ClusterPlan& plan = explored.group().plan;
+  const bool has_groups = explored.groups.size() > 1;
+  const std::string nodes =
+      count(has_groups ? explored.nodes.servers().size() : plan.servers, "server") + ", " +
+      count(has_groups ? explored.nodes.clients().size() : plan.clients, "client");
+  write_to(stdout, palette.paint(Colour::bold, explored.name) + ": " + explored.protocol + ", " +
+                       nodes + (explored.story ? ", seed " + std::to_string(explored.seed) : "") +
+                       "\n" + wrapped(palette, explored.about, "  ") + "\n");
+}
+
+void ExploreVerb::write_page(std::optional<OutputFile>& file,
+                             const std::optional<Scenario>& failing, const NumberedSteps& steps,
+                             const std::string& saved) const {
+  if (failing) {
+    if (file) write_failure_page(*file, *failing, steps, command_of("replay") + shell_word(saved));
+    if (!output.json() && !output.quiet) write_to(stdout, page_row(page, output.palette()));
+  } else if (file) {
+    write_lines(stderr, "warning", "--report: no page is written, because there is no failing run");
+  }
+}
+
 int ExploreVerb::execute() const {
   const BoundProgram none(kWhyProgramsAreNotExplored);
-  const Scenario loaded = load();
-  const Palette palette = output.palette();
-  const auto print_header = [&](const Scenario& explored) {
-    if (output.quiet || output.json()) return;
-    const ClusterPlan& plan = explored.group().plan;
-    write_to(stdout, palette.paint(Colour::bold, explored.name) + ": " + explored.protocol + ", " +
-                         count(plan.servers, "server") + ", " + count(plan.clients, "client") +
-                         "\n" + wrapped(palette, explored.about, "  ") + "\n");
-  };
+  Scenario loaded = load();
+  refuse_other_options(loaded);
+  if (!seed.empty()) loaded.seed = parse_seed(seed);
   std::optional<OutputFile> page_file;
   if (!page.empty()) page_file.emplace("--report", page);
   catch_interrupts();
+  return loaded.story ? vary_story(loaded, page_file) : check_model(loaded, page_file);
+}
+
+int ExploreVerb::check_model(const Scenario& loaded, std::optional<OutputFile>& page_file) const {
+  const Palette palette = output.palette();
+  const auto on_start = [this](const Scenario& explored) { print_header(explored); };
   ProgressDisplay display(output.quiet);
   const api::ExploreOutcome outcome =
-      api::explore(builtin_registry(), loaded, {all, true, repro, print_header, display.control()});
+      api::explore(builtin_registry(), loaded, {all, true, repro, on_start, display.control()});
   display.finish();
   const ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
                              outcome.wall_ms};
@@ -86,30 +141,63 @@ int ExploreVerb::execute() const {
                    : output.quiet ? explore_quiet_text(report, palette)
                                   : explore_text(report, palette));
   const auto& found = outcome.counterexamples;
-  if (const api::Counterexample* first = found.empty() ? nullptr : &found.front();
-      first != nullptr && first->timed_run) {
-    if (page_file) {
-      write_failure_page(*page_file, *first->timed_run, first->timed_steps,
-                         command_of("replay") + shell_word(first->repro));
-    }
-    if (!output.json() && !output.quiet) write_to(stdout, page_row(page, palette));
-  } else if (page_file) {
-    write_lines(stderr, "warning", "--report: no page is written, because there is no failing run");
-  }
+  const api::Counterexample first = found.empty() ? api::Counterexample{} : found.front();
+  write_page(page_file, first.timed_run, first.timed_steps, first.repro);
   if (outcome.status == api::Status::passed)
     warn_of_undetected_mutants(loaded, scenario.request,
                                "wider bounds, such as more --crashes, or `fuzz`");
   return static_cast<int>(outcome.status);
 }
 
+int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& page_file) const {
+  ProgressDisplay display(output.quiet);
+  api::ExploreStoryOptions options{{}, {jobs_or_default(jobs)}, true, repro};
+  if (faults > 0) options.budget.faults = faults;
+  if (runs > 0) options.budget.runs = runs;
+  if (!time.empty()) options.budget.time = read_duration("--time", time);
+  options.on_start = [this](const Scenario& explored) { print_header(explored); };
+  options.control = display.control();
+  const api::ExploreStoryOutcome outcome = api::explore_story(builtin_registry(), loaded, options);
+  display.finish();
+  const Palette palette = output.palette();
+  const std::string summary = loaded.name + ": " + outcome.conclusion.summary;
+  write_to(stdout, output.json()  ? variations_json(loaded, outcome)
+                   : output.quiet ? unwrapped_result(outcome.status, summary, palette)
+                                  : variations_text(outcome, palette));
+  const api::StoryFailure failure = outcome.failure.value_or(api::StoryFailure{});
+  write_page(page_file, failure.run, failure.steps, failure.repro);
+  if (outcome.conclusion.passed())
+    warn_of_undetected_mutants(loaded, scenario.request, "more --faults, another story, or `fuzz`");
+  return static_cast<int>(outcome.status);
+}
+
+void add_story_search_options(CLI::App& verb, ExploreVerb& options) {
+  verb.add_option("--faults", options.faults, "story: try every placement of up to N faults")
+      ->check(CLI::Range(1U, Bound::kMost))
+      ->option_text("N");
+  verb.add_option("--runs", options.runs,
+                  "story: try at most N placements; without any budget: " +
+                      std::to_string(StoryBudget::kUsualRuns) + ", but all those of one fault")
+      ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
+      ->option_text("N");
+  verb.add_option("--time", options.time, "story: search for this much real time, such as 90s")
+      ->option_text("TIME");
+  add_seed_option(verb, options.seed, "")
+      ->description("story: the seed of its run; default: the file's, or 1");
+  add_jobs_option(verb, options.jobs);
+  for (const char* name : {"--faults", "--runs", "--time", "--seed", "--jobs"})
+    options.story_options.push_back(verb.get_option(name));
+}
+
 }  // namespace
 
 void add_explore_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("explore", "Model-check every schedule within bounds");
+  CLI::App* verb = app.add_subcommand("explore", "Try every schedule, or every fault in a story");
   verb->footer(kExploreNotes);
   auto options = std::make_shared<ExploreVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO",
-                       "a scenario file, or a system such as raft");
+                       "a story, another scenario file, or a system such as raft");
+  add_story_search_options(*verb, *options);
   struct Option {
     const char* flag;
     const char* key;
@@ -135,9 +223,11 @@ void add_explore_verb(CLI::App& app, int& status) {
     options->bounds[i].first = kBounds[i].key;
     verb->add_option(kBounds[i].flag, options->bounds[i].second, kBounds[i].about)
         ->option_text(kBounds[i].value);
+    options->model_options.push_back(verb->get_option(kBounds[i].flag));
   }
   verb->add_flag("--all", options->all,
                  "continue after a violation, to find the first one of each property");
+  options->model_options.push_back(verb->get_option("--all"));
   verb->add_option("--save-repro", options->repro,
                    "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");

@@ -1,5 +1,5 @@
 // Model checking: visits every state that a schedule within the scenario's "explore" bounds
-// reaches.
+// reaches. For a story, explore_story() tries every placement of a few faults instead.
 #pragma once
 
 #include <ordain/control.h>
@@ -9,9 +9,11 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/campaign/worker_pool.h"
 #include "sim/explore/counterexample/numbered_steps.h"
 #include "sim/explore/exhaustive/path_story.h"
 #include "sim/explore/exhaustive/search.h"
+#include "sim/explore/variations/story_coverage.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/scenario.h"
 
@@ -54,5 +56,41 @@ struct ExploreOutcome {
 // that is too large.
 ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
                        const ExploreOptions& options = {});
+
+struct ExploreStoryOptions {
+  StoryBudget budget{};
+  WorkerLimits workers{};   // their number does not change the result
+  bool save_repro = false;  // as SCENARIO-PROPERTY.repro.json, in the working directory
+  std::string save_as{};    // saves the repro under this name instead
+  std::function<void(const Scenario&)> on_start{};  // called before the search
+  Control control{};
+};
+
+// A run with a violation and the fewest placed faults, or else the first undecided run.
+struct StoryFailure {
+  std::vector<Violation> violations{};
+  std::string undecided{};            // the reason, if there is no violation
+  bool is_as_written = false;         // the story fails under run() too
+  std::vector<std::string> faults{};  // a sentence for each placed fault
+  std::string repro{};                // the file, if it was saved
+  std::optional<Scenario> run{};      // the same repro, unless its run ends the process or hangs
+  NumberedSteps steps{};              // up to the first violation
+};
+
+struct ExploreStoryOutcome {
+  // A pass needs every placement of StoryBudget::faults faults, and by default those of one.
+  Status status = Status::passed;
+  Names names;
+  StoryCoverage coverage{};
+  std::optional<StoryFailure> failure{};
+  int64_t wall_ms = 0;  // of the search alone
+  Conclusion conclusion{};
+};
+
+// Tries every placement of one fault in the run of the scenario's seed, then of two, and so on. The
+// runs are in forked workers. Throws InputError if the scenario is no story, and Interrupted if it
+// is stopped while it describes a failure.
+ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scenario,
+                                  const ExploreStoryOptions& options = {});
 
 }  // namespace ordain::api

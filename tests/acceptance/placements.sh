@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# `explore` passes the bundled stories, finds mutants, and costs little more than its runs.
+# shellcheck source=tests/acceptance/lines.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
+
+check() { tests/acceptance/placements.py "$ordain" "$1" --part "$part" --folder "$work"; }
+
+line 'every bundled story passes with one fault' check one
+line 'a story of each system passes with two faults' check two
+line 'one fault in these stories finds mutants' check mutants
+line 'a variation costs no more than a plain run' check cost
+line 'memory does not grow with the variations' check memory

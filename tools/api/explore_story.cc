@@ -1,0 +1,108 @@
+#include <ordain/explore.h>
+#include <ordain/run.h>
+
+#include <chrono>
+
+#include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/variations/story_search.h"
+#include "sim/run/export/event_text.h"
+#include "tools/api/run_steps.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/write_repro.h"
+
+namespace ordain::api {
+namespace {
+
+// Returns why the search has shown less than its budget requires, or "".
+std::string shortfall_of(const StoryCoverage& coverage, const StoryBudget& budget) {
+  using End = StoryCoverage::End;
+  if (coverage.cut_by == End::none && coverage.levels.empty())
+    return "the story has no place for a fault that the protocol tolerates";
+  const bool is_cut = coverage.cut_by == End::runs || coverage.cut_by == End::time;
+  if (!is_cut || coverage.complete_faults >= budget.faults.value_or(1)) return "";
+  return "the budget ended after " + coverage.text() + "; raise " +
+         (coverage.cut_by == End::runs ? "--runs" : "--time");
+}
+
+Conclusion conclude_story(const Scenario& story, const variations::StorySearchResult& found,
+                          const StoryBudget& budget) {
+  const StoryCoverage& coverage = found.coverage;
+  const bool is_interrupted = coverage.cut_by == StoryCoverage::End::interrupted;
+  const std::string shortfall = shortfall_of(coverage, budget);
+  ScenarioOutcome outcome = found.outcome;
+  if (!shortfall.empty()) outcome.objections = {{VerdictRule::limits, shortfall}};
+  Conclusion out = conclude(outcome, is_interrupted);
+  if (is_interrupted) return out;
+  if (!shortfall.empty()) {
+    out.summary = shortfall;
+  } else if (found.failure && found.failure->run.verdict == Verdict::violation) {
+    out.summary = verdict_text(story.expect, Verdict::violation, found.failure->run.violations, "");
+  } else if (out.passed() && !found.failure) {
+    out.summary = "no violation in " + coverage.text() + out.remarks();
+  }
+  return out;
+}
+
+// `file` is open if the user has named it.
+StoryFailure story_failure(const Registry& registry, const variations::VariedStory& story,
+                           variations::StorySearchResult::Failure found,
+                           const ExploreStoryOptions& options, std::optional<OutputFile>& file) {
+  RunSummary& run = found.run;
+  const Scenario& scenario = (found.variation ? story.workload() : story.as_written()).scenario;
+  StoryFailure out{run.violations, run.undecided, !found.variation};
+  const Names names(make_cast(story.workload().spec));
+  const variations::Variation placed = found.variation.value_or(variations::Variation{});
+  for (const variations::Placement& fault : placed)
+    out.faults.push_back(placement_text(fault, story.length(), names.groups()));
+  if (is_unfinished(run)) return out;
+  story.add_choices(placed, options.workers, options.control.stop, run);
+  if (options.control.stopped()) throw Interrupted{};
+  const Value tree = make_campaign_repro(scenario, registry, run, 0, options.workers);
+  if (!file && options.save_repro) {
+    const std::string cause = run.violations.empty() ? "undecided" : run.violations[0].property;
+    file.emplace("--save-repro",
+                 safe_file_name(scenario.name) + "-" + safe_file_name(cause) + ".repro.json",
+                 scenario.source);
+  }
+  if (file && is_lost(run)) save_repro_as_found(*file, tree, scenario.source, registry);
+  if (file && !is_lost(run)) ordain::save_repro(*file, tree, scenario.source, registry);
+  if (file) out.repro = file->path();
+  if (is_lost(run)) return out;
+  out.run = read_scenario(tree, scenario.source, registry);
+  if (run.violations.empty()) return out;
+  out.steps = counterexample(registry, prepare(registry, *out.run), run.violations.front(),
+                             {options.control.stop});
+  return out;
+}
+
+}  // namespace
+
+ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scenario,
+                                  const ExploreStoryOptions& options) {
+  if (options.budget.faults == 0U || options.workers.jobs == 0) {
+    throw InputError(options.workers.jobs == 0 ? "--jobs" : "--faults",
+                     Problem{"", "0 is too few", "at least 1", ""});
+  }
+  const PathClaimScope claims;
+  const variations::VariedStory story(scenario, registry);
+  std::optional<OutputFile> file;
+  if (!options.save_as.empty()) file.emplace("--save-repro", options.save_as, scenario.source);
+  if (options.on_start) options.on_start(story.as_written().scenario);
+  const auto report = [&](const StoryCoverage& now) {
+    const StoryCoverage::Level& level = now.levels.back();
+    const std::string unit = "placements of " + count(now.levels.size(), "fault");
+    options.control.report({unit, level.tried, std::max(level.planned, level.tried)});
+  };
+  const auto start = std::chrono::steady_clock::now();
+  const variations::StorySearchResult found =
+      search_story(story, {options.budget, options.workers, options.control.stop, report});
+  const auto spent = std::chrono::steady_clock::now() - start;
+  ExploreStoryOutcome out{{}, Names(make_cast(story.workload().spec)), found.coverage};
+  out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
+  set_conclusion(out, conclude_story(scenario, found, options.budget));
+  if (found.failure && found.coverage.cut_by != StoryCoverage::End::interrupted)
+    out.failure = story_failure(registry, story, *found.failure, options, file);
+  return out;
+}
+
+}  // namespace ordain::api
