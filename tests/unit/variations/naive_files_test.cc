@@ -188,7 +188,7 @@ class NaiveEnumeration {
         file.overrides.push_back(site + std::to_string(lost));
         run(file);
         const std::vector<StruckFault>& struck = file.result.struck;
-        if (struck.size() < file.faults.size() || !struck.back().changed ||
+        if (struck.size() < file.faults.size() || crashes_in(file, node).size() < nth ||
             struck.back().id.rule != parent.faults.size() || struck.back().time > kStoryEnd)
           return;
         file.position = position ? *position : crashes_in(file, node).at(nth - 1);
