@@ -81,7 +81,7 @@ class Checks:
 
     def cost(self) -> bool:
         ratios = {}
-        runs = max(5000 // self.part, 100)
+        runs = max(10_000 // self.part, 100)
         for system in SYSTEMS:
             common = [f"{system}/short_story", "--set", "/liveness=true", "--jobs", "1"]
             varied = self.call("explore", *common, "--runs", runs)

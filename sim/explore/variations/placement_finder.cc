@@ -57,12 +57,6 @@ Steering PlacementFinder::steering() {
   return out;
 }
 
-std::vector<Placement> PlacementFinder::take() {
-  std::stable_sort(found_.begin(), found_.end(),
-                   [](const Placement& a, const Placement& b) { return a.point < b.point; });
-  return std::move(found_);
-}
-
 void PlacementFinder::on_step(World& world, const HandlerStep& step) {
   const NodeId server = step.node;
   if (is_after_story(world) || !world.groups().is_server(server) || !world.is_up(server)) return;

@@ -15,8 +15,8 @@ class PlacementFinder final : private StepObserver {
   PlacementFinder(std::vector<FaultKind> kinds, const Variation& earlier);
 
   Steering steering();  // for that run, which needs RunWatch::keep_trace and keeps its digest
-  // Requires that the run has ended. Returns the placements in the order of their points.
-  std::vector<Placement> take();
+  // Requires that the run has ended. The result is not sorted.
+  std::vector<Placement> take() { return std::move(found_); }
 
  private:
   struct ServerState {

@@ -54,7 +54,8 @@ class StorySearch {
     for (const StoryNote& each : root.result.story_notes) {
       if (each.kind == StoryNote::Kind::missed) coverage_.skipped_entries.push_back(each.text);
     }
-    if (!first.empty()) coverage_.last_point = first.back().point.time;
+    for (const Placement& fault : first)
+      coverage_.last_point = std::max(coverage_.last_point, fault.point.time);
     return first.size();
   }
 

@@ -159,6 +159,8 @@ std::optional<Variation> VariationCursor::next() {
       if (current_.size() == faults_) return current_;
       std::vector<Placement>& further = untried_.emplace_back();
       story_.run(current_, &further);
+      std::stable_sort(further.begin(), further.end(),
+                       [](const Placement& a, const Placement& b) { return a.point < b.point; });
       std::reverse(further.begin(), further.end());
     }
     while (!untried_.empty() && untried_.back().empty()) untried_.pop_back();
