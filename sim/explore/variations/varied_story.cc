@@ -6,7 +6,6 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/text.h"
 #include "sim/explore/variations/placement_finder.h"
-#include "sim/run/engine_version.h"
 #include "sim/scenario/common_tolerance.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/time_scales.h"
@@ -34,7 +33,7 @@ void require_variable(const Scenario& story, const Registry& registry) {
   }
   if (story.rules().has(quirk::expectations_judge_swarms)) {
     refuse("/fault_semantics", "a story cannot be explored under an earlier engine's rules",
-           "set this key to \"" + std::string(EngineRules::of_engine(kEngineVersion).name()) + '"');
+           "set this key to \"" + std::string(EngineRules().name()) + '"');
   }
 }
 
