@@ -13,6 +13,7 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_folder.h"
+#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 
@@ -130,7 +131,11 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
   }
   if (!options.report.empty()) {
     report_.emplace("--report", options.report);
-    chart_library_ = report::read_chart_library();
+    try {
+      chart_library_ = report::read_chart_library();
+    } catch (const InputError& error) {
+      report_warning("--report: the page has no plots: " + error.problems().front().text());
+    }
   }
   // The repro is claimed before the folder is created, and tried afterwards: it may be inside.
   if (!options.repro.empty()) claim_output("--save-repro", options.repro, scenario.source);
