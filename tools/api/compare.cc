@@ -1,6 +1,7 @@
 #include <ordain/compare.h>
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "sim/scenario/json_reader.h"
@@ -29,10 +30,7 @@ std::vector<Measurements> empty_columns(const std::vector<Variant>& variants) {
 PreparedRun prepare_variant(const Registry& registry, const Scenario& sampled,
                             const Variant& variant, Measurements& column) {
   const OtherProtocol other = with_protocol(sampled, variant.protocol, variant.config, registry);
-  for (const std::string& key : other.left_out) {
-    std::vector<std::string>& known = column.left_out;
-    if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
-  }
+  column.left_out = other.left_out;
   return prepare(registry, other.scenario, sampled.seed);
 }
 
@@ -93,7 +91,57 @@ class MeasuredRun {
   Time last_response_;
 };
 
+// Visits the numbers that Measurements::add() sums up.
+template <class Visit, class Sum>
+void visit_sums(Sum& of, Visit visit) {
+  [&](auto&... number) { (visit(number), ...); }(
+      of.runs, of.expected, of.undecided, of.invoked, of.ok, of.failed, of.indeterminate, of.sent,
+      of.delivered, of.dropped, of.duplicated, of.virtual_time_ns, of.active_ns);
+}
+
+// Visits the numbers that RunMeasures::add() pools.
+template <class Visit, class Measures>
+void visit_pooled(Measures& of, Visit visit) {
+  [&](auto&... number) { (visit(number), ...); }(
+      of.bytes_sent, of.longest_silence.ns, of.unavailable.ns, of.outages, of.elections,
+      of.leader_changes, of.doubts, of.longest_doubt.ns, of.in_doubt.ns);
+}
+
+constexpr std::array kMeasuredLists{&RunMeasures::latencies_ns, &RunMeasures::message_delays,
+                                    &RunMeasures::finished_ns};
+
 }  // namespace
+
+std::string encode_measurements(const Measurements& part) {
+  WireWriter out;
+  const auto write = [&](auto number) { out.number(static_cast<uint64_t>(number)); };
+  write(part.first_digest.high);
+  write(part.first_digest.low);
+  visit_sums(part, write);
+  visit_pooled(part.measures, write);
+  for (const auto list : kMeasuredLists) out.list(part.measures.*list, write);
+  out.list(part.left_out, [&](const std::string& key) { out.text(key); });
+  return out.take();
+}
+
+void add_encoded_measurements(const std::string& bytes, Measurements& sum) {
+  WireReader in(bytes);
+  const auto add = [&]<class T>(T& number) { number += static_cast<T>(in.number()); };
+  Digest128 digest;
+  digest.high = in.number();
+  digest.low = in.number();
+  if (sum.runs == 0) sum.first_digest = digest;
+  visit_sums(sum, add);
+  RunMeasures part;
+  visit_pooled(part, add);
+  for (const auto list : kMeasuredLists) in.list([&] { add((part.*list).emplace_back()); });
+  sum.measures.add(part);
+  in.list([&] {
+    std::vector<std::string>& known = sum.left_out;
+    const std::string key = in.text();
+    if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
+  });
+}
 
 void Measurements::add(const RunResult& result, const Expectation& expect,
                        const RunMeasures& measured) {
@@ -139,26 +187,35 @@ void Measurements::sort() {
 
 CompareOutcome compare(const Registry& registry, const Scenario& scenario,
                        const CompareOptions& options) {
+  return compare_in({}, registry, scenario, options);
+}
+
+CompareOutcome compare_in(const RunPlace& place, const Registry& registry, const Scenario& scenario,
+                          const CompareOptions& options) {
   require_one_group(scenario, "a comparison");
   CompareOutcome out{{}, empty_columns(options.variants)};
   const size_t columns = out.variants.size();
-  RunSeries series{.count = count_runs(options.seeds, columns), .stop = options.control.stop};
-  Scenario sampled;
-  const auto prepare_nth = [&](uint64_t i) {
-    const size_t column = i % columns;
-    if (column == 0)
-      sampled = prepare(registry, scenario, options.seeds.first + i / columns).scenario;
-    return prepare_variant(registry, sampled, options.variants[column], out.variants[column]);
+  RunSeries series{
+      .count = count_runs(options.seeds, columns), .stop = options.control.stop, .place = place};
+  std::optional<Scenario> sampled;
+  const auto prepare_nth = [&](uint64_t i, Measurements& column) {
+    const uint64_t seed = options.seeds.first + i / columns;
+    if (!sampled || sampled->seed != seed) sampled = prepare(registry, scenario, seed).scenario;
+    return prepare_variant(registry, *sampled, options.variants[i % columns], column);
   };
   std::vector<Tally> tallies;
   tallies.reserve(columns);
   for (size_t i = 0; i < columns; ++i)
-    tallies.emplace_back(prepare_nth(i).scenario, Tally::Kind::seeds);
+    tallies.emplace_back(prepare_nth(i, out.variants[i]).scenario, Tally::Kind::seeds);
   series.make = [&](uint64_t i) {
+    Measurements one;
+    JudgedRun judged = execute_measured(prepare_nth(i, one), options.outage, options.control, one);
+    return SeriesRun{std::move(judged.summary), encode_measurements(one)};
+  };
+  series.on_run = [&](uint64_t i, const SeriesRun& made) {
     Measurements& column = out.variants[i % columns];
-    JudgedRun judged = execute_measured(prepare_nth(i), options.outage, options.control, column);
+    add_encoded_measurements(made.attachment, column);
     options.control.report({"runs", i + 1, series.count, column.heading});
-    return SeriesRun{std::move(judged.summary)};
   };
   try {
     repeat(series, tallies);

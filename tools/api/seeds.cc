@@ -38,12 +38,34 @@ std::optional<Divergence> decode_divergence(const std::string& bytes) {
                     Time{static_cast<int64_t>(in.number())}, in.text()};
 }
 
-// The attachment is the divergence, if there is one.
-SeriesRun verified_run(const RunSpec& spec, RunSummary summary) {
+// Returns the encoded divergence, if there is one.
+std::string verify_summarized(const RunSpec& spec, RunSummary& summary) {
   const std::optional<Divergence> divergence = verify(spec, summary.seed());
   summary.verified = !divergence;
   if (divergence) summary.divergence = divergence->text();
-  return {std::move(summary), divergence ? encode_divergence(*divergence) : ""};
+  return divergence ? encode_divergence(*divergence) : "";
+}
+
+// The attachment has the divergence and the observations.
+SeriesRun make_planned_run(const PreparedRun& prepared, const SeedsOptions& options,
+                           const SeedPlan& plan, RunResult& result) {
+  std::string observations;
+  JudgedRun judged =
+      plan.execution ? plan.execution(prepared, observations)
+                     : execute(prepared.scenario, prepared.spec, {.stop = options.control.stop});
+  result = std::move(judged.result);
+  WireWriter attachment;
+  attachment.text(options.verify ? verify_summarized(prepared.spec, judged.summary) : "");
+  attachment.text(observations);
+  return {std::move(judged.summary), attachment.take()};
+}
+
+void conclude_seeds(const ScenarioOutcome& sum, SeedsOutcome& out) {
+  out.verified = sum.verified;
+  out.events = sum.events;
+  out.probes = sum.probes;
+  out.warnings = unhandled_in_runs(sum.evidence);
+  set_conclusion(out, conclude(sum, out.interrupted));
 }
 
 }  // namespace
@@ -89,58 +111,69 @@ uint64_t count_runs(Seeds seeds, uint64_t runs_per_seed) {
 
 SeedsOutcome run_planned_seeds(const Registry& registry, const Scenario& scenario, Seeds seeds,
                                const SeedsOptions& options, const SeedPlan& plan) {
+  return std::move(
+      run_planned_seeds(registry, std::vector{&scenario}, seeds, options, plan).front());
+}
+
+std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
+                                            const std::vector<const Scenario*>& scenarios,
+                                            Seeds seeds, const SeedsOptions& options,
+                                            const SeedPlan& plan) {
   const Control& control = options.control;
-  SeedsOutcome out;
-  out.seeds = {seeds.first, seeds.first};
-  Tally tally(scenario, Tally::Kind::seeds);
-  RunSeries series{.count = count_runs(seeds), .place = plan.place};
+  const uint64_t each = count_runs(seeds);
+  std::vector<SeedsOutcome> outcomes;
+  std::vector<Tally> tallies;
+  tallies.reserve(scenarios.size());
+  for (const Scenario* scenario : scenarios) {
+    outcomes.emplace_back().seeds = {seeds.first, seeds.first};
+    tallies.emplace_back(*scenario, Tally::Kind::seeds);
+  }
+  const auto prepare_nth = [&](uint64_t i) {
+    return prepare(registry, *scenarios[i / each], seeds.first + i % each);
+  };
+  RunSeries series{.count = count_runs(seeds, scenarios.size()), .place = plan.place};
   series.is_closing = [&] { return plan.time.has_ended(TimeLimit::Work::new_runs); };
   series.stop = [&] {
     return control.stopped() || plan.time.has_ended(TimeLimit::Work::begun_runs);
   };
   series.on_abandoned = [&](uint64_t i) {
-    if (plan.on_abandoned && !control.stopped()) plan.on_abandoned(seeds.first + i);
+    if (plan.on_abandoned && !control.stopped()) plan.on_abandoned(seeds.first + i % each);
   };
   RunResult latest;
-  series.make = [&](uint64_t i) {
-    const PreparedRun prepared = prepare(registry, scenario, seeds.first + i);
-    JudgedRun judged = plan.execution
-                           ? plan.execution(prepared)
-                           : execute(prepared.scenario, prepared.spec, {.stop = control.stop});
-    latest = std::move(judged.result);
-    if (options.verify) return verified_run(prepared.spec, std::move(judged.summary));
-    return SeriesRun{std::move(judged.summary)};
-  };
+  series.make = [&](uint64_t i) { return make_planned_run(prepare_nth(i), options, plan, latest); };
   bool has_found = false;
-  series.on_run = [&](uint64_t /*number*/, const SeriesRun& made) {
+  size_t current = 0;
+  series.on_run = [&](uint64_t i, const SeriesRun& made) {
+    current = i / each;
+    SeedsOutcome& out = outcomes[current];
+    WireReader attachment(made.attachment);
+    const std::string divergence = attachment.text();
     const RunSummary& summary = made.summary;
+    if (plan.on_run) plan.on_run(current, summary.seed(), attachment.text());
     out.seeds.last = summary.seed();
-    const bool is_unexpected = tally.is_failure(summary), differs = !summary.divergence.empty();
+    const bool is_unexpected = tallies[current].is_failure(summary),
+               differs = !summary.divergence.empty();
     if (is_unexpected || differs) {
       has_found = differs || ends_search(summary);
       keep_failure({plan.place ? result_of(summary) : std::move(latest),
-                    Names(make_cast(prepare(registry, scenario, summary.seed()).spec)),
-                    decode_divergence(made.attachment)},
+                    Names(make_cast(prepare_nth(i).spec)), decode_divergence(divergence)},
                    is_unexpected, options, out);
     }
     control.report({"runs", ++out.runs, seeds.last == UINT64_MAX ? 0 : series.count,
                     std::to_string(out.unexpected) + " failed"});
   };
   series.is_done = [&] {
-    return options.until_failure && (has_found || ends_search(tally.outcome()));
+    return options.until_failure && (has_found || ends_search(tallies[current].outcome()));
   };
   try {
-    repeat(series, tally);
+    repeat(series, [&](uint64_t i) -> Tally& { return tallies[i / each]; });
   } catch (const Interrupted&) {  // the unfinished run does not count
   }
-  const ScenarioOutcome sum = tally.finish();
-  out.verified = sum.verified;
-  out.events = sum.events;
-  out.probes = sum.probes;
-  out.warnings = unhandled_in_runs(sum.evidence);
-  out.interrupted = control.stopped();
-  set_conclusion(out, conclude(sum, out.interrupted));
-  return out;
+  for (size_t i = 0; i < outcomes.size(); ++i) {
+    outcomes[i].interrupted = i >= current && control.stopped();
+    conclude_seeds(tallies[i].finish(), outcomes[i]);
+  }
+  return outcomes;
 }
 
 }  // namespace ordain::api

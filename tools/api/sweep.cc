@@ -108,27 +108,38 @@ void load_point(const Registry& registry, const Scenario& scenario, const SweepO
   point.measured.protocol = point.scenario.protocol;
 }
 
-void run_point(const Registry& registry, const SweepOptions& options, uint64_t total,
-               uint64_t& done, SweepPoint& point) {
+void run_points(const RunPlace& place, const Registry& registry, const SweepOptions& options,
+                std::vector<SweepPoint>& points) {
   SeedsOptions seeds;
   seeds.verify = options.verify;
   seeds.control.stop = options.control.stop;
-  SeedPlan plan;
-  plan.execution = [&](const PreparedRun& run) {
-    const Scenario& sampled = run.scenario;
+  SeedPlan plan{place};
+  plan.execution = [&](const PreparedRun& run, std::string& observations) {
     Measurements one;
     JudgedRun judged = execute_measured(run, options.outage, options.control, one);
-    point.measured.add(judged.result, sampled.expect, one.measures);
-    point.measured.active_ns += one.active_ns;
-    if (options.on_run) {
-      one.sort();
-      options.on_run(sampled.seed, one);
-    }
-    options.control.report({"runs", ++done, total, point.measured.heading});
+    observations = encode_measurements(one);
     return judged;
   };
-  point.runs = run_planned_seeds(registry, point.scenario, options.seeds, seeds, plan);
-  point.measured.sort();
+  const uint64_t total = count_runs(options.seeds, points.size());
+  uint64_t done = 0;
+  plan.on_run = [&](size_t point, uint64_t seed, const std::string& observations) {
+    add_encoded_measurements(observations, points[point].measured);
+    if (options.on_run) {
+      Measurements one;
+      add_encoded_measurements(observations, one);
+      one.sort();
+      options.on_run(seed, one);
+    }
+    options.control.report({"runs", ++done, total, points[point].measured.heading});
+  };
+  std::vector<const Scenario*> scenarios;
+  scenarios.reserve(points.size());
+  for (const SweepPoint& point : points) scenarios.push_back(&point.scenario);
+  auto outcomes = run_planned_seeds(registry, scenarios, options.seeds, seeds, plan);
+  for (size_t i = 0; i < points.size(); ++i) {
+    points[i].runs = std::move(outcomes[i]);
+    points[i].measured.sort();
+  }
 }
 
 // A reason about all the runs of a point has no seed by which to find that point.
@@ -145,6 +156,11 @@ Conclusion conclusion_naming(const SweepPoint& point) {
 
 SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
                    const SweepOptions& options) {
+  return sweep_in({}, registry, scenario, options);
+}
+
+SweepOutcome sweep_in(const RunPlace& place, const Registry& registry, const Scenario& scenario,
+                      const SweepOptions& options) {
   SweepOutcome out;
   out.points = std::vector<SweepPoint>(check_sweep_keys(options.keys));
   const Control& control = options.control;
@@ -153,12 +169,10 @@ SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
   }
   std::set<std::string> warned;
   for (const Problem& problem : in_vain(scenario)) warned.insert(problem.message);
-  const uint64_t total = count_runs(options.seeds, out.points.size());
-  uint64_t done = 0;
+  if (!control.stopped()) run_points(place, registry, options, out.points);
+  while (!out.points.empty() && out.points.back().runs.runs == 0) out.points.pop_back();
   Conclusion all;
-  for (SweepPoint& point : out.points) {
-    if (control.stopped()) break;
-    run_point(registry, options, total, done, point);
+  for (const SweepPoint& point : out.points) {
     all.add(conclusion_naming(point));
     for (const std::vector<Problem>& problems : {in_vain(point.scenario), point.runs.warnings}) {
       for (const Problem& problem : problems) {
@@ -166,7 +180,6 @@ SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
       }
     }
   }
-  while (!out.points.empty() && out.points.back().runs.runs == 0) out.points.pop_back();
   if (control.stopped()) all.add(interruption());
   set_conclusion(out, std::move(all));
   return out;

@@ -2,7 +2,9 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/worker_runs.h"
 #include "sim/scenario/json_reader.h"
+#include "tools/api/seeds.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
@@ -56,11 +58,12 @@ std::vector<ContenderName> parse_contenders(const std::vector<std::string>& word
 int compare(const Comparison& comparison) {
   const Stopwatch stopwatch;
   ProgressDisplay display(comparison.output.quiet);
-  const api::CompareOutcome outcome = api::compare(bound_registry(), comparison.scenario,
-                                                   {comparison.contenders,
-                                                    {comparison.first, comparison.last},
-                                                    comparison.outage,
-                                                    display.control()});
+  const api::CompareOutcome outcome =
+      api::compare_in(in_jobs(comparison.jobs), bound_registry(), comparison.scenario,
+                      {comparison.contenders,
+                       {comparison.first, comparison.last},
+                       comparison.outage,
+                       display.control()});
   display.finish();
   const CompareReport report{comparison.scenario.name, comparison.first,
                              comparison.last,          comparison.outage,

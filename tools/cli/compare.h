@@ -30,6 +30,7 @@ struct Comparison {
   Duration outage;    // silences that last longer count as unavailability
   const OutputOptions& output;
   SummaryFiles* files = nullptr;
+  unsigned jobs = 1;
 };
 
 // The exit status: 1 if a run did not end as the scenario expects, 4 if all such runs are

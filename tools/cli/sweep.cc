@@ -1,7 +1,9 @@
 #include "tools/cli/sweep.h"
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/seeds.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/json_report.h"
@@ -197,7 +199,8 @@ int run_sweep(const SweepCommand& command) {
   }
   ProgressDisplay display(command.output.quiet || (by_seed && is_terminal(stdout)));
   options.control = display.control();
-  const api::SweepOutcome outcome = api::sweep(bound_registry(), command.scenario, options);
+  const api::SweepOutcome outcome =
+      api::sweep_in(in_jobs(command.jobs), bound_registry(), command.scenario, options);
   display.finish();
   const SweepPrinter printer(command, options.keys, outcome);
   if (!csv) {

@@ -20,6 +20,7 @@ struct SweepCommand {
   bool verify = false;
   const OutputOptions& output;
   SummaryFiles& files;
+  unsigned jobs = 1;
 };
 
 // Returns the exit status, as run_many() does.

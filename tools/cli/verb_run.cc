@@ -22,7 +22,6 @@
 #include "tools/cli/told_run.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -157,7 +156,6 @@ void RunVerb::require_fixed_seeds() const {
                      Problem{"", "a sweep, comparison or CSV table needs a fixed range of seeds",
                              "", "use only --runs or --seeds"});
   }
-  if (jobs > 1) report_warning("--jobs is ignored in a sweep, comparison or CSV table");
 }
 
 int RunVerb::many(const Scenario& loaded, uint64_t first) const {
@@ -182,7 +180,8 @@ int RunVerb::many(const Scenario& loaded, uint64_t first) const {
                       milliseconds(static_cast<int64_t>(outage_ms)),
                       verify,
                       told.output,
-                      files});
+                      files,
+                      jobs_or_default(jobs)});
   }
   const auto again = [&](uint64_t failing) { return run_command(loaded, failing); };
   return run_many({loaded, from, to, verify, again, told.output, &files, jobs_or_default(jobs),
@@ -200,7 +199,8 @@ int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
   const auto [from, to] = span(first);
   SummaryFiles files(told.files.report, "");
   return compare({loaded, parse_contenders(contenders), from, to,
-                  milliseconds(static_cast<int64_t>(outage_ms)), told.output, &files});
+                  milliseconds(static_cast<int64_t>(outage_ms)), told.output, &files,
+                  jobs_or_default(jobs)});
 }
 
 int RunVerb::execute() const {

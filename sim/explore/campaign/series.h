@@ -33,7 +33,9 @@ struct RunSeries {
   std::function<void(uint64_t number)> on_abandoned{};
 };
 
-// Adds the runs to the tallies, which take turns. If a run throws, the earlier ones stay counted.
+// Adds each run to its tally. If a run throws, the earlier ones stay counted.
+void repeat(const RunSeries& series, const std::function<Tally&(uint64_t number)>& tally_of);
+// These tallies take turns.
 void repeat(const RunSeries& series, std::span<Tally> tallies);
 inline void repeat(const RunSeries& series, Tally& tally) { repeat(series, {&tally, 1}); }
 
