@@ -38,7 +38,10 @@ class StepPrinter {
       }
       if (step.follows_gap && !brief_) print_gap(last + 1, step.number - (step.numbered ? 1 : 0));
       if (step.in_cycle && !std::exchange(in_cycle, true)) {
-        row("", "cycle", "steps like these repeat until the end:", Colour::yellow);
+        row("", "cycle",
+            steps_.liveness ? "steps like these repeat until the end:"
+                            : "the last turn of steps that kept repeating:",
+            Colour::yellow);
       }
       print_step(step);
       if (step.kind == EventKind::phase) healing = &step;

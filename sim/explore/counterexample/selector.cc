@@ -364,7 +364,9 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
   if (steps.empty()) return;
   if (phrases.hides_packets) return rate_single_events(violation, steps);
   rate_by_content(groups, phrases, steps);
-  const auto is_in_cycle = [](const TracedStep& step) { return step.in_cycle; };
+  const auto is_in_cycle = [](const TracedStep& step) {
+    return step.in_cycle && step.after_healing;
+  };
   const bool has_relapse =
       violation.kind == ViolationKind::liveness && !violation.witnesses.empty();
   if (!has_relapse && std::none_of(steps.begin(), steps.end(), is_in_cycle)) {

@@ -110,6 +110,8 @@ void StepCollector::take(const TraceEvent& event) {
   const MessageJourney journey = messages_.take(event, step.number);
   step.last_call = call_.number;
   step.is_witness = step.is_witness || is_witness(violation_, event);
+  if (violation_.kind == ViolationKind::safety && step.is_witness)  // see shrink/repeating_turn.h
+    step.in_cycle |= violation_.cycle.begin <= event.number && event.number < violation_.cycle.end;
   if (event.kind == EventKind::send && event.node == event.peer) {
     self_sent_[event.node] = step.number;
   } else if (event.kind == EventKind::send) {

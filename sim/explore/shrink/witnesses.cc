@@ -6,6 +6,7 @@
 #include "sim/base/interrupted.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_pool.h"
+#include "sim/explore/shrink/repeating_turn.h"
 #include "sim/platform/crash_guard.h"
 #include "sim/run/export/names.h"
 #include "sim/run/run.h"
@@ -16,6 +17,11 @@ namespace {
 
 constexpr size_t kMostCheckedEvents = 50'000;
 constexpr size_t kWitnessBudget = 500'000;  // events given to copies of the property
+
+struct Witnesses {
+  std::vector<uint64_t> events{};
+  EventRange cycle{};
+};
 
 class WitnessSearch {
  public:
@@ -29,7 +35,7 @@ class WitnessSearch {
   }
 
   // Later events are removed first: of two that prove the same, the earlier one is the origin.
-  std::vector<uint64_t> search() const {
+  Witnesses search() const {
     Events kept;
     for (const TraceEvent& event : events_) kept.push_back(&event);
     if (!violates(kept)) return {};
@@ -44,7 +50,8 @@ class WitnessSearch {
         if (violates(rest)) kept = std::move(rest);
       }
     }
-    return latest_of_each_kind(kept);
+    const EventRange cycle = property_.measures_time() ? keep_last_turn(kept) : EventRange{};
+    return {latest_of_each_kind(kept), cycle};
   }
 
  private:
@@ -94,6 +101,23 @@ class WitnessSearch {
     return same;
   }
 
+  // If the facts form a cycle, removes its earlier turns and returns the last one.
+  static EventRange keep_last_turn(Events& events) {
+    Events facts = events;
+    std::erase_if(facts, [](const TraceEvent* event) { return event->kind != EventKind::fact; });
+    std::vector<uint64_t> kinds;
+    for (const TraceEvent* event : facts) kinds.push_back(event->fact.type->tag);
+    const std::vector<size_t> turn = last_turn(kinds);
+    if (turn.empty()) return {};
+    for (const size_t at : turn) {
+      std::erase_if(events, [&](const TraceEvent* event) {
+        return event != facts[at] && event->kind == EventKind::fact &&
+               event->fact.type->tag == kinds[at];
+      });
+    }
+    return {facts[turn.front()]->number, facts[turn.back()]->number + 1};
+  }
+
   // A property that mirrors a log needs every entry, but the last ones stand for the others.
   static std::vector<uint64_t> latest_of_each_kind(const Events& events) {
     constexpr int kOfAKind = 4;
@@ -114,19 +138,23 @@ class WitnessSearch {
   std::vector<TraceEvent> events_;
 };
 
-std::vector<uint64_t> search_in_child(const WitnessSearch& search) {
+Witnesses search_in_child(const WitnessSearch& search) {
   PoolTasks task;
   task.count = 1;
   task.work = [&](uint32_t) {
     WireWriter out;
-    out.list(search.search(), [&](uint64_t event) { out.number(event); });
+    const Witnesses found = search.search();
+    out.number(found.cycle.begin);
+    out.number(found.cycle.end);
+    out.list(found.events, [&](uint64_t event) { out.number(event); });
     return out.take();
   };
-  std::vector<uint64_t> out;
+  Witnesses out;
   for (const WorkResult& result : run_forked(task, {.time = seconds(10)})) {
     if (result.end != WorkResult::End::answered) continue;
     WireReader in(result.answer);
-    in.list([&] { out.push_back(in.number()); });
+    out.cycle = {in.number(), in.number()};
+    in.list([&] { out.events.push_back(in.number()); });
   }
   return out;
 }
@@ -158,7 +186,9 @@ Violation with_witnesses(const RunSpec& spec, uint64_t seed, Violation violation
     if (stop && stop()) throw Interrupted{};
     trace.forget_events();
   }
-  violation.witnesses = search_in_child(search);
+  Witnesses found = search_in_child(search);
+  violation.witnesses = std::move(found.events);
+  violation.cycle = found.cycle;
   return violation;
 }
 

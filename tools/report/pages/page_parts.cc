@@ -48,9 +48,11 @@ std::string all_step_items(const NumberedSteps& steps) {
   std::string out;
   bool in_cycle = false;
   for (const NumberedStep& step : steps.steps) {
-    if (step.follows_gap && !in_cycle) out += "<li class=gap>Steps are omitted here.</li>\n";
+    if (step.follows_gap && !(in_cycle && steps.liveness))
+      out += "<li class=gap>Steps are omitted here.</li>\n";
     if (step.in_cycle && !std::exchange(in_cycle, true)) {
-      out += "<li class=gap>Steps like these repeat until the end:</li>\n";
+      out += steps.liveness ? "<li class=gap>Steps like these repeat until the end:</li>\n"
+                            : "<li class=gap>The last turn of steps that kept repeating:</li>\n";
     }
     out += step_item(step);
     if (step.kind != EventKind::phase) continue;
