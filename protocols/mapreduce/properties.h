@@ -13,6 +13,7 @@
 #include "protocols/mapreduce/facts.h"
 #include "protocols/mapreduce/job/sequential.h"
 #include "sim/check/hears.h"
+#include "sim/check/job_goal.h"
 
 namespace ordain::mapreduce {
 
@@ -92,7 +93,8 @@ struct EndsInTime : Hears<EndsInTime, RoundEnded, WorkerLost, CopyReplaced> {
 // halted is not left.
 struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStarted, MapCompleted,
                        RecordSkipped, RoundEnded, Computing, Serving, Halted>,
-                 WorkWatcher {
+                 WorkWatcher,
+                 JobGoal {
   static constexpr PropertyText kText{
       "job_ends", "the job finishes as long as the master and one worker survive",
       PropertyKind::eventually};
@@ -119,6 +121,9 @@ struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStar
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
+  bool ends_job(const Fact& fact) const override {
+    return fact.is<OutputRead>() && fact.as<OutputRead>().task + 1 == fact.as<OutputRead>().of;
+  }
   void watch(const PendingWork& work) override;
 
   Config config;

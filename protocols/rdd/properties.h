@@ -14,6 +14,7 @@
 #include "protocols/rdd/facts.h"
 #include "protocols/rdd/output_losses.h"
 #include "sim/check/hears.h"
+#include "sim/check/job_goal.h"
 
 namespace ordain::rdd {
 
@@ -187,7 +188,8 @@ struct EndsInTime : Hears<EndsInTime, ProgramEnded> {
 struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, PartitionKept,
                            FileWritten, TaskEnded, LineageCut, TaskStarted, Computing, Serving,
                            ExecutorLost, ExecutorReturned, DataLimitExceeded, Halted, JobSubmitted>,
-                     WorkWatcher {
+                     WorkWatcher,
+                     JobGoal {
   static constexpr PropertyText kText{
       "program_ends", "all actions finish as long as the driver and one executor survive",
       PropertyKind::eventually};
@@ -228,6 +230,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
+  bool ends_job(const Fact& fact) const override { return fact.is<ProgramEnded>(); }
   void watch(const PendingWork& work) override;
 
   void need(const BlockId& block, uint64_t since);

@@ -65,6 +65,6 @@ line '100 groups pass with crashes, partitions and wiped disks' \
   "$ordain" run groups/swarm --set /groups/shard/count=100 --seeds "1..$(share 1000)" --quiet
 line 'a mutant in one group is shrunk to that group' mutant_in_one_group
 line '3PC splits if messages are late or lost' splits
-for name in two_phase_commit three_phase_quorum paxos_commit; do
+for name in two_phase_commit three_phase_quorum paxos_commit mapreduce rdd; do
   line "$name is explored completely" explored $name
 done

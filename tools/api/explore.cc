@@ -1,12 +1,16 @@
 #include <ordain/explore.h>
 #include <ordain/run.h>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/check/isolation/strict_serializable.h"
+#include "sim/check/job_goal.h"
 #include "sim/explore/exhaustive/path_walk.h"
 #include "sim/explore/exhaustive/timed_repro.h"
+#include "sim/explore/steps/quiet_scenario.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/size_limits.h"
 #include "sim/scenario/teller.h"
@@ -31,18 +35,79 @@ Scenario explorable(const Registry& registry, const Scenario& scenario) {
   return out;
 }
 
+// Returns null unless the protocol runs a job. Its goal need not be among the selected properties.
+std::shared_ptr<const JobGoal> job_goal_of(const Registry& registry, const Scenario& scenario) {
+  for (const PropertyEntry& entry : registry.find(scenario.group().protocol)->properties) {
+    if (entry.kind != PropertyKind::eventually) continue;
+    const std::shared_ptr<const Property> goal = entry.make(scenario.group().plan);
+    if (auto job = std::dynamic_pointer_cast<const JobGoal>(goal)) return job;
+  }
+  return nullptr;
+}
+
+// A search has no liveness phase, no time, and no end of a run.
+std::vector<std::string> unchecked_properties(const Registry& registry, const Scenario& scenario) {
+  const ScenarioGroup& group = scenario.group();
+  const std::set<std::string> timed = stepwise::timed_properties(scenario, registry);
+  std::vector<std::string> out;
+  for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+    if (std::count(group.properties.begin(), group.properties.end(), entry.name) == 0) continue;
+    const std::unique_ptr<Property> property = entry.make(group.plan);
+    const bool needs_end = dynamic_cast<const ordain::check::isolation::StrictSerializable*>(
+                               property.get()) != nullptr;
+    if (entry.kind == PropertyKind::eventually || timed.contains(entry.name) || needs_end)
+      out.push_back(entry.name);
+  }
+  return out;
+}
+
+bool has_work(GlobalModel& model, const ExplorePath& path) {
+  bool found = false;
+  walk(model, path, [&](const WalkedStep& step) {
+    if (step.effects == nullptr) return;
+    for (const auto& change : step.effects->timers) found = found || change.timer.ends_work;
+  });
+  return found;
+}
+
+// Returns why a path that no timed run confirms proves nothing.
+std::string refuted_path_text(GlobalModel& model, const FoundViolation& found, bool is_late) {
+  const std::string& property = found.violation.property;
+  const std::string path = "path to a violation of " + property + " does not lead there ";
+  const std::string exclude = ", or exclude the property with \"-" + property + "\" in /properties";
+  if (is_late) {
+    return "the protocol assumes synchrony, and the search's " + path +
+           "when all messages and timers are on time: explore a story, or use `fuzz`";
+  }
+  if (has_work(model, found.path)) {
+    return "the search ignores time, and its " + path +
+           "when clocks run and work ends on time: explore a story, use `fuzz`" + exclude;
+  }
+  return "the search stops all clocks, and its " + path +
+         "when they run: use `fuzz` for a protocol that reads its clock" + exclude;
+}
+
 // Saves the repro in `file` if that is open, or else under its default name if `save` is set.
-// Returns nothing if the timed run of the path does not violate the property.
+// Returns nothing, and adds the reason to `refuted`, if a timed run does not confirm the path.
 std::optional<Counterexample> counterexample_of(const Registry& registry, const Scenario& scenario,
                                                 Search& search, const FoundViolation& found,
-                                                bool save, std::optional<OutputFile>& file) {
+                                                bool save, std::optional<OutputFile>& file,
+                                                std::vector<std::string>& refuted) {
   Counterexample out;
   out.violation = found.violation;
   out.steps = static_cast<uint32_t>(found.path.steps.size());
   out.story = tell_path(search.model(), found.path, teller(scenario, registry));
-  const auto timed = timed_repro(scenario, registry, search.model(), found, out.no_repro);
+  auto timed = timed_repro(scenario, registry, search.model(), found, out.no_repro);
+  std::string why;
+  const bool needs_time = !timed && schedule_path(search.model(), found.path, why);
+  const bool is_synchronous = stepwise::depends_on_timing(scenario, registry);
+  if (timed && is_synchronous)
+    timed = synchronous_repro(scenario, registry, *timed, found.violation);
+  if (!timed && (needs_time || is_synchronous)) {
+    refuted.push_back(refuted_path_text(search.model(), found, !needs_time));
+    return std::nullopt;
+  }
   if (!timed) {
-    if (std::string why; schedule_path(search.model(), found.path, why)) return std::nullopt;
     out.no_repro = "this path cannot be replayed as a simulated run: " + out.no_repro;
     return out;
   }
@@ -62,14 +127,6 @@ std::optional<Counterexample> counterexample_of(const Registry& registry, const 
   out.repro = file->path();
   file.reset();
   return out;
-}
-
-std::string refuted_paths_text(const std::vector<std::string>& properties) {
-  return "the search stops all clocks, and its path to a violation of " +
-         join(properties, " and of ") +
-         " does not lead there when they run: use `fuzz` for a protocol that reads its clock, or "
-         "exclude the property with \"-" +
-         properties.front() + "\" in /properties";
 }
 
 Evidence activity_of_search(const Scenario& scenario, const ExploredInput& input) {
@@ -133,6 +190,10 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
     return !options.control.stopped();
   };
   Search search(spec, bounded.explore, searching);
+  const std::shared_ptr<const JobGoal> job = job_goal_of(registry, bounded);
+  const Value* blocked = bounded.tree.at_pointer("/expect/blocked");
+  if (job && (blocked == nullptr || !blocked->flag))
+    search.model().graph().ledgers().await_job(*job);
   const auto start = std::chrono::steady_clock::now();
   ExploreOutcome out{{}, bounded, Names(make_cast(spec)), search.run()};
   const auto spent = std::chrono::steady_clock::now() - start;
@@ -140,18 +201,24 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   if (out.result.undecided.empty()) {
     out.result.undecided = why_nothing_is_checked(bounded, registry, false);
   }
+  const bool has_ended = out.result.cut == CutBy::none || out.result.cut == CutBy::depth;
+  if (has_ended && out.result.undecided.empty() && out.result.input &&
+      out.result.input->awaits_job && out.result.violations.empty()) {
+    out.result.undecided =
+        "the job ended on no path, so its result was not checked; raise the bounds, such as "
+        "--timeouts, or set /expect/blocked=true";
+  }
+  out.result.unchecked = unchecked_properties(registry, bounded);
   std::vector<std::string> refuted;
   for (FoundViolation& found : std::exchange(out.result.violations, {})) {
     found.violation = violation_on_path(search.model(), found);
-    if (auto path =
-            counterexample_of(registry, bounded, search, found, options.save_repros, file)) {
+    if (auto path = counterexample_of(registry, bounded, search, found, options.save_repros, file,
+                                      refuted)) {
       out.counterexamples.push_back(std::move(*path));
       out.result.violations.push_back(std::move(found));
-    } else {
-      refuted.push_back(found.violation.property);
     }
   }
-  if (!refuted.empty()) out.result.undecided = refuted_paths_text(refuted);
+  if (!refuted.empty()) out.result.undecided = refuted.front();
   set_conclusion(out, conclude_search(bounded, out.result, out.counterexamples));
   return out;
 }

@@ -8,9 +8,11 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/json_report.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
+#include "tools/files/scenario_names.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -53,7 +55,7 @@ std::string completeness(const ExploreResult& result) {
     case CutBy::interrupted:
       return "not complete: interrupted";
     case CutBy::memory:
-      return "not complete: stopped at the memory limit";
+      return "not complete: stopped at a limit on size or memory";
   }
   return "";
 }
@@ -89,6 +91,39 @@ std::vector<std::string> probe_names(const ExploreResult& result, bool hit) {
     if (was_hit == hit) names.push_back(name);
   }
   return names;
+}
+
+std::vector<MutantEntry> explored_mutants(const Scenario& scenario) {
+  const std::vector<std::string>& names = scenario.group().plan.mutants;
+  if (names.empty()) return {};
+  std::vector<MutantEntry> out = bound_registry().find(scenario.group().protocol)->mutants;
+  std::erase_if(out, [&](const MutantEntry& mutant) {
+    return std::count(names.begin(), names.end(), mutant.name) == 0;
+  });
+  return out;
+}
+
+// Offers the system's story, unless a mutant needs settings that the story may not have.
+std::string missed_mutants_row(const Scenario& scenario, const Palette& palette) {
+  const std::string story = scenario.protocol + "/short_story";
+  bool fits_story = find_named_scenario(bound_registry(), story).found();
+  std::string options;
+  for (const MutantEntry& mutant : explored_mutants(scenario)) {
+    options += " --mutant " + shell_word(mutant.name);
+    fits_story = fits_story && mutant.armed_by.empty();
+  }
+  const std::string command =
+      fits_story ? command_of("explore") + story : command_of("fuzz") + scenario.protocol;
+  return labelled_command(palette, "next", command + options);
+}
+
+std::string unchecked_text(const ExploreResult& result) {
+  std::vector<std::string> parts;
+  if (!result.unchecked.empty()) parts.push_back(join(result.unchecked, ", "));
+  parts.emplace_back("what properties check only at the end of a run");
+  if (result.has_own_messages)
+    parts.emplace_back("a crash or other event before a node receives its message to itself");
+  return join(parts, "; ");
 }
 
 void write_violations(JsonWriter& out, const ExploreReport& report, const Names& names) {
@@ -148,6 +183,7 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
     if (const Evidence& sum = conclusion.evidence; sum.invoked > 0) {
       out.counts("operations", {{"invoked", sum.invoked}, {"ok", sum.ok}});
     }
+    out.field("unchecked", result.unchecked);
     out.field("probes", result.probes);
     out.key("by_history");
     out.begin_array();
@@ -179,6 +215,7 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
   out += labelled(palette, "", completeness(result));
   if (result.cut == CutBy::violation && !reproduce.empty()) return out + reproduce;
   out += labelled(palette, "bounds", bounds_text(report.scenario));
+  out += labelled(palette, "unchecked", unchecked_text(result));
   if (result.input && !result.input->invoked.empty() && report.violations.empty()) {
     out += labelled(palette, "operations",
                     std::to_string(result.input->invoked.size()) + " invoked, of which " +
@@ -206,7 +243,18 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
   out += labelled(palette, "speed",
                   std::to_string(report.states_per_second()) + " states per second, " +
                       std::to_string(report.bytes_per_state()) + " bytes per state");
+  if (report.violations.empty() && !report.scenario.group().plan.mutants.empty())
+    out += missed_mutants_row(report.scenario, palette);
   return out + reproduce;
+}
+
+std::string remedy_for_mutants(const ExploreReport& report) {
+  const std::vector<std::string>& unchecked = report.result.unchecked;
+  for (const MutantEntry& mutant : explored_mutants(report.scenario)) {
+    if (std::count(unchecked.begin(), unchecked.end(), mutant.violates) > 0)
+      return "a story or `fuzz`, because this search does not check " + mutant.violates;
+  }
+  return "wider bounds, such as more --crashes, or `fuzz`";
 }
 
 std::string explore_quiet_text(const ExploreReport& report, const Palette& palette) {

@@ -33,4 +33,7 @@ std::string explore_json(const ExploreReport& report, const Names& names);
 std::string explore_text(const ExploreReport& report, const Palette& palette);
 std::string explore_quiet_text(const ExploreReport& report, const Palette& palette);
 
+// Returns what may find the scenario's mutants, for the warning that the search has missed them.
+std::string remedy_for_mutants(const ExploreReport& report);
+
 }  // namespace ordain::cli

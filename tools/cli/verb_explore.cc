@@ -55,6 +55,8 @@ Scenario ExploreVerb::load() const {
   if (may_be_scenario_name(changed.path) &&
       !protocol_called(builtin_registry(), changed.path).empty()) {
     changed.path.insert(0, "explore/");
+    auto& settings = changed.request.settings;
+    settings.insert(settings.begin(), TreeSetting{"/explore/reduction", "idle_deliveries"});
   }
   for (const auto& [key, value] : bounds) {
     if (!value.empty()) changed.request.settings.push_back({"/explore/" + key, value});
@@ -97,8 +99,7 @@ int ExploreVerb::execute() const {
     write_lines(stderr, "warning", "--report: no page is written, because there is no failing run");
   }
   if (outcome.status == api::Status::passed)
-    warn_of_undetected_mutants(loaded, scenario.request,
-                               "wider bounds, such as more --crashes, or `fuzz`");
+    warn_of_undetected_mutants(loaded, scenario.request, remedy_for_mutants(report));
   return static_cast<int>(outcome.status);
 }
 

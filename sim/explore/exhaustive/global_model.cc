@@ -25,21 +25,21 @@ GlobalModel::GlobalModel(const RunSpec& spec, const ExploreSpec& bounds)
       crashes_(add_bound(bounds.crashes)),
       restarts_(add_bound(bounds.restarts)),
       drops_(add_bound(bounds.drops)),
-      duplications_(add_bound(bounds.duplications)) {
+      duplications_(add_bound(bounds.duplications)),
+      timeouts_(add_bound(bounds.timeouts)) {
   // Where a message may always come again, there is no order to keep.
   const auto fifo = [](const LinkRule& rule) { return rule.config.fifo; };
   fifo_ = !set_ &&
           (network_.all.fifo || std::any_of(network_.links.begin(), network_.links.end(), fifo));
   partial_broadcasts_ = fifo_ && bounds.partial_broadcasts && restarts_ != kNever;
-  const Allowance others = add_bound(bounds.timeouts);
   std::vector<std::pair<std::string, Allowance>> named;
   for (const auto& [name, bound] : bounds.timers.by_name)
     named.emplace_back(name, add_bound(bound));
   for (uint32_t i = 0; i < nodes_; ++i) {
-    std::vector<Allowance>& allowances = timers_.emplace_back();
+    auto& allowances = timers_.emplace_back();
     const NodeTable& table = graph_.steps().table(NodeId(i));
     for (uint8_t timer = 0; table.timer_name(timer) != "?"; ++timer) {
-      allowances.push_back(others);
+      allowances.emplace_back();
       for (const auto& [name, allowance] : named) {
         if (name == table.timer_name(timer)) allowances.back() = allowance;
       }
@@ -189,8 +189,9 @@ void GlobalModel::node(StateStore::Words state, NodeId node, Successors& out) {
     return;
   }
   for (uint32_t i = 0; i < info.timers; ++i) {
-    const uint8_t name = graph_.state(local(state, node)).timers[i].name;
-    const Allowance allowance = timers_[node.value][name];
+    const LocalTimer timer = graph_.state(local(state, node)).timers[i];
+    const Allowance allowance =
+        timers_[node.value][timer.name].value_or(timer.ends_work ? kAny : timeouts_);
     if (!allows(state.data, allowance)) continue;
     event(state, {StepKind::timer, node, kTimerEvent + i, 0}, kStays, allowance, out);
   }

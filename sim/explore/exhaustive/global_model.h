@@ -7,10 +7,11 @@
 // once may arrive again and again. A message that arrives at a node that is down is gone.
 //
 // What may happen: a message arrives, is lost, or arrives and stays (a duplicate); a timer fires,
-// at any moment while it is armed; a disk write completes; a server crashes or starts again. Each
-// but arrivals and writes within its bound. Cuts and pauses need no events of their own: what does
-// not arrive or fire yet may do so later. That also covers a crash in the middle of a broadcast,
-// except on a FIFO link, whose last messages may therefore be lost while their sender is down.
+// at any moment while it is armed; work, a read or a write completes; a server crashes or starts
+// again. Arrivals and completions are free, and the others have bounds. Cuts and pauses need no
+// events of their own: what does not arrive or fire yet may do so later. That also covers a crash
+// in the middle of a broadcast, except on a FIFO link, whose last messages may therefore be lost
+// while their sender is down.
 #pragma once
 
 #include <cstdint>
@@ -116,8 +117,8 @@ class GlobalModel {
   bool leave_idle_;    // what would change nothing stays under way
   bool fifo_ = false;  // some link is
   std::vector<uint8_t> first_bounds_;
-  Allowance crashes_, restarts_, drops_, duplications_;
-  std::vector<std::vector<Allowance>> timers_;  // by node, by timer
+  Allowance crashes_, restarts_, drops_, duplications_, timeouts_;
+  std::vector<std::vector<std::optional<Allowance>>> timers_;  // own bounds, by node and timer
   bool partial_broadcasts_ = false;
   // The combinations of local states that the invariants have checked, and the result for each.
   std::optional<StateStore> checked_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/check/job_goal.h"
 #include "sim/check/state_invariant.h"
 
 namespace ordain {
@@ -79,6 +80,7 @@ void Ledgers::note_input(const LocalEffects::Seen& seen) {
     (op.phase == OpPhase::ok ? input_.ok : input_.invoked).emplace(seen.node, op.number);
   }
   if (seen.kind != LocalEffects::Seen::Kind::fact) return;
+  if (input_.awaits_job && job_->ends_job(seen.fact)) input_.awaits_job = false;
   for (const Kind& kind : kinds_) {
     if (kind.fresh->kind() != PropertyKind::always || !wants(kind, seen)) continue;
     input_.has_fact = true;

@@ -21,6 +21,7 @@
 
 namespace ordain {
 
+class JobGoal;
 struct InspectedNode;
 
 // The input of the safety properties, on all paths of a search together.
@@ -28,6 +29,7 @@ struct ExploredInput {
   std::set<std::pair<NodeId, uint64_t>> invoked, ok;  // operations, by client and number
   bool has_fact = false, has_election = false;
   bool checks_operations = false, checks_states = false;
+  bool awaits_job = false;  // the protocol runs a job, which has ended on no path
 };
 
 class Ledgers {
@@ -36,6 +38,12 @@ class Ledgers {
 
   static constexpr uint32_t kFirst = 0;  // nobody has heard anything
   static constexpr uint32_t kNothing = 0;
+
+  // Requires that the goal outlives the search.
+  void await_job(const JobGoal& goal) {
+    job_ = &goal;
+    input_.awaits_job = true;
+  }
 
   // The number of this list of what was seen; kNothing if no property wants any of it.
   uint32_t batch(const std::vector<LocalEffects::Seen>& seen);
@@ -102,6 +110,7 @@ class Ledgers {
   Groups groups_;
   uint64_t leader_tag_;
   ExploredInput input_;
+  const JobGoal* job_ = nullptr;
   std::vector<Kind> kinds_;
   std::vector<std::unique_ptr<Property>> invariants_;
 

@@ -3,9 +3,14 @@
 #include <algorithm>
 #include <exception>
 
+#include "sim/base/over_budget.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/core/disk_misuse.h"
+#include "sim/core/node_error.h"
+#include "sim/core/node_undecided.h"
+#include "sim/run/signature.h"
 #include "sim/world/handler_call.h"
+#include "sim/world/unknown_receiver.h"
 
 namespace ordain {
 namespace {
@@ -29,6 +34,7 @@ void LocalEffects::clear() {
   write_begun = 0;
   failure.clear();
   failed_property.clear();
+  failure_signature.clear();
 }
 
 bool LocalSteps::Odometer::answer(const Site& site, uint64_t bound, uint64_t& value) {
@@ -99,6 +105,8 @@ void LocalSteps::run(const LocalState& before, const LocalEvent& event) {
   state_.place = kScratch;
   own_disk_.reset();
   effects_.clear();
+  asked_.clear();  // a step that ended the search may have left these
+  own_messages_.clear();
   picks_.assign(nodes_->pick_count(), 0);
   if (before.up && event.kind != LocalEvent::Kind::crash) nodes_->copy_slot(before.place, kScratch);
   switch (event.kind) {
@@ -135,6 +143,10 @@ void LocalSteps::handle(Handler&& handler) {
     apply_effects();
   } catch (const std::bad_alloc&) {
     throw;  // no failure of the node: the search is undecided
+  } catch (const NodeUndecided& error) {
+    throw OverBudget(error.what());
+  } catch (const RunAborted&) {
+    throw;
   } catch (const std::exception& error) {
     asked_.clear();
     record_failure(error);
@@ -146,7 +158,9 @@ void LocalSteps::record_failure(const std::exception& error) {
   if (!effects_.failure.empty()) return;
   const NodeFailure failure = failure_of(error, state_.node, *nodes_, cast_.groups, {}, 0);
   effects_.failure = failure.what;
-  effects_.failed_property = failure.property.empty() ? "no_exception" : failure.property;
+  const bool is_named = !failure.property.empty();
+  effects_.failed_property = is_named ? failure.property : "no_exception";
+  effects_.failure_signature = is_named ? failure.signature : failure_signature(failure.what);
 }
 
 void LocalSteps::boot(bool again) {
@@ -188,7 +202,12 @@ void LocalSteps::crash() {
 void LocalSteps::report(LocalEffects::Seen seen) { effects_.seen.push_back(seen); }
 
 void LocalSteps::handle_own_messages() {
-  while (!own_messages_.empty()) {
+  constexpr size_t kMostInOneStep = 10'000;
+  for (size_t handled = 0; !own_messages_.empty(); ++handled) {
+    if (handled == kMostInOneStep) {
+      throw OverBudget(cast_.groups.name(state_.node) + " keeps sending messages to itself");
+    }
+    has_handled_own_message_ = true;
     const LocalEffects::Send next = std::move(own_messages_.front());
     own_messages_.erase(own_messages_.begin());
     handle([&](const HandlerCall& call) { call.deliver(next.message, state_.node); });
@@ -211,8 +230,8 @@ void LocalSteps::apply_effects() {
 void LocalSteps::release(Effect& effect, const EffectList& list) {
   switch (effect.kind) {
     case EffectKind::send: {
+      if (effect.to.value >= nodes()) refuse_receiver(effect);
       LocalEffects::Send send{effect.to, effect.channel, std::move(effect.payload)};
-      SIM_ASSERT(send.to.value < table_of_.size());
       (send.to == state_.node ? own_messages_ : effects_.sent).push_back(std::move(send));
       return;
     }
@@ -264,15 +283,15 @@ void LocalSteps::complete_write() {
 
 void LocalSteps::set_timer(const Effect& effect) {
   if (effect.kind == EffectKind::read && state_.disk == nullptr) refuse_missing_disk();
-  const LocalTimer timer{effect.name, effect.channel, effect.number};
+  const LocalTimer timer{effect.name, effect.channel, effect.number,
+                         effect.kind != EffectKind::set_timer};
   effects_.timers.push_back({timer, effect.delay, true});
-  const auto at = std::lower_bound(state_.timers.begin(), state_.timers.end(), timer);
-  if (at == state_.timers.end() || *at != timer) state_.timers.insert(at, timer);
+  cancel_timer(timer);
+  state_.timers.insert(std::lower_bound(state_.timers.begin(), state_.timers.end(), timer), timer);
 }
 
 void LocalSteps::cancel_timer(const LocalTimer& timer) {
-  const auto at = std::lower_bound(state_.timers.begin(), state_.timers.end(), timer);
-  if (at != state_.timers.end() && *at == timer) state_.timers.erase(at);
+  std::erase_if(state_.timers, [&](const LocalTimer& armed) { return armed.shares_slot(timer); });
 }
 
 Barrier& LocalSteps::own_disk() {
@@ -288,7 +307,7 @@ void LocalSteps::encode(const LocalState& state, Encoder& out) const {
   out.word(state.up ? 1 : 0);
   out.word(state.timers.size());
   for (const LocalTimer& timer : state.timers) {
-    out.word(timer.name | (uint64_t{timer.channel} << 8));
+    out.word(timer.name | (uint64_t{timer.channel} << 8) | (timer.ends_work ? 1U << 24 : 0U));
     out.word(timer.key);
   }
   if (state.up) table(state.node).encode(state.place, out);

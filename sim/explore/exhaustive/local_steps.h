@@ -5,7 +5,8 @@
 // An event may lead to several states: each random choice that it meets and that exploration does
 // not fix (how much of an unsynced write a crash keeps; picks among few values, if asked for) is
 // tried with every value. All others get the benign value 0, and clocks stand still at 0.
-// A message to oneself is handled at once, within the step, so it never outlives a crash.
+// A message to oneself is handled at once, within the step, so no crash or other event of its
+// node comes between the send and the delivery, as it can in a timed run.
 #pragma once
 
 #include <compare>
@@ -26,6 +27,10 @@ struct LocalTimer {
   uint8_t name = 0;
   uint16_t channel = 0;
   uint64_t key = 0;
+  bool ends_work = false;  // or a read; it replaces a plain timer of the same name and key
+  bool shares_slot(const LocalTimer& other) const {
+    return name == other.name && channel == other.channel && key == other.key;
+  }
   friend constexpr auto operator<=>(const LocalTimer&, const LocalTimer&) = default;
 };
 
@@ -75,6 +80,7 @@ struct LocalEffects {
   uint64_t write_begun = 0;           // the number of the last disk write that now takes its time
   std::string failure;                // the node threw this, and stopped
   std::string failed_property{};
+  std::string failure_signature{};
 
   void clear();
 };
@@ -88,6 +94,7 @@ class LocalSteps {
   const Groups& groups() const { return cast_.groups; }
   uint32_t servers() const { return cast_.groups[0].servers; }
   bool disks_take_time() const { return !disk_config_.latency.instant(); }
+  bool has_handled_own_message() const { return has_handled_own_message_; }
 
   LocalState unborn(NodeId node) const;
 
@@ -145,6 +152,7 @@ class LocalSteps {
   EngineRules rules_;
   Odometer odometer_;
   Choices choices_;
+  bool has_handled_own_message_ = false;
 
   // Of the step at work.
   NodeTable* nodes_ = nullptr;

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "sim/base/over_budget.h"
+#include "sim/explore/campaign/lost_run.h"
 
 namespace ordain {
 namespace {
@@ -43,6 +44,7 @@ ExploreResult Search::run() {
   result_.local_states = graph.state_count();
   result_.message_kinds = graph.message_count();
   result_.ledgers = graph.ledgers().count();
+  result_.has_own_messages = graph.steps().has_handled_own_message();
   result_.bytes = stored_bytes();
   return std::move(result_);
 }
@@ -182,12 +184,13 @@ void Search::judge(uint32_t parent, const Successors::Successor& one) {
   }
   if (one.failed && parent != StateStore::kNone) {
     const uint32_t local = model_.local(store_.words(parent), one.step.node);
-    found(graph.violation(local, one.step.event), parent, one.step);
+    found(graph.violation(local, one.step.event, one.step.outcome), parent, one.step);
   } else if (one.failed) {
     for (NodeId node(0); node.value < model_.nodes(); ++node.value) {
       const uint32_t unborn = graph.unborn(node);
-      if (graph.outcomes(unborn, kStartEvent).first[starts_.back()[node.value]].failed)
-        found(graph.violation(unborn, kStartEvent), parent, one.step);
+      const uint32_t outcome = starts_.back()[node.value];
+      if (graph.outcomes(unborn, kStartEvent).first[outcome].failed)
+        found(graph.violation(unborn, kStartEvent, outcome), parent, one.step);
     }
   }
   if (options_.stop_at_violation) result_.cut = CutBy::violation;
@@ -205,6 +208,7 @@ void Search::found(const Violation& violation, uint32_t parent, const ExploreSte
     out.path.steps.push_back(step);
   }
   result_.violations.push_back(std::move(out));
+  if (violation.property == kNoCrash) result_.cut = CutBy::violation;  // memory may be corrupt
 }
 
 // Whether anything follows from the state that the search has not met.

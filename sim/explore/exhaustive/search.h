@@ -53,10 +53,13 @@ struct ExploreResult {
   uint64_t ledgers = 0;
   uint64_t bytes = 0;                    // of the stored states, with their index
   std::optional<ExploredInput> input{};  // set by a search
+  bool has_own_messages = false;         // a node sent a message to itself (local_steps.h)
+  std::vector<std::string>
+      unchecked{};  // the properties that need a timed run; set by api::explore
 };
 
 struct ExploreOptions {
-  bool stop_at_violation = true;  // else every property's first one is looked for
+  bool stop_at_violation = true;  // else it continues, unless a handler has crashed
   // Called now and then; false ends the search with what there is.
   std::function<bool(const ExploreProgress&)> go_on;
 };

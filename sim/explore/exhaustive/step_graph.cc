@@ -43,7 +43,9 @@ uint32_t StepGraph::take(uint32_t state, EventCode event) {
       outcome.failed = true;
       Violation failed{effects.failed_property, effects.failure, 0, {}, before.node};
       failed.kind = ViolationKind::node_failure;
-      failures_.emplace(std::pair{state, event}, std::move(failed));
+      Report report;
+      report.add(std::move(failed), effects.failure_signature);
+      failures_[{state, event, span.count}] = report.violations().front();
     }
     outcomes_.push_back(outcome);
     ++span.count;
@@ -79,8 +81,10 @@ const std::string& StepGraph::failure(uint32_t state, EventCode event) const {
   return violation(state, event).reason;
 }
 
-const Violation& StepGraph::violation(uint32_t state, EventCode event) const {
-  return failures_.at({state, event});
+const Violation& StepGraph::violation(uint32_t state, EventCode event, uint32_t outcome) const {
+  const auto found = failures_.lower_bound({state, event, outcome});
+  SIM_ASSERT(found != failures_.end() && found->first[0] == state && found->first[1] == event);
+  return found->second;
 }
 
 }  // namespace ordain

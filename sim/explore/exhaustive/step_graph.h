@@ -70,8 +70,8 @@ class StepGraph {
   LocalEvent event_of(uint32_t state, EventCode event) const;
 
   const std::string& failure(uint32_t state, EventCode event) const;
-  // Returns the same failure as a violation. Requires that an outcome of the event has failed.
-  const Violation& violation(uint32_t state, EventCode event) const;
+  // Returns the failure of this outcome, or else of the next one that has failed, which must exist.
+  const Violation& violation(uint32_t state, EventCode event, uint32_t outcome = 0) const;
 
   LocalSteps& steps() { return steps_; }
   const LocalSteps& steps() const { return steps_; }
@@ -106,7 +106,7 @@ class StepGraph {
   std::vector<Span> spans_;
   std::vector<Outcome> outcomes_;
   std::vector<uint32_t> sends_;
-  std::map<std::pair<uint32_t, EventCode>, Violation> failures_;
+  std::map<std::array<uint32_t, 3>, Violation> failures_;  // by state, event and outcome
 };
 
 }  // namespace ordain

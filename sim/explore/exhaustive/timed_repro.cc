@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/explore/exhaustive/path_walk.h"
+#include "sim/explore/steps/quiet_scenario.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
@@ -17,7 +18,7 @@ namespace {
 class Scheduler {
  public:
   void see(const WalkedStep& walked) {
-    now_ = walked.number;
+    now_ = last_ = walked.number;
     if (walked.message != nullptr) arrive(walked);
     if (walked.step.kind == StepKind::timer) fire(walked.step.node, walked.timer);
     if (walked.step.kind == StepKind::disk) finish_write(walked.step.node);
@@ -30,26 +31,27 @@ class Scheduler {
   const std::string& why() const { return why_; }
 
   TimedSchedule schedule() {
-    span_ = longest_ > seconds(1) ? longest_ : seconds(1);
+    span_ = std::max(longest_, seconds(1)) + work_ * 2;
     TimedSchedule out;
     out.overrides = std::move(overrides_);
     for (const Sent& sent : sent_) add_message(sent, out.overrides);
     for (const Set& set : timers_) {
+      if (set.timer.ends_work) continue;
       if (set.replaced == set.set) continue;  // within its own step
-      const uint64_t at = set.fired == kNever ? now_ + 2 : set.fired;
+      const uint64_t at = set.fired == kNever ? last_ + 2 : set.fired;
       const Duration late = between(set.set, at) - set.after;
       if (late.ns > 0)
         out.overrides[site(Stream::clock, ClockAspect::late, set.node, set.nth)] =
             static_cast<uint64_t>(late.ns);
     }
     for (const Write& write : writes_) {
-      const uint64_t at = write.finished == kNever ? now_ + 2 : write.finished;
+      const uint64_t at = write.finished == kNever ? last_ + 2 : write.finished;
       out.overrides[site(Stream::disk, DiskAspect::latency, write.node, write.nth)] =
           static_cast<uint64_t>((between(write.begun, at) - kTimedDelay).ns);
     }
     for (const Fault& fault : faults_)
       out.faults.push_back({moment(fault.at), fault.node, fault.crash});
-    out.duration = between(0, now_ + 1);
+    out.duration = between(0, last_ + 1);
     return out;
   }
 
@@ -128,6 +130,9 @@ class Scheduler {
       set.armed = false;
       set.fired = now_;
       longest_ = std::max(longest_, set.after);
+      if (!timer.ends_work) continue;
+      now_ = set.set;  // no override delays it, so its effects wait instead
+      work_ += set.after;
     }
   }
 
@@ -145,13 +150,13 @@ class Scheduler {
     }
     for (const LocalEffects::TimerSet& change : effects.timers) {
       for (Set& set : timers_) {
-        if (set.node != node || set.timer != change.timer || !set.armed) continue;
+        if (set.node != node || !set.timer.shares_slot(change.timer) || !set.armed) continue;
         set.armed = false;
-        set.replaced = now_;
+        set.replaced = last_;
       }
       if (!change.set) continue;
-      timers_.push_back(
-          {node, ++timers_set_[node], change.timer, change.after, now_, kNever, kNever, true});
+      const uint64_t nth = change.timer.ends_work ? 0 : ++timers_set_[node];
+      timers_.push_back({node, nth, change.timer, change.after, now_, kNever, kNever, true});
     }
     for (const ChoiceRecord& choice : effects.choices) {
       Site named = choice.site;
@@ -179,8 +184,9 @@ class Scheduler {
     out[link(LinkAspect::duplicate_delay)] = excess(sent.arrivals[1]);
   }
 
-  uint64_t now_ = 0;
-  Duration longest_;
+  uint64_t last_ = 0;  // the latest step
+  uint64_t now_ = 0;   // the step at whose moment its effects begin
+  Duration longest_, work_;
   Duration span_;
   std::vector<Sent> sent_;
   std::vector<Set> timers_;
@@ -205,8 +211,8 @@ Value faults_of(const TimedSchedule& schedule, const Groups& nodes) {
 }
 
 // The scenario with its schedule instead of its faults, links and clocks.
-Value timed_tree(const Scenario& scenario, const Registry& registry, const TimedSchedule& schedule,
-                 const std::string& property) {
+Value timed_tree(const Scenario& scenario, const Registry& registry,
+                 const TimedSchedule& schedule) {
   const SiteNames names(make_cast(make_run_spec(scenario, registry)));
   const Value delay = Codec<Duration>::write(kTimedDelay);
   Value tree = scenario.tree;
@@ -229,9 +235,31 @@ Value timed_tree(const Scenario& scenario, const Registry& registry, const Timed
   tree.set("duration", Codec<Duration>::write(schedule.duration));
   tree.set("liveness", Value::boolean(false));
   tree.set("overrides", write_overrides(schedule.overrides, names));
-  tree.set("expect", Value::object().with("violates", Value::string(property)));
   tree.set("seed", Value::number(1));
   return tree;
+}
+
+bool is_same_failure(const Violation& found, const Violation& timed) {
+  return timed.property == found.property &&
+         (found.kind != ViolationKind::node_failure || timed.fingerprint == found.fingerprint);
+}
+
+std::optional<TimedRepro> checked_repro(Value tree, const std::string& source,
+                                        const Registry& registry, const Violation& found,
+                                        std::string& why) {
+  tree.set("expect", found.kind == ViolationKind::node_failure
+                         ? Value::object().with("verdict", Value::string("violation"))
+                         : Value::object().with("violates", Value::string(found.property)));
+  const Scenario timed = read_scenario(std::move(tree), source, registry);
+  RunResult result = prepare_run(timed, registry).run();
+  if (std::none_of(result.violations.begin(), result.violations.end(),
+                   [&](const Violation& each) { return is_same_failure(found, each); })) {
+    why = result.violations.empty() ? "the timed run violates no property"
+                                    : "the timed run violates " + result.violations[0].property;
+    return std::nullopt;
+  }
+  Value repro = make_repro(timed, result);
+  return TimedRepro{std::move(repro), std::move(result)};
 }
 
 }  // namespace
@@ -253,23 +281,35 @@ std::optional<TimedSchedule> schedule_path(GlobalModel& model, const ExplorePath
 std::optional<TimedRepro> timed_repro(const Scenario& scenario, const Registry& registry,
                                       GlobalModel& model, const FoundViolation& found,
                                       std::string& why) {
-  const std::string& property = found.violation.property;
   const std::optional<TimedSchedule> schedule = schedule_path(model, found.path, why);
   if (!schedule) return std::nullopt;
-  const bool listed = found.violation.kind != ViolationKind::node_failure;
-  Value tree = timed_tree(scenario, registry, *schedule, property);
-  if (!listed) tree.set("expect", Value::object().with("verdict", Value::string("violation")));
-  const Scenario timed = read_scenario(std::move(tree), scenario.source, registry);
-  RunResult result = prepare_run(timed, registry).run();
-  const bool same = std::any_of(result.violations.begin(), result.violations.end(),
-                                [&](const Violation& v) { return v.property == property; });
-  if (!same) {
-    why = result.violations.empty() ? "the timed run violates no property"
-                                    : "the timed run violates " + result.violations[0].property;
-    return std::nullopt;
+  return checked_repro(timed_tree(scenario, registry, *schedule), scenario.source, registry,
+                       found.violation, why);
+}
+
+std::optional<TimedRepro> synchronous_repro(const Scenario& scenario, const Registry& registry,
+                                            const TimedRepro& repro, const Violation& violation) {
+  Scenario timed = read_scenario(repro.tree, scenario.source, registry);
+  stepwise::Recording recording = stepwise::record_steps(
+      prepare_run(timed, registry).spec, timed.seed, stepwise::Until::end, repro.result.events + 1);
+  for (stepwise::Step& step : recording.steps) step.at = {};
+  recording.interrupted = scenario.explore.partial_broadcasts;
+  timed.network = scenario.network;
+  const Scenario quiet = stepwise::quiet_scenario(timed, recording, false, registry);
+  stepwise::ReplaySetting setting{
+      prepare_run(quiet, registry).spec, timed.seed,
+      stepwise::link_rules(scenario, scenario, recording, registry), Time{} + timed.duration,
+      [&](const Violation& each) { return is_same_failure(violation, each); }};
+  for (const auto& table : make_cast(setting.spec).tables) {
+    setting.punctual.insert(setting.punctual.end(), table->size(), true);
   }
-  Value repro = make_repro(timed, result);
-  return TimedRepro{std::move(repro), std::move(result)};
+  setting.synchrony = stepwise::synchrony_of(scenario, recording, registry);
+  stepwise::Replayer replayer(setting);
+  if (!replayer.fails(recording.steps, stepwise::Fallback::newest)) return std::nullopt;
+  std::string why;
+  return checked_repro(
+      stepwise::timed_scenario(quiet, replayer.timetable(recording.steps), setting.spec),
+      scenario.source, registry, violation, why);
 }
 
 }  // namespace ordain

@@ -7,9 +7,10 @@
 // leaves, what a node picks. Crashes and restarts are faults at their moments. What never happens
 // on the path is lost or later than the end.
 //
-// Two things have no timed form: a message that arrives more than twice, and a node that reads its
-// clock and acts on it (clocks stand still in exploration). Whether the run breaks the same
-// property is therefore checked before it is called a repro.
+// Three things have no timed form: a message that arrives more than twice, a node that reads its
+// clock and acts on it (clocks stand still in exploration), and work or a read that waits for
+// another step of its node. Whether the run breaks the same property is therefore checked before it
+// is called a repro.
 #pragma once
 
 #include <optional>
@@ -46,5 +47,10 @@ struct TimedRepro {
 std::optional<TimedRepro> timed_repro(const Scenario& scenario, const Registry& registry,
                                       GlobalModel& model, const FoundViolation& found,
                                       std::string& why);
+
+// Replays the steps of that repro with punctual timers and the delays of the scenario's own links
+// and disks (steps/synchrony.h). Returns nothing if the violation does not occur then.
+std::optional<TimedRepro> synchronous_repro(const Scenario& scenario, const Registry& registry,
+                                            const TimedRepro& repro, const Violation& violation);
 
 }  // namespace ordain

@@ -3,6 +3,11 @@
 
 #include <gtest/gtest.h>
 
+#include <csignal>
+
+#include "sim/core/node_error.h"
+#include "sim/core/node_undecided.h"
+#include "sim/run/run.h"
 #include "tests/support/naive_exploration.h"
 #include "tests/support/puppet.h"
 #include "tests/support/two_phase.h"
@@ -205,6 +210,57 @@ TEST(Search, ANodeThatThrowsIsAFinding) {
   EXPECT_EQ(result.violations[0].violation.property, "no_exception");
   EXPECT_EQ(result.violations[0].violation.reason, "one is too many");
   EXPECT_EQ(result.violations[0].path.steps.size(), 1u);
+}
+
+RunSpec on_each_poke(const std::function<void(Ctx&)>& act) {
+  return puppets({.poke = [act](test::Puppet&, const test::Poke&, NodeId, Ctx& ctx) { act(ctx); }});
+}
+
+TEST(Search, WorkAndReadsCostNoTimeouts) {
+  static constexpr auto kTimer = test::Puppet::Timer::first;
+  const RunSpec works = on_each_poke([](Ctx& ctx) { ctx.work(kTimer, seconds(1)); });
+  ExploreSpec spec = bounds({0});
+  EXPECT_EQ(explore(works, spec).states, 27U);  // each waits, works or is done
+  EXPECT_EQ(explore(on_each_poke([](Ctx& ctx) { ctx.read(kTimer, 1); }), spec).states, 27U);
+  const RunSpec replaces = on_each_poke([](Ctx& ctx) {
+    ctx.work(kTimer, seconds(1));
+    ctx.set_timer(kTimer, seconds(1));
+  });
+  EXPECT_EQ(explore(replaces, spec).states, 8U);
+  spec.timers.by_name = {{"first", {0}}};
+  EXPECT_EQ(explore(works, spec).states, 8U);
+}
+
+TEST(Search, KeepsTheFailureOfEachOutcomeAndStopsAtACrash) {
+  const RunSpec spec = on_each_poke([](Ctx& ctx) {
+    const uint64_t way = ctx.pick(test::Puppet::Pick::one, 3);
+    if (way == 0) throw std::runtime_error("no");
+    if (way == 1) std::raise(SIGSEGV);
+  });
+  ExploreSpec every_pick;
+  every_pick.picks = 3;
+  const ExploreResult result = explore(spec, every_pick, {false, nullptr});
+  ASSERT_EQ(result.violations.size(), 2U);
+  EXPECT_EQ(result.violations[1].violation.property, "no_crash");
+  EXPECT_EQ(result.cut, CutBy::violation);
+}
+
+TEST(Search, ANodeFailsAsInATimedRun) {
+  const RunSpec spec = on_each_poke([](Ctx& ctx) { ctx.send(NodeId(7), test::Poke{}); });
+  const Violation found = explore(spec, {}).violations.at(0).violation;
+  const Violation timed = run(spec, 1).violations.at(0);
+  EXPECT_EQ(found.reason, timed.reason);
+  EXPECT_EQ(found.fingerprint, timed.fingerprint);
+}
+
+TEST(Search, BlamesNoNodeForALimit) {
+  EXPECT_THROW(explore(on_each_poke([](Ctx&) { throw RunAborted("stop"); }), {}), RunAborted);
+  for (const RunSpec& spec : {on_each_poke([](Ctx&) { throw NodeUndecided("too large"); }),
+                              on_each_poke([](Ctx& ctx) { ctx.send(ctx.self(), test::Poke{}); })}) {
+    const ExploreResult result = explore(spec, {});
+    EXPECT_TRUE(result.violations.empty());
+    EXPECT_FALSE(result.undecided.empty());
+  }
 }
 
 TEST(Search, TriesEveryValueOfSmallPicksWhereAskedTo) {

@@ -40,7 +40,8 @@ struct Counterexample {
 struct ExploreOutcome {
   // A search that ends at its depth bound has passed. One that ends at its limit of states, or
   // whose properties could not check every state, is undecided. So is one whose path to a violation
-  // does not lead there in a timed run, and one that gives its properties nothing to check.
+  // does not lead there in a timed run or within the declared synchrony, one in which no job ends,
+  // and one that gives its properties nothing to check.
   Status status = Status::passed;
   Scenario scenario;
   Names names;

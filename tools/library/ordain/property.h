@@ -52,7 +52,9 @@
 //   bool measures_time() const
 //       Returns true if a delay alone can violate it. Its failures are then not shrunk by steps.
 //   void finish(Report&)
-//       Runs at the end of the run.
+//       Runs at the end of the run. The model checker skips it, unless the next hook returns true.
+//   bool can_finish_at_any_step() const
+//       Returns true if finish() may be called after every step, with more events to follow.
 //   std::string diagnose_violation(const FinalState&) const
 //       Returns a clause for the reason, from the nodes' states right after a fact or operation has
 //       violated it, or at its liveness deadline: the values behind two hashes, or who is waiting.
