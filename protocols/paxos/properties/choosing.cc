@@ -69,8 +69,11 @@ void LearnedImpliesChosen::on(const Learned& learned, const FactEvent& at, Repor
 }
 
 // A choice may complete after a higher ballot has been accepted here and there: both orders count.
-void ChosenStaysChosen::compare(std::string_view signature, const FactEvent& at, Report& report) {
+void ChosenStaysChosen::compare(Value voted, bool is_choice, const FactEvent& at,
+                                Report& report) {
   for (const Chosen& chosen : ledger.chosen()) {
+    // Only pairs with the new vote or choice can differ, and a livelock has thousands of others.
+    if (chosen.value == voted && !(is_choice && &chosen == &ledger.chosen().back())) continue;
     auto higher = ledger.votes().upper_bound({chosen.ballot, INT64_MAX});
     for (; higher != ledger.votes().end(); ++higher) {
       const auto& [ballot, value] = higher->first;
@@ -78,7 +81,7 @@ void ChosenStaysChosen::compare(std::string_view signature, const FactEvent& at,
       report.violated(name(),
                       text(value) + " is accepted in ballot " + name_of(ballot) + " by " +
                           names_of(higher->second) + " although " + text(chosen) + " is chosen",
-                      at, signature);
+                      at, is_choice ? "chosen later" : "accepted later");
       return;
     }
   }

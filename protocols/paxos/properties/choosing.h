@@ -63,9 +63,9 @@ struct ChosenStaysChosen : Hears<ChosenStaysChosen, Accepted, Recovered> {
       "once a value is chosen, every proposal accepted in a higher ballot has that value (P2b)"};
   explicit ChosenStaysChosen(const Setting& setting) : ledger(setting.quorums) {}
   void on(const auto& vote, const FactEvent& at, Report& report) {
-    compare(ledger.note(vote, at.node) ? "chosen later" : "accepted later", at, report);
+    compare(vote_of(vote).value, ledger.note(vote, at.node), at, report);
   }
-  void compare(std::string_view signature, const FactEvent& at, Report& report);
+  void compare(Value voted, bool is_choice, const FactEvent& at, Report& report);
 
   VoteLedger ledger;
   BOOST_DESCRIBE_CLASS(ChosenStaysChosen, (), (ledger), (), ())
