@@ -53,7 +53,7 @@ Scenario CoarseStage::cut(const Scenario& scenario, bool keep_rules,
                           const std::function<void(Search&)>& passes) {
   constexpr int kShareOfCut = 4;
   RunSpec spec = prepare_run(scenario, registry_).spec;
-  if (provisional_.skips_grace) spec.liveness.grace = {};
+  if (provisional_.skips_grace) spec.liveness.grace = wanted_.skipped_grace;
   const RunResult found = run(spec, scenario.seed);
   const Timing timing = timing_of(spec, !found.core.empty());
   const ExplicitRun start =

@@ -45,7 +45,7 @@ Judge guarded_judge(const Scenario& failing, const Value& start, const Registry&
                     const Wanted& wanted, Timing timing) {
   const Scenario scenario = read_scenario(start, failing.source, registry);
   RunSpec spec = candidate_spec(scenario, registry, wanted);
-  if (!wanted.short_wait) spec.liveness.grace = {};  // it has no faults
+  if (!wanted.short_wait) spec.liveness.grace = wanted.skipped_grace;  // it has no faults
   const RunResult result = run(spec, scenario.seed);
   const auto within = [&](Timing kind) {
     return judge_of(registry, wanted,

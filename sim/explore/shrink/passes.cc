@@ -107,6 +107,8 @@ bool run_story_passes(Search& search) {
                           {"fewer operations", &fewer_operations}});
 }
 
+bool run_storm_passes(Search& search) { return run_out(search, taking_away()); }
+
 // Operations go after nodes and clients, whose removal renumbers them. A named loss hits the same
 // message as the ratio did, and can then be removed alone.
 bool run_halving_passes(Search& search) {

@@ -78,6 +78,8 @@ const std::vector<Pass>& making_plain();  // of what is left
 bool run_passes(Search& search);
 // The same for a scenario with "events", whose cluster and times stay as they are.
 bool run_story_passes(Search& search);
+// Only takes away. Every run that misses a deadline is long, so other seeds and faults gain little.
+bool run_storm_passes(Search& search);
 // For costly runs: removes time, noise, faults, nodes and operations by halves, under the same
 // seed. About 40 replays make the large cuts.
 bool run_halving_passes(Search& search);

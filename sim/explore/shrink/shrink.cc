@@ -17,6 +17,8 @@
 #include "sim/explore/shrink/short_wait.h"
 #include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/explore/shrink/witnesses.h"
+#include "sim/explore/steps/quiet_scenario.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
@@ -334,6 +336,17 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
   describe_best(failing, registry, loss, search, out);
 }
 
+// Returns whether the best run misses a deadline because of a repeating cycle (repeating_turn.h).
+bool is_late_storm(const Scenario& failing, const Registry& registry,
+                   const shrinking::Search& search) {
+  const Violation& violation = search.trial().violation;
+  if (violation.kind != ViolationKind::safety ||
+      !stepwise::timed_properties(failing, registry).contains(violation.property))
+    return false;
+  const Scenario best = read_scenario(search.best(), failing.source, registry);
+  return !with_witnesses(prepare_run(best, registry).spec, best.seed, violation).cycle.empty();
+}
+
 void minimise(const Scenario& failing, const Registry& registry, const Wanted& wanted,
               const ShrinkOptions& options, StepStage& stage, shrinking::Search& search,
               OriginalLoss loss, ShrinkOutcome& out) {
@@ -344,6 +357,8 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
     stepped = remove_steps_of_programs(stage, search);
   } else if (failing.story) {
     out.minimal = run_story_passes(search);
+  } else if (is_late_storm(failing, registry, search)) {
+    out.minimal = run_storm_passes(search);
   } else {
     stepped = shrink_native({failing, registry, wanted, options, search}, stage, search, out);
   }

@@ -60,7 +60,8 @@ std::optional<StepStage::Result> StepStage::shrink(const Value& tree, const Sear
       std::min(left, std::max(left / kAttempts, kLeastShare)),
       stop,
       [&](const Value& smaller) { return search.allows(smaller); },
-      replays};
+      replays,
+      wanted_.skipped_grace};
   stepwise::StepResult found = stepwise::shrink_steps(
       original_, read_scenario(tree, original_.source, registry_), registry_, task);
   work_ += found.work;

@@ -166,7 +166,7 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
     if (!out.allowed) return out;
     RunSpec spec = candidate_spec(scenario, registry, wanted);
     spec.limits.events = std::min(spec.limits.events, max_events);
-    if (wanted.skips_grace) spec.liveness.grace = {};
+    if (wanted.skips_grace) spec.liveness.grace = wanted.skipped_grace;
     RunOptions options;
     options.record_history = true;
     WatchedRun watched = run_watching_healing(spec, scenario.seed, options);
@@ -186,6 +186,12 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   out.work += result.events + extra_work;
   out.in_liveness = !result.core.empty();
   if (out.in_liveness) out.waited = result.virtual_time - Time{scenario.duration.ns};
+  if (!wanted.of_programs && !scenario.story && out.waited.ns > 0 &&
+      result.liveness.waited > out.waited) {
+    // A copy has run the grace period, presumably at the same rate.
+    out.work += out.events_after_healing *
+                static_cast<uint64_t>(result.liveness.waited.ns / out.waited.ns - 1);
+  }
   out.digest = result.digest;
   out.ending = Ending::none;
   if (result.violations.empty()) return out;
@@ -245,9 +251,16 @@ Wanted wanted_from(const Scenario& scenario, const Registry& registry, const Run
   for (const PropertyEntry& property : protocol.properties) {
     if (property.name == out.property) out.is_goal = property.kind == PropertyKind::eventually;
   }
-  if (!result.core.empty() && !scenario.overrides.empty()) {
-    const RunSpec spec = prepare_run(scenario, registry).spec;
-    out.faults_after_healing = run_watching_healing(spec, scenario.seed).faults_after_healing;
+  const bool has_idle_grace =
+      out.is_goal && !out.of_programs && !scenario.story && scenario.liveness.grace > Duration{} &&
+      result.virtual_time == Time{} + scenario.duration + scenario.liveness.bound;
+  if (has_idle_grace || (!result.core.empty() && !scenario.overrides.empty())) {
+    RunSpec spec = prepare_run(scenario, registry).spec;
+    if (has_idle_grace) spec.liveness.grace = {};
+    const WatchedRun watched = run_watching_healing(spec, scenario.seed);
+    out.faults_after_healing = watched.faults_after_healing;
+    if (has_idle_grace && watched.result.liveness.waited > spec.liveness.bound)
+      out.skipped_grace = nanoseconds(1);
   }
   out.is_late = out.is_goal && !is_still_missed(scenario, registry, out.property, result.events);
   return out;

@@ -33,6 +33,8 @@ struct Wanted {
   bool is_undecided = false;  // the run must be undecided for the same reason (undecided_label.h)
   KeptFaults kept_faults{};
   std::optional<LivenessWait> short_wait{};  // replaces the scenario's (short_wait.h)
+  // The grace of a run that skips it. With 0, a goal that is exempt from deadlines gets a full one.
+  Duration skipped_grace{};
 };
 
 // Describes a violation of the scenario's run. It runs the scenario again to fill in the flags.

@@ -98,7 +98,7 @@ class StepShrinker {
                           synchrony_};
     if (synchrony_) setting.punctual.assign(setting.punctual.size(), true);
     setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
-    setting.spec.liveness.grace = {};  // only the result is checked with it
+    setting.spec.liveness.grace = task_.grace;
     return std::make_unique<Replayer>(std::move(setting));
   }
 

@@ -24,6 +24,7 @@ struct StepTask {
   std::function<bool(const Value& tree)> allows;
   // For costly replays: their greatest number. Steps are then only removed.
   std::optional<uint64_t> replays{};
+  Duration grace{};  // of the replays; the caller checks the result with the scenario's
 };
 
 struct StepResult {
