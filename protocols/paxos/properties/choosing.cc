@@ -69,8 +69,7 @@ void LearnedImpliesChosen::on(const Learned& learned, const FactEvent& at, Repor
 }
 
 // A choice may complete after a higher ballot has been accepted here and there: both orders count.
-void ChosenStaysChosen::compare(Value voted, bool is_choice, const FactEvent& at,
-                                Report& report) {
+void ChosenStaysChosen::compare(Value voted, bool is_choice, const FactEvent& at, Report& report) {
   for (const Chosen& chosen : ledger.chosen()) {
     // Only pairs with the new vote or choice can differ, and a livelock has thousands of others.
     if (chosen.value == voted && !(is_choice && &chosen == &ledger.chosen().back())) continue;

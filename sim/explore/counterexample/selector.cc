@@ -386,6 +386,11 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
   }
   if (is_long) rate_context(groups, phrases, steps);
   if (!phrases.shows_messages) rate_interrupted_writes(steps);
+  if (violation.kind != ViolationKind::safety || violation.cycle.empty()) return;
+  for (TracedStep& step : steps) {  // the cycle explains a missed deadline; the last steps do not
+    if (step.relevance != Relevance::witness && !is_notable(step.trigger))
+      step.relevance = Relevance::idle;
+  }
 }
 
 std::vector<TraceEvent> select_events(const Violation& violation,
