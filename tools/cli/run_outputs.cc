@@ -134,7 +134,7 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
     try {
       chart_library_ = report::read_chart_library();
     } catch (const InputError& error) {
-      report_warning("--report: the page has no plots: " + error.problems().front().text());
+      report_warning("--report: the plots are omitted: " + error.problems().front().text());
     }
   }
   // The repro is claimed before the folder is created, and tried afterwards: it may be inside.
