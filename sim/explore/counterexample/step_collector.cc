@@ -219,7 +219,10 @@ StepCollector::Shape StepCollector::shape_of(const TraceEvent& trigger) {
 // has one step of each shape, from the first timer after the middle of the phase.
 void StepCollector::place_in_cycle(TracedStep& step) {
   const TraceEvent& trigger = step.trigger;
-  const EventRange turn = violation_.cycle;
+  // A state can recur within a single step, through a node's messages to itself.
+  constexpr uint64_t kFewestEvents = 64;
+  EventRange turn = violation_.cycle;
+  turn.begin = std::min(turn.begin, turn.end - std::min(turn.end, kFewestEvents));
   const Shape shape = shape_of(trigger);
   step.repeats = ++after_healing_[shape] > 1;
   if (!violation_.witnesses.empty()) return;  // one step has broken an eventual invariant
