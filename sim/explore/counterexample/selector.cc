@@ -364,7 +364,9 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
   if (steps.empty()) return;
   if (phrases.hides_packets) return rate_single_events(violation, steps);
   rate_by_content(groups, phrases, steps);
-  const auto is_in_cycle = [](const TracedStep& step) { return step.in_cycle; };
+  const auto is_in_cycle = [](const TracedStep& step) {
+    return step.in_cycle && step.after_healing;
+  };
   const bool has_relapse =
       violation.kind == ViolationKind::liveness && !violation.witnesses.empty();
   if (!has_relapse && std::none_of(steps.begin(), steps.end(), is_in_cycle)) {
@@ -384,6 +386,11 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
   }
   if (is_long) rate_context(groups, phrases, steps);
   if (!phrases.shows_messages) rate_interrupted_writes(steps);
+  if (violation.kind != ViolationKind::safety || violation.cycle.empty()) return;
+  for (TracedStep& step : steps) {  // the cycle explains a missed deadline; the last steps do not
+    if (step.relevance != Relevance::witness && !is_notable(step.trigger))
+      step.relevance = Relevance::idle;
+  }
 }
 
 std::vector<TraceEvent> select_events(const Violation& violation,
