@@ -12,6 +12,8 @@ from typing import Any
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
+# Its proposers can duel for ever. Released seed tokens depend on the file, so it cannot say so.
+WITHOUT_LIVENESS = SCENARIOS / "paxos/red_and_blue.json"
 
 
 @dataclass
@@ -39,7 +41,8 @@ class Checks:
                       usage.ru_utime + usage.ru_stime, usage.ru_maxrss)
 
     def explore(self, story: object, faults: int) -> Result:
-        result = self.call("explore", story, "--faults", faults)
+        settings = ["--set", "/liveness=false"] if story == WITHOUT_LIVENESS else []
+        result = self.call("explore", story, "--faults", faults, *settings)
         if result.status != 0:
             print(f"{story}: status {result.status}: {result.report.get('reasons')}")
         return result
@@ -80,16 +83,18 @@ class Checks:
         return (placed > 0 or self.part > 1) and all(r.status in (0, 1, 4) for r in results)
 
     def cost(self) -> bool:
-        ratios = {}
+        ratios, lengths = {}, []
         runs = max(10_000 // self.part, 100)
         for system in SYSTEMS:
             common = [f"{system}/short_story", "--set", "/liveness=true", "--jobs", "1"]
             varied = self.call("explore", *common, "--runs", runs)
             plain = self.call("run", *common, "--runs", varied.report["runs"], "--seed", 1)
             ratios[system] = varied.cpu / plain.cpu
+            lengths.append(varied.report["events"] / plain.report["events"])
         mean = statistics.geometric_mean(ratios.values())
         print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
         print(f"CPU time of `explore` over that of `run --runs`: {mean:.2f} as a geometric mean")
+        print(f"its runs have {statistics.geometric_mean(lengths):.2f} times as many events")
         return mean <= 1
 
     def memory(self) -> bool:
