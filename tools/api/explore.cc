@@ -11,6 +11,7 @@
 #include "sim/explore/exhaustive/path_walk.h"
 #include "sim/explore/exhaustive/timed_repro.h"
 #include "sim/explore/steps/quiet_scenario.h"
+#include "sim/scenario/additions.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/size_limits.h"
 #include "sim/scenario/teller.h"
@@ -35,22 +36,12 @@ Scenario explorable(const Registry& registry, const Scenario& scenario) {
   return out;
 }
 
-// Returns null unless the protocol runs a job. Its goal need not be among the selected properties.
-std::shared_ptr<const JobGoal> job_goal_of(const Registry& registry, const Scenario& scenario) {
-  for (const PropertyEntry& entry : registry.find(scenario.group().protocol)->properties) {
-    if (entry.kind != PropertyKind::eventually) continue;
-    const std::shared_ptr<const Property> goal = entry.make(scenario.group().plan);
-    if (auto job = std::dynamic_pointer_cast<const JobGoal>(goal)) return job;
-  }
-  return nullptr;
-}
-
 // A search has no liveness phase, no time, and no end of a run.
 std::vector<std::string> unchecked_properties(const Registry& registry, const Scenario& scenario) {
   const ScenarioGroup& group = scenario.group();
   const std::set<std::string> timed = stepwise::timed_properties(scenario, registry);
   std::vector<std::string> out;
-  for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+  for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
     if (std::count(group.properties.begin(), group.properties.end(), entry.name) == 0) continue;
     const std::unique_ptr<Property> property = entry.make(group.plan);
     const bool needs_end = dynamic_cast<const ordain::check::isolation::StrictSerializable*>(
@@ -142,6 +133,19 @@ Evidence activity_of_search(const Scenario& scenario, const ExploredInput& input
 
 }  // namespace
 
+std::shared_ptr<const JobGoal> awaited_job(const Registry& registry, const Scenario& scenario) {
+  const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
+  if (blocked != nullptr && blocked->flag) return nullptr;
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+      if (entry.kind != PropertyKind::eventually) continue;
+      const std::shared_ptr<const Property> goal = entry.make(group.plan);
+      if (auto job = std::dynamic_pointer_cast<const JobGoal>(goal)) return job;
+    }
+  }
+  return nullptr;
+}
+
 std::string why_undecided(const Scenario& scenario, const ExploreResult& result) {
   if (!result.undecided.empty() || !result.violations.empty()) return result.undecided;
   if (result.cut == CutBy::interrupted) return "the search was interrupted";
@@ -190,10 +194,8 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
     return !options.control.stopped();
   };
   Search search(spec, bounded.explore, searching);
-  const std::shared_ptr<const JobGoal> job = job_goal_of(registry, bounded);
-  const Value* blocked = bounded.tree.at_pointer("/expect/blocked");
-  if (job && (blocked == nullptr || !blocked->flag))
-    search.model().graph().ledgers().await_job(*job);
+  const std::shared_ptr<const JobGoal> job = awaited_job(registry, bounded);
+  if (job) search.model().graph().ledgers().await_job(*job);
   const auto start = std::chrono::steady_clock::now();
   ExploreOutcome out{{}, bounded, Names(make_cast(spec)), search.run()};
   const auto spent = std::chrono::steady_clock::now() - start;

@@ -3,9 +3,15 @@
 
 #include <chrono>
 
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/check/job_goal.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/variations/story_search.h"
+#include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/additions.h"
+#include "tools/api/explore_verdict.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/write_repro.h"
@@ -20,17 +26,52 @@ std::string shortfall_of(const StoryCoverage& coverage, const StoryBudget& budge
     return "the story has no place for a fault that the protocol tolerates";
   const bool is_cut = coverage.cut_by == End::runs || coverage.cut_by == End::time;
   if (!is_cut || coverage.complete_faults >= budget.faults.value_or(1)) return "";
-  return "the budget ended after " + coverage.text() + "; raise " +
+  return "the budget ended before all placements of " +
+         count(coverage.complete_faults + 1, "fault") + " were tried; raise " +
          (coverage.cut_by == End::runs ? "--runs" : "--time");
 }
 
-Conclusion conclude_story(const Scenario& story, const variations::StorySearchResult& found,
-                          const StoryBudget& budget) {
+bool selects_liveness_property(const Registry& registry, const Scenario& scenario) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
+      if (entry.kind == PropertyKind::eventually && is_listed(entry.name, group.properties))
+        return true;
+    }
+  }
+  return false;
+}
+
+// Returns why passing variations show nothing, or "". A story's expectations do not judge them.
+std::string why_variations_are_unchecked(const Registry& registry, const PreparedRun& workload) {
+  Scenario plain = workload.scenario;
+  plain.story.reset();
+  if (std::string why = why_nothing_is_checked(plain, registry, plain.liveness.on); !why.empty())
+    return why;
+  const std::shared_ptr<const JobGoal> job = awaited_job(registry, plain);
+  if (!job) return "";
+  bool has_ended = false;
+  RunWatch watch;
+  watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+    has_ended |= event.kind == EventKind::fact && job->ends_job(event.fact);
+  };
+  drive(workload.scenario, workload.spec, watch);
+  if (has_ended) return "";
+  return "no job ends even without a placed fault; let the story wait for one, or set "
+         "/expect/blocked=true";
+}
+
+Conclusion conclude_story(const Registry& registry, const PreparedRun& workload,
+                          const variations::StorySearchResult& found, const StoryBudget& budget) {
+  const Scenario& story = workload.scenario;
   const StoryCoverage& coverage = found.coverage;
   const bool is_interrupted = coverage.cut_by == StoryCoverage::End::interrupted;
   const std::string shortfall = shortfall_of(coverage, budget);
   ScenarioOutcome outcome = found.outcome;
   if (!shortfall.empty()) outcome.objections = {{VerdictRule::limits, shortfall}};
+  if (shortfall.empty() && !is_interrupted && !found.failure) {
+    const std::string why = why_variations_are_unchecked(registry, workload);
+    if (!why.empty()) outcome.objections.push_back({VerdictRule::checkers, why});
+  }
   Conclusion out = conclude(outcome, is_interrupted);
   if (is_interrupted) return out;
   if (!shortfall.empty()) {
@@ -39,6 +80,7 @@ Conclusion conclude_story(const Scenario& story, const variations::StorySearchRe
     out.summary = verdict_text(story.expect, Verdict::violation, found.failure->run.violations, "");
   } else if (out.passed() && !found.failure) {
     out.summary = "no violation in " + coverage.text() + out.remarks();
+    if (!coverage.skipped_entries.empty()) out.summary += "; a part of the story was skipped";
   }
   return out;
 }
@@ -99,7 +141,11 @@ ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scen
   const auto spent = std::chrono::steady_clock::now() - start;
   ExploreStoryOutcome out{{}, Names(make_cast(story.workload().spec)), found.coverage};
   out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
-  set_conclusion(out, conclude_story(scenario, found, options.budget));
+  set_conclusion(out, conclude_story(registry, story.workload(), found, options.budget));
+  out.coverage.checks_liveness &= selects_liveness_property(registry, story.workload().scenario);
+  out.events = found.outcome.events;
+  if (out.conclusion.passed() && !found.failure)
+    out.warnings = api::run(registry, story.as_written()).warnings;
   if (found.failure && found.coverage.cut_by != StoryCoverage::End::interrupted)
     out.failure = story_failure(registry, story, *found.failure, options, file);
   return out;

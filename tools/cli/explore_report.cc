@@ -103,20 +103,6 @@ std::vector<MutantEntry> explored_mutants(const Scenario& scenario) {
   return out;
 }
 
-// Offers the system's story, unless a mutant needs settings that the story may not have.
-std::string missed_mutants_row(const Scenario& scenario, const Palette& palette) {
-  const std::string story = scenario.protocol + "/short_story";
-  bool fits_story = find_named_scenario(bound_registry(), story).found();
-  std::string options;
-  for (const MutantEntry& mutant : explored_mutants(scenario)) {
-    options += " --mutant " + shell_word(mutant.name);
-    fits_story = fits_story && mutant.armed_by.empty();
-  }
-  const std::string command =
-      fits_story ? command_of("explore") + story : command_of("fuzz") + scenario.protocol;
-  return labelled_command(palette, "next", command + options);
-}
-
 std::string unchecked_text(const ExploreResult& result) {
   std::vector<std::string> parts;
   if (!result.unchecked.empty()) parts.push_back(join(result.unchecked, ", "));
@@ -243,9 +229,21 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
   out += labelled(palette, "speed",
                   std::to_string(report.states_per_second()) + " states per second, " +
                       std::to_string(report.bytes_per_state()) + " bytes per state");
-  if (report.violations.empty() && !report.scenario.group().plan.mutants.empty())
-    out += missed_mutants_row(report.scenario, palette);
   return out + reproduce;
+}
+
+std::string missed_mutants_rows(const ExploreReport& report, const Palette& palette) {
+  const Scenario& scenario = report.scenario;
+  std::string options;
+  for (const MutantEntry& mutant : explored_mutants(scenario))
+    options += " --mutant " + shell_word(mutant.name);
+  if (options.empty() || !report.violations.empty()) return "";
+  const std::string story = scenario.protocol + "/short_story";
+  std::string out;
+  if (find_named_scenario(bound_registry(), story).found())
+    out = labelled_command(palette, "next", command_of("explore") + story + options);
+  return out + labelled_command(palette, out.empty() ? "next" : "",
+                                command_of("fuzz") + scenario.protocol + options);
 }
 
 std::string remedy_for_mutants(const ExploreReport& report) {

@@ -23,7 +23,7 @@ std::string rows_under(std::string label, const std::vector<std::string>& rows,
 std::string failed_variation_text(const api::StoryFailure& failure, const Palette& palette) {
   std::string where = "with " + count(failure.faults.size(), "placed fault");
   if (failure.faults.empty())
-    where = failure.is_as_written ? "in the story as written" : "without a placed fault";
+    where = failure.is_as_written ? "when run as written" : "without a placed fault";
   std::string out = failure.violations.empty()
                         ? rows_under("undecided", {where, failure.undecided}, palette)
                         : violated_rows(failure.violations.front(), where, failure.steps, palette);
@@ -35,11 +35,12 @@ std::string failed_variation_text(const api::StoryFailure& failure, const Palett
 std::string search_scope_text(const StoryCoverage& coverage, const Palette& palette) {
   return labelled(palette, "faults", replace_all(join(coverage.kinds, ", "), "_", " ")) +
          labelled(palette, "",
-                  "the first is placed from 0s to " + format_seconds(coverage.last_point.ns) +
-                      "; an outage or delay lasts " + format_duration(coverage.fault_length)) +
+                  "first faults are placed until " + format_seconds(coverage.last_point.ns) +
+                      "; outages and delays last " + format_duration(coverage.fault_length)) +
          labelled(palette, "liveness",
-                  coverage.checks_liveness ? "each run ended with the liveness phase"
-                                           : "not checked, because /liveness is false");
+                  coverage.checks_liveness
+                      ? "each run ended with the liveness phase"
+                      : "not checked: it is off, or no such property is selected");
 }
 
 void write_failed_variation(JsonWriter& out, const api::StoryFailure& failure) {
@@ -100,6 +101,7 @@ std::string variations_json(const Scenario& story, const api::ExploreStoryOutcom
     out.field("complete_faults", coverage.complete_faults);
     out.field("cut_by", coverage.cut_by);
     out.field("runs", coverage.runs());
+    out.field("events", outcome.events);
     out.field("kinds", coverage.kinds);
     out.field("fault_length_ns", coverage.fault_length.ns);
     out.field("last_point_ns", coverage.last_point.ns);

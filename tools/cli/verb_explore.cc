@@ -14,6 +14,7 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/cli/variation_report.h"
 #include "tools/files/output_file.h"
@@ -25,10 +26,10 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kExploreNotes =
-    R"(In a story, which is a scenario with "events", it tries every placement of one
+    R"(In a story, whose "events" include actions, it tries every placement of one
 fault in the timed run, then of two, and so on within a budget.
 
-Any other scenario is model-checked.
+Any other scenario is model-checked in one process, so --jobs does not apply.
 Its "explore" object sets the bounds, and the options override them.
 The search ignores the scenario's faults, delays and clocks: messages arrive in
 any order and timers fire at any time, as often as the bounds allow.
@@ -139,9 +140,10 @@ int ExploreVerb::check_model(const Scenario& loaded, std::optional<OutputFile>& 
   display.finish();
   const ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
                              outcome.wall_ms};
-  write_to(stdout, output.json()  ? explore_json(report, outcome.names)
-                   : output.quiet ? explore_quiet_text(report, palette)
-                                  : explore_text(report, palette));
+  write_to(stdout, output.json() ? explore_json(report, outcome.names)
+                   : output.quiet
+                       ? explore_quiet_text(report, palette)
+                       : explore_text(report, palette) + missed_mutants_rows(report, palette));
   const auto& found = outcome.counterexamples;
   const api::Counterexample first = found.empty() ? api::Counterexample{} : found.front();
   write_page(page_file, first.timed_run, first.timed_steps, first.repro);
@@ -167,6 +169,7 @@ int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& p
                                   : variations_text(outcome, palette));
   const api::StoryFailure failure = outcome.failure.value_or(api::StoryFailure{});
   write_page(page_file, failure.run, failure.steps, failure.repro);
+  warn(loaded, outcome.warnings);
   if (outcome.conclusion.passed())
     warn_of_undetected_mutants(loaded, scenario.request, "more --faults, another story, or `fuzz`");
   return static_cast<int>(outcome.status);
@@ -208,7 +211,7 @@ void add_explore_verb(CLI::App& app, int& status) {
   static constexpr Option kBounds[] = {
       {"--order", "order", "the search order", "breadth_first|depth_first"},
       {"--depth", "depth", "maximum steps on a path"},
-      {"--timeouts", "timeouts", "maximum timeouts on a path"},
+      {"--timeouts", "timeouts", "maximum timeouts on a path, of timers without their own bound"},
       {"--crashes", "crashes", "maximum crashes on a path"},
       {"--restarts", "restarts", "maximum restarts on a path"},
       {"--drops", "drops", "maximum lost messages on a path"},

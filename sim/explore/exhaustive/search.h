@@ -54,8 +54,7 @@ struct ExploreResult {
   uint64_t bytes = 0;                    // of the stored states, with their index
   std::optional<ExploredInput> input{};  // set by a search
   bool has_own_messages = false;         // a node sent a message to itself (local_steps.h)
-  std::vector<std::string>
-      unchecked{};  // the properties that need a timed run; set by api::explore
+  std::vector<std::string> unchecked{};  // properties that need a timed run; set by api::explore
 };
 
 struct ExploreOptions {

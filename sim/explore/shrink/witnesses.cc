@@ -106,6 +106,7 @@ class WitnessSearch {
     Events facts = events;
     std::erase_if(facts, [](const TraceEvent* event) { return event->kind != EventKind::fact; });
     std::vector<uint64_t> kinds;
+    kinds.reserve(facts.size());
     for (const TraceEvent* event : facts) kinds.push_back(event->fact.type->tag);
     const std::vector<size_t> turn = last_turn(kinds);
     if (turn.empty()) return {};

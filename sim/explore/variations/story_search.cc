@@ -1,6 +1,7 @@
 #include "sim/explore/variations/story_search.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/worker_runs.h"
@@ -18,11 +19,11 @@ class StorySearch {
         tally_(story.as_written().scenario) {}
 
   StorySearchResult run() {
-    for (const FaultKind kind : story_.kinds()) coverage_.kinds.emplace_back(enum_name(kind));
     coverage_.fault_length = story_.length();
     coverage_.checks_liveness = story_.workload().spec.liveness.on;
     run_without_faults();
     if (!end_) deepen();
+    for (const FaultKind kind : kinds_) coverage_.kinds.emplace_back(enum_name(kind));
     coverage_.cut_by = end_.value_or(End::none);
     return {std::move(coverage_), tally_.finish(), std::move(failure_)};
   }
@@ -54,8 +55,10 @@ class StorySearch {
     for (const StoryNote& each : root.result.story_notes) {
       if (each.kind == StoryNote::Kind::missed) coverage_.skipped_entries.push_back(each.text);
     }
-    for (const Placement& fault : first)
+    for (const Placement& fault : first) {
+      kinds_.insert(fault.kind);
       coverage_.last_point = std::max(coverage_.last_point, fault.point.time);
+    }
     return first.size();
   }
 
@@ -94,6 +97,7 @@ class StorySearch {
       if (!made.attachment.empty()) further += std::stoull(made.attachment);
       for (const Placement& fault : batch[number])
         made.summary.evidence.faults[std::string(enum_name(fault.kind))] = 1;
+      kinds_.insert(batch[number].back().kind);
       note(made.summary, &batch[number]);
       ++coverage_.levels.back().tried;
       --runs_left_;
@@ -148,6 +152,7 @@ class StorySearch {
   TimeLimit time_;
   Tally tally_;
   StoryCoverage coverage_;
+  std::set<FaultKind> kinds_;  // that have a placement
   uint64_t runs_left_ = 0;
   std::optional<End> end_;
   std::optional<StorySearchResult::Failure> failure_;

@@ -16,7 +16,6 @@ class VariedStory {
   const PreparedRun& as_written() const { return as_written_; }  // without its swarm
   // Has the liveness phase and the limits that the protocols declare. Expectations do not apply.
   const PreparedRun& workload() const { return workload_; }
-  const std::vector<FaultKind>& kinds() const { return kinds_; }
   Duration length() const { return length_; }
 
   // Fills `further`, unless it is null, with the placements that can extend the variation.

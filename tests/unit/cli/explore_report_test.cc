@@ -47,6 +47,12 @@ TEST_F(ExploreReportTest, OneOfWhichAPropertyCouldNotJudgeAllIsUndecided) {
   EXPECT_NE(explore_quiet_text(report(), Palette()).find("too many orders"), std::string::npos);
 }
 
+TEST_F(ExploreReportTest, NeedsNoRegistryForAMissedMutant) {
+  scenario_.group().protocol = "of_another_registry";
+  scenario_.group().plan.mutants = {"missed"};
+  EXPECT_NE(text().find("complete"), std::string::npos);
+}
+
 TEST_F(ExploreReportTest, ABoundThatCutItIsNoLackOfJudgement) {
   result_.cut = CutBy::depth;
   EXPECT_TRUE(says("PASSED: no violation up to the depth bound")) << text();

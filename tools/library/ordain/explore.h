@@ -86,6 +86,8 @@ struct ExploreStoryOutcome {
   std::optional<StoryFailure> failure{};
   int64_t wall_ms = 0;  // of the search alone
   Conclusion conclusion{};
+  uint64_t events = 0;              // of all judged runs
+  std::vector<Problem> warnings{};  // after a pass: those of the story as written
 };
 
 // Tries every placement of one fault in the run of the scenario's seed, then of two, and so on. The
