@@ -243,6 +243,8 @@ void AimedFaults::check_due(World& world, const Note& note) {
 }
 
 void AimedFaults::keep_fired(const RunResult& result) {
+  // An aim that does not fire may still take a step, and the limits of a run count steps.
+  if (result.undecided_cause.gave_up()) return;
   size_t kept = 0;
   for (size_t aim = 0; aim < ids_.size(); ++aim) {
     const auto is_aim = [&](const StruckFault& fault) { return fault.id.rule == ids_[aim]; };
