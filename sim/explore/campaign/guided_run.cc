@@ -68,8 +68,11 @@ JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
     // The overrides of aims serve only to sample the swarm.
     if (aims_ != nullptr && scenario_.overrides.empty()) world.choices().set_overrides(nullptr);
   };
+  Overrides skips;
+  const Guide::Note on_skip =
+      note_skip ? note_skip : [&](const Site& site, uint64_t value) { skips[site] = value; };
   if (aims_ != nullptr) {
-    steering.before_step = [&](World& world) { aims_->before_step(world, note_skip); };
+    steering.before_step = [&](World& world) { aims_->before_step(world, on_skip); };
   }
   StepKinds kinds(aims_ != nullptr ? aims_->step_listener() : nullptr);
   Evidence occurred;
@@ -80,6 +83,9 @@ JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   }
   JudgedRun out = execute(scenario_, std::move(spec_), watch, steering);
   auto& [result, summary] = out;
+  if (note && result.undecided_cause.gave_up()) {  // keep_fired() then keeps the skipped aims
+    for (const auto& [site, value] : skips) note(site, value);
+  }
   summary.evidence.add(occurred);
   summary.learned = {order_.index, seed(), result.messages.sent, order_.strategy.plan(),
                      std::move(log_.covered)};

@@ -69,7 +69,7 @@ class AimedFaults {
   bool aim_at_step(World& world, NodeId node, Aim aim);
   // `changed` is called whenever that changes settings().
   void on_new_aim(std::function<void()> changed) { on_new_aim_ = std::move(changed); }
-  // Forgets the aims that did not fire in that run. It stays the same without them.
+  // Forgets the aims that did not fire in that run, if it stays the same without them.
   void keep_fired(const RunResult& result);
 
   const AimPlan& plan() const { return plan_; }
