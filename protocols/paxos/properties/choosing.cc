@@ -68,11 +68,20 @@ void LearnedImpliesChosen::on(const Learned& learned, const FactEvent& at, Repor
                   at);
 }
 
-// A choice may complete after a higher ballot has been accepted here and there: both orders count.
-void ChosenStaysChosen::compare(Value voted, bool is_choice, const FactEvent& at, Report& report) {
+// Only pairs with the new vote or choice can differ, and a livelock has thousands of others.
+bool ChosenStaysChosen::may_conflict(Value voted, bool is_choice) const {
   for (const Chosen& chosen : ledger.chosen()) {
-    // Only pairs with the new vote or choice can differ, and a livelock has thousands of others.
-    if (chosen.value == voted && !(is_choice && &chosen == &ledger.chosen().back())) continue;
+    if (chosen.value != voted) return true;
+  }
+  if (!is_choice) return false;
+  auto higher = ledger.votes().upper_bound({ledger.chosen().back().ballot, INT64_MAX});
+  while (higher != ledger.votes().end() && higher->first.second == voted) ++higher;
+  return higher != ledger.votes().end();
+}
+
+// A choice may complete after a higher ballot has been accepted here and there: both orders count.
+void ChosenStaysChosen::compare(std::string_view signature, const FactEvent& at, Report& report) {
+  for (const Chosen& chosen : ledger.chosen()) {
     auto higher = ledger.votes().upper_bound({chosen.ballot, INT64_MAX});
     for (; higher != ledger.votes().end(); ++higher) {
       const auto& [ballot, value] = higher->first;
@@ -80,7 +89,7 @@ void ChosenStaysChosen::compare(Value voted, bool is_choice, const FactEvent& at
       report.violated(name(),
                       text(value) + " is accepted in ballot " + name_of(ballot) + " by " +
                           names_of(higher->second) + " although " + text(chosen) + " is chosen",
-                      at, is_choice ? "chosen later" : "accepted later");
+                      at, signature);
       return;
     }
   }

@@ -63,9 +63,12 @@ struct ChosenStaysChosen : Hears<ChosenStaysChosen, Accepted, Recovered> {
       "once a value is chosen, every proposal accepted in a higher ballot has that value (P2b)"};
   explicit ChosenStaysChosen(const Setting& setting) : ledger(setting.quorums) {}
   void on(const auto& vote, const FactEvent& at, Report& report) {
-    compare(vote_of(vote).value, ledger.note(vote, at.node), at, report);
+    const bool is_choice = ledger.note(vote, at.node);
+    if (may_conflict(vote_of(vote).value, is_choice))
+      compare(is_choice ? "chosen later" : "accepted later", at, report);
   }
-  void compare(Value voted, bool is_choice, const FactEvent& at, Report& report);
+  bool may_conflict(Value voted, bool is_choice) const;
+  void compare(std::string_view signature, const FactEvent& at, Report& report);
 
   VoteLedger ledger;
   BOOST_DESCRIBE_CLASS(ChosenStaysChosen, (), (ledger), (), ())
