@@ -36,7 +36,7 @@ struct Procedure {
   std::vector<MaintenanceStep> steps{};
   std::vector<NodeId> servers{};   // to which it applies
   Duration timeout = seconds(10);  // of each command
-  std::optional<bool> removes{};   // its target, for good; empty: a task may remove any server
+  std::optional<bool> removes{};   // its target, permanently; empty: it may remove any server
 };
 
 BOOST_DEFINE_ENUM_CLASS(MaintenanceProblem, none, never_began, never_succeeded, not_ready,

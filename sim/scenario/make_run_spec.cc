@@ -91,16 +91,6 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   return out;
 }
 
-bool has_selected_goal(const Scenario& scenario, const Registry& registry) {
-  for (const ScenarioGroup& group : scenario.groups) {
-    for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
-      if (entry.kind == PropertyKind::eventually && is_listed(entry.name, group.properties))
-        return true;
-    }
-  }
-  return false;
-}
-
 void add_healing_advisers(const Scenario& scenario, const Registry& registry, RunSpec& spec) {
   if (!scenario.liveness.on || scenario.rules().has(quirk::healing_ignores_requested_members))
     return;
@@ -108,7 +98,7 @@ void add_healing_advisers(const Scenario& scenario, const Registry& registry, Ru
     const ScenarioGroup& group = scenario.groups[i];
     for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
       if (!entry.advises_healing || is_listed(entry.name, group.properties)) continue;
-      if (!has_selected_goal(scenario, registry)) return;
+      if (!selects_liveness_property(scenario, registry)) return;
       spec.groups[i].properties.emplace_back([make = entry.make, plan = group.plan] {
         return std::make_unique<HealingAdviser>(make(plan));
       });
@@ -176,6 +166,16 @@ void refuse_story(const Scenario& scenario, const std::string& what) {
   if (!scenario.story) return;
   throw InputError(scenario.source, Problem{"/events", what + " does not support stories", "",
                                             R"(use `run` or `fuzz`, or "clients" and "faults")"});
+}
+
+bool selects_liveness_property(const Scenario& scenario, const Registry& registry) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
+      if (entry.kind == PropertyKind::eventually && is_listed(entry.name, group.properties))
+        return true;
+    }
+  }
+  return false;
 }
 
 RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {

@@ -36,4 +36,7 @@ inline PreparedRun prepare_run(const Scenario& scenario, const Registry& registr
 std::string why_nothing_is_checked(const Scenario& scenario, const Registry& registry,
                                    bool liveness);
 
+// Whether any group selects a liveness property, even if the liveness phase is off.
+bool selects_liveness_property(const Scenario& scenario, const Registry& registry);
+
 }  // namespace ordain

@@ -3,14 +3,12 @@
 
 #include <chrono>
 
-#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/job_goal.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/variations/story_search.h"
 #include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/additions.h"
 #include "tools/api/explore_verdict.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
@@ -29,16 +27,6 @@ std::string shortfall_of(const StoryCoverage& coverage, const StoryBudget& budge
   return "the budget ended before all placements of " +
          count(coverage.complete_faults + 1, "fault") + " were tried; raise " +
          (coverage.cut_by == End::runs ? "--runs" : "--time");
-}
-
-bool selects_liveness_property(const Registry& registry, const Scenario& scenario) {
-  for (const ScenarioGroup& group : scenario.groups) {
-    for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
-      if (entry.kind == PropertyKind::eventually && is_listed(entry.name, group.properties))
-        return true;
-    }
-  }
-  return false;
 }
 
 // Returns why passing variations show nothing, or "". A story's expectations do not judge them.
@@ -142,7 +130,7 @@ ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scen
   ExploreStoryOutcome out{{}, Names(make_cast(story.workload().spec)), found.coverage};
   out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
   set_conclusion(out, conclude_story(registry, story.workload(), found, options.budget));
-  out.coverage.checks_liveness &= selects_liveness_property(registry, story.workload().scenario);
+  out.coverage.checks_liveness &= selects_liveness_property(story.workload().scenario, registry);
   out.events = found.outcome.events;
   if (out.conclusion.passed() && !found.failure)
     out.warnings = api::run(registry, story.as_written()).warnings;
