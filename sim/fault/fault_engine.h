@@ -24,6 +24,8 @@ class FaultEngine {
   // Requires a rule with an unused id that waits for a step, or needs arming and waits for no
   // match.
   void add(FaultRule rule);
+  // Requires that the new rule and the one with its id both strike once at a time, without delay.
+  void replace(const FaultRule& rule) { rules_[place_of(rule.id)] = rule; }
   void stop() { stopped_ = true; }  // the liveness phase: nothing strikes any more
   bool stopped() const { return stopped_; }
 

@@ -162,6 +162,9 @@ class World {
   void observe_steps(StepObserver* observer);  // not owned; may be null
   // Requires a rule that waits for a step, has an unused id, and selects no messages.
   void add_step_rule(FaultRule rule);
+  // Replaces a pending rule as FaultEngine::replace() does, as if the run had begun with the new
+  // one. Requires that its time is in the future, and that it has no crash point.
+  void replace_timed_rule(const FaultRule& rule);
   bool has_healed() const { return faults_.stopped(); }
   // How often the node has made this pick, or has passed this BUGGIFY point while it could fire.
   uint32_t picks_made(NodeId node, uint8_t pick) { return population_.means(node).picks[pick]; }

@@ -23,6 +23,26 @@ void World::schedule_strikes(const std::vector<Strike>& strikes) {
   }
 }
 
+// The strike keeps its rank among simultaneous events. The queue takes entries only in that order.
+void World::replace_timed_rule(const FaultRule& rule) {
+  SIM_ASSERT(rule.trigger.at > now_ && !rule.crash_point);
+  faults_.replace(rule);
+  std::vector<EventQueue::Entry> entries;
+  entries.reserve(queue_.size());
+  while (!queue_.empty()) entries.push_back(queue_.pop());
+  const auto strike = std::find_if(entries.begin(), entries.end(), [&](const auto& entry) {
+    const Pending& pending = pool_[static_cast<uint32_t>(entry.order & kSlotMask)];
+    return pending.order == entry.order && pending.kind == PendingKind::strike &&
+           pending.from == NodeId(rule.id);
+  });
+  SIM_ASSERT(strike != entries.end());
+  pool_[static_cast<uint32_t>(strike->order & kSlotMask)].time = rule.trigger.at;
+  strike->time = static_cast<uint64_t>(rule.trigger.at.ns);
+  std::sort(entries.begin(), entries.end());
+  queue_.clear();
+  for (const EventQueue::Entry& entry : entries) queue_.push(entry);
+}
+
 // The world as one of its groups sees it, or all of them together.
 ClusterView World::view(uint16_t group, NodeId reporter) const {
   ClusterView out;

@@ -41,7 +41,8 @@ class Activity::Observer final : public PropertyOf<Observer> {
         if (group.leader.type == nullptr) return;
         facts_.push_back(unchecked_fact_ = group.leader.type);
       }
-      has_elected_ = &activity_->group_work_[work_of_group(group.name, false)];
+      elections_name_ = work_of_group(group.name, false);
+      activity_->group_work_.try_emplace(elections_name_);
     } else if (!group.name.empty()) {
       operations_name_ = work_of_group(group.name, true);
     }
@@ -50,7 +51,8 @@ class Activity::Observer final : public PropertyOf<Observer> {
   std::string_view name() const override { return "activity"; }
   std::vector<const FactType*> facts() const override { return facts_; }
   void on_fact(const FactEvent& event, Report& /*report*/) override {
-    if (has_elected_ != nullptr) *has_elected_ |= event.fact.type->tag == leader_tag_;
+    if (event.fact.type->tag == leader_tag_ && !elections_name_.empty())
+      activity_->group_work_[elections_name_] = true;
     if (event.fact.type == unchecked_fact_) return;
     activity_->has_input_ = activity_->has_fact_ = true;
     activity_->has_election_ |= event.fact.type->tag == leader_tag_;
@@ -65,9 +67,10 @@ class Activity::Observer final : public PropertyOf<Observer> {
       activity_->functions_[op.function] |= op.phase == OpPhase::ok;
     } else if (op.phase == OpPhase::invoke) {
       const std::string_view kind = op.body.name().empty() ? "call" : op.body.name();
-      open_calls_[{record.client, op.number}] = &activity_->calls_[std::string(kind)];
+      open_calls_[{record.client, op.number}] =
+          activity_->calls_.try_emplace(std::string(kind)).first->first;
     } else if (const auto call = open_calls_.extract({record.client, op.number})) {
-      *call.mapped() |= op.phase == OpPhase::ok;
+      activity_->calls_[call.mapped()] |= op.phase == OpPhase::ok;
     }
   }
 
@@ -76,10 +79,9 @@ class Activity::Observer final : public PropertyOf<Observer> {
   uint64_t leader_tag_;
   bool checks_operations_ = false;
   std::vector<const FactType*> facts_;
-  const FactType* unchecked_fact_ = nullptr;                 // no property receives it
-  bool* has_elected_ = nullptr;                              // its entry in Activity::group_work_
-  std::string operations_name_;                              // its key there
-  std::map<std::pair<NodeId, uint64_t>, bool*> open_calls_;  // their entries in Activity::calls_
+  const FactType* unchecked_fact_ = nullptr;      // no property receives it
+  std::string elections_name_, operations_name_;  // its keys in Activity::group_work_
+  std::map<std::pair<NodeId, uint64_t>, std::string> open_calls_;  // keys in Activity::calls_
 };
 
 void Activity::watch(RunSpec& spec) {

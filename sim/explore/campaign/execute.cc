@@ -23,6 +23,18 @@ size_t show_events(Trace& trace, size_t seen, const Scenario& sampled, const Run
                                       ""});
 }
 
+RunSpec& with_observers(RunSpec& spec, Activity& activity) {
+  activity.watch(spec);
+  return spec;
+}
+
+JudgedRun judged_run(const Scenario& sampled, RunResult result, const Activity& activity,
+                     bool replaces_faults) {
+  RunSummary summary = summarize(sampled, result, replaces_faults);
+  summary.evidence.add(activity.evidence());
+  return {std::move(result), std::move(summary)};
+}
+
 }  // namespace
 
 RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& watch,
@@ -70,10 +82,29 @@ JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch,
   const size_t properties = spec.group().properties.size();
   if (steering.add_listeners) steering.add_listeners(spec);
   spec.group().listeners = spec.group().properties.size() - properties;
-  RunResult result = drive(sampled, spec, watch, steering);
-  RunSummary summary = summarize(sampled, result, steering.replaces_faults);
-  summary.evidence.add(activity.evidence());
-  return {std::move(result), std::move(summary)};
+  return judged_run(sampled, drive(sampled, spec, watch, steering), activity,
+                    steering.replaces_faults);
+}
+
+SharedPrefix::SharedPrefix(const Scenario& sampled, RunSpec spec)
+    : sampled_(sampled),
+      activity_(std::make_shared<Activity>()),
+      run_(with_observers(spec, *activity_), sampled.seed) {}
+
+bool SharedPrefix::advance_to(uint64_t steps) {
+  while (steps_ < steps && run_.step()) ++steps_;
+  return steps_ == steps && run_.world().copyable();
+}
+
+JudgedRun SharedPrefix::execute(const std::function<void(World&)>& change) {
+  Activity of_prefix = *activity_;  // the observers of all copies write to the same object
+  Run run = run_;
+  change(run.world());
+  while (run.step()) {
+  }
+  JudgedRun out = judged_run(sampled_, run.finish(), *activity_, false);
+  *activity_ = std::move(of_prefix);
+  return out;
 }
 
 }  // namespace ordain

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "sim/explore/campaign/run_summary.h"
@@ -9,6 +10,7 @@
 
 namespace ordain {
 
+class Activity;
 class Guide;
 
 // A kept trace takes some 350 bytes an event: 1.2 million events were measured at 412 MB.
@@ -51,6 +53,24 @@ struct JudgedRun {
 // beyond its limit.
 JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch = {},
                   const Steering& steering = {});
+
+// The common beginning of several runs, which each continue from a copy of it.
+class SharedPrefix {
+ public:
+  SharedPrefix(const Scenario& sampled, RunSpec spec);  // `sampled` must outlive this object
+
+  // Returns false if the run is past this number of steps, ends before it, or cannot be copied.
+  bool advance_to(uint64_t steps);
+  // Returns what execute() returns for the run with this change. The prefix stays as it is.
+  JudgedRun execute(const std::function<void(World&)>& change);
+  uint64_t steps() const { return steps_; }
+
+ private:
+  const Scenario& sampled_;
+  std::shared_ptr<Activity> activity_;
+  Run run_;
+  uint64_t steps_ = 0;
+};
 
 // Returns the parts of a result that its summary keeps: the seed, verdict, digest and violations.
 RunResult result_of(const RunSummary& summary);

@@ -13,7 +13,9 @@ namespace ordain {
 class WireWriter {
  public:
   void number(uint64_t value) {
-    for (int i = 0; i < 8; ++i) bytes_.push_back(static_cast<char>((value >> (8 * i)) & 0xFF));
+    char eight[8];
+    for (int i = 0; i < 8; ++i) eight[i] = static_cast<char>((value >> (8 * i)) & 0xFF);
+    bytes_.append(eight, 8);
   }
   void text(std::string_view value) {
     number(value.size());

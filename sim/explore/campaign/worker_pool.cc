@@ -223,6 +223,10 @@ void Pool::listen() {
     if (worker.pid > 0) waits.push_back({worker.answers, POLLIN, 0});
   }
   if (poll(waits.data(), waits.size(), kPatience) <= 0) return;
+  // Waking for each answer of a short run would cost a tenth as much as the run.
+  constexpr uint32_t kManyLeft = 64;
+  constexpr useconds_t kGatheringTime = 1000;
+  if (shared_->next + kManyLeft < tasks_.count) usleep(kGatheringTime);
   for (Worker& worker : workers_) {
     if (worker.pid > 0) receive(worker);
   }

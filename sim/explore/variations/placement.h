@@ -44,6 +44,9 @@ struct Placement {
   uint64_t unsynced = 0, lost = 0;
   std::optional<uint32_t> after_writes{};
   uint64_t disk_crash = 0;  // the number of this crash for its disk, if an override sets `lost`
+  // The steps that the run shares with the one without this fault, if the fault can be added then.
+  std::optional<uint64_t> shared_steps{};
+  friend bool operator==(const Placement&, const Placement&) = default;
 };
 
 using Variation = std::vector<Placement>;  // in the order of their points

@@ -91,6 +91,7 @@ void PlacementFinder::on_step(World& world, const HandlerStep& step) {
 
 void PlacementFinder::follow(World& world) {
   if (has_ended_) return;
+  ++steps_;
   if (world.now() > instant_) end_instant();
   instant_ = world.now();
   Trace& trace = world.trace();
@@ -105,12 +106,13 @@ void PlacementFinder::follow(World& world) {
     note_event(world, event);
     if (event.kind != EventKind::send || event.node == event.peer) continue;
     if (i + 1 < events.size() && is_drop_of(events[i + 1], event)) continue;
-    add({{instant_, order_of_event(event.number)},
-         event.node,
-         std::string(event.payload.name()),
-         event.a,
-         event.peer},
-        FaultKind::drop, FaultKind::late_duplicate);
+    Placement here{{instant_, order_of_event(event.number)},
+                   event.node,
+                   std::string(event.payload.name()),
+                   event.a,
+                   event.peer};
+    here.shared_steps = steps_before_latest();
+    add(std::move(here), FaultKind::drop, FaultKind::late_duplicate);
   }
   trace.forget_events();
   for (auto& [server, state] : active_) {
@@ -136,10 +138,15 @@ bool PlacementFinder::is_within_max_down(const World& world, NodeId server) cons
          world.room_to_stop(world.group(server)) > static_cast<uint32_t>(taken);
 }
 
+std::optional<uint64_t> PlacementFinder::steps_before_latest() const {
+  return steps_ > 1 ? std::optional(steps_ - 2) : std::nullopt;
+}
+
 void PlacementFinder::end_instant() {
   for (const auto& [server, state] : active_) {
     if (!state.is_running) continue;
-    const Placement here{{instant_, order_of_end(server)}, server};
+    Placement here{{instant_, order_of_end(server)}, server};
+    here.shared_steps = steps_before_latest();
     add(here, FaultKind::isolate, FaultKind::pause);
     if (state.may_crash) add_crashes(here, state.unsynced);
   }

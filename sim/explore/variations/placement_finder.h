@@ -30,6 +30,7 @@ class PlacementFinder final : private StepObserver {
   void follow(World& world);
   void note_event(const World& world, const TraceEvent& event);
   bool is_within_max_down(const World& world, NodeId server) const;
+  std::optional<uint64_t> steps_before_latest() const;
   void end_instant();
   void add_crashes(Placement fault, uint64_t unsynced);
   void add(Placement fault, FaultKind first, FaultKind last);
@@ -39,6 +40,7 @@ class PlacementFinder final : private StepObserver {
   std::vector<NodeId> crashing_;  // in or 1 ns after the instant of `after_`
   std::vector<Placement> found_;
   Time instant_;
+  uint64_t steps_ = 0;  // that follow() has seen; the start counts as one
   bool has_ended_ = false;
   std::map<NodeId, ServerState> active_;  // in this instant
   std::map<NodeId, uint64_t> disk_crashes_;

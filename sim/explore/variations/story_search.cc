@@ -55,10 +55,6 @@ class StorySearch {
     for (const StoryNote& each : root.result.story_notes) {
       if (each.kind == StoryNote::Kind::missed) coverage_.skipped_entries.push_back(each.text);
     }
-    for (const Placement& fault : first) {
-      kinds_.insert(fault.kind);
-      coverage_.last_point = std::max(coverage_.last_point, fault.point.time);
-    }
     return first.size();
   }
 
@@ -84,12 +80,14 @@ class StorySearch {
   uint64_t run_level(bool counts_further) {
     constexpr uint64_t kBatchPerJob = 1024;
     VariationCursor cursor(story_, coverage_.levels.size());
+    VariationRunner runner(story_);  // each worker advances its own copy
     std::vector<Variation> batch;
     uint64_t further = 0;
     RunSeries series;
     series.make = [&](uint64_t number) {
+      if (!counts_further) return SeriesRun{runner.run(batch[number]).summary};
       std::vector<Placement> next;
-      SeriesRun out{story_.run(batch[number], counts_further ? &next : nullptr).summary};
+      SeriesRun out{story_.run(batch[number], &next).summary};
       out.attachment = std::to_string(next.size());
       return out;
     };
@@ -98,6 +96,7 @@ class StorySearch {
       for (const Placement& fault : batch[number])
         made.summary.evidence.faults[std::string(enum_name(fault.kind))] = 1;
       kinds_.insert(batch[number].back().kind);
+      coverage_.last_point = std::max(coverage_.last_point, batch[number].front().point.time);
       note(made.summary, &batch[number]);
       ++coverage_.levels.back().tried;
       --runs_left_;
@@ -152,7 +151,7 @@ class StorySearch {
   TimeLimit time_;
   Tally tally_;
   StoryCoverage coverage_;
-  std::set<FaultKind> kinds_;  // that have a placement
+  std::set<FaultKind> kinds_;  // that were tried
   uint64_t runs_left_ = 0;
   std::optional<End> end_;
   std::optional<StorySearchResult::Failure> failure_;

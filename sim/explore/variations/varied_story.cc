@@ -76,6 +76,12 @@ std::vector<std::string> workload_settings(const Value& tree, const CommonTolera
   return out;
 }
 
+std::shared_ptr<const Overrides> overrides_with(const RunSpec& spec, Overrides more) {
+  if (more.empty()) return spec.overrides;
+  if (spec.overrides) more.insert(spec.overrides->begin(), spec.overrides->end());
+  return std::make_shared<const Overrides>(std::move(more));
+}
+
 }  // namespace
 
 VariedStory::VariedStory(const Scenario& story, const Registry& registry) {
@@ -106,9 +112,7 @@ RunSpec VariedStory::spec_with(const Variation& variation) const {
   ScenarioChanges changes(variation, length_, first_id_);
   RunSpec out = workload_.spec;
   for (FaultRule& rule : changes.rules) out.faults.push_back(std::move(rule));
-  if (changes.overrides.empty()) return out;
-  if (out.overrides) changes.overrides.insert(out.overrides->begin(), out.overrides->end());
-  out.overrides = std::make_shared<const Overrides>(std::move(changes.overrides));
+  out.overrides = overrides_with(out, std::move(changes.overrides));
   return out;
 }
 
@@ -150,6 +154,26 @@ void VariedStory::add_choices(const Variation& variation, const WorkerLimits& li
     if (result.end == WorkResult::End::answered && !result.answer.empty())
       summary.settings.push_back("/duration=" + result.answer);
   }
+}
+
+JudgedRun VariationRunner::run(const Variation& variation) {
+  constexpr Time kNever{int64_t{1} << 61};
+  const Placement& last = variation.back();
+  if (!last.shared_steps) return story_.run(variation);
+  if (!prefix_ || prefix_->steps() > *last.shared_steps ||
+      !std::equal(earlier_.begin(), earlier_.end(), variation.begin(), variation.end() - 1)) {
+    earlier_.assign(variation.begin(), variation.end() - 1);
+    Variation reserved = earlier_;
+    reserved.push_back({.point = {kNever}, .node = last.node, .kind = FaultKind::pause});
+    prefix_.emplace(story_.workload_.scenario, story_.spec_with(reserved));
+  }
+  if (!prefix_->advance_to(*last.shared_steps)) return story_.run(variation);
+  ScenarioChanges changes(variation, story_.length_, story_.first_id_);
+  return prefix_->execute([&](World& world) {
+    world.choices().set_overrides(
+        overrides_with(story_.workload_.spec, std::move(changes.overrides)));
+    if (!is_message_fault(last.kind)) world.replace_timed_rule(changes.rules.back());
+  });
 }
 
 std::optional<Variation> VariationCursor::next() {

@@ -25,6 +25,8 @@ class VariedStory {
                    const std::function<bool()>& stop, RunSummary& summary) const;
 
  private:
+  friend class VariationRunner;
+
   RunSpec spec_with(const Variation& variation) const;
   std::string end_of_faults(const Variation& variation) const;
 
@@ -32,6 +34,20 @@ class VariedStory {
   std::vector<FaultKind> kinds_;
   Duration length_;
   uint32_t first_id_ = 0;
+};
+
+// Gives the same results as VariedStory::run(), and is faster for variations in a cursor's order:
+// those that differ only in their last fault share the steps before it.
+class VariationRunner {
+ public:
+  explicit VariationRunner(const VariedStory& story) : story_(story) {}
+
+  JudgedRun run(const Variation& variation);  // requires a fault
+
+ private:
+  const VariedStory& story_;
+  Variation earlier_;                   // the faults of the prefix
+  std::optional<SharedPrefix> prefix_;  // has a rule in reserve for the last fault
 };
 
 // Lists the variations with a given number of faults. It keeps only the placements of one run for

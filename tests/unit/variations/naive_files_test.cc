@@ -235,8 +235,9 @@ void expect_naive_placements(const std::string& keys) {
     testing::Test::RecordProperty("placements_" + std::to_string(faults),
                                   std::to_string(files.size()));
     VariationCursor cursor(story, faults);
+    VariationRunner runner(story);
     while (const std::optional<Variation> variation = cursor.next()) {
-      const RunSummary summary = story.run(*variation).summary;
+      const RunSummary summary = runner.run(*variation).summary;
       const Groups& nodes = story.workload().scenario.nodes;
       EXPECT_FALSE(files.extract({summary.digest.hex(), summary.verdict}).empty())
           << "no file has: " << placement_text(variation->front(), story.length(), nodes) << "; "
