@@ -31,6 +31,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr const char* kCorruptsMemory =
+    "reported as it was found, because repeating a failing run corrupted memory; to find the "
+    "cause, build with -fsanitize=address";
+
 bool path_exists(const std::string& path) {
   std::error_code none;
   return fs::exists(fs::symlink_status(path, none));
@@ -367,6 +371,18 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
                                         const ReproOptions& options, const Control& control,
                                         const TimeLimit& time) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
+  const auto is_crash = [&](const SavedFailure& saved) {
+    const RunSummary& run = saved.failure.first;
+    return saved.failure.violation.property == kNoCrash && !is_lost(run) &&
+           !registry.find(scenarios[saved.scenario].scenario.protocol)->runs_programs;
+  };
+  if (options.may_repeat_crashes && std::any_of(out.begin(), out.end(), is_crash) &&
+      !options.may_repeat_crashes()) {
+    for (SavedFailure& saved : out) {
+      if (saved.trouble.empty()) saved.trouble = kCorruptsMemory;
+    }
+    return out;
+  }
   const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
   Saver saver(registry, options, control);
   const RepeatedRuns repeated;

@@ -12,8 +12,8 @@
 namespace ordain::test {
 namespace {
 
-BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun, gap,
-                        overwrite, wrong_type, wrong_receiver)
+BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun, wear,
+                        gap, overwrite, wrong_type, wrong_receiver)
 BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness, own_message)
 BOOST_DEFINE_ENUM_CLASS(FragileTimer, tick)
 BOOST_DEFINE_ENUM_CLASS(FragileArea, journal)
@@ -92,6 +92,11 @@ struct Fragile {
     }
     if (mistake == Mistake::scribble) {
       std::memset(static_cast<void*>(&knocks), 0x5A, sizeof(void*));
+      std::raise(SIGSEGV);
+    }
+    if (mistake == Mistake::wear) {  // like a damaged heap, which survives a worker's two runs
+      static int crashes = 0;
+      if (++crashes > 2) std::signal(SIGSEGV, SIG_DFL);
       std::raise(SIGSEGV);
     }
     if (mistake == Mistake::null) *opaque_null = 1;

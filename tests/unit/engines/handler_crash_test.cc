@@ -148,6 +148,14 @@ TEST_F(HandlerCrash, ACampaignSurvivesADestroyedHeap) {
   expect_says("fuzz s.json --runs 3 --seed 1", 1, "no_crash");
 }
 
+TEST_F(HandlerCrash, ACampaignIsReportedOnceIfRepeatingItsFailureEndsTheProcess) {
+  write(R"("does": "wear")");
+  expect_says("fuzz s.json --runs 1 --seed 1", 1, "n2 crashed with SIGSEGV in Door::on(Knock)");
+  const std::string text = output("fuzz s.json --runs 1 --seed 1 --no-shrink --out again", 1);
+  EXPECT_EQ(text.find("FAILED"), text.rfind("FAILED"));
+  expect_says("fuzz s.json --runs 1 --seed 1 --out third", 1, "corrupted memory");
+}
+
 TEST_F(HandlerCrash, AProgramKeepsItsOwnSignalHandler) {
   write("");
   output("run s.json", 42, [] { std::signal(SIGSEGV, [](int) { _exit(42); }); });

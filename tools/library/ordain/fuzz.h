@@ -38,6 +38,9 @@ struct ReproOptions {
   std::function<void(const SavedFailure&)> on_found{};
   // Whether shrinking uses a thread for each worker, which requires thread-safe handlers.
   bool shrinks_on_threads = true;
+  // Called once if a handler has crashed, because repeating such a run may destroy this process.
+  // If it returns false, all failures stay as they were found.
+  std::function<bool()> may_repeat_crashes{};
 };
 
 struct FuzzOptions {

@@ -1,0 +1,59 @@
+#include "tools/process/standby.h"
+
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <csignal>
+#include <cstdio>
+
+#include "sim/base/strings.h"
+#include "sim/platform/platform.h"
+#include "tools/process/interrupt.h"
+
+namespace ordain {
+namespace {
+
+constexpr int kUnsettled = -1;
+int* settled_status = nullptr;  // in memory that both processes share
+
+int wait_status_of(pid_t child) {
+  constexpr useconds_t kPause = 10'000;
+  int status = 0;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    if (interrupted()) ::kill(child, SIGTERM);  // a second SIGINT would end it at once
+    ::usleep(kPause);
+  }
+  return status;
+}
+
+}  // namespace
+
+bool continue_with_standby() {
+  constexpr std::array kCrashes{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV};
+  void* shared =
+      ::mmap(nullptr, sizeof(int), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  if (shared == MAP_FAILED) return true;
+  settled_status = static_cast<int*>(shared);
+  *settled_status = kUnsettled;
+  std::fflush(nullptr);
+  const pid_t child = ::fork();
+  if (child == 0) platform::exit_with_parent();
+  if (child <= 0) return true;
+
+  const int status = wait_status_of(child);
+  if (WIFEXITED(status)) ::_exit(WEXITSTATUS(status));
+  if (!is_listed(WTERMSIG(status), kCrashes)) {
+    std::signal(WTERMSIG(status), SIG_DFL);
+    std::raise(WTERMSIG(status));
+  }
+  if (*settled_status != kUnsettled) ::_exit(*settled_status);
+  return false;
+}
+
+void settle_exit_status(int status) {
+  if (settled_status != nullptr) *settled_status = status;
+}
+
+}  // namespace ordain
