@@ -65,7 +65,8 @@ struct SingleDecree {
   }
 };
 
-// A violation is permanent, so the slots are evaluated only at the end.
+// A violation is permanent, so the slots are evaluated only at the end. A quorum's votes must have
+// existed at one time, and those of a server end when it finds its disk lost.
 struct EachSlot {
   Invariant holds;
   bool only_synced;
@@ -74,12 +75,16 @@ struct EachSlot {
   std::map<NodeId, std::vector<Payload>> unsynced{};
   std::map<NodeId, std::vector<uint64_t>> seen{};  // the hash of the latest vote in each slot
   std::map<NodeId, uint64_t> journal_ends{};
+  std::set<NodeId> lost{};
+  std::map<uint64_t, std::multimap<BallotValue, std::set<NodeId>>> earlier_votes{};  // by slot
 
   std::string operator()(const test::RunState& run) {
     const NodeStates nodes = run.nodes();
     std::erase_if(unsynced, [&](const auto& node) { return !nodes.is_up(node.first); });
     std::erase_if(seen, [&](const auto& node) { return !nodes.is_up(node.first); });
     for (const auto& [id, server] : nodes.running<multi_paxos::Server>()) {
+      if (!server.lost) lost.erase(id);
+      if (server.lost && lost.insert(id).second) end_votes_of(id);
       if (std::exchange(journal_ends[id], server.next_record) != server.next_record)
         find_new_votes(id, server.log);
       if (only_synced && !nodes.is_synced(id)) continue;
@@ -90,6 +95,13 @@ struct EachSlot {
       }
     }
     return run.has_ended ? evaluate(run.scenario.group().plan) : "";
+  }
+
+  void end_votes_of(NodeId id) {
+    for (auto& [slot, decree] : slots) {
+      earlier_votes[slot].insert(decree.votes.begin(), decree.votes.end());
+      for (auto& [vote, voters] : decree.votes) voters.erase(id);
+    }
   }
 
   void find_new_votes(NodeId id, const multi_paxos::Log& log) {
@@ -111,7 +123,8 @@ struct EachSlot {
         {1, config.members.empty() ? NodeBits::first(plan.servers) : NodeBits::of(config.members)}};
     for (auto& [slot, decree] : slots) {
       const NodeBits members = std::prev(members_from.upper_bound(slot))->second;
-      for (const auto& [vote, voters] : decree.votes) {
+      earlier_votes[slot].insert(decree.votes.begin(), decree.votes.end());
+      for (const auto& [vote, voters] : earlier_votes[slot]) {
         if (2 * std::ranges::count_if(voters, [&](NodeId id) { return members.has(id); }) >
             members.count())
           decree.chosen.insert(vote);

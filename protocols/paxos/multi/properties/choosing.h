@@ -27,7 +27,7 @@ class Agreement : public Hears<Agreement, Accepted, Chosen, DiskLost, Reconfigur
 // A leader needs a quorum of votes; a replica that executes a slot, that some leader or quorum has
 // chosen that value.
 class LearnedImpliesChosen
-    : public Hears<LearnedImpliesChosen, Accepted, Chosen, Applied, Reconfigured> {
+    : public Hears<LearnedImpliesChosen, Accepted, Chosen, Applied, DiskLost, Reconfigured> {
  public:
   static constexpr PropertyText kText{
       "learned_implies_chosen",
@@ -36,6 +36,7 @@ class LearnedImpliesChosen
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Chosen& chosen, const FactEvent& at, Report& report);
   void on(const Applied& applied, const FactEvent& at, Report& report);
+  void on(const DiskLost&, const FactEvent& at, Report&) { votes_.lose(at.node); }
   void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }
 
  private:
