@@ -12,6 +12,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
+#include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/repeated_runs.h"
@@ -73,6 +74,16 @@ bool can_shrink(const SavedFailure& saved) {
   if (saved.repro.empty() || is_lost(run)) return false;
   return !saved.failure.is_undecided() ||
          (run.counts.events <= kMostEvents && run.can_shrink_undecided);
+}
+
+// Reports show a storm once, by its first violation, and each of its replays is long.
+bool is_part_of_storm(const SavedFailure& saved, const std::vector<SavedFailure>& all,
+                      const ScenarioOutcome& outcome) {
+  const DistinctFailure* primary = primary_failure(outcome, saved.failure);
+  return primary != nullptr && std::any_of(all.begin(), all.end(), [&](const SavedFailure& other) {
+           return other.scenario == saved.scenario && !other.steps.violation.cycle.empty() &&
+                  other.failure.violation.fingerprint == primary->violation.fingerprint;
+         });
 }
 
 class Saver {
@@ -392,7 +403,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
     }
     for (auto next = out.begin(); next != out.end(); ++next) {
       try {
-        if (options.shrink && !next->shrunk && !next->failure.prevents_start) {
+        if (options.shrink && !next->shrunk && !next->failure.prevents_start &&
+            !is_part_of_storm(*next, out, outcome.scenarios[next->scenario])) {
           if (time.is_set())
             saver.limit_shrinking(time.left_for(TimeLimit::Work::shrinking) / (out.end() - next));
           saver.shrink(scenarios[next->scenario], *next);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/steps/smaller_settings.h"
 #include "sim/scenario/prepared_run.h"
@@ -25,11 +24,6 @@ std::optional<Value> CoarseStage::next_run() {
   constexpr uint64_t kLongRun = 600, kSamplingBudget = 100'000;
   if (search_.exhausted()) return std::nullopt;
   const uint64_t round = rounds_++;
-  // If a storm's grace period cannot be skipped, each candidate costs too much for another run.
-  constexpr uint64_t kFewestCandidates = 20;
-  if (round > 0 && wanted_.is_goal && !provisional_.skips_grace &&
-      search_.trial().work > kProtocolWork / kFewestCandidates)
-    return std::nullopt;
   // A minimal repro may keep an idle server on purpose, so that its crashes remain a minority.
   const Value* minimal = failing_.tree.at_pointer("/repro/minimal");
   if (round == 0 && minimal != nullptr && minimal->flag) return std::nullopt;
