@@ -38,6 +38,25 @@ void Worker::want_pieces(uint64_t number, ReduceAttempt& attempt, Ctx& ctx) {
   repeat_later(ctx);
 }
 
+constexpr uint32_t kMostRequests = 20;  // for the same map output
+
+// The job may have ended, and the last orders may be lost. Any later orders resume these requests.
+void Worker::suspend_old_fetches() {
+  std::erase_if(fetching.open,
+                [](const auto& request) { return request.second.asked >= kMostRequests; });
+}
+
+void Worker::resume_fetches(Ctx& ctx) {
+  for (const auto& [number, attempt] : reduces) {
+    if (attempt.shuffled) continue;
+    for (const auto& [holder, wanted] : attempt.wanted) {
+      if (!fetching.add({number, holder})) continue;
+      fetch(number, holder, ctx);
+      repeat_later(ctx);
+    }
+  }
+}
+
 void Worker::fetch(uint64_t number, NodeId from, Ctx& ctx) {
   const ReduceAttempt& attempt = reduces.at(number);
   ctx.send(from, ReadPieces{round, attempt.order.task, attempt.wanted.at(from)});

@@ -80,6 +80,7 @@ void Worker::on(const Orders& now, NodeId, Ctx& ctx) {
     located = now.located.as<Located>();
     for (auto& [attempt, task] : reduces) want_pieces(attempt, task, ctx);
   }
+  resume_fetches(ctx);
   if (!now.answer) return;
   report(ctx);
   report_computing(ctx);
@@ -116,6 +117,7 @@ void Worker::ask_again(Ctx& ctx) {
   constexpr uint32_t kPatience = 3;  // times that somebody is asked to keep a copy
   repeating = false;
   reading.next_round([&](const BlockId& id, uint32_t asked) { read(id, asked, ctx); });
+  if (!ctx.config().rules().has(quirk::fetches_outlive_jobs)) suspend_old_fetches();
   fetching.next_round([&](const auto& key, uint32_t) { fetch(key.first, key.second, ctx); });
   std::vector<std::pair<BlockId, NodeId>> silent;
   writing.next_round([&](const auto& key, uint32_t asked) {

@@ -124,6 +124,8 @@ struct Worker {
 
   // --- reduce_task.cc
   void start_reduce(const Assignment& order, Ctx& ctx);
+  void suspend_old_fetches();
+  void resume_fetches(Ctx& ctx);
   void want_pieces(uint64_t number, ReduceAttempt& attempt, Ctx& ctx);
   void fetch(uint64_t number, NodeId from, Ctx& ctx);
   uint64_t take(ReduceAttempt& attempt, const Pieces& pieces, NodeId from);

@@ -36,6 +36,8 @@ inline constexpr Quirk partial_consensus_checks = ended_by("0.12");
 // Healing may stop Multi-Paxos servers that a story's unfinished join or leave needs. It also
 // ignores the servers that a property requires if that property is switched off.
 inline constexpr Quirk healing_ignores_requested_members = ended_by("0.12");
+// A MapReduce worker keeps requesting map output although the master sends no more orders.
+inline constexpr Quirk fetches_outlive_jobs = ended_by("0.12");
 // Leases are timed by the clock that can jump.
 inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
 // A node that crashed before its first write halts as if it had lost its disk.
