@@ -33,7 +33,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kCorruptsMemory =
-    "reported as it was found, because repeating a failing run corrupted memory; to find the "
+    "not examined further, because repeating a failing run corrupted memory; to find the "
     "cause, build with -fsanitize=address";
 
 bool path_exists(const std::string& path) {
@@ -84,6 +84,17 @@ bool is_part_of_storm(const SavedFailure& saved, const std::vector<SavedFailure>
            return other.scenario == saved.scenario && !other.steps.violation.cycle.empty() &&
                   other.failure.violation.fingerprint == primary->violation.fingerprint;
          });
+}
+
+// The programs of a campaign belong to its process, so none may be among the scenarios.
+bool has_crashed_handler(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
+                         const std::vector<SavedFailure>& failures) {
+  for (const CampaignScenario& each : scenarios) {
+    if (registry.find(each.scenario.protocol)->runs_programs) return false;
+  }
+  return std::any_of(failures.begin(), failures.end(), [](const SavedFailure& saved) {
+    return saved.failure.violation.property == kNoCrash && !is_lost(saved.failure.first);
+  });
 }
 
 class Saver {
@@ -382,12 +393,7 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
                                         const ReproOptions& options, const Control& control,
                                         const TimeLimit& time) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
-  const auto is_crash = [&](const SavedFailure& saved) {
-    const RunSummary& run = saved.failure.first;
-    return saved.failure.violation.property == kNoCrash && !is_lost(run) &&
-           !registry.find(scenarios[saved.scenario].scenario.protocol)->runs_programs;
-  };
-  if (options.may_repeat_crashes && std::any_of(out.begin(), out.end(), is_crash) &&
+  if (options.may_repeat_crashes && has_crashed_handler(scenarios, registry, out) &&
       !options.may_repeat_crashes()) {
     for (SavedFailure& saved : out) {
       if (saved.trouble.empty()) saved.trouble = kCorruptsMemory;
@@ -420,7 +426,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
   } catch (const Interrupted&) {
     outcome.interrupted |= !RunDeadline::has_passed();
     for (SavedFailure& saved : out) {
-      const bool was_due = options.shrink && !saved.shrunk && can_shrink(saved);
+      const bool was_due = options.shrink && !saved.shrunk && can_shrink(saved) &&
+                           !is_part_of_storm(saved, out, outcome.scenarios[saved.scenario]);
       saved.shrinking_cut_short |= was_due && !outcome.interrupted;
     }
   }

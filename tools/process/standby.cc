@@ -31,25 +31,31 @@ int wait_status_of(pid_t child) {
 }  // namespace
 
 bool continue_with_standby() {
-  constexpr std::array kCrashes{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV};
+  constexpr std::array kCrashes{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
   void* shared =
       ::mmap(nullptr, sizeof(int), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared == MAP_FAILED) return true;
   settled_status = static_cast<int*>(shared);
   *settled_status = kUnsettled;
   std::fflush(nullptr);
+  std::signal(SIGCHLD, SIG_DFL);  // or the child's status would be lost
   const pid_t child = ::fork();
   if (child == 0) platform::exit_with_parent();
   if (child <= 0) return true;
 
   const int status = wait_status_of(child);
-  if (WIFEXITED(status)) ::_exit(WEXITSTATUS(status));
+  const bool is_settled = *settled_status != kUnsettled;
+  if (WIFEXITED(status)) {
+    if (is_settled || WEXITSTATUS(status) != 0) ::_exit(WEXITSTATUS(status));
+    return false;  // a handler has called exit(0)
+  }
   if (!is_listed(WTERMSIG(status), kCrashes)) {
     std::signal(WTERMSIG(status), SIG_DFL);
     std::raise(WTERMSIG(status));
   }
-  if (*settled_status != kUnsettled) ::_exit(*settled_status);
-  return false;
+  if (!is_settled) return false;
+  std::fputs("error: the command crashed after its report, so some files may be missing\n", stderr);
+  ::_exit(*settled_status != 0 ? *settled_status : 2);
 }
 
 void settle_exit_status(int status) {

@@ -9,7 +9,7 @@ namespace ordain {
 bool continue_with_standby();
 
 // Says that the results are about to be printed, so the standby process must not print them again.
-// A later crash gives this status. Does nothing without a standby process.
+// A later crash gives this status, or 2 for 0. Does nothing without a standby process.
 void settle_exit_status(int status);
 
 }  // namespace ordain

@@ -85,7 +85,7 @@ class StorySearch {
     uint64_t further = 0;
     RunSeries series;
     series.make = [&](uint64_t number) {
-      if (!counts_further) return SeriesRun{runner.run(batch[number]).summary};
+      if (!counts_further) return SeriesRun{summary_from_copy(runner, batch[number], number)};
       std::vector<Placement> next;
       SeriesRun out{story_.run(batch[number], &next).summary};
       out.attachment = std::to_string(next.size());
@@ -109,6 +109,22 @@ class StorySearch {
       if (!end_ && next && runs_left_ == 0) end_ = End::runs;
     }
     return further;
+  }
+
+  // A run from the start confirms each failure, and a sample of the passes.
+  RunSummary summary_from_copy(VariationRunner& runner, const Variation& variation,
+                               uint64_t number) const {
+    constexpr uint64_t kSampleEach = 100, kFirstSample = 7;
+    RunSummary copied = runner.run(variation).summary;
+    const bool passes = copied.verdict == Verdict::pass;
+    if (passes && number % kSampleEach != kFirstSample) return copied;
+    RunSummary whole = story_.run(variation).summary;
+    if (passes && (whole.verdict != Verdict::pass || whole.digest != copied.digest)) {
+      whole.divergence =
+          "a copy of the run continued differently; a node or property may share mutable state "
+          "with its copies";
+    }
+    return whole;
   }
 
   void add_series(RunSeries series) {

@@ -122,8 +122,9 @@ TEST(MultiPaxosLearnedImpliesChosen, AVoteThatWasLostWithItsDiskChoosesOnlyIfALe
     votes(*told, {n1, n2}).fact(n1, DiskLost{}).fact(n3, Accepted{1, {1, n1}, 7});
   for (NodeId n : {n1, n4, n5}) replaced.fact(n, Accepted{1, {2, n4}, 8});
   EXPECT_FALSE(replaced.fact(n4, Applied{1, 8, 0, c1, 1}).broken());
-  counted.fact(n2, Chosen{1, {1, n1}, 7, {0b111}});
   EXPECT_FALSE(counted.fact(n4, Applied{1, 7, 0, c1, 1}).broken());
+  EXPECT_FALSE(counted.fact(n2, Chosen{1, {1, n1}, 7, {0b111}}).broken());
+  EXPECT_TRUE(counted.fact(n5, Applied{1, 8, 0, c1, 1}).broken());
 }
 
 TEST(MultiPaxosSafeAt, ProposingAnotherValueAboveTheBallotOfAChosenOneBreaksIt) {

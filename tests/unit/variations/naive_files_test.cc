@@ -25,7 +25,7 @@ BOOST_DESCRIBE_STRUCT(Receipt, (), ())
 BOOST_DESCRIBE_STRUCT(Reminder, (), ())
 
 struct TraderConfig {
-  bool exits = false;
+  bool exits = false, shares = false;
 };
 
 // n1 sends one offer. n2 fails at a copy that arrives after a restart, which needs two faults.
@@ -38,6 +38,7 @@ struct Trader {
   using Ctx = Context<Trader>;
 
   bool has_restarted = false, had_offer = false, has_offer = false;
+  std::shared_ptr<int> timeouts = std::make_shared<int>();  // copies share it
 
   Trader(const Config&, NodeId) {}
   static Trader recover(const Config& config, NodeId self, const Durable& disk) {
@@ -54,6 +55,7 @@ struct Trader {
     ctx.put(Area::second, Offer{});
     ctx.send(NodeId(1), Offer{});
     ctx.send(NodeId(0), Reminder{});
+    if (ctx.config().shares && ++*timeouts > 1) ctx.send(NodeId(1), Reminder{});
   }
   void on(const Offer&, NodeId from, Ctx& ctx) {
     if (had_offer && ctx.config().exits) _exit(7);
@@ -73,8 +75,10 @@ const Registry& traders() {
     protocol.name = "trade";
     protocol.about = "Sends one offer.";
     protocol.tolerates.max_down = 1;
-    protocol.config =
-        Table<TraderConfig>("trade").field("exits", &TraderConfig::exits, "how it fails").share();
+    protocol.config = Table<TraderConfig>("trade")
+                          .field("exits", &TraderConfig::exits, "how it fails")
+                          .field("shares", &TraderConfig::shares, "whether its copies interfere")
+                          .share();
     protocol.build = [](const ClusterPlan& plan) {
       std::vector<std::unique_ptr<NodeTable>> out;
       add_nodes<Trader>(std::static_pointer_cast<const TraderConfig>(plan.config), plan.servers,
@@ -249,6 +253,14 @@ void expect_naive_placements(const std::string& keys) {
 
 TEST(StorySearch, VisitsThePlacementsOfNaiveFiles) { expect_naive_placements(""); }
 TEST(StorySearch, DoesSoWithDiskLatency) { expect_naive_placements(kSlowDisk); }
+
+TEST(StorySearch, NoticesStateThatCopiesShare) {
+  for (const std::string shares : {"false", "true"}) {
+    const VariedStory story(trade_story(R"("config": {"shares": )" + shares + "},"), traders());
+    const StorySearchResult found = search_story(story, {.budget = {.faults = 1}});
+    EXPECT_EQ(found.outcome.nondeterministic.empty(), shares == "false");
+  }
+}
 
 TEST(StorySearch, EachVariationHasARepro) {
   const VariedStory story(trade_story(""), traders());

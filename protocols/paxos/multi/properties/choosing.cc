@@ -25,6 +25,9 @@ void Agreement::choose(uint64_t slot, const Ballot& ballot, uint64_t value, cons
                   at);
 }
 
+LearnedImpliesChosen::LearnedImpliesChosen(const Setting& setting)
+    : votes_(setting), keeps_lost_votes_(setting.rules.has(quirk::lost_votes_choose)) {}
+
 void LearnedImpliesChosen::on(const Accepted& vote, const FactEvent& at, Report&) {
   if (!votes_.accept(vote, at.node)) return;
   votes_.choose(vote.slot, vote.ballot, vote.value);
@@ -44,6 +47,9 @@ void LearnedImpliesChosen::on(const Chosen& chosen, const FactEvent& at, Report&
 void LearnedImpliesChosen::on(const Applied& applied, const FactEvent& at, Report& report) {
   const Votes::Decision& decision = votes_.decision(applied.slot);
   if (decision.chosen() && decision.value == applied.value) return;
+  // A leader may have counted a lost vote, and its report of that may still wait for its disk.
+  if (!decision.chosen() && !keeps_lost_votes_ && votes_.had_quorum(applied.slot, applied.value))
+    return;
   report.violated(name(),
                   name_of(at.node) + " executed a value" + in_slot(applied.slot) +
                       (decision.chosen() ? " that is not the chosen one"

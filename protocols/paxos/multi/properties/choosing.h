@@ -32,15 +32,18 @@ class LearnedImpliesChosen
   static constexpr PropertyText kText{
       "learned_implies_chosen",
       "a leader or replica treats a value as chosen only if a quorum has accepted it"};
-  explicit LearnedImpliesChosen(const Setting& setting) : votes_(setting) {}
+  explicit LearnedImpliesChosen(const Setting& setting);
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Chosen& chosen, const FactEvent& at, Report& report);
   void on(const Applied& applied, const FactEvent& at, Report& report);
-  void on(const DiskLost&, const FactEvent& at, Report&) { votes_.lose(at.node); }
+  void on(const DiskLost&, const FactEvent& at, Report&) {
+    if (!keeps_lost_votes_) votes_.lose(at.node);
+  }
   void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }
 
  private:
   Votes votes_;
+  bool keeps_lost_votes_;
 };
 
 // Checked at the proposal or at the choice, whichever comes last.

@@ -1,5 +1,7 @@
 #include "protocols/paxos/multi/properties/votes.h"
 
+#include <algorithm>
+
 #include "sim/base/quirks/protocols.h"
 
 namespace ordain::multi_paxos {
@@ -35,6 +37,13 @@ bool Votes::had_quorum(uint64_t slot, const Ballot& ballot, uint64_t value) cons
     at = &found->second;
   }
   return at->value == value && is_quorum(at->ever, slot);
+}
+
+bool Votes::had_quorum(uint64_t slot, uint64_t value) const {
+  if (slot < slots_.size() && had_quorum(slot, slots_[slot].first.ballot, value)) return true;
+  return std::any_of(others_.begin(), others_.end(), [&](const auto& other) {
+    return std::get<0>(other.first) == slot && had_quorum(slot, other.second.ballot, value);
+  });
 }
 
 const Votes::Decision& Votes::choose(uint64_t slot, const Ballot& ballot, uint64_t value) {

@@ -33,6 +33,8 @@ class Votes {
   bool accept(const Accepted& vote, NodeId acceptor);
   // Whether a quorum has accepted it, if the votes that were lost are counted too.
   bool had_quorum(uint64_t slot, const Ballot& ballot, uint64_t value) const;
+  // The same in any ballot.
+  bool had_quorum(uint64_t slot, uint64_t value) const;
   // Takes note of a choice and returns the slot's decision, which may be another, earlier one.
   const Decision& choose(uint64_t slot, const Ballot& ballot, uint64_t value);
   const Decision& decision(uint64_t slot) const;
