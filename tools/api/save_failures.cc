@@ -12,6 +12,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
+#include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/repeated_runs.h"
@@ -30,6 +31,10 @@ namespace ordain::api {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr const char* kCorruptsMemory =
+    "not examined further, because repeating a failing run corrupted memory; to find the "
+    "cause, build with -fsanitize=address";
 
 bool path_exists(const std::string& path) {
   std::error_code none;
@@ -69,6 +74,27 @@ bool can_shrink(const SavedFailure& saved) {
   if (saved.repro.empty() || is_lost(run)) return false;
   return !saved.failure.is_undecided() ||
          (run.counts.events <= kMostEvents && run.can_shrink_undecided);
+}
+
+// Reports show a storm once, by its first violation, and each of its replays is long.
+bool is_part_of_storm(const SavedFailure& saved, const std::vector<SavedFailure>& all,
+                      const ScenarioOutcome& outcome) {
+  const DistinctFailure* primary = primary_failure(outcome, saved.failure);
+  return primary != nullptr && std::any_of(all.begin(), all.end(), [&](const SavedFailure& other) {
+           return other.scenario == saved.scenario && !other.steps.violation.cycle.empty() &&
+                  other.failure.violation.fingerprint == primary->violation.fingerprint;
+         });
+}
+
+// The programs of a campaign belong to its process, so none may be among the scenarios.
+bool has_crashed_handler(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
+                         const std::vector<SavedFailure>& failures) {
+  for (const CampaignScenario& each : scenarios) {
+    if (registry.find(each.scenario.protocol)->runs_programs) return false;
+  }
+  return std::any_of(failures.begin(), failures.end(), [](const SavedFailure& saved) {
+    return saved.failure.violation.property == kNoCrash && !is_lost(saved.failure.first);
+  });
 }
 
 class Saver {
@@ -367,6 +393,13 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
                                         const ReproOptions& options, const Control& control,
                                         const TimeLimit& time) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
+  if (options.may_repeat_crashes && has_crashed_handler(scenarios, registry, out) &&
+      !options.may_repeat_crashes()) {
+    for (SavedFailure& saved : out) {
+      if (saved.trouble.empty()) saved.trouble = kCorruptsMemory;
+    }
+    return out;
+  }
   const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
   Saver saver(registry, options, control);
   const RepeatedRuns repeated;
@@ -376,7 +409,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
     }
     for (auto next = out.begin(); next != out.end(); ++next) {
       try {
-        if (options.shrink && !next->shrunk && !next->failure.prevents_start) {
+        if (options.shrink && !next->shrunk && !next->failure.prevents_start &&
+            !is_part_of_storm(*next, out, outcome.scenarios[next->scenario])) {
           if (time.is_set())
             saver.limit_shrinking(time.left_for(TimeLimit::Work::shrinking) / (out.end() - next));
           saver.shrink(scenarios[next->scenario], *next);
@@ -392,7 +426,8 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
   } catch (const Interrupted&) {
     outcome.interrupted |= !RunDeadline::has_passed();
     for (SavedFailure& saved : out) {
-      const bool was_due = options.shrink && !saved.shrunk && can_shrink(saved);
+      const bool was_due = options.shrink && !saved.shrunk && can_shrink(saved) &&
+                           !is_part_of_storm(saved, out, outcome.scenarios[saved.scenario]);
       saved.shrinking_cut_short |= was_due && !outcome.interrupted;
     }
   }
