@@ -1,0 +1,16 @@
+// Decides which servers count as partitioned, for the terminal's chart and the explorer.
+#pragma once
+
+#include <vector>
+
+#include "sim/core/group.h"
+#include "sim/net/cuts.h"
+
+namespace ordain {
+
+// Returns the servers that reach no majority of their group, or none of the whole cluster. A server
+// reaches itself, and each server to which no partition cuts either direction of the link. Holds
+// and crashes do not count. The servers are in ascending order.
+std::vector<NodeId> partitioned_servers(const Cuts& cuts, const Groups& groups);
+
+}  // namespace ordain
