@@ -158,6 +158,7 @@ bool MessageFaults::apply(Selection& selection, uint32_t slot, bool is_newest) {
   if (!chosen && !waits) return true;
   world_.struck_[selection.strike].changed = true;
   if (fault.effect == MessageEffect::drop) {
+    ++world_.messages_.selected;
     trace_drop(name, message.channel, message.payload, DropCause::loss);
     world_.pool_.release(slot);
     return false;
@@ -184,6 +185,7 @@ bool MessageFaults::apply(Selection& selection, uint32_t slot, bool is_newest) {
     return false;
   }
   const bool delays = chosen && fault.effect == MessageEffect::delay;
+  if (delays) ++world_.messages_.delayed;
   Duration by = fault.by;
   if (chosen && fault.longest > by) {
     by.ns = choose_between(FaultAspect::amount, by.ns, fault.longest.ns,

@@ -109,6 +109,7 @@ void MessageFaults::end_wait(StrikeId id) {
   const Pending message = world_.pool_[slots.front()];
   const MessageFault& fault = record(wait, message);
   const Duration delay = message.time - world_.now_ + fault.by;
+  if (fault.effect == MessageEffect::delay) ++world_.messages_.delayed;
   if (fault.effect == MessageEffect::reset) {
     reset_connection(slots.front());
   } else if (fault.effect == MessageEffect::duplicate) {

@@ -213,6 +213,7 @@ void StoryDirector::end_hold(const Intervention& change) {
     const bool is_named = is_named_by(change, held.from, held.to, held.number);
     if (is_named && change.kind == Intervention::Kind::drop) {
       ++world_.messages_.dropped;
+      ++world_.messages_.selected;
       world_.trace_.message(world_.now(), EventKind::drop, static_cast<uint8_t>(DropCause::loss),
                             held.channel, held.to, held.from, held.number, 1, held.payload);
       continue;

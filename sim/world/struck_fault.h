@@ -25,6 +25,8 @@ struct StruckFault {
   std::shared_ptr<const ReachedCall> call{};  // null unless it was injected at a crash point
   uint32_t loss_seed = 0;
   Time awaits_error_until{};  // a call that fails before then shortens `lasts`
+  // The targets on which it acted at once. Prolonging an earlier crash or pause does not count.
+  uint32_t affected_nodes{};
 };
 
 }  // namespace ordain

@@ -58,6 +58,7 @@ struct WorldSpec {
 // Of those dropped, `lost` are the network's own doing: loss, bursts, checksums, full queues.
 struct MessageCounts {
   uint64_t sent = 0, delivered = 0, dropped = 0, duplicated = 0, lost = 0;
+  uint64_t selected{}, delayed{};  // by the faults `drop` and `delay`
 };
 
 // Delivered messages that no handler took, by the receiver's kind and the message's type.

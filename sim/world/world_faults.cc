@@ -105,6 +105,7 @@ struct World::Striking {
       unit->disk.wipe();
       world.damaged_[node.value] = 1;
       mark(true);
+      ++struck.affected_nodes;
       tell(EventKind::disk_fault, DiskFault::lost_write, node, 0, 1);
     }
   }
@@ -119,6 +120,7 @@ struct World::Striking {
       const DiskConfig changed = world.disk_config(node);
       mark(changed != before || (overlaps && disk.settings != 0));
       unit->faulted = true;
+      ++struck.affected_nodes;
       world.configure_disk(node, changed);
       tell(EventKind::disk_fault, DiskFault::changed, node, 0);
     }
@@ -339,6 +341,7 @@ struct World::Striking {
   void act(void (World::*change)(NodeId), NodeId node) {
     const uint64_t event = world.trace_.count();
     (world.*change)(node);
+    if (!ending && world.trace_.count() > event) ++struck.affected_nodes;
     annotate(event);
   }
   void tell(EventKind kind, auto detail, NodeId node, uint64_t a, uint64_t b = 0) {

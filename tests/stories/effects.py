@@ -7,6 +7,7 @@ from patterns import Patterns
 from recording import listed, words_of
 from steps import FAULTS, NEVER, MAX_WAIT, Finding, after, ns
 
+NETWORK_FAULTS = ('partition', 'hold', 'link')
 ENDINGS = {'crash': ['start'], 'pause': ['resume', 'crash'], 'partition': ['heal'],
            'hold': ['release'], 'link': ['link']}
 # Whether an entry can happen. UNKNOWN: the trace does not show it, as for an armed timer.
@@ -135,10 +136,12 @@ class Effects(Patterns):
         run, fault = self.run, self.names[step.entry['end']]
 
         def end_of(start):
+            # Another fault may restart or resume a node.
+            keys = {'node', 'strike'} if start['kind'] in NETWORK_FAULTS else {'node'}
             return next((e for e in run.events[start['event'] + 1:]
                          if e['kind'] in ENDINGS[start['kind']]
                          and all(e.get(key, start[key]) == start[key]
-                                 for key in start.keys() & {'node', 'strike'})), None)
+                                 for key in start.keys() & keys)), None)
 
         def ability(count):
             if fault.begin == NEVER or count < fault.begin.count:

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/fault_effects.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {
@@ -16,50 +17,43 @@ constexpr std::pair<const char*, const char*> kFaultNouns[] = {{"crash", "crash"
                                                                {"kill", "kill"},
                                                                {"partition", "partition"},
                                                                {"pause", "pause"},
-                                                               {"wipe", "wiped disk"},
+                                                               {"wipe", "disk wipe"},
                                                                {"loss", "lost message"},
                                                                {"hold", "network delay"},
-                                                               {"link", "slow or unreliable link"},
+                                                               {"link", "link fault"},
                                                                {"slow", "slowdown"},
                                                                {"clock", "clock error"},
                                                                {"duplicate", "duplicated message"},
                                                                {"corrupt", "corrupted message"},
                                                                {"drop", "dropped message"},
-                                                               {"disk", "degraded disk"},
+                                                               {"delay", "delayed message"},
+                                                               {"disk", "disk degradation"},
                                                                {"full", "full disk"},
                                                                {"lying_fsync", "ignored fsync"},
-                                                               {"bit_rot", "corrupted record"},
+                                                               {"bit_rot", "disk corruption"},
                                                                {"buggify", "BUGGIFY fault"}};
+constexpr const char* kRepairKinds[] = {"restart", "resume", "heal", "release"};
 
-std::string fault_count_text(const RunResult& result, const std::string& kind,
-                             const std::string& noun, uint64_t times) {
+std::string counted_faults(uint64_t times, const std::string& noun) {
   std::string out = count(times, noun);
   if (out.ends_with("shs")) out.insert(out.size() - 1, "e");
-  if (kind != "crash" && kind != "kill" && kind != "pause") return out;
-  size_t most = 0;
-  for (const StruckFault& fault : result.struck) {
-    if (fault.action.text().name == kind) most = std::max(most, fault.nodes.size());
-  }
-  if (most < 2) return out;
-  const std::string nodes = count(most, "node");
-  return out + (times == 1 ? " of " + nodes : " (the largest of " + nodes + ")");
+  return out;
 }
 
-// Counts the crashes of nodes that were already down.
-uint64_t redundant_crashes(const RunResult& result) {
-  std::map<NodeId, Time> down_until;
-  uint64_t out = 0;
+// Returns what follows the count of a kind: " of 3 nodes", " (2 one-way)".
+std::string fault_detail(const RunResult& result, const std::string& kind, uint64_t times) {
+  uint64_t most_nodes = 0, one_way = 0;
   for (const StruckFault& fault : result.struck) {
-    if (fault.action.text().name == std::string_view("restart")) down_until.clear();
-    if (fault.action.text().name != std::string_view("crash")) continue;
-    bool were_down = !fault.nodes.empty();
-    for (const NodeId node : fault.nodes) {
-      were_down &= down_until[node] > fault.time;
-      down_until[node] = std::max(down_until[node], fault.time + fault.lasts);
-    }
-    out += were_down ? 1 : 0;
+    if (fault.action.text().name != kind) continue;
+    most_nodes = std::max<uint64_t>(most_nodes, fault.affected_nodes);
+    const auto* partition = fault.action.as<faults::Partition>();
+    if (partition != nullptr && partition->shape == PartitionShape::one_way) ++one_way;
   }
-  return out;
+  if (one_way > 0)
+    return " (" + (one_way < times ? std::to_string(one_way) + " " : "") + "one-way)";
+  if (most_nodes < 2) return "";
+  const std::string nodes = count(most_nodes, "node");
+  return times == 1 ? " of " + nodes : " (the largest of " + nodes + ")";
 }
 
 // Applied in this order to each entry, which begins with "^".
@@ -110,31 +104,28 @@ std::string sampled_words(std::string text) {
 
 std::string faults_text(const RunResult& result, bool is_brief) {
   constexpr size_t kMostKinds = 6;
-  std::map<std::string, uint64_t> counts = result.faults;
-  counts["loss"] += result.messages.lost;
-  counts["duplicate"] += result.messages.duplicated;
-  const uint64_t lost_writes = std::exchange(counts["lost_write"], 0);  // follow from other faults
-  if (is_brief) counts["restart"] = counts["resume"] = counts["heal"] = counts["release"] = 0;
-  if (is_brief) counts["crash"] -= std::min(counts["crash"], redundant_crashes(result));
+  std::map<std::string, uint64_t> counts = fault_effects(result);
+  const uint64_t data_losses = std::exchange(counts["lost_write"], 0);  // follow from other faults
+  for (const char* kind : kRepairKinds) counts.erase(kind);
   std::vector<std::string> parts;
-  uint64_t total = 0, others = 0;
+  uint64_t others = 0;
   const auto add = [&](const std::string& kind, const std::string& noun) {
     const uint64_t times = std::exchange(counts[kind], 0);
     if (times == 0 || is_disk_effect(kind)) return;
-    total += times;
     if (parts.size() >= kMostKinds) others += times;
-    parts.push_back(fault_count_text(result, kind, noun, times));
+    parts.push_back(counted_faults(times, noun) + fault_detail(result, kind, times));
   };
   for (const auto& [kind, noun] : kFaultNouns) add(kind, noun);
-  if (is_brief) add("stall", "disk stall");  // only programs have threads that stall
+  const auto stalls_thread = [](const StruckFault& one) { return one.action.stall() != nullptr; };
+  if (std::none_of(result.struck.begin(), result.struck.end(), stalls_thread))
+    add("stall", "disk stall");
   for (const auto& [kind, times] : counts) add(kind, words(kind));
   if (is_brief && parts.size() > kMostKinds + 1) {
     parts.resize(kMostKinds);
     parts.push_back(count(others, "other fault"));
   }
-  if (is_brief || total == 0) return join(parts, ", ");
-  return std::to_string(total) + " injected: " + join(parts, ", ") +
-         (lost_writes == 0 ? "" : "; they caused " + count(lost_writes, "lost write"));
+  if (is_brief || data_losses == 0) return join(parts, ", ");
+  return join(parts, ", ") + "; " + counted_faults(data_losses, "crash") + " lost synced writes";
 }
 
 std::string sampled_text(const std::vector<std::string>& entries) {

@@ -8,8 +8,8 @@
 
 namespace ordain::cli {
 
-// Returns "4 injected: 1 crash of 3 nodes, 3 lost messages", or "" without faults. The total is the
-// one that `shrink` reports. The brief form has no total, no repairs and at most six kinds.
+// Returns "1 crash of 3 nodes, 3 lost messages", or "" if no fault had an effect. It leaves out
+// repairs, such as restarts. The brief form names at most seven kinds.
 std::string faults_text(const RunResult& result, bool is_brief = false);
 
 // Rewords the entries of the JSON member "swarm".

@@ -1,6 +1,7 @@
 // The report of one run as JSON.
 #include "sim/base/text.h"
 #include "sim/check/conclusion/listed_names.h"
+#include "sim/run/fault_effects.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/run_report.h"
@@ -100,7 +101,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
     for (const auto& [name, contents] : files) sizes[name] = contents.size();
     out.field("outputs", sizes);
   }
-  out.field("faults", result.faults);
+  out.field("faults", fault_effects(result));
   out.field("probes",
             listed_probes(result.probes, result.known_failures, result.lacks_model ? 1 : 0));
   if (!result.known_failures.empty()) out.field("known_failures", result.known_failures);

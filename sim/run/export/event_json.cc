@@ -4,6 +4,7 @@
 #include "sim/fault/fault_spec.h"
 #include "sim/fault/maintenance.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/liveness_stop.h"
 
 namespace ordain {
 namespace {
@@ -108,7 +109,19 @@ void EventWriter::note(const TraceEvent& event) {
   if (!fault.name.empty()) out_.field("name", fault.name);
   if (is_wipe(event)) out_.field("wiped", true);
   if (event.kind == EventKind::clock) out_.field("change", static_cast<ClockChange>(event.detail));
-  if (event.kind != EventKind::partition || fault.sides.empty()) return;
+  const bool is_node_change = event.kind == EventKind::start || event.kind == EventKind::crash ||
+                              event.kind == EventKind::pause || event.kind == EventKind::resume ||
+                              event.kind == EventKind::slow || event.kind == EventKind::clock ||
+                              event.kind == EventKind::disk_fault;
+  if (is_node_change && !fault.ends && !fault.is_exit && !is_liveness_stop(event))
+    out_.field("strike", fault.strike);
+  if (event.kind == EventKind::link && !fault.messages.empty()) out_.field("selects", true);
+  if (event.kind != EventKind::partition) return;
+  if (!fault.to.empty()) {
+    out_.key("to");
+    node_names(fault.to);
+  }
+  if (fault.sides.empty()) return;
   out_.key("sides");
   out_.begin_array();
   for (const std::vector<NodeId>& nodes : fault.sides) node_names(nodes);
@@ -130,6 +143,7 @@ void EventWriter::side(const NodeBits& nodes) {
 void EventWriter::message(const TraceEvent& event) {
   out_.field("n", event.a);
   if (event.kind == EventKind::drop) out_.field("cause", static_cast<DropCause>(event.detail));
+  if (event.kind == EventKind::drop && event.b == 1) out_.field("selected", true);
   if (event.kind == EventKind::send || event.kind == EventKind::duplicate) {
     out_.field("delay_ns", event.b);
   }

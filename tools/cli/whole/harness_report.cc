@@ -72,7 +72,7 @@ std::string fault_effects_text(const TestMeasures& figures, const RunResult& res
   for (const auto& [times, noun] : {std::pair{result.messages.dropped, "dropped message"},
                                     {count_of_effect(result.faults, kDiskError), "disk error"},
                                     {count_of_effect(result.faults, kStuckWrite), "stuck write"},
-                                    {count_of_effect(result.faults, "delay"), "delay"},
+                                    {result.messages.delayed, "delay"},
                                     {count_of_effect(result.faults, "reset"), "connection reset"},
                                     {figures.restarts, "restart"},
                                     {figures.version_changes, "version change"},

@@ -10,6 +10,7 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/fault_effects.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
@@ -244,7 +245,7 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
     failure.violation = violation;
     failure.count = 1;
   }
-  const NamedCounts& faults = run.result.faults;
+  const NamedCounts faults = fault_effects(run.result);
   return result_page(run.scenario.name,
                      body + coverage_cards(run.scenario, outcome, faults, "time", scope));
 }

@@ -1,0 +1,36 @@
+#include "sim/run/fault_effects.h"
+
+#include <utility>
+
+#include "sim/base/assert.h"
+
+namespace ordain {
+namespace {
+
+bool may_find_no_node(const Action& action) {
+  return action.as<faults::Crash>() != nullptr || action.as<faults::Restart>() != nullptr ||
+         action.as<faults::Pause>() != nullptr || action.as<faults::Resume>() != nullptr ||
+         action.as<faults::Wipe>() != nullptr || action.as<faults::Disk>() != nullptr;
+}
+
+}  // namespace
+
+std::map<std::string, uint64_t> fault_effects(const RunResult& result) {
+  std::map<std::string, uint64_t> out = result.faults;
+  for (const StruckFault& fault : result.struck) {
+    if (fault.affected_nodes > 0 || !may_find_no_node(fault.action)) continue;
+    uint64_t& times = out[std::string(fault.action.text().name)];
+    SIM_ASSERT(times > 0);
+    --times;
+  }
+  const MessageCounts& messages = result.messages;
+  for (const auto& [kind, times] : {std::pair{"loss", messages.lost},
+                                    {"drop", messages.selected},
+                                    {"delay", messages.delayed},
+                                    {"duplicate", messages.duplicated}}) {
+    if (times > 0 || out.contains(kind)) out[kind] = times;
+  }
+  return out;
+}
+
+}  // namespace ordain

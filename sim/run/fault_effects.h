@@ -1,0 +1,17 @@
+// Counts what a run's faults did. The terminal, the pages and JSON all print these counts, whereas
+// verdicts and shrinking use RunResult::faults, which counts every injection.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "sim/run/run.h"
+
+namespace ordain {
+
+// Returns the counts by the keys of RunResult::faults, and "loss". A fault on nodes counts once if
+// it acted on at least one. "loss", "drop", "delay" and "duplicate" count messages.
+std::map<std::string, uint64_t> fault_effects(const RunResult& result);
+
+}  // namespace ordain
