@@ -32,7 +32,7 @@ class LaneChart {
 
   void draw_roles(const std::vector<RoleSpan>& roles);
   void draw_tasks(const std::vector<SummaryBar>& tasks);
-  void draw_partition(const FaultSpan& fault);
+  void draw_partition(const PartitionedSpan& span);
   void draw_downtime(const FaultSpan& fault);
   std::string text(size_t most_lanes) const;
 
@@ -49,8 +49,7 @@ class LaneChart {
   const Names& names_;
   const Palette& palette_;
   Time end_;
-  bool has_tasks_ = false;       // they take the lower-case letters
-  bool marks_one_side_ = false;  // of some partition
+  bool has_tasks_ = false;  // they take the lower-case letters
   size_t margin_ = kLabel, width_ = 0, tick_columns_ = 0;
   Duration tick_ = milliseconds(1), column_;
   std::vector<LaneSymbol> symbols_{{'.', "up", Colour::dim}};
@@ -145,18 +144,15 @@ void LaneChart::draw_tasks(const std::vector<SummaryBar>& tasks) {
 }
 
 // A leader keeps its letter, in lower case, so that a stale one stays visible.
-void LaneChart::draw_partition(const FaultSpan& fault) {
-  marks_one_side_ |= !fault.isolated.empty();
-  for (auto& [node, lane] : lanes_) {
-    if (!fault.isolated.empty() && !is_listed(node, fault.isolated)) continue;
-    for (auto [at, end] = columns(fault.from.time, fault.to.time); at < end; ++at) {
-      const LaneSymbol old = symbols_[lane[at]];
-      if (old.colour == Colour::yellow) continue;
-      const auto letter = static_cast<char>(std::tolower(old.letter));
-      lane[at] = old.leads && !has_tasks_
-                     ? symbol({letter, "partitioned " + old.meaning, Colour::yellow})
-                     : symbol({'~', "partitioned", Colour::yellow});
-    }
+void LaneChart::draw_partition(const PartitionedSpan& span) {
+  Lane& lane = lanes_.at(span.node);
+  for (auto [at, end] = columns(span.from, span.to); at < end; ++at) {
+    const LaneSymbol old = symbols_[lane[at]];
+    if (old.colour == Colour::yellow) continue;
+    const auto letter = static_cast<char>(std::tolower(old.letter));
+    lane[at] = old.leads && !has_tasks_
+                   ? symbol({letter, "partitioned " + old.meaning, Colour::yellow})
+                   : symbol({'~', "partitioned from a majority", Colour::yellow});
   }
 }
 
@@ -227,8 +223,7 @@ std::string LaneChart::legend(std::vector<bool> is_used) const {
     }
     std::sort(letters.begin(), letters.end());
     if (letters.size() > 1) letters = {letters.front(), '-', letters.back()};
-    add(each.colour, letters,
-        each.meaning + (each.letter == '~' && marks_one_side_ ? " (smaller side)" : ""));
+    add(each.colour, letters, each.meaning);
     has_brief_crash |= each.is_outage && each.preferred == 'x';
   }
   if (has_brief_crash)
@@ -272,10 +267,10 @@ std::string lane_chart(const RunRecord& record, const std::vector<SummaryBar>& t
   LaneChart chart(names, chart_end(record, tasks), palette);
   chart.draw_roles(record.roles);
   chart.draw_tasks(tasks);
-  for (const FaultSpan::Kind kind : {FaultSpan::partition, FaultSpan::pause, FaultSpan::crash}) {
+  for (const PartitionedSpan& span : record.partitioned) chart.draw_partition(span);
+  for (const FaultSpan::Kind kind : {FaultSpan::pause, FaultSpan::crash}) {
     for (const FaultSpan& fault : record.faults) {
-      if (fault.kind != kind) continue;
-      kind == FaultSpan::partition ? chart.draw_partition(fault) : chart.draw_downtime(fault);
+      if (fault.kind == kind) chart.draw_downtime(fault);
     }
   }
   return chart.text(most_lanes);

@@ -5,8 +5,10 @@
 
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
+#include "sim/net/reachability.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/world.h"
 
 namespace ordain {
 namespace {
@@ -32,7 +34,6 @@ void FaultSpans::begin(Kind kind, NodeId node, uint64_t id, const TraceEvent& ev
   std::vector<NodeId>& isolated = spans_.back().isolated;
   const FaultNote& note = *event.note;
   isolated = note.from.size() <= note.to.size() ? note.from : note.to;
-  spans_.back().sides = note.sides;
   for (const std::vector<NodeId>& side : note.sides) {
     if (isolated.empty() || side.size() < isolated.size()) isolated = side;
   }
@@ -89,6 +90,9 @@ void FaultSpans::take(const TraceEvent& event, const Names& names) {
   for (; !timed_.empty() && timed_.begin()->first <= event.time; timed_.erase(timed_.begin())) {
     spans_[timed_.begin()->second].to.event = event.number;
   }
+  // A story can restore a single link, which only its log line reports.
+  may_have_new_cuts_ |= event.kind == EventKind::partition || event.kind == EventKind::heal ||
+                        event.kind == EventKind::phase || is_story_event(event);
   if (!is_notable(event)) return;
   const NodeId node = event.node;
   switch (event.kind) {
@@ -130,6 +134,23 @@ void FaultSpans::take(const TraceEvent& event, const Names& names) {
       return begin_timed(Kind::other, node, event.kind == EventKind::stall ? event.a : 0, event,
                          names);
   }
+}
+
+// The only cut of the liveness phase is no fault: it surrounds the stopped servers.
+void FaultSpans::end_step(const World& world) {
+  if (!std::exchange(may_have_new_cuts_, false)) return;
+  std::map<NodeId, size_t> earlier = std::exchange(open_partitioned_, {});
+  if (!world.has_healed()) {
+    for (const NodeId node : partitioned_servers(world.network().cuts(), world.groups())) {
+      if (auto lasting = earlier.extract(node)) {
+        open_partitioned_.insert(std::move(lasting));
+      } else {
+        open_partitioned_[node] = partitioned_.size();
+        partitioned_.push_back({node, world.now(), Time::max()});
+      }
+    }
+  }
+  for (const auto& [node, index] : earlier) partitioned_[index].to = world.now();
 }
 
 void FaultSpans::write(JsonWriter& out, Time end) const {

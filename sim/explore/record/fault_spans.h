@@ -12,6 +12,8 @@
 
 namespace ordain {
 
+class World;
+
 struct TracePoint {
   uint64_t event = 0;
   Time time;
@@ -27,8 +29,13 @@ struct FaultSpan {
   std::string text;
   // Of a partition: its smallest side, or the smaller end of a one-way cut. A ring has none.
   std::vector<NodeId> isolated{};
-  std::vector<std::vector<NodeId>> sides{};  // of a partition that cuts both ways
-  bool is_liveness_stop = false;             // no fault: the liveness phase has stopped the node
+  bool is_liveness_stop = false;  // no fault: the liveness phase has stopped the node
+};
+
+// A period in which partitioned_servers() includes a server.
+struct PartitionedSpan {
+  NodeId node;
+  Time from, to;  // Time::max() if it lasts until the run ends
 };
 
 class FaultSpans {
@@ -36,7 +43,9 @@ class FaultSpans {
   using Kind = FaultSpan::Kind;
 
   const std::vector<FaultSpan>& spans() const { return spans_; }
+  const std::vector<PartitionedSpan>& partitioned() const { return partitioned_; }
   void take(const TraceEvent& event, const Names& names);
+  void end_step(const World& world);  // only partitioned() needs it
 
   // Writes the members "faults", a list of {kind, from, to, text}, and "liveness", the time at
   // which that phase began. Above 500 faults, close ones of one kind are merged.
@@ -54,6 +63,9 @@ class FaultSpans {
   std::vector<uint64_t> open_;         // indexes into spans_
   std::multimap<Time, size_t> timed_;  // the open spans that no event ends, by their ends
   std::optional<Time> liveness_;
+  std::vector<PartitionedSpan> partitioned_;
+  std::map<NodeId, size_t> open_partitioned_;  // indexes into partitioned_
+  bool may_have_new_cuts_ = false;
 };
 
 }  // namespace ordain

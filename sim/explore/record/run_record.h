@@ -72,7 +72,8 @@ struct RunRecord {
   std::vector<RecordEntry> entries;  // by their ends
   uint64_t entry_count = 0;          // including those that were not kept
   std::vector<KeyEvent> events;      // all that have a sentence, except operations and messages
-  std::shared_ptr<const FileRecord> files{};  // null unless programs have used their disks
+  std::shared_ptr<const FileRecord> files{};   // null unless programs have used their disks
+  std::vector<PartitionedSpan> partitioned{};  // empty for programs
 
   std::optional<Violation> violation;  // main_violation()
   std::string headline;                // the violation in one sentence, without a full stop

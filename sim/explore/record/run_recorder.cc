@@ -90,6 +90,7 @@ void RunRecorder::take(const TraceEvent& event) {
 void RunRecorder::end_step(const World& world) {
   roles_.end_step(world);
   files_.end_step(world);
+  faults_.end_step(world);
   next_step();
 }
 
@@ -166,6 +167,7 @@ void RunRecorder::take_message(const TraceEvent& event) {
 }
 
 void RunRecorder::finish_faults(RunRecord& out) const {
+  out.partitioned = faults_.partitioned();
   for (const FaultSpan& fault : faults_.spans()) {
     if (fault.is_liveness_stop && fault.to.time == fault.from.time) continue;  // it was healed
     out.faults.push_back(fault);
