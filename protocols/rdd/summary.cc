@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/rdd/messages.h"
 #include "protocols/rdd/program/generate.h"
 #include "sim/base/text.h"
 
@@ -69,8 +70,19 @@ void ProgramSummary::on_fact(const FactEvent& event) {
   } else if (fact.is<PartitionKept>()) {
     const auto kept = fact.as<PartitionKept>();
     const auto [known, is_first] = holders_.try_emplace({kept.dataset, kept.partition});
+    if (is_first) ++cached_;
     if (!is_first && known->second.empty()) ++rebuilt_;
     known->second.insert(event.node);
+  }
+}
+
+// An attempt may receive a partition several times, because it repeats its requests.
+void ProgramSummary::on_delivery(const Payload& message) {
+  if (!message.is<FetchedBlocks>()) return;
+  const auto& fetched = message.as<FetchedBlocks>();
+  for (const Block& block : fetched.blocks) {
+    if (block.id.kind == BlockKind::kept)
+      hits_.emplace(fetched.attempt, block.id.of, block.id.partition);
   }
 }
 
@@ -121,7 +133,7 @@ std::string ProgramSummary::stages() const {
     if (++told > kMostStages) continue;
     out += std::string(1, letter_of(stage.stage, Reason::first)) + "  " + chain(stage) + ": " +
            counted(datasets_[stage.dataset].partitions, "task");
-    if (work->second.again > 0) out += ", " + std::to_string(work->second.again) + " recomputed";
+    if (work->second.again > 0) out += ", " + std::to_string(work->second.again) + " re-executed";
     // Those that read what this one has divided.
     std::string readers;
     const std::vector<bool> reads = pipelined_from(stage.reader);
@@ -145,12 +157,19 @@ std::string ProgramSummary::tasks() const {
     all.speculative += work.speculative;
     all.local += work.local;
   }
-  std::string out = std::to_string(all.first) + " computed";
-  if (all.again > 0) out += ", " + std::to_string(all.again) + " recomputed after a loss";
-  if (rebuilt_ > 0) out += ", " + std::to_string(rebuilt_) + " cached again after a loss";
-  if (all.again + rebuilt_ == 0) out += ", none recomputed";
+  std::string out = counted(all.first + all.again + all.speculative, "task") + " (" +
+                    std::to_string(all.local) + " data-local)";
+  if (all.again > 0) out += "; " + std::to_string(all.again) + " re-executed";
   if (all.speculative > 0) out += "; " + std::to_string(all.speculative) + " speculative";
-  return out + "; " + std::to_string(all.local) + " data-local";
+  return out;
+}
+
+std::string ProgramSummary::cache() const {
+  if (cached_ + evicted_ == 0) return "";
+  std::string out = counted(cached_, "partition") + " stored, " + counted(hits_.size(), "hit");
+  if (rebuilt_ > 0) out += ", " + std::to_string(rebuilt_) + " cached again after a loss";
+  if (evicted_ > 0) out += ", " + counted(evicted_, "eviction");
+  return out;
 }
 
 std::vector<SummaryLine> ProgramSummary::lines() const {
@@ -160,13 +179,13 @@ std::vector<SummaryLine> ProgramSummary::lines() const {
       {"stages", stages(), true},
       {"executors", timeline_.picture(now_, "a b c stages, A B C recomputed or speculative"), true,
        timeline_.bars(now_, meaning, "recomputed or speculative task")},
-      {"partitions", tasks()},
+      {"attempts", tasks()},
+      {"cache", cache()},
       {"read", mapreduce::size_text(read_) + ", of which " + mapreduce::size_text(far_) +
                    " from other nodes"}};
   if (random_program_ != 0)
     out.insert(out.begin(),
                {"program", ordain::join(generate_program(random_program_), "\n"), true});
-  if (evicted_ > 0) out.push_back({"memory", counted(evicted_, "cached partition") + " evicted"});
   return out;
 }
 

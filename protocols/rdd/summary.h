@@ -20,6 +20,7 @@ class ProgramSummary : public Summary {
   void on_lifecycle(NodeId node, Lifecycle change, Time time) override {
     timeline_.on_lifecycle(node, change, time);
   }
+  void on_delivery(const Payload& message) override;
   std::vector<SummaryLine> lines() const override;
 
  private:
@@ -34,6 +35,7 @@ class ProgramSummary : public Summary {
   bool is_shuffled(uint32_t parent, uint32_t dataset) const;
   std::string chain(const StageDefined& stage) const;
   std::string tasks() const;
+  std::string cache() const;
 
   std::vector<DatasetDefined> datasets_;
   std::vector<StageDefined> stages_;
@@ -44,7 +46,8 @@ class ProgramSummary : public Summary {
   uint64_t read_ = 0, far_ = 0;  // bytes
   uint32_t evicted_ = 0;
   std::map<std::pair<uint32_t, uint32_t>, std::set<NodeId>> holders_;  // of cached partitions
-  uint32_t rebuilt_ = 0;  // after all their holders were lost
+  uint32_t cached_ = 0, rebuilt_ = 0;  // partitions; rebuilt after all their holders were lost
+  std::set<std::tuple<uint64_t, uint32_t, uint32_t>> hits_;  // attempt, dataset and partition
   uint64_t random_program_ = 0;
   Time now_;
 };

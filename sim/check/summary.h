@@ -33,6 +33,11 @@ class Summary {
   virtual void on_fact(const FactEvent& event) = 0;
   virtual void on_lifecycle(NodeId, Lifecycle, Time) {}
   virtual std::vector<SummaryLine> lines() const = 0;
+  // Receives each message of the group when it is delivered.
+  virtual void on_delivery(const Payload& /*message*/) {}
+  // Receives each invocation and completion. Returns true if lines() accounts for the operation,
+  // which the overview's own count then omits.
+  virtual bool count_operation(const OpEvent& /*op*/) { return false; }
 };
 
 }  // namespace ordain

@@ -113,14 +113,6 @@ bool is_simulated_protocol(const RunReport& report) {
   return !report.live && report.scenario.nodes.subject() == TestSubject::protocol;
 }
 
-std::string brief_operations_text(const RunResult& result) {
-  const auto& [invoked, ok, failed, unknown] = result.operations;
-  if (invoked == 0) return "";
-  return count(invoked, "operation") + ": " + std::to_string(ok) + " succeeded" +
-         (failed == 0 ? "" : ", " + std::to_string(failed) + " rejected") +
-         (unknown == 0 ? "" : ", " + std::to_string(unknown) + " with unknown outcome");
-}
-
 // Returns the sampled settings without which a quorum would look too small.
 std::string quorums_text(const Scenario& scenario) {
   constexpr std::pair<std::string_view, const char*> kNouns[] = {
@@ -151,7 +143,6 @@ std::string brief_statistics(const RunReport& report, const Palette& palette) {
   const std::string period = " (in " + approximate_duration(result.virtual_time - Time{}) +
                              ", including any after the job)";
   add("faults", faults + (outlasts_job && !faults.empty() ? period : ""));
-  add("clients", brief_operations_text(result));
   out += story_rows(report, palette);
   add("checked", safety_text(report));
   add("liveness", liveness_text(report));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/builtin.h"
+#include "sim/run/export/event_text.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
@@ -22,6 +23,12 @@ std::string line_text(const SummaryLine& line, const GroupNames& names, const Pa
   return out;
 }
 
+const char* failure_phrase(const OpEvent& op) {
+  if (!op.asked) return "never sent";
+  if (op.function == Function::cas) return "failed a cas comparison";
+  return op.function == Function::txn ? "aborted" : "rejected";
+}
+
 }  // namespace
 
 Summaries::Summaries(const Scenario& scenario) {
@@ -34,6 +41,14 @@ Summaries::Summaries(const Scenario& scenario) {
 void Summaries::take(const TraceEvent& event, const Groups& groups) {
   if (event.kind == EventKind::fact) {
     if (Summary* summary = by_group_[event.channel].get()) summary->on_fact(fact_of(event, groups));
+  } else if (event.kind == EventKind::deliver) {
+    if (Summary* summary = by_group_[event.channel].get()) summary->on_delivery(event.payload);
+  } else if (event.kind == EventKind::operation) {
+    Summary* summary = by_group_[groups.of(event.node)].get();
+    if (summary != nullptr && summary->count_operation(event.op)) return;
+    if (event.op.phase == OpPhase::invoke) ++invoked_;
+    if (event.op.phase == OpPhase::ok) ++ok_;
+    if (event.op.phase == OpPhase::failed) ++failures_[failure_phrase(event.op)];
   } else if (event.kind == EventKind::crash || event.kind == EventKind::start) {
     const Lifecycle change = event.kind == EventKind::crash ? Lifecycle::crashed
                              : event.a > 0                  ? Lifecycle::restarted
@@ -55,6 +70,19 @@ std::string Summaries::text(const Names& names, const Palette& palette, Rows row
     }
   }
   return out.empty() ? out : "\n" + out;
+}
+
+std::string Summaries::clients_row(const Palette& palette) const {
+  if (invoked_ == 0) return "";
+  std::string text = count(invoked_, "operation") + ": " + std::to_string(ok_) + " succeeded";
+  uint64_t completed = ok_;
+  for (const auto& [phrase, times] : failures_) {
+    text.append(", ").append(std::to_string(times)).append(" ").append(phrase);
+    completed += times;
+  }
+  if (invoked_ > completed)
+    text += ", " + std::to_string(invoked_ - completed) + " with unknown outcome";
+  return labelled_list(palette, "clients", text);
 }
 
 std::vector<SummaryBar> Summaries::tasks(const Groups& groups) const {

@@ -1,6 +1,7 @@
 // What the protocols of a run say that it came to (sim/check/summary.h).
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,9 +21,13 @@ class Summaries {
   // Nothing where no protocol has anything to say.
   std::string text(const Names& names, const Palette& palette, Rows rows = Rows::all) const;
   std::vector<SummaryBar> tasks(const Groups& groups) const;  // with the world's node numbers
+  // Returns the row of the operations that no protocol's summary counts; "" without any.
+  std::string clients_row(const Palette& palette) const;
 
  private:
   std::vector<std::unique_ptr<Summary>> by_group_;  // null: it has none
+  uint64_t invoked_ = 0, ok_ = 0;
+  std::map<std::string, uint64_t> failures_;  // by the phrase for their reason
 };
 
 }  // namespace ordain::cli

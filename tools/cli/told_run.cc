@@ -122,7 +122,8 @@ std::string RunPrinter::overview(const api::RunOutcome& run) const {
   using enum Summaries::Rows;
   std::string summary =
       summaries_.text(*names_, palette_, has_swarm(run.scenario) ? first : without_tasks);
-  if (summary.empty() && run.result.violations.empty()) summary = "\n";  // the rows follow it
+  if (run.result.violations.empty())  // the report's rows follow it
+    summary = (summary.empty() ? "\n" : summary) + summaries_.clients_row(palette_);
   RunReport report = report_of(run, "", "");
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result

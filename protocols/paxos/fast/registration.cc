@@ -4,6 +4,7 @@
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/fast/server.h"
 #include "protocols/paxos/properties/probes.h"
+#include "protocols/paxos/proposal_summary.h"
 #include "protocols/paxos/tell.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
@@ -99,6 +100,7 @@ void register_protocol(Registry& registry) {
   fast.key_facts = fact_types<paxos::Learned, paxos::Collided, paxos::Proposed>();
   fast.check_config = check_config;
   fast.tell = paxos::tell;
+  fast.summary = [] { return std::make_unique<paxos::ProposalSummary>(); };
   fast.initial = 0;  // until a value is chosen
   fast.tolerates = Tolerance::everything();
   fast.tolerates.short_work = true;

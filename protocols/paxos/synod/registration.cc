@@ -4,6 +4,7 @@
 
 #include "protocols/paxos/client.h"
 #include "protocols/paxos/facts.h"
+#include "protocols/paxos/proposal_summary.h"
 #include "protocols/paxos/synod/server.h"
 #include "protocols/paxos/tell.h"
 #include "sim/scenario/add_nodes.h"
@@ -126,6 +127,7 @@ void register_protocol(Registry& registry) {
   };
   paxos.check_config = check_config;
   paxos.tell = tell;
+  paxos.summary = [] { return std::make_unique<ProposalSummary>(); };
   paxos.initial = 0;  // until a value is chosen
   paxos.tolerates = Tolerance::everything();
   paxos.tolerates.short_work = true;

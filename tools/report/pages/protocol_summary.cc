@@ -9,6 +9,8 @@ ProtocolSummary::ProtocolSummary(const Registry& registry, const Scenario& scena
 
 void ProtocolSummary::take(const TraceEvent& event) {
   if (!summary_ || !event.node.valid() || groups_.of(event.node) != 0) return;
+  if (event.kind == EventKind::deliver && event.channel == 0)
+    return summary_->on_delivery(event.payload);
   if (event.kind == EventKind::fact && event.channel == 0) {
     summary_->on_fact(fact_of(event, groups_));
   } else if (event.kind == EventKind::crash) {
