@@ -139,7 +139,9 @@ std::string activity(const RuleInput& in) {
            "fact";
   }
   const bool is_silent = sum.runs_with_messages == 0 && !had_only_one_server(sum);
-  return is_silent && in.is_search && !in.may_be_blocked ? "no message was sent" : "";
+  if (!is_silent || !in.is_search || in.may_be_blocked) return "";
+  // Replicated sites count as silent, although their replicas exchange heartbeats.
+  return in.takes_clients ? "no client ran an operation" : "no message was sent";
 }
 
 std::string faults(const RuleInput& in) {
