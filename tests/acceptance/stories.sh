@@ -7,3 +7,6 @@
 line 'the evaluator agrees, and neither names nor the spelling of keys change a verdict' \
   tests/stories/stories_test.py "$ordain" --stories "$(share 20000)" --jobs "$(nproc)" \
   ${ORDAIN_BASELINE:+--baseline "$ORDAIN_BASELINE"}
+line 'the counts and the chart of each report agree with its trace, and a pass fits a screen' \
+  tests/stories/counts_test.py "$ordain" --seeds "$(share 100)" --swarm-seeds "$(share 10)" \
+  --stories "$(($(share 2000) + 27))" --jobs "$(nproc)"
