@@ -94,6 +94,8 @@ class Recount:
                 if event['phase'] == 'invoke':
                     out['proposal'] += 1
                     waiting[node] = event['new_value']
+            elif event['kind'] == 'crash':
+                waiting.pop(node, None)
             elif event['kind'] == 'deliver' and event['type'] == 'Decided' and node in waiting:
                 is_own = event['payload']['value'] == waiting.pop(node)
                 out['chosen' if is_own else 'lost to another value'] += 1
