@@ -12,6 +12,7 @@
 #include "protocols/raft/server.h"
 #include "protocols/raft/submitter.h"
 #include "protocols/raft/tell.h"
+#include "protocols/raft/truth.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/scenario/add_nodes.h"
@@ -337,6 +338,7 @@ void register_protocol(Registry& registry) {
   raft.shrinkable = {{"/admin", true},    {"/requests", true}, {"/snapshot/every"},
                      {"/snapshot/chunk"}, {"/max_batch"},      {"/membership/voters"}};
   add_properties(properties(), setting_of, raft.properties);
+  raft.truth = committed_entries;
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");
   kv::add_machine(raft, "raft");

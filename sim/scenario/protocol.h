@@ -28,6 +28,10 @@ struct StorySpec;
 using ActionList = std::vector<std::shared_ptr<const ActionSpec>>;
 
 class ProgramLauncher;
+class Statements;  // sim/check/statements.h
+
+// Updates what is true of a group after one of its facts.
+using TruthRule = std::function<void(const FactEvent&, Statements&)>;
 
 // What the loader knows when a protocol builds its nodes.
 struct ClusterPlan {
@@ -245,6 +249,8 @@ struct Protocol {
   // Empty: a condition may compare any of them with a story's words.
   std::vector<std::pair<std::string, FieldMeaning>> field_meanings{};
   std::vector<std::pair<const FactType*, ReportedBy>> reporters{};
+  // Adds the statements that are true at the start, and returns the rule for one run. May be null.
+  std::function<TruthRule(const ClusterPlan&, Statements&)> truth{};
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

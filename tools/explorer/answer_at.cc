@@ -15,8 +15,8 @@ void write_timers(const World& world, NodeId node, const Names& names, JsonWrite
     out.begin_object();
     out.field("timer", names.timer(node, timer.name));
     out.field("key", std::to_string(timer.key));
-    out.field("set_ns", timer.set);
-    out.field("due_ns", timer.deadline);
+    out.field("set_ns", timer.set.ns);
+    out.field("due_ns", timer.deadline.ns);
     if (timer.state == TimerSlot::State::armed) {
       out.field("override", "clock " + names.node(node) + "#" + std::to_string(timer.nth));
     }
@@ -27,8 +27,9 @@ void write_timers(const World& world, NodeId node, const Names& names, JsonWrite
 
 }  // namespace
 
-void write_node(const World& world, NodeId node, const Names& names, std::string& text) {
-  const GroupNames inside(world.groups(), world.groups().of(node));
+void write_node(const World& world, NodeId node, const Names& names, std::string& text,
+                JsonUse use) {
+  const GroupNames inside(world.groups(), world.groups().of(node), use);
   JsonWriter out(text, &inside, kLongest);
   out.begin_object();
   out.field("node", names.node(node));
@@ -40,12 +41,13 @@ void write_node(const World& world, NodeId node, const Names& names, std::string
   out.end_object();
 }
 
-void write_at(OpenedRun& run, uint32_t step, std::string& text) {
-  write_at(run.timeline().at(step).world(), run.names(), step, text);
+void write_at(OpenedRun& run, uint32_t step, std::string& text, JsonUse use) {
+  write_at(run, run.timeline().at(step).world(), step, text, nullptr, use);
 }
 
-void write_at(const World& world, const Names& names, uint32_t step, std::string& text,
-              const std::set<NodeId>* only) {
+void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& text,
+              const std::set<NodeId>* only, JsonUse use) {
+  const Names& names = run.names();
   const EverybodysNames everybody(names);
   JsonWriter out(text, &everybody);
   out.begin_object();
@@ -54,6 +56,8 @@ void write_at(const World& world, const Names& names, uint32_t step, std::string
   out.field("time_ns", world.now());
   out.key("cuts");
   write_cuts(world.network(), world.size(), out);
+  out.key("reach");
+  write_reach(world.network(), names.groups(), out);
   out.key("nodes");
   text += '[';
   for (NodeId node(0); node.value < world.size(); ++node.value) {
@@ -61,10 +65,12 @@ void write_at(const World& world, const Names& names, uint32_t step, std::string
     if (only != nullptr && !only->contains(node)) {
       text += "null";
     } else {
-      write_node(world, node, names, text);
+      write_node(world, node, names, text, use);
     }
   }
-  text += "]}";
+  run.truth().seek(step);
+  run.truth().write(text += "],\"truth\":");
+  text += '}';
 }
 
 }  // namespace ordain::explorer

@@ -34,6 +34,7 @@ void write_key_names(const OpenedRun& run, JsonWriter& out) {
   out.begin_object();
   for (const auto& [key, word] : words->keys) out.field(std::to_string(key), word);
   out.end_object();
+  out.field("value_names", words->values);
 }
 
 void write_mutants(const OpenedRun& run, JsonWriter& out) {

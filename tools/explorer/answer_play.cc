@@ -275,7 +275,7 @@ void write_played(Play& play, bool with_offer, std::string& out) {
   const Play::News news = play.take_news();
   OpenedRun& run = play.run();
   write_opened(run, out += "{\"opened\":");
-  write_at(play.world(), run.names(), run.timeline().steps(), out += ",\"state\":", &news.nodes);
+  write_at(run, play.world(), run.timeline().steps(), out += ",\"state\":", &news.nodes);
   JsonWriter members(out += ',');
   members.field("first_event", uint64_t{news.first_event});
   write_moments(run.names(), {news.moments.begin(), news.moments.end()}, members);

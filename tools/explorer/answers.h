@@ -30,14 +30,15 @@ void write_event(const TraceEvent& event, const Names& names, uint32_t step, uin
 void write_events(OpenedRun& run, uint64_t first, uint64_t last,
                   const std::vector<std::string>& kinds, std::string& out);
 // These require such steps, first <= last.
-void write_at(OpenedRun& run, uint32_t step, std::string& out);
+void write_at(OpenedRun& run, uint32_t step, std::string& out, JsonUse use = JsonUse::data);
 void write_changes(OpenedRun& run, uint32_t first, uint32_t last,
                    const std::vector<std::string>& only, std::string& out);
 // With `only`, the other nodes are null.
-void write_at(const World& world, const Names& names, uint32_t step, std::string& out,
-              const std::set<NodeId>* only = nullptr);
+void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& out,
+              const std::set<NodeId>* only, JsonUse use = JsonUse::data);
 // Appends one item of write_at's "nodes".
-void write_node(const World& world, NodeId node, const Names& names, std::string& out);
+void write_node(const World& world, NodeId node, const Names& names, std::string& out,
+                JsonUse use = JsonUse::data);
 // Leaves out the operations that completed before `first_event`.
 void write_history(const OpenedRun& run, std::string& out, uint64_t first_event = 0);
 // Goes on for a moment with the search, which is about this run, and says how far it is.

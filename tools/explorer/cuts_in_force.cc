@@ -60,7 +60,55 @@ class Parted {
   std::vector<NodeId> nodes_;
 };
 
+// Returns nothing if all the nodes are connected.
+std::vector<std::vector<NodeId>> connected_sets(const Cuts& cuts, std::vector<NodeId> nodes) {
+  const auto passes = [&](NodeId a, NodeId b) { return !cuts.dropped(a, b) && !cuts.held(a, b); };
+  std::vector<std::vector<NodeId>> out;
+  while (!nodes.empty()) {
+    std::vector<NodeId> rest = nodes;
+    std::vector<NodeId> reached{rest.front()};
+    rest.erase(rest.begin());
+    for (size_t i = 0; i < reached.size(); ++i) {
+      std::erase_if(rest, [&](NodeId other) {
+        const bool is_linked = passes(reached[i], other) || passes(other, reached[i]);
+        if (is_linked) reached.push_back(other);
+        return is_linked;
+      });
+    }
+    std::erase_if(nodes, [&](NodeId node) {
+      return std::find(rest.begin(), rest.end(), node) != rest.end();
+    });
+    out.push_back(std::exchange(nodes, rest));
+  }
+  if (out.size() == 1) out.clear();
+  return out;
+}
+
 }  // namespace
+
+Reach reach_of(const Network& links, const Groups& groups) {
+  if (!links.cuts().any()) return {};
+  Reach out{connected_sets(links.cuts(), groups.servers()), {}};
+  for (const std::vector<NodeId>& side : out.sides) {
+    if (side.size() == 1) out.isolated.push_back(side.front());
+  }
+  if (!out.sides.empty() || groups.size() == 1) return out;
+  for (const Group& group : groups) {
+    std::vector<NodeId> servers = groups.servers();
+    std::erase_if(servers, [&](NodeId node) { return !group.has(node); });
+    for (const std::vector<NodeId>& side : connected_sets(links.cuts(), servers))
+      out.sides.push_back(side);
+  }
+  return out;
+}
+
+void write_reach(const Network& links, const Groups& groups, JsonWriter& out) {
+  const Reach reach = reach_of(links, groups);
+  out.begin_object();
+  out.field("sides", reach.sides);
+  out.field("isolated", reach.isolated);
+  out.end_object();
+}
 
 std::vector<CutInForce> cuts_in_force(const Network& links, uint32_t nodes) {
   std::map<uint64_t, std::vector<const Cut*>> by_partition;

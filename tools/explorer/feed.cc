@@ -18,7 +18,10 @@ std::string& next_in(std::string& list) {
 }  // namespace
 
 Feed::Feed(const Scenario& scenario, const Registry& registry, const Names& names, Write write)
-    : names_(names), narrator_(scenario, registry, names), write_(std::move(write)) {}
+    : names_(names),
+      narrator_(scenario, registry, names),
+      truth_(registry, scenario, names),
+      write_(std::move(write)) {}
 
 // Only of what nodes do: each fault is told.
 bool Feed::too_many(const TraceEvent& event) {
@@ -38,6 +41,7 @@ void Feed::take(const TraceEvent& event) {
     failed_ += event.op.phase == OpPhase::failed ? 1 : 0;
     indeterminate_ += event.op.phase == OpPhase::indeterminate ? 1 : 0;
   }
+  truth_.take_event(event, static_cast<uint32_t>(told_));
   if (too_many(event)) return;
   TraceEvent told = event;
   told.number = told_++;
@@ -65,6 +69,8 @@ void Feed::links(const Network& links, uint32_t nodes) {
   const EverybodysNames names(names_);
   JsonWriter out(cuts_, &names);
   write_cuts(links, nodes, out);
+  out.key("reach");
+  write_reach(links, names_.groups(), out);
   cuts_ += '}';
 }
 
@@ -80,6 +86,8 @@ void Feed::finish(Time time) {
                      ",\"indeterminate\":" + std::to_string(indeterminate_) + ",\"events\":[" +
                      std::exchange(events_, {}) + "],\"states\":[" + std::exchange(states_, {}) +
                      "],\"cuts\":[" + std::exchange(cuts_, {}) + "]";
+  if (truth_.seek(static_cast<uint32_t>(told_))) truth_.write(line += ",\"truth\":");
+  truth_.forget_past();
   std::string moments;
   JsonWriter out(moments);
   write_moments(names_, std::exchange(moments_, {}), out);

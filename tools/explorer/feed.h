@@ -10,13 +10,14 @@
 #include <string>
 
 #include "tools/explorer/moment.h"
+#include "tools/explorer/truth.h"
 
 namespace ordain::explorer {
 
 class Feed {
  public:
   using Write = std::function<void(const std::string& line)>;
-  // `names` must live as long.
+  // `registry` and `names` must live as long.
   Feed(const Scenario& scenario, const Registry& registry, const Names& names, Write write);
 
   void take(const TraceEvent& event);  // in their order
@@ -36,6 +37,7 @@ class Feed {
 
   const Names& names_;
   Narrator narrator_;
+  Truth truth_;
   Write write_;
   std::multimap<Time, State> waiting_;
   std::string events_, states_, cuts_;  // of the next line: the items of lists

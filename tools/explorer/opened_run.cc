@@ -28,6 +28,7 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
       names_(make_cast(spec_)),
       narrator_(scenario_, registry, names_),
       columns_(names_),
+      truth_(registry, scenario_, names_),
       timeline_(
           spec_, seed,
           [&, asks = may_be_in_vain(scenario_)](const World& world, uint32_t step) {
@@ -35,6 +36,7 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
               columns_.take(event, step);
               if (asks) heeded_.take(event);
             }
+            truth_.take_step(spec_, world, step);
           },
           grows) {
   nodes_ = timeline_.at(timeline_.steps()).world().size();
@@ -45,6 +47,7 @@ void OpenedRun::extend(Time end, const Timeline::See& see) {
   scenario_.duration = spec_.duration = {end.ns};
   timeline_.extend(end, [&](const World& world, uint32_t step) {
     for (const TraceEvent& event : world.trace().events()) columns_.take(event, step);
+    truth_.take_step(spec_, world, step);
     see(world, step);
   });
 }

@@ -11,6 +11,7 @@
 #include "sim/scenario/scenario.h"
 #include "tools/explorer/event_columns.h"
 #include "tools/explorer/moment.h"
+#include "tools/explorer/truth.h"
 
 namespace ordain::explorer {
 
@@ -39,6 +40,7 @@ class OpenedRun {
   const Narrator& narrator() const { return narrator_; }
   FactPhrases phrases() const { return fact_phrases(scenario_, registry_); }
   const EventColumns& columns() const { return columns_; }
+  Truth& truth() { return truth_; }
   Timeline& timeline() { return timeline_; }
   const Timeline& timeline() const { return timeline_; }
   const RunResult& result() const { return timeline_.result(); }
@@ -55,6 +57,7 @@ class OpenedRun {
   Narrator narrator_;
   EventColumns columns_;
   Heeded heeded_;
+  Truth truth_;
   Timeline timeline_;
   uint32_t nodes_ = 0;
   std::vector<Problem> warnings_;

@@ -40,7 +40,7 @@ class RecordedSteps {
            ",\"first_event\":" + std::to_string(first_event_) +
            ",\"start_ns\":" + std::to_string(start_.ns) +
            ",\"omitted\":" + std::to_string(omitted_) + ",\"events\":[" + events_ +
-           "],\"states\":[" + states_ + "],\"cuts\":[" + cuts_ + "]";
+           "],\"states\":[" + states_ + "],\"cuts\":[" + cuts_ + "],\"truth\":[" + truth_ + "]";
   }
 
  private:
@@ -62,6 +62,7 @@ class RecordedSteps {
       take_cuts(world, step);
     }
     for (const NodeId node : touched) take_node(world, node, step);
+    if (run_.truth().seek(step) || step == first_) take_truth(step);
   }
 
   void take_event(TraceEvent event, uint32_t step) {
@@ -97,11 +98,24 @@ class RecordedSteps {
     nodes_[node.value] = std::move(now);
   }
 
+  void take_truth(uint32_t step) {
+    std::string now;
+    run_.truth().write(now);
+    compared_ += now.size();
+    spell_out_big_numbers(now);
+    std::string text = "[" + std::to_string(step) + ",";
+    JsonWriter out(text);
+    write_delta(last_truth_, now, out);
+    append(text + "]", truth_);
+    last_truth_ = std::move(now);
+  }
+
   void take_cuts(const World& world, uint32_t step) {
     const EverybodysNames names(run_.names());
     std::string now;
     JsonWriter out(now, &names);
     write_cuts(world.network(), world.size(), out);
+    write_reach(world.network(), world.groups(), out);
     if (now != last_cuts_) append("[" + std::to_string(step) + "," + now + "]", cuts_);
     last_cuts_ = std::move(now);
   }
@@ -113,12 +127,12 @@ class RecordedSteps {
     bytes_ += item.size() + 1 + 5 * static_cast<size_t>(std::count(item.begin(), item.end(), '<'));
   }
 
-  const OpenedRun& run_;
+  OpenedRun& run_;
   uint32_t first_;
   size_t most_bytes_;
   std::vector<std::string> nodes_;  // as last written
-  std::string last_cuts_;
-  std::string events_, states_, cuts_;  // items of JSON arrays
+  std::string last_cuts_, last_truth_;
+  std::string events_, states_, cuts_, truth_;  // items of JSON arrays
   size_t bytes_ = 0, compared_ = 0, omitted_ = 0;
   uint32_t taken_ = 0;
   uint64_t first_event_ = 0;

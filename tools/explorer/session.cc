@@ -82,8 +82,10 @@ void Session::reply(const Question& question, std::string& out) {
        [](Session& s, const Question& q, std::string& o) {
          write_events(s.run(), q.number("first"), q.number("last"), q.texts("kinds"), o);
        }},
-      {"at", [](Session& s, const Question& q,
-                std::string& o) { write_at(s.run(), s.step(q, "step"), o); }},
+      {"at",
+       [](Session& s, const Question& q, std::string& o) {
+         write_at(s.run(), s.step(q, "step"), o, q.yes("as_text") ? JsonUse::text : JsonUse::data);
+       }},
       {"changes",
        [](Session& s, const Question& q, std::string& o) {
          const uint32_t last = s.step(q, "last");

@@ -6,6 +6,7 @@
 #include "protocols/commit/three_phase/non_blocking.h"
 #include "protocols/commit/three_phase/server.h"
 #include "protocols/commit/three_phase/tell.h"
+#include "protocols/commit/three_phase/truth.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 #include "sim/scenario/work_checks.h"
@@ -68,6 +69,7 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.cluster_settings = {"termination", "deadlocks"};
   out.properties = with_own(std::move(out.properties));
+  out.truth = termination_unblocks;
   add_idle_check(out, commit::is_liveness_poll, CheckedWhen::on_request);
   add_response_check(out);
   out.mutants = mutant_entries(mutants(), "three_phase_commit");

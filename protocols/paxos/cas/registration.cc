@@ -3,6 +3,7 @@
 #include "protocols/kv/client.h"
 #include "protocols/paxos/cas/properties.h"
 #include "protocols/paxos/cas/server.h"
+#include "protocols/paxos/cas/truth.h"
 #include "protocols/paxos/registration.h"
 #include "protocols/paxos/tell.h"
 #include "sim/check/per_key.h"
@@ -117,6 +118,9 @@ void register_protocol(Registry& registry) {
   cas.cluster_settings = {"q1", "q2"};
   cas.workloads = kv::workloads();
   cas.properties = property_entries();
+  cas.truth = [](const ClusterPlan& plan, Statements&) -> TruthRule {
+    return ChosenStates(paxos::planned_quorums<Config>(plan));
+  };
   cas.mutants = mutant_entries(mutants(), "cas_paxos");
   cas.facts =
       fact_types<Promised, Refused, Proposed, Accepted, Changed, BackedOff, Recovered, Halted>();

@@ -5,6 +5,7 @@
 #include "protocols/paxos/fast/server.h"
 #include "protocols/paxos/properties/probes.h"
 #include "protocols/paxos/tell.h"
+#include "protocols/paxos/truth.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
@@ -86,6 +87,7 @@ void register_protocol(Registry& registry) {
   fast.workloads = paxos::propose_workloads();
   paxos::add_propose_action(fast);
   fast.properties = paxos::property_entries(setting_of);
+  fast.truth = paxos::chosen_values<setting_of>;
   add_probes(paxos::fast_probes(), fast.properties);
   fast.mutants = mutant_entries(mutants(), "fast_paxos");
   fast.facts = fact_types<paxos::BallotBegun, paxos::Promised, paxos::Refused, paxos::Proposed,

@@ -9,6 +9,7 @@
 #include "protocols/paxos/multi/properties/probes.h"
 #include "protocols/paxos/multi/server.h"
 #include "protocols/paxos/multi/tell.h"
+#include "protocols/paxos/multi/truth.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
@@ -222,6 +223,9 @@ void register_protocol(Registry& registry) {
   multi.cluster_settings = {"reads", "members", "reconfigure"};
   multi.shrinkable = {{"/reconfigure", true}, {"/snapshot/every"}, {"/max_batch"}};
   add_properties(properties(), setting_of, multi.properties);
+  multi.truth = [](const ClusterPlan& plan, Statements&) -> TruthRule {
+    return ChosenSlots(setting_of(plan));
+  };
   multi.mutants = own_mutants();
   kv::add_machine(multi, "multi_paxos");
   add_operator_actions(multi);

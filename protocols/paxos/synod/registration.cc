@@ -6,6 +6,7 @@
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/synod/server.h"
 #include "protocols/paxos/tell.h"
+#include "protocols/paxos/truth.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/work_checks.h"
@@ -104,6 +105,7 @@ void register_protocol(Registry& registry) {
   paxos.workloads = propose_workloads();
   add_propose_action(paxos);
   paxos.properties = property_entries(setting_of);
+  paxos.truth = chosen_values<setting_of>;
   add_idle_check(paxos, is_message_of<Alive, Query>, CheckedWhen::on_request);
   add_response_check(paxos);
   paxos.mutants = mutant_entries(mutants(), "paxos");

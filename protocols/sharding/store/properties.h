@@ -52,8 +52,9 @@ struct OneOwner
   bool has_rollback = false;
   BOOST_DESCRIBE_CLASS(OneOwner, (), (moves, configurations, views, has_rollback), (), ())
 
- private:
   bool serves(NodeId group, uint64_t key) const;
+
+ private:
   void compare_views(const FactEvent& at, Report& report) const;
 };
 

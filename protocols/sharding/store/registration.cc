@@ -9,6 +9,7 @@
 #include "protocols/sharding/store/properties.h"
 #include "protocols/sharding/store/server.h"
 #include "protocols/sharding/store/tell.h"
+#include "protocols/sharding/store/truth.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
@@ -156,6 +157,9 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.shrinkable = {{"/changes", true}};
   out.properties = with_own(std::move(out.properties));
+  out.truth = [](const ClusterPlan& plan, Statements& initial) -> TruthRule {
+    return KeyOwners(config_of(plan).first_placement(), plan.servers, initial);
+  };
   add_admin_check(out, unfinished_change, CheckedWhen::on_request);
   add_idle_check(out, is_periodic, CheckedWhen::on_request);
   add_response_check(out);

@@ -21,6 +21,11 @@ class RoleSpans {
   void end_step(const World& world);  // after the step's events
   // A very long run loses its shortest spans.
   std::vector<RoleSpan> finish(TracePoint end);
+  // Returns null if the server has no role now.
+  const RoleSpan* current(NodeId server) const {
+    const std::vector<OpenSpan>& open = servers_.at(server).open;
+    return open.empty() ? nullptr : &open.front().span;
+  }
 
  private:
   struct GroupRules {

@@ -53,7 +53,9 @@ void expect_simulated_states(const RecordedJson& recording) {
   EXPECT_EQ(ask({{"do", "open"}, {"scenario", kRecordedRaft}, {"seed", "1"}}), recording["opened"]);
   const size_t last = recording["opened"]["steps"];
   std::vector<std::string> nodes(recording["opened"]["nodes"].size());
-  RecordedJson cuts;
+  RecordedJson cuts, reach;
+  std::string truth;
+  auto statements = recording["truth"].begin();
   auto state = recording["states"].begin();
   for (size_t step = recording["first_step"]; step <= last; ++step) {
     for (; state != recording["states"].end() && (*state)[0] == step; ++state) {
@@ -61,11 +63,17 @@ void expect_simulated_states(const RecordedJson& recording) {
       node = apply_delta(node, (*state)[2]);
     }
     for (const RecordedJson& cut : recording["cuts"]) {
-      if (cut[0] == step) cuts = cut[1];
+      if (cut[0] != step) continue;
+      cuts = cut[1];
+      reach = cut[2];
     }
+    for (; statements != recording["truth"].end() && (*statements)[0] == step; ++statements)
+      truth = apply_delta(truth, (*statements)[1]);
     if (step % 37 != 0 && step != last) continue;
     const RecordedJson at = ask({{"do", "at"}, {"step", step}});
     ASSERT_EQ(cuts, at["cuts"]) << step;
+    ASSERT_EQ(reach, at["reach"]) << step;
+    ASSERT_EQ(RecordedJson::parse(truth), at["truth"]) << step;
     for (size_t i = 0; i < nodes.size(); ++i) {
       ASSERT_EQ(RecordedJson::parse(nodes[i]), at["nodes"][i]) << step;
     }

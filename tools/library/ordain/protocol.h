@@ -70,6 +70,8 @@
 //   declare_recovered<F>()       A restarted server counts as down until it reports F. A protocol
 //                                that recovers from its peers needs this.
 //   declare_blocked(&B::id, &E::id)   A node is blocked from fact B until the matching fact E.
+//   truth                        Derives what is true at a step, such as a chosen value, from the
+//                                facts so far. The explorer shows it (sim/check/statements.h).
 //   core                         Returns how many healthy servers progress needs; default: a
 //                                majority. The liveness phase stops the others.
 //   can_progress                 Returns whether the servers in a std::vector<NodeId> suffice.
@@ -105,6 +107,7 @@
 
 #include "sim/check/hears.h"
 #include "sim/check/node_states.h"
+#include "sim/check/statements.h"
 #include "sim/core/told.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
