@@ -83,11 +83,11 @@ it('cuts the cluster along a stroke, and heals when the change is taken back', a
   await page.mouse.down();
   await page.mouse.move(x + width - 8, y + height * 0.62, {steps: 4});
   await page.mouse.up();
-  await page.getByText(/are isolated at/).waitFor();
+  await page.getByText(/are separated from the rest at/).waitFor();
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
   expect(here).not.toBe(whole);
-  await page.getByRole('button', {name: /^Undo: .* isolated/}).click();
+  await page.getByRole('button', {name: /^Undo: .* separated/}).click();
   await page.locator('.chips li').first().waitFor({state: 'detached'});
   expect((await digests(page)).page).toBe(whole);
 });

@@ -35,6 +35,7 @@ export interface Opened {
   nodes: Node[]; // in the order of the numbers that columns use
   words: string[]; // types of messages, names of facts and timers, by the numbers of `Columns.what`
   key_names?: Record<string, string>; // a story's words, by the keys' numbers
+  value_names?: string[]; // and those that it uses as values
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];
   declared_facts?: string[]; // the facts that the scenario declares for its programs
@@ -166,6 +167,7 @@ export const kKinds = [
 export interface AskAt {
   do: 'at';
   step: number;
+  as_text?: boolean; // states have names and units instead of numbers, each behind U+FDD0
 }
 export interface At {
   step: number;
@@ -173,6 +175,20 @@ export interface At {
   time_ns: number;
   nodes: NodeAt[];
   cuts: Cut[]; // in force
+  reach: Reach;
+  truth: Statement[]; // the oldest first
+}
+export interface Reach { // tools/explorer/cuts_in_force.h
+  sides: string[][]; // the connected sets of servers; none if all are connected
+  isolated: string[]; // the servers without any link to another
+}
+export interface Statement { // sim/check/statements.h
+  is: string; // "role", "blocked", "committed_prefix", or a protocol's own, such as "chosen_value"
+  node?: string;
+  since_ns: number;
+  text: string; // "leader", "chosen_value round=1 proposer=n1 value=red"
+  leads?: boolean; // of a role
+  fields?: {[field: string]: Json}; // of any other
 }
 export interface NodeAt {
   node: string;
@@ -246,7 +262,8 @@ export interface Told {
   events: TraceEvent[]; // of kinds that come too often, only some
   moments: Moment[];
   states: {step: number; node: string; state: Json}[]; // after that step
-  cuts: {step: number; cuts: Cut[]}[]; // in force from that step on
+  cuts: {step: number; cuts: Cut[]; reach: Reach}[]; // in force from that step on
+  truth?: Statement[]; // after these events, if it has changed
 }
 
 // ---- questions that need no open run ----

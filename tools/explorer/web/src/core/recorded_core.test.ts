@@ -14,7 +14,8 @@ const recorded: Recorded = {
     [100, 0, ['{"node":"n1","up":true,"state":{"count":100}}']],
     ...kSteps.map((step): Recorded['states'][0] => [step, 0, [[0, 2], `"state":{"count":${step}}}`]]),
   ],
-  cuts: [[100, []], [150, [{holds: false, sides: [['n1']], links: []}]]],
+  cuts: [[100, [], {sides: [], isolated: []}], [150, [{holds: false, sides: [['n1']], links: []}], {sides: [['n1']], isolated: ['n1']}]],
+  truth: [[100, ['[]']], [164, ['[{"is":"blocked"}]']]],
   opened: {
     seed: '1', steps: 300, end_ns: 300e6, nodes: [{name: 'n1', role: 'server'}], words: ['Add'],
     violations: [{...moment(300), moments: [moment(7), moment(300)]}],
@@ -36,8 +37,9 @@ it('numbers the end of a long run from its first recorded step', async () => {
 it('restores states in any order', async () => {
   const {source} = await open();
   for (const step of [200, 0, 63, 62, 64, 130, 127, 127, 1, 199]) {
-    const {nodes, cuts} = await source.at(step);
+    const {nodes, cuts, reach, truth} = await source.at(step);
     expect([nodes[0].state, cuts.length]).toEqual([{count: 100 + step}, Number(step >= 50)]);
+    expect([reach.isolated.length, truth.length]).toEqual([Number(step >= 50), Number(step >= 64)]);
   }
   expect(await source.changes(3, 4, ['count'])).toEqual({start: {n1: {count: 103}}, changes: [{step: 4, node: 'n1', fields: {count: 104}}]});
 });

@@ -3,7 +3,8 @@
 import {columnsOf} from './columns';
 import {CoreError} from './core_error';
 import type {
-  Answer, At, Catalogue, Change, Changes, Columns, Core, Cut, History, Json, Moment, Opened, Question, Story, TraceEvent,
+  Answer, At, Catalogue, Change, Changes, Columns, Core, Cut, History, Json, Moment, Opened, Question, Reach, Statement, Story,
+  TraceEvent,
 } from './protocol';
 import {countUpTo, type Delta, RecordedStates} from './recorded_states';
 
@@ -15,7 +16,8 @@ export interface Recorded {
   omitted: number; // message bodies and states that were too large
   events: TraceEvent[];
   states: [step: number, node: number, delta: Delta][]; // of the node's `NodeAt` as JSON
-  cuts: [step: number, cuts: Cut[]][];
+  cuts: [step: number, cuts: Cut[], reach: Reach][];
+  truth?: [step: number, delta: Delta][]; // recordings of earlier releases lack this, and `reach`
   opened: Opened;
   story: Story;
   history: History;
@@ -38,6 +40,7 @@ export class RecordedCore implements Core {
   private readonly events: TraceEvent[];
   private readonly eventSteps: number[];
   private readonly nodes: RecordedStates[];
+  private readonly truth = new RecordedStates<Statement[]>();
 
   constructor(private readonly recorded: Recorded) {
     const {opened, first_step, first_event, start_ns, omitted, custom = false} = recorded;
@@ -46,6 +49,7 @@ export class RecordedCore implements Core {
     this.eventSteps = this.events.map(e => e.step);
     this.nodes = opened.nodes.map(() => new RecordedStates());
     for (const [step, node, delta] of recorded.states) this.nodes[node].add(step - first_step, delta);
+    for (const [step, delta] of recorded.truth ?? [[first_step, ['[]']]]) this.truth.add(step - first_step, delta);
     const note = (moment: Moment) =>
       (moment.event < first_event ? {...moment, text: `${moment.text} (before the recording begins)`} : moment);
     this.opened = {
@@ -90,9 +94,10 @@ export class RecordedCore implements Core {
 
   private at(step: number): At {
     const {cuts, first_step, start_ns} = this.recorded, event = countUpTo(this.eventSteps, step);
+    const [, inForce = [], reach = {sides: [], isolated: []}] = cuts.findLast(([from]) => from - first_step <= step) ?? [];
     return {
       step, event, time_ns: this.events[event - 1]?.time_ns ?? start_ns,
-      cuts: cuts.findLast(([from]) => from - first_step <= step)?.[1] ?? [],
+      cuts: inForce, reach, truth: this.truth.at(step),
       nodes: this.nodes.map(node => node.at(step)),
     };
   }

@@ -85,7 +85,8 @@ const kFaults: {[kind: string]: (value: unknown) => string} = {
     const {groups: [side = [], rest = []] = [], one_way: way} = (shape ?? {}) as {groups?: string[][]; one_way?: {from: string; to: string}};
     if (way) return `The link from ${way.from} to ${way.to} is cut`;
     if (side.length === 1 && rest.length === 1) return `The link between ${side} and ${rest} is cut`;
-    return side.length ? `${list(side)} ${side.length > 1 ? 'are' : 'is'} isolated` : 'The network is partitioned';
+    if (side.length > 1) return `${list(side)} are separated from the rest`;
+    return side.length ? `${side[0]} is isolated` : 'The network is partitioned';
   },
 };
 

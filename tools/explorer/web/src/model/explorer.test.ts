@@ -49,7 +49,7 @@ it('leads with the sentences of an isolation anomaly, and not with its name', ()
 it('ends a partition’s band when the liveness phase heals the network', async () => {
   const run = await runOf('raft/leader_crash', ['/duration=1s', cut(['n1'], ['n2', 'n3', 'n4', 'n5'], 5e8).setting]);
   expect(run.end).toBeGreaterThan(1e9);
-  expect(await loadCuts(run)).toEqual([{start: 5e8 + 1, end: 1e9, apart: ['n1']}]);
+  expect(await loadCuts(run)).toEqual([{start: 5e8 + 1, end: 1e9, apart: [['n1']]}]);
 });
 
 it('gives each client request a new value, which Raft commits', async () => {
@@ -65,7 +65,7 @@ it('counts a new candidate’s own vote, and tells compacted entries from missin
   const note = (votes: string[]) => {
     const state = {role: 'candidate', current_term: 1, self: 'n1', votes, configuration: {voters: ['n1', 'n2', 'n3', 'n4', 'n5']}};
     const node = {node: 'n1', up: true, paused: false, timers: [], state};
-    return familyOf('raft').node(node, {step: 1, event: 1, time_ns: 1, nodes: [node], cuts: []}).note;
+    return familyOf('raft').node(node, {step: 1, event: 1, time_ns: 1, nodes: [node], cuts: [], reach: {sides: [], isolated: []}, truth: []}).note;
   };
   expect([[], ['n1'], ['n1', 'n2'], ['n2', 'n3']].map(note)).toEqual(['1 vote, needs 3', '1 vote, needs 3', '2 votes, needs 3', 'syncs its own vote']);
   expect(logOf({log: [{left_out: 5}, {term: 2}], snapshot: {last_index: 10}})).toMatchObject({compacted: 10, first: 16});

@@ -3,7 +3,7 @@
 import type {At} from '../core/protocol';
 import type {Axis} from './axis';
 import type {Link} from './faults';
-import {useKeyNames} from './key_names';
+import {useStoryWords} from './key_names';
 import type {Run} from './run';
 
 const kKept = 400; // states remembered
@@ -31,7 +31,7 @@ export class Focus {
   }
   // Shows another run at this place, or where it would be.
   async enter(run: Run, time: number): Promise<void> {
-    useKeyNames(run.source.opened.key_names);
+    useStoryWords(run.opened);
     this.states.clear();
     if (run.opened.name !== this.run?.opened.name) this.timers.clear();
     this.message = null;
@@ -42,7 +42,7 @@ export class Focus {
   }
   // Shows the latest state of a run that is still growing.
   present(run: Run, at: At, time: number): void {
-    useKeyNames(run.opened.key_names);
+    useStoryWords(run.opened);
     if (time < this.time) this.timers.clear();
     this.measure(at);
     if (run !== this.run) Object.assign(this, {run, step: run.lastStep, at, before: at});

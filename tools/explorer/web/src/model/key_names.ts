@@ -1,8 +1,14 @@
-// The words that the shown run's story uses as keys.
-let words: Record<string, string> = {};
+// The words that the shown run's story uses as keys and values.
+import type {Opened} from '../core/protocol';
 
-export function useKeyNames(names: Record<string, string> = {}): void {
-  words = names;
+let keys: Record<string, string> = {}, words: string[] = [];
+
+export function useStoryWords({key_names = {}, value_names = []}: Partial<Opened> = {}): void {
+  keys = key_names;
+  words = [...Object.values(key_names), ...value_names];
 }
 
-export const keyName = (key: unknown): string => words[String(key)] ?? `k${String(key)}`;
+export const keyName = (key: unknown): string => keys[String(key)] ?? `k${String(key)}`;
+export const namedKeys = (): number[] => Object.keys(keys).map(Number);
+export const beginsWithStoryWord = (text: string): boolean =>
+  words.some(word => text.startsWith(word) && !/^[\p{L}\d_]/u.test(text.slice(word.length)));

@@ -1,7 +1,7 @@
 // A run of real processes as a source: what they have told so far. It grows, and so each look at it is
 // a source of its own. Of the nodes it knows what they were like now and then, not after each step.
 import {columnsOf} from '../core/columns';
-import type {At, Changes, Cut, Json, Moment, Opened, Told, TraceEvent, Violation} from '../core/protocol';
+import type {At, Changes, Json, Moment, Opened, Statement, Told, TraceEvent, Violation} from '../core/protocol';
 import type {Source} from './source';
 
 interface Look {
@@ -19,22 +19,26 @@ export class Recording {
   private readonly events: TraceEvent[] = [];
   private readonly moments: Moment[] = [];
   private readonly looks: Map<string, Look[]>;
-  private readonly cuts: {step: number; cuts: Cut[]}[] = [];
+  private readonly cuts: Told['cuts'] = [];
+  private readonly truths: {step: number; truth: Statement[]}[] = [];
+  private readonly firstTruth: Statement[];
   private readonly words: string[] = [];
 
   // `twin`: of the same scenario, simulated; its nodes begin alike.
   constructor(private readonly twin: Opened, start: At) {
     this.looks = new Map(start.nodes.map(({node, state}) => [node, [{step: 0, up: true, paused: false, state}]]));
+    this.firstTruth = start.truth.filter(({is}) => is !== 'role'); // a live run reports no roles
   }
 
   get steps(): number {
     return this.events.length;
   }
-  take({time_ns, events, moments, states, cuts}: Told): void {
+  take({time_ns, events, moments, states, cuts, truth}: Told): void {
     this.time = time_ns;
     this.events.push(...events);
     this.moments.push(...moments);
     this.cuts.push(...cuts);
+    if (truth) this.truths.push({step: this.steps, truth});
     // In the order of their steps: a node that has died shows what it was like before.
     const lives = events.filter(e => e.node && e.kind in kLives).map(e => ({step: e.step, node: e.node!, ...kLives[e.kind]}));
     // A state is seen before its facts are told, which wait for the disk: it belongs to the next step.
@@ -77,7 +81,8 @@ export class Recording {
       return {node, up, paused, state, timers: []};
     });
     const time_ns = step ? (this.events[step - 1]?.time_ns ?? this.time) : 0;
-    return {step, event: step, time_ns, nodes, cuts: this.cuts.findLast(c => c.step <= step)?.cuts ?? []};
+    const {cuts = [], reach = {sides: [], isolated: []}} = this.cuts.findLast(c => c.step <= step) ?? {};
+    return {step, event: step, time_ns, nodes, cuts, reach, truth: this.truths.findLast(t => t.step <= step)?.truth ?? this.firstTruth};
   }
   private changes(first: number, last: number, fields: string[]): Changes {
     const only = (state: Json) => Object.fromEntries(fields.map(f => [f, (state as {[f: string]: Json} | null)?.[f] ?? null]));

@@ -13,7 +13,7 @@ export interface Source {
   columns(first: number, last: number): Promise<Columns>; // both included, here and below
   events(first: number, last: number, kinds?: string[]): Promise<TraceEvent[]>;
   story(): Promise<Moment[]>;
-  at(step: number): Promise<At>;
+  at(step: number, asText?: boolean): Promise<At>; // a recording ignores `asText`
   changes(first: number, last: number, fields: string[]): Promise<Changes>;
   history(): Promise<History>;
 }
@@ -48,7 +48,7 @@ export function sourceOf(core: Core, opened: Opened, isCurrent = () => true): So
     columns: (first, last) => core.columns(first, last),
     events: async (first, last, kinds) => (await ask({do: 'events', first, last, kinds})).events,
     story: async () => (await ask({do: 'story'})).moments,
-    at: step => ask({do: 'at', step}),
+    at: (step, as_text) => ask({do: 'at', step, as_text}),
     changes: (first, last, fields) => ask({do: 'changes', first, last, fields}),
     history: () => ask({do: 'history'}),
   };

@@ -1,6 +1,7 @@
 // Which sentence leads at a step, and how two stories differ.
 import type {Moment} from '../core/protocol';
 import type {Family} from '../views/family';
+import {beginsWithStoryWord} from './key_names';
 import type {Run} from './run';
 
 export interface Leading {
@@ -14,8 +15,10 @@ export interface Leading {
 export const title = (name: string) =>
   sentence(name.replace(/^(ac\d)_(.*)/, '$2 ($1)').replaceAll('_', ' ').replace(/\b[a-z]+\d+\b/g, word => word.toUpperCase()));
 export const violated = (property: string) => `Violated: ${title(property)}`;
-// Names of nodes, such as "n3", stay as they are.
-export const sentence = (text: string) => text.replace(/^[a-z](?!\w*\d)/, c => c.toUpperCase());
+// Names of nodes, such as "n3", and the user's keys and values stay as they are.
+export const sentence = (text: string) => (beginsWithStoryWord(text) ? text : text.replace(/^[a-z](?!\w*\d)/, c => c.toUpperCase()));
+// Makes "learned B" of the label "Learned B".
+export const inSentence = (label = '') => label.replace(/^[A-Z](?![A-Z])/, c => c.toLowerCase());
 
 // As it stands on the page: whole, and with no line that begins with a number that belongs to its word.
 export const prose = (text: string) => `${together(text)}${/[.!?:]$/.test(text) ? '' : '.'}`;
@@ -33,7 +36,7 @@ export function leading(run: Run, family: Family, step: number, playing: boolean
   }
   // The run's last step may have no event, and then the player stops before it.
   const verdict = step >= run.lastStep ? last(run.story, m => m.kind === 'verdict') : undefined;
-  const own = family.says?.(run, run.timeOf(step));
+  const own = family.says?.(run, step);
   if (own) {
     const why = verdict ? `${own.why ? `${prose(own.why)} ` : ''}${sentence(verdict.text)}` : own.why;
     return {...own, why, time: run.timeOf(step)};

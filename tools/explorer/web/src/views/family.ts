@@ -24,6 +24,7 @@ export interface StateField {
   key: string; // "durable.view_number"
   name: string; // "durable view number"
   text: string; // "3", "12 items"
+  whole: string; // the same, but a small container has its items
   value: Json;
 }
 export interface MessageLook {
@@ -47,6 +48,7 @@ export interface Legend {
 // The moment in focus, which may be later than the step whose states are drawn.
 export interface Shown {
   run: Run;
+  at: At;
   time: number;
 }
 
@@ -79,8 +81,8 @@ export interface Family {
   idle?: string[]; // clients that are not drawn
   nodeButtons?: boolean; // the stage shows no servers, so buttons below it select them
   lanes?: TimeView[]; // the first that fits is shown first; the messages are always there, too
-  // What leads at a time, where that says more than the run's own story.
-  says?(run: Run, time: number): Pick<Moment, 'text' | 'why'> | undefined;
+  // What leads at a step, where that says more than the run's own story.
+  says?(run: Run, step: number): Pick<Moment, 'text' | 'why'> | undefined;
   // For a violation that the core's sentence names shortly: what leads, and what is said below it.
   broken?(violation: Violation): Pick<Moment, 'text' | 'why'>;
 }

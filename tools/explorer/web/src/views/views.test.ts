@@ -1,13 +1,12 @@
 // What the views make of real runs, by the core itself.
 import {expect, it} from 'vitest';
 import {runOf} from '../core/in_node';
-import {useKeyNames} from '../model/key_names';
+import {useStoryWords} from '../model/key_names';
 import type {Run} from '../model/run';
 import {nameOf as nameOfTransaction, phaseAt, tellingAt, transactionsOf} from './commit/transactions';
 import {verdictOf} from './commit/verdict';
-import type {Fields} from './family';
 import {keysOf, orderOf} from './history/order';
-import {ballotsOf, keyAt, nameOf, upTo} from './paxos/ballots';
+import {ballotsOf, chosenIn, latestKey, nameOf} from './paxos/ballots';
 import {familyOf} from '.';
 import {isForced} from './picture/facts';
 import {executorHoldings, recordsOf, replicaHoldings, workerHoldings} from './picture/holdings';
@@ -22,39 +21,44 @@ import {servedBy, shardsOf} from './shards/shards';
 const ms = 1e6;
 const facts = (run: Run) => run.source.events(0, run.opened.events - 1, ['fact', 'crash', 'start']);
 const transactions = async (run: Run) => transactionsOf(await facts(run), run.end, event => isForced(run, event));
+async function telling(run: Run, time: number) {
+  const at = await run.source.at(run.stepAt(time)), past = (await facts(run)).filter(({step}) => step <= at.step);
+  const txn = tellingAt(transactionsOf(past, Infinity, event => isForced(run, event)), at, time)!;
+  return {txn, verdict: verdictOf(txn, at, time)};
+}
 
 it('two-phase commit: sites block while their coordinator is down, and others wait with them', async () => {
   const run = await runOf('two_phase_commit/coordinator_crash'), known = await transactions(run), time = 500 * ms;
-  const txn = tellingAt(known, time)!;
+  const {txn, verdict} = await telling(run, time);
   expect(nameOfTransaction(txn.id)).toBe('t4');
   expect(txn.parts.map(part => [part.site, part.vote, phaseAt(part, time)]))
     .toEqual([['n4', undefined, undefined], ['n2', 'yes', 'blocked'], ['n3', 'yes', 'blocked']]);
   expect(txn.parts.map(part => part.forced.length)).toEqual([0, 1, 1]); // a yes; that it aborts is presumed
-  expect(verdictOf(txn, time).text).toMatch(/^Blocked for 2\d\d ms$/);
+  expect(verdict.text).toMatch(/^Blocked for 2\d\d ms$/);
   const waiting = known.waits.filter(w => w.start <= time && time < w.end && w.holder === txn.id);
   expect([...new Set(waiting.map(w => nameOfTransaction(w.txn)))]).toEqual(['t1', 't2', 't7']);
-  expect(phaseAt(txn.parts[1], 3000 * ms)).toBe('aborted');
+  expect(phaseAt(known.all.find(({id}) => id === txn.id)!.parts[1], 3000 * ms)).toBe('aborted');
   expect(known.waits.every(w => w.end < run.end)).toBe(true);
 });
 
 it('three-phase commit: a cut makes one side commit and the other abort', async () => {
-  const run = await runOf('three_phase_commit/partition'), txn = tellingAt(await transactions(run), run.end)!;
+  const run = await runOf('three_phase_commit/partition'), {txn, verdict} = await telling(run, run.end);
   expect(Object.fromEntries(txn.parts.map(part => [part.site, part.outcome]))).toEqual({n3: 'commit', n1: 'commit', n2: 'abort'});
-  expect(verdictOf(txn, run.end)).toMatchObject({text: 'n3 and n1 commit, n2 aborts', broken: true});
+  expect(verdict).toMatchObject({text: 'n3 and n1 commit, n2 aborts', broken: true});
 });
 
 it('three-phase commit: the key events have the partition, and the nodes show the failing transaction', async () => {
   const run = await runOf('three_phase_commit/partition'), [{moments, step}] = run.opened.violations;
   expect(moments.map(moment => moment.kind)).toContain('partition');
   const at = await run.source.at(step), family = familyOf(run.opened.protocol);
-  const looks = () => at.nodes.slice(0, 3).map(node => family.node(node, at, {run, time: at.time_ns}));
+  const looks = () => at.nodes.slice(0, 3).map(node => family.node(node, at, {run, at, time: at.time_ns}));
   await expect.poll(() => looks().map(({role, label}) => `${role} ${label}`), {timeout: 240_000})
     .toEqual(['Committed t3.1', 'Aborted t3.1', 'Coordinator t3.1']);
 });
 
 it('two-phase commit: a site is still blocked at the last moment of a run', async () => {
   const run = await runOf('two_phase_commit/coordinator_crash', ['/duration="500ms"', '/liveness=false']);
-  expect(verdictOf(tellingAt(await transactions(run), run.end)!, run.end).text).toMatch(/^Blocked for \d+ ms$/);
+  expect((await telling(run, run.end)).verdict.text).toMatch(/^Blocked for \d+ ms$/);
 });
 
 it('a happy run leaves no transaction open', async () => {
@@ -66,17 +70,18 @@ it('a happy run leaves no transaction open', async () => {
 it('Paxos: duelling proposers refuse each other for ever, and nothing is accepted', async () => {
   const all = ballotsOf(await facts(await runOf('paxos/duelling')));
   expect(all.slice(0, 4).map(nameOf)).toEqual(['1.n1', '1.n2', '2.n1', '3.n2']);
-  expect(all.filter(ballot => ballot.learned !== undefined)).toEqual([]);
-  expect([...all[2].answers.values()].every(answer => answer.refused !== undefined)).toBe(true);
-  expect(upTo(all, 30 * ms).map(nameOf)).toEqual(['1.n1', '1.n2']);
+  expect(all.filter(ballot => ballot.learned)).toEqual([]);
+  expect([...all[2].answers.values()].every(answer => answer.refused)).toBe(true);
 });
 
 it('Paxos: a value is learned from the ballot in which a quorum accepted it', async () => {
   for (const scenario of ['paxos/happy_path', 'paxos/fast_happy', 'paxos/cas_happy']) {
-    const run = await runOf(scenario), all = ballotsOf(await facts(run)), learned = all.find(b => b.learned !== undefined)!;
-    expect(learned.voters.length, scenario).toBeGreaterThan(run.servers.length / 2);
-    for (const voter of learned.voters) expect(learned.answers.get(voter)!.accepted).toBeLessThanOrEqual(learned.learned!);
-    expect(keyAt(all, run.end) === undefined).toBe(scenario !== 'paxos/cas_happy');
+    const run = await runOf(scenario), all = ballotsOf(await facts(run)), learned = all.find(b => b.learned)!;
+    const {step} = (await facts(run)).find(({fact}) => fact === 'learned' || fact === 'changed')!;
+    expect([...learned.answers.values()].filter(({accepted}) => accepted).length, scenario).toBeGreaterThan(run.servers.length / 2);
+    const at = await run.source.at(step);
+    expect(all.filter(ballot => ballot.learned && chosenIn(ballot, at) !== undefined), scenario).not.toEqual([]);
+    expect(latestKey(all) === undefined).toBe(scenario !== 'paxos/cas_happy');
   }
 });
 
@@ -116,21 +121,21 @@ it('a history that no order explains names the operation that does not fit', asy
 });
 
 it('the sharded store: each key is served by one group at a time, and by the one that the controller chose last', async () => {
-  const run = await runOf('sharded_store/hot_shard'), first = (await run.source.at(0)).nodes.map(n => (n.state as Fields).map);
-  const shards = shardsOf(await facts(run), first.find(map => map)!, run.end);
+  const run = await runOf('sharded_store/hot_shard');
+  const shards = shardsOf(await facts(run), await run.source.at(0), run.end);
   expect(shards.keys.length).toBe(16);
   expect([0, 5, 9].map(key => shards.keys[key].map(serving => serving.owner)))
     .toEqual([['n2', null, 'n3', null, 'n4'], ['n2', null, 'n3'], ['n2', null, 'n3']]);
   for (const {key, time, owner} of shards.writes)
     expect(shards.keys[key].some(s => s.owner === owner && s.start <= time && time <= s.end)).toBe(true);
-  expect(servedBy(shards, 'n3', run.end)).toBe('k4\u2013k9');
+  expect(servedBy(await run.source.at(run.lastStep), 'n3')).toBe('k4\u2013k9');
 });
 
 // The nodes after the first step with a matching event.
 async function after(scenario: string, event: RegExp, settings: string[] = []) {
   const run = await runOf(scenario, settings), events = await run.source.events(0, run.opened.events - 1);
   const at = await run.source.at(events.find(({text}) => event.test(text))!.step);
-  useKeyNames(run.opened.key_names);
+  useStoryWords(run.opened);
   return {nodes: at.nodes, look: (i: number) => familyOf(run.opened.protocol).node(at.nodes[i], at)};
 }
 
@@ -151,7 +156,7 @@ it('pictures use the words of a story', async () => {
   expect((await after('rdd/lost_partition', /^job_ended/)).nodes.flatMap(executorHoldings))
     .toContainEqual({label: 'cached 0', items: 'to be or not to be'.split(' ')});
   expect(['\x05café\x012', '\x01a\x011\x09cut', '\x01\x02\x00'].map(recordsOf)).toEqual([['café 2'], ['a 1', '…'], ['…']]);
-  useKeyNames();
+  useStoryWords();
 });
 
 it('a task that cannot fetch its input stops running', async () => {

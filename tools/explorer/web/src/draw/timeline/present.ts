@@ -2,6 +2,7 @@
 import {inGroup} from '../../model/changes';
 import {badges} from '../../model/counterexample';
 import type {Explorer} from '../../model/explorer.svelte';
+import {inSentence} from '../../model/story';
 import {toneName} from '../../ui/theme.svelte';
 import type {NodeLook} from '../../views/family';
 import type {Pen} from '../pen';
@@ -39,7 +40,7 @@ function drawName(
   const size = Math.min(13.5, at.row * 0.8), type = {size, weight: 620};
   const said = inGroup(name), width = pen.measure(said, type);
   pen.text(said, 24, y + 0.5, type, {fill: palette.ink});
-  const role = up ? (look?.role.toLowerCase() ?? '') : run.whyDown(name, step), small = {size: Math.min(12.5, size)};
+  const role = up ? inSentence(look?.role) : run.whyDown(name, step), small = {size: Math.min(12.5, size)};
   const room = at.left - 24 - width - 14;
   if (!at.small && pen.measure(role, small) < room)
     pen.text(role, 24 + width + 7, y + 0.5, small, {fill: up ? palette['ink-2'] : palette.fault});

@@ -40,7 +40,7 @@ export class GrowingRun {
       if (!this.sends.has(event)) this.sends.set(event, (await source.events(event, event))[0]);
     if (this.run?.end !== horizon) this.facts = [...this.facts]; // views cache by this list, and use the run's end
     if (moments.length) this.moments = this.moments.concat(moments);
-    const at = (step: number) => (step ? source.at(step) : (this.start ??= source.at(0)));
+    const at = (step: number, asText?: boolean) => (step || asText ? source.at(step, asText) : (this.start ??= source.at(0)));
     const columns = {first: 0, ...Object.fromEntries(kColumns.map(name => [name, this.store![name].subarray(0, count)]))};
     return (this.run = new Run({...source, at, facts: this.facts}, columns as Columns, this.moments));
   }

@@ -8,8 +8,9 @@
   import {change} from '../../model/changes';
   import {asFailed} from '../../model/experiment.svelte';
   import {Explorer} from '../../model/explorer.svelte';
+  import type {Focus} from '../../model/focus.svelte';
   import {sentence} from '../../model/story';
-  import {transactionsIn} from '../../views/commit/chosen.svelte';
+  import {transactionsIn, transactionsUntil} from '../../views/commit/chosen.svelte';
   import {drawSites, drawStrips} from '../../views/commit/strips';
   import {verdictOf} from '../../views/commit/verdict';
   import TimePicture from '../../views/picture/TimePicture.svelte';
@@ -42,7 +43,8 @@
 
   const run = $derived(shown && explorer!.focus.run), known = $derived(run && transactionsIn(run)), txn = $derived(known?.all[0]);
   const repaired = $derived(run?.columns.time.find((at, i) => at > 0 && kRepairs.includes(run.columns.kind[i])) ?? Infinity);
-  const verdict = $derived(txn && (time < kEnd ? verdictOf(txn, time) : outcomeOf(txn, shown!, repaired)));
+  const soFar = ({run, at, time}: Focus) => verdictOf(transactionsUntil(run!, at!.step).all[0], at!, time);
+  const verdict = $derived(txn && (time < kEnd ? soFar(explorer!.focus) : outcomeOf(txn, shown!, repaired)));
   const row = $derived(Math.max(36, Math.min(60, (height - 420) / 8)));
 </script>
 

@@ -1,6 +1,5 @@
 // The keys of the run page.
 import * as make from '../../model/changes';
-import {apartBy} from '../../model/cuts';
 import type {Explorer} from '../../model/explorer.svelte';
 import type {Command} from '../../ui/keys.svelte';
 
@@ -40,7 +39,7 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
     }},
     {keys: ['p'], says: 'isolate the server, or heal the network', run: () => {
       const {node: name} = node(), rest = explorer.shown.filter(n => n !== name);
-      change(apartBy(focus.at!.cuts).length ? make.heal(focus.time) : make.cut([name], rest, focus.time));
+      change(focus.at!.reach.sides.length ? make.heal(focus.time) : make.cut([name], rest, focus.time));
     }},
     {keys: ['f'], says: 'fire the server\u2019s timer now', run: () => {
       const timer = explorer.timerOf(node());

@@ -2,8 +2,8 @@
 <script lang="ts">
   import type {NodeControls} from '../../core/play_protocol';
   import {ring as layOut, sideOf} from '../../draw/cluster/layout';
-  import {cut, list} from '../../model/changes';
-  import {apartBy, isBlocked, isolated} from '../../model/cuts';
+  import {cut, inGroup, list} from '../../model/changes';
+  import {isBlocked, sidesAt} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Flight} from '../../model/flights';
   import type {MessageLook} from '../../views/family';
@@ -31,7 +31,8 @@
   const ring = $derived(layOut(explorer.shown, explorer.clients, width, height, explorer.family.stateFields ? 4 : 2, play && 0.6));
   const nodes = $derived(new Map(focus.at!.nodes.map(n => [n.node, n])));
   const before = $derived(new Map(focus.before!.nodes.map(n => [n.node, n])));
-  const apart = $derived(new Set(explorer.groups.length ? apartBy(focus.at!.cuts) : isolated(focus.at!.cuts, explorer.shown)));
+  const sides = $derived(sidesAt(run, focus.at!).map(side => side.filter(name => explorer.shown.includes(name))).filter(side => side.length));
+  const outline = (side: string[]) => `M${side.map(name => ring.places.get(name)!).map(({x, y}) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`;
   const flying = $derived(play?.flying.slice(-kMostDrawn) ?? run.flights.during(focus.time, focus.step).slice(-kMostDrawn).map(flightOf));
   const controlsOf = (name: string) => play?.controls.find(({node}) => node === name);
 
@@ -102,6 +103,10 @@
         <path d="M0 0v6" stroke="var(--line-2)" stroke-width="2" />
       </pattern>
     </defs>
+    {#if sides.length > 1}
+      {#each sides as side (side[0])}<path class="side" d={outline(side)} stroke-width={2 * ring.radius + 30} />{/each}
+      <text class="sides" x="4" y="14">Partition: {sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</text>
+    {/if}
     {#each explorer.shown as a, i (a)}
       {#each explorer.shown.slice(i + 1) as b (b)}
         {const crossed = $derived(cuts && side.includes(a) !== side.includes(b))}
@@ -143,7 +148,7 @@
         up={node.up}
         stopped={focus.run!.whyDown(name, focus.step) === 'stopped'}
         paused={node.paused}
-        cut={apart.has(name)}
+        cut={focus.at!.reach.isolated.includes(name)}
         slow={controlsOf(name)?.slow}
         patience={patience(name)}
         chosen={focus.node === name}
@@ -171,7 +176,7 @@
     {#if stroke}
       <path class="stroke" d="M{stroke.x0} {stroke.y0}L{stroke.x1} {stroke.y1}" />
       {#if cuts}
-        <text class="says" x={stroke.x1 + 12} y={stroke.y1 - 10}>isolate {list(smaller)}</text>
+        <text class="says" x={stroke.x1 + 12} y={stroke.y1 - 10}>{smaller.length > 1 ? 'separate' : 'isolate'} {list(smaller)}</text>
       {/if}
     {/if}
   </svg>
@@ -184,6 +189,8 @@
   .play g { cursor: pointer; }
   .client { fill: var(--bg); stroke: var(--line-2); stroke-width: 1.5; }
   .busy { stroke: var(--ink); stroke-width: 2; }
+  .side { fill: var(--ink); stroke: var(--ink); stroke-linejoin: round; stroke-linecap: round; opacity: 0.06; pointer-events: none; }
+  .sides { fill: var(--fault); font-size: 12px; pointer-events: none; }
   .stroke { stroke: var(--fault); stroke-width: 2; stroke-linecap: round; }
   .says { fill: var(--fault); font-size: 12px; font-weight: 600; }
 </style>

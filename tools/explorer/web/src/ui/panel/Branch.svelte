@@ -6,13 +6,14 @@
 
   const {value, before, open = false}: {value: Json; before: Json | undefined; open?: boolean} = $props();
   const kMost = 40, kNever = '-9223372036854775808'; // the time of what has not happened
+  const kLabelMark = '\ufdd0'; // see `AskAt`
   const unfolded: {[name: string]: boolean} = $state({}); // the rest is not in the document
 
   const shown = $derived(Array.isArray(value) ? membersOf(value).slice(-kMost).reverse() : membersOf(value));
   const left = $derived(lengthOf(value) - shown.length);
   const old = $derived(Object.fromEntries(membersOf(before)));
   const isPlain = (v: Json) => v === null || typeof v !== 'object' || Object.keys(v).length === 0;
-  const plain = (v: Json) => (v === null ? 'none' : typeof v === 'object' ? 'empty' : v === kNever ? 'never' : String(v));
+  const plain = (v: Json) => (v === null ? 'none' : typeof v === 'object' ? 'empty' : v === kNever ? 'never' : String(v).replace(kLabelMark, ''));
   const size = (v: Json) => (Array.isArray(v) ? lengthOf(v).toLocaleString('en') : '');
   const differs = (a: Json | undefined, b: Json) => a !== b && JSON.stringify(a) !== JSON.stringify(b);
 </script>

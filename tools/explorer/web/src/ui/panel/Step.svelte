@@ -1,7 +1,7 @@
 <!-- This step in a sentence, what it came from, and the node it was at, with what changed in it. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
-  import {sentence} from '../../model/story';
+  import {inSentence, sentence} from '../../model/story';
   import NodeGlyph from '../NodeGlyph.svelte';
   import Coming from './Coming.svelte';
   import {stepText} from './steps';
@@ -15,8 +15,8 @@
   const now = $derived(focus.at!.nodes.find(n => n.node === name));
   const was = $derived(focus.before!.nodes.find(n => n.node === name));
   const look = $derived(now ? explorer.look(now) : null);
-  const role = $derived(now && (now.up ? (look?.role.toLowerCase() ?? '') : focus.run!.whyDown(name, focus.step)));
-  const oldRole = $derived(was && (was.up ? (explorer.look(was, focus.before!)?.role.toLowerCase() ?? '') : focus.run!.whyDown(name, focus.step - 1)));
+  const role = $derived(now && (now.up ? inSentence(look?.role) : focus.run!.whyDown(name, focus.step)));
+  const oldRole = $derived(was && (was.up ? inSentence(explorer.look(was, focus.before!)?.role) : focus.run!.whyDown(name, focus.step - 1)));
   const facts = $derived(now ? explorer.family.facts(now, focus.at!) : []);
   const old = $derived(new Map(was ? explorer.family.facts(was, focus.before!) : []));
 </script>

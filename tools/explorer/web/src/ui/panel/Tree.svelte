@@ -1,13 +1,19 @@
 <!-- All that a node holds, with what this step changed in it. -->
 <script lang="ts">
+  import type {At} from '../../core/protocol';
   import type {Explorer} from '../../model/explorer.svelte';
   import Branch from './Branch.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const name = $derived(explorer.subject);
-  const now = $derived(focus.at!.nodes.find(n => n.node === name));
-  const was = $derived(focus.before!.nodes.find(n => n.node === name));
+  // The states with names and units, after and before the step. The previous ones stay until they arrive.
+  let states = $state.raw<At[]>([]);
+  $effect(() => {
+    const {run, at, before} = focus;
+    void Promise.all([at!, before!].map(({step}) => run!.source.at(step, true))).then(both => (states = both), () => {});
+  });
+  const [now, was] = $derived(states.map(({nodes}) => nodes.find(n => n.node === name)));
 </script>
 
 <p class="who">{name}{#if now && !now.up}<span>{' is down: this is its state before the crash'}</span>{/if}</p>

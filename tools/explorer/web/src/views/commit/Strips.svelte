@@ -2,6 +2,7 @@
 <script lang="ts">
   import {quietAxis} from '../../model/axis';
   import type {Explorer} from '../../model/explorer.svelte';
+  import type {Shown} from '../family';
   import TimePicture from '../picture/TimePicture.svelte';
   import {shownAt, transactionsIn} from './chosen.svelte';
   import Key from './Key.svelte';
@@ -12,7 +13,8 @@
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const known = $derived(transactionsIn(focus.run!));
-  const txn = $derived(shownAt(known, focus.time));
+  const soFar = $derived(shownAt(focus as Shown));
+  const txn = $derived(soFar ? known.all.find(({id}) => id === soFar.id) : known.all[0]);
   const kMargin = 2, kEnd = 0.09; // usual messages' delays around it; room for the outcome, of the whole
 
   // As far as something happens to it; while it waits, as far as the present. A hidden future gets
@@ -35,7 +37,7 @@
     {explorer}
     {...shown}
     rows={txn.parts.map(part => part.site)}
-    says="State of {nameOf(txn.id)} at each participant over time. {verdictOf(txn, focus.time).text}."
+    says="State of {nameOf(txn.id)} at each participant over time. {verdictOf(soFar, focus.at!, focus.time).text}."
     draw={(pen, scene, at) => drawStrips(pen, scene, at, txn, known.downs)}
     names={(pen, scene, at) => drawSites(pen, scene, at, txn, known.downs, focus.time)}
   />

@@ -4,24 +4,24 @@
   import {keyName} from '../../model/key_names';
   import {list} from '../../model/changes';
   import Icon from '../../ui/Icon.svelte';
+  import type {Shown} from '../family';
   import {siteHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
-  import {choice, shownAt, transactionsIn} from './chosen.svelte';
+  import {choice, shownAt, transactionsUntil} from './chosen.svelte';
   import {kLooks} from './strips';
-  import {nameOf, phaseAt, type Wait} from './transactions';
+  import {nameOf, phaseOf, type Wait} from './transactions';
   import {span, verdictOf} from './verdict';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const kWaits = 3, kOthers = 5;
 
-  const known = $derived(transactionsIn(focus.run!));
-  const txn = $derived(shownAt(known, focus.time));
-  const verdict = $derived(txn && verdictOf(txn, focus.time));
-  const waits = $derived(known.waits.filter(w => w.start <= focus.time && focus.time < w.end));
+  const known = $derived(transactionsUntil(focus.run!, focus.step));
+  const txn = $derived(shownAt(focus as Shown));
+  const verdict = $derived(txn && verdictOf(txn, focus.at!, focus.time));
+  const waits = $derived(known.waits.filter(w => focus.time < w.end));
   const around = $derived(together(waits.filter(w => w.txn === txn?.id || w.holder === txn?.id)));
-  const others = $derived(known.all
-    .filter(t => t !== txn && t.begin <= focus.time && focus.time < t.end).slice(0, kOthers));
+  const others = $derived(known.all.filter(t => t !== txn && focus.time < t.end).slice(0, kOthers));
   const isDown = (site: string) => focus.at!.nodes.find(n => n.node === site)?.up === false;
   const isStory = $derived(!!focus.run!.opened.key_names);
   const dataOf = (site: string) => focus.at!.nodes.flatMap(n => (n.node === site && siteHoldings(n)?.[0]?.items) || []).join(', ') || '\u2013';
@@ -58,7 +58,7 @@
       <thead><tr><th scope="col">Node</th><th scope="col">Vote</th><th scope="col">State</th>{#if isStory}<th scope="col">Data</th>{/if}</tr></thead>
       <tbody>
         {#each txn.parts as part (part.site)}
-          {const phase = $derived(phaseAt(part, focus.time))}
+          {const phase = $derived(phaseOf(txn, part, focus.at!))}
           {const look = $derived(phase && kLooks[phase])}
           {const voted = $derived(part.vote && phase && !['works', 'asks'].includes(phase))}
           <tr>

@@ -2,19 +2,28 @@
 // chooses. The cluster, the strips and the words speak of the same one.
 import type {TraceEvent} from '../../core/protocol';
 import type {Run} from '../../model/run';
-import {factsOf, isForced} from '../picture/facts';
+import type {Fields, Shown} from '../family';
+import {factsOf, factsUntil, isForced} from '../picture/facts';
 import {tellingAt, type Transaction, type Transactions, transactionsOf} from './transactions';
 
 // By its number: after a change of the run it is still the same one.
 export const choice = $state<{txn: number | null}>({txn: null});
 
 const kOfFacts = new WeakMap<TraceEvent[], Transactions>();
-export function transactionsIn(run: Run): Transactions {
-  const events = factsOf(run);
+function read(run: Run, events: TraceEvent[], end: number): Transactions {
   let known = kOfFacts.get(events);
-  if (!known) kOfFacts.set(events, (known = transactionsOf(events, run.end, event => isForced(run, event), run.opened.violations[0]?.event)));
+  if (!known) kOfFacts.set(events, (known = transactionsOf(events, end, event => isForced(run, event))));
   return known;
 }
-export function shownAt(known: Transactions, time: number): Transaction | undefined {
-  return known.all.find(txn => txn.id === choice.txn) ?? tellingAt(known, time);
+export const transactionsIn = (run: Run) => read(run, factsOf(run), run.end);
+export const transactionsUntil = (run: Run, step: number) => read(run, factsUntil(run, step), Infinity);
+
+// A failing run preselects the transaction of its violation, so that stepping back keeps it in view.
+function failingIn(run: Run): number {
+  const event = run.opened.violations[0]?.event, fact = event === undefined ? undefined : factsOf(run).findLast(e => e.event === event);
+  return Number((fact?.fields as Fields | undefined)?.txn);
+}
+export function shownAt({run, at, time}: Shown): Transaction | undefined {
+  const known = transactionsUntil(run, at.step), numbered = (id: number | null) => known.all.find(txn => txn.id === id);
+  return numbered(choice.txn) ?? numbered(failingIn(run)) ?? tellingAt(known, at, time);
 }

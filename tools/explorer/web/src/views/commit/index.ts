@@ -4,10 +4,10 @@ import {listOf} from '../../core/lists';
 import {keyName} from '../../model/key_names';
 import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook, Shown} from '../family';
-import {shownAt, transactionsIn} from './chosen.svelte';
+import {shownAt, transactionsUntil} from './chosen.svelte';
 import {kAbort, kCommit} from './strips';
 import Strips from './Strips.svelte';
-import {nameOf, type Phase, phaseAt} from './transactions';
+import {nameOf, type Phase, phaseOf} from './transactions';
 import Votes from './Votes.svelte';
 
 const pairs = (value: Json) => listOf(value).items as [number, Fields][];
@@ -28,10 +28,10 @@ const kNodeLooks: {[phase in Phase]?: NodeLook} = {
 };
 
 // A site works on many transactions at once. It is drawn with its part in the one that is shown.
-function node({node: site}: NodeAt, {time_ns}: At, shown?: Shown): NodeLook {
-  const txn = shown && shownAt(transactionsIn(shown.run), shown.time);
-  const part = txn?.parts.find(p => p.site === site), phase = part && phaseAt(part, time_ns);
-  if (!txn || time_ns < txn.begin) return {shape: 'ring', tone: 0, role: 'Site'};
+function node({node: site}: NodeAt, at: At, shown?: Shown): NodeLook {
+  const id = shown && shownAt(shown)?.id, txn = shown && transactionsUntil(shown.run, at.step).all.find(t => t.id === id);
+  if (!txn) return {shape: 'ring', tone: 0, role: 'Site'};
+  const part = txn.parts.find(p => p.site === site), phase = part && phaseOf(txn, part, at);
   const look = phase && kNodeLooks[phase], label = nameOf(txn.id);
   if (site === txn.coordinator) return {shape: 'ring', tone: 0, ...look, role: 'Coordinator', note: look?.role.toLowerCase(), label};
   return phase ? {shape: 'ring', tone: 0, role: 'Participant', ...look, label} : {shape: 'ring', tone: 0, role: 'Site'};

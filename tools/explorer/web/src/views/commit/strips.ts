@@ -1,6 +1,7 @@
 // The strips of one transaction: a row for each site, what it is in as a bar, messages behind them,
 // above it what was forced to disk, below it how long it holds its locks.
 import type {Pen} from '../../draw/pen';
+import {drawCuts} from '../../draw/timeline/cuts';
 import type {Layout, Scene} from '../../draw/timeline/scene';
 import {drawBar, drawCross, drawDown, type BarLook} from '../picture/bars';
 import type {Fields} from '../family';
@@ -27,7 +28,7 @@ export const kLooks: {[phase in Phase]: Look} = {
 };
 
 export function drawStrips(pen: Pen, scene: Scene, at: Layout, txn: Transaction, downs: Down[]): void {
-  drawCutOff(pen, scene, at);
+  drawCuts(pen, scene, at, 0);
   drawMessages(pen, scene, at, txn);
   for (const part of txn.parts) {
     const y = at.y(part.site)!;
@@ -39,15 +40,6 @@ export function drawStrips(pen: Pen, scene: Scene, at: Layout, txn: Transaction,
       pen.box(at.x(time) - 3.5, y - 17, 7, 7, 1.5, {fill: scene.palette.ink, stroke: scene.palette.bg});
   }
   if (txn.torn !== undefined) drawTorn(pen, scene, at, txn);
-}
-
-function drawCutOff(pen: Pen, scene: Scene, at: Layout): void {
-  for (const {start, end, apart} of scene.cuts)
-    for (const site of apart) {
-      const y = at.y(site), x0 = at.x(start), x1 = at.x(end);
-      if (y !== undefined && x1 > x0)
-        pen.box(x0, y - at.row / 2, x1 - x0, at.row, 0, {fill: scene.palette.fault, alpha: 0.07});
-    }
 }
 
 function drawPart(pen: Pen, {palette, run}: Scene, at: Layout, part: Part, y: number, downs: Down[]): void {

@@ -1,6 +1,7 @@
 // The transactions of a run, from what its sites reported: when each worked, voted, was blocked and
 // learned the outcome, what it locked, and who waited for whom.
-import type {TraceEvent} from '../../core/protocol';
+import type {At, Statement, TraceEvent} from '../../core/protocol';
+import {statementsOf} from '../../model/truth';
 import type {Fields} from '../family';
 
 export type Phase =
@@ -46,7 +47,6 @@ export interface Transactions {
   all: Transaction[]; // by their beginning
   waits: Wait[];
   downs: Down[];
-  failing?: Transaction; // one of its facts violates a property
 }
 
 const kOperation = 65536, kAttempts = 256; // see protocols/commit/transaction.h
@@ -55,18 +55,15 @@ export function nameOf(txn: number): string {
   return `t${Math.floor(txn / kOperation)}${attempt ? `.${attempt}` : ''}`;
 }
 
-export function transactionsOf(
-  events: TraceEvent[], end: number, isForced: (event: number) => boolean, violation?: number,
-): Transactions {
+// Whatever has not ended in these events lasts until `end`, which may be Infinity.
+export function transactionsOf(events: TraceEvent[], end: number, isForced: (event: number) => boolean): Transactions {
   const reader = new Reader(end, isForced);
   for (const event of events) reader.take(event);
-  const known = reader.done(), fields = events.findLast(e => e.event === violation)?.fields as Fields | undefined;
-  return {...known, failing: known.all.find(txn => txn.id === Number(fields?.txn))};
+  return reader.done();
 }
 
 const kLost = new Set<Phase>(['works', 'asks']); // what a crash ends: nothing of it is on the disk
 const kBound = new Set<Phase>(['uncertain', 'blocked', 'terminates', 'prepared', 'leans to abort']); // by its vote
-const isOpen = ({stretches}: Part) => kBound.has(stretches.at(-1)?.phase ?? 'works');
 
 class Reader {
   private readonly byId = new Map<number, Transaction>();
@@ -83,11 +80,12 @@ class Reader {
   }
   done(): Transactions {
     for (const wait of this.waits) wait.end = Math.min(wait.end, this.freed(wait));
+    const isOpen = ({phase, end}: Stretch) => end === this.end && (kBound.has(phase) || kLost.has(phase));
     for (const txn of this.byId.values()) {
-      const [coordinator, ...others] = txn.parts, last = coordinator.stretches.at(-1)!;
-      if (txn.parts.some(isOpen)) txn.end = this.end;
+      const [own, ...others] = txn.parts.map(part => part.stretches.at(-1)!);
       // Where nobody came to a vote, its coordinator decides nothing.
-      else if (others.length && kLost.has(last.phase)) last.end = Math.min(last.end, txn.end);
+      if (others.length && !others.some(isOpen) && kLost.has(own.phase)) own.end = Math.min(own.end, txn.end);
+      if ([own, ...others].some(isOpen)) txn.end = this.end;
     }
     return {all: [...this.byId.values()], waits: this.waits, downs: this.downs};
   }
@@ -96,7 +94,12 @@ class Reader {
     this.downs.push({site, start: time, end: this.end});
     for (const txn of this.byId.values()) {
       const part = txn.parts.find(p => p.site === site), last = part?.stretches.at(-1);
-      if (!part || !last || last.end < this.end || !kLost.has(last.phase)) continue;
+      if (!part || !last || last.end < this.end) continue;
+      if (last.phase === 'blocked') { // a site that is down waits for nothing
+        last.end = time;
+        part.stretches.push({phase: part.stretches.at(-2)?.phase ?? 'uncertain', start: time, end: this.end});
+      }
+      if (!kLost.has(last.phase)) continue;
       last.end = time;
       unlock(part, time);
     }
@@ -170,18 +173,25 @@ function unlock(part: Part, time: number): void {
   if (part.locked) part.locked.end = Math.min(part.locked.end, time);
 }
 
-// The transaction that tells most at a moment: the failing one, else one whose sites contradict each other, else
-// the one that is blocked longest, else one that ends right now, else the oldest in flight, else the last that ended.
-export function tellingAt({all, failing}: Transactions, time: number): Transaction | undefined {
-  if (failing && failing.begin <= time) return failing;
-  const begun = all.filter(t => t.begin <= time);
-  const blocked = (t: Transaction) => t.parts.some(p => ['blocked', 'terminates'].includes(phaseAt(p, time)!));
-  return begun.find(t => t.torn !== undefined && t.torn <= time) ?? begun.find(blocked)
-    ?? begun.find(t => t.end === time) ?? begun.find(t => t.end > time) ?? begun.reduce<Transaction | undefined>(
-      (last, t) => (last && last.end > t.end ? last : t), undefined) ?? all[0];
+// Returns the core's statements about the sites that are blocked in the transaction.
+export const blockedIn = ({id}: Transaction, at: At): Statement[] =>
+  statementsOf(at, 'blocked').filter(({fields}) => Number(fields!.subject) === id);
+
+// Returns a site's phase after a step. Requires a transaction made from the facts until that step.
+export function phaseOf(txn: Transaction, part: Part, at: At): Phase | undefined {
+  return blockedIn(txn, at).some(({node}) => node === part.site) ? 'blocked' : phaseAt(part, at.time_ns);
+}
+
+// The transaction that tells most after a step: one whose sites contradict each other, else the oldest that is
+// blocked, else one that ends right now, else the oldest in flight, else the last that ended.
+export function tellingAt({all}: Transactions, at: At, time: number): Transaction | undefined {
+  const blocked = new Set(statementsOf(at, 'blocked').map(({fields}) => Number(fields!.subject)));
+  const isStuck = (t: Transaction) => blocked.has(t.id) || t.parts.some(p => phaseAt(p, time) === 'terminates');
+  return all.find(t => t.torn !== undefined) ?? all.find(isStuck) ?? all.find(t => t.end === time) ?? all.find(t => t.end > time)
+    ?? all.reduce<Transaction | undefined>((last, t) => (last && last.end > t.end ? last : t), undefined);
 }
 // The last stretch includes its end, which is the moment of a violation.
-export function stretchAt({stretches}: Part, time: number): Stretch | undefined {
+function stretchAt({stretches}: Part, time: number): Stretch | undefined {
   return stretches.findLast(s => s.start <= time && time < s.end) ?? (stretches.at(-1)?.end === time ? stretches.at(-1) : undefined);
 }
 export const phaseAt = (part: Part, time: number) => stretchAt(part, time)?.phase;

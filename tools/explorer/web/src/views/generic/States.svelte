@@ -3,11 +3,12 @@
   import type {At} from '../../core/protocol';
   import {inGroup} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
+  import Tree from '../../ui/panel/Tree.svelte';
   import {differ} from './fields';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const kMostRows = 10, kMostColumns = 5;
+  const kMostRows = 10, kMostColumns = 5, kMostStatements = 8;
 
   // Of many servers, the page of columns that holds the selected one.
   const first = $derived(Math.floor(Math.max(0, explorer.shown.indexOf(explorer.subject)) / kMostColumns) * kMostColumns);
@@ -17,6 +18,11 @@
     return {name, up: find(focus.at!).up, now: fields(focus.at!), before: fields(focus.before!)};
   }));
   const rows = $derived([...new Map(columns.flatMap(({now}) => [...now.values()].map(({key, name}) => [key, name])))]);
+  // If not all rows fit, those in which the servers differ have priority.
+  const differs = (key: string) => Number(columns.some(({now}) => differ(now.get(key), columns[0].now.get(key))));
+  const kept = $derived(rows.map(([key]) => key).sort((a, b) => differs(b) - differs(a)).slice(0, kMostRows));
+  const statements = $derived(focus.at!.truth.filter(({is}) => is !== 'role').slice(-kMostStatements));
+  let unfolded = $state(false);
 </script>
 
 {#if rows.length}
@@ -28,31 +34,38 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows.slice(0, kMostRows) as [key, title] (key)}
+      {#each rows.filter(([key]) => kept.includes(key)) as [key, title] (key)}
         <tr>
           <th scope="row">{title}</th>
           {#each columns as {name, up, now, before} (name)}
             {const changed = $derived(differ(now.get(key), before.get(key)))}
-            <td class={{down: !up}} title={changed ? `was ${before.get(key)!.text}` : now.get(key)?.text}>
-              {#if changed}<mark>{now.get(key)!.text}</mark>{:else}{now.get(key)?.text}{/if}
+            <td class={{down: !up}} title={changed ? `was ${before.get(key)!.whole}` : undefined}>
+              {#if changed}<mark>{now.get(key)!.whole}</mark>{:else}{now.get(key)?.whole}{/if}
             </td>
           {/each}
         </tr>
       {/each}
     </tbody>
   </table>
-  {#if rows.length > kMostRows || explorer.shown.length > kMostColumns}
-    <p>Select a server to see all its fields in the State tab.</p>
-  {/if}
+  <details bind:open={unfolded}>
+    <summary>All fields of the selected server</summary>
+    {#if unfolded}<Tree {explorer} />{/if}
+  </details>
+{/if}
+{#if statements.length}
+  <h2>True at this step</h2>
+  {#each statements as {node, text}, i (i)}<p>{node ? `${node}: ` : ''}{text}</p>{/each}
 {/if}
 
 <style>
   table { width: 100%; table-layout: fixed; border-collapse: collapse; font-size: 12.5px; line-height: 17px; }
-  th, td { padding: 4px; text-align: right; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  th, td { padding: 4px; text-align: right; vertical-align: top; overflow-wrap: anywhere; }
   thead td { width: 27%; }
   tbody tr { border-top: 1px solid var(--line); }
   tbody th { padding-left: 0; text-align: left; font-weight: 400; color: var(--ink-2); }
   .down { color: var(--ink-3); }
-  mark { background: var(--ink); color: var(--bg); font-weight: 600; border-radius: 4px; padding: 1px 4px; margin-right: -4px; }
-  p { margin-top: 6px; font-size: 12.5px; color: var(--ink-2); }
+  mark { background: var(--ink); color: var(--bg); font-weight: 600; border-radius: 4px; padding: 1px 4px; margin-right: -4px; box-decoration-break: clone; }
+  h2 { margin-top: 10px; }
+  summary { cursor: pointer; line-height: 24px; }
+  p, summary { font-size: 12.5px; color: var(--ink-2); }
 </style>

@@ -1,5 +1,5 @@
 // Which fields of a state say most about it, and their values as short text.
-import {lengthOf} from '../../core/lists';
+import {lengthOf, listOf} from '../../core/lists';
 import type {Json, NodeAt} from '../../core/protocol';
 import type {Fields, StateField} from '../family';
 import {wordsOf} from './badges';
@@ -7,7 +7,7 @@ import {wordsOf} from './badges';
 export type Path = string[];
 
 const kDeepest = 3; // levels of nested structs that are shown field by field
-const kLongestText = 24, kLongestList = 16; // characters
+const kLongestText = 24, kLongestList = 16, kLongestWhole = 160; // characters
 const kLarge = 1e6; // such a number is usually a time or a hash
 const kNeverTime = /^-?922337203685477580[78]$/;
 
@@ -17,16 +17,31 @@ export const membersOfState = (state: Json): Fields => (isObject(state) ? state 
 const valueAt = (state: Json, path: Path) =>
   path.reduce<Json | undefined>((value, name) => (isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined), membersOfState(state));
 
-export function short(value: Json): string {
+// Returns undefined once the text exceeds `room`. Structs inside a container omit their empty fields.
+function spelled(value: Json, room: number, isInner = false): string | undefined {
+  if (isPlain(value)) return short(value);
+  if (lengthOf(value) > room / 2 || listOf(value).before) return undefined;
+  const isMap = Array.isArray(value) && value.length > 0 && value.every(item => Array.isArray(item) && item.length === 2);
+  const members = isMap ? (value as [Json, Json][]) : Object.entries(value as Fields).filter(([, item]) => !isInner || !isObject(value) || item);
+  let text = '';
+  for (const [name, item] of members) {
+    const left = room - text.length, key = isMap ? spelled(name, left, true) : name, inner = spelled(item, left, true);
+    if (key === undefined || inner === undefined) return undefined;
+    text += `${text && ', '}${isMap || isObject(value) ? `${key}: ` : ''}${inner}`;
+  }
+  return text.length + 2 > room ? undefined : isMap || isObject(value) ? `{${text}}` : `[${text}]`;
+}
+
+// A container that needs more than `room` characters is described by its size.
+export function short(value: Json, room = kLongestList): string {
   if (value === null) return 'none';
   if (typeof value !== 'object') {
     const letters = [...String(value).slice(0, 4 * kLongestText)];
     if (kNeverTime.test(letters.join(''))) return 'never';
     return letters.length > kLongestText ? `${letters.slice(0, kLongestText - 1).join('')}…` : letters.join('') || '""';
   }
-  const size = lengthOf(value), list = Array.isArray(value) && value.every(isPlain) ? `[${value.map(short).join(', ')}]` : '';
-  if (!size) return 'empty';
-  return list && list.length <= kLongestList ? list : `${size} ${size === 1 ? 'item' : 'items'}`;
+  const size = lengthOf(value);
+  return size ? spelled(value, room) ?? `${size} ${size === 1 ? 'item' : 'items'}` : 'empty';
 }
 
 // Lower is better: enums and small numbers, sizes of containers, flags, and last long values.
@@ -61,7 +76,7 @@ export function rankFields(samples: NodeAt[]): Path[] {
 export function fieldsOf(state: Json, paths: Path[]): StateField[] {
   return paths.flatMap(path => {
     const value = valueAt(state, path), name = path.flatMap(wordsOf).join(' ').toLowerCase();
-    return value === undefined ? [] : [{key: path.join('.'), name, text: short(value), value}];
+    return value === undefined ? [] : [{key: path.join('.'), name, text: short(value), whole: short(value, kLongestWhole), value}];
   });
 }
 

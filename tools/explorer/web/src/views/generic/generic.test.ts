@@ -41,8 +41,15 @@ it('notices a change inside a container of the same size', () => {
   expect([differ(clients(1), clients(2)), differ(clients(1), clients(1))]).toEqual([true, false]);
 });
 
+it('shows a small container whole', () => {
+  const state = {store: [['x', 1]], log: [{term: 1, key: 'x', value: 0}, {term: 2, key: 'y', value: 5}], long: Array(200).fill(1)};
+  expect(fieldsOf(state, [['store'], ['log'], ['long']]).map(({text, whole}) => [text, whole])).toEqual([
+    ['{x: 1}', '{x: 1}'], ['2 items', '[{term: 1, key: x}, {term: 2, key: y, value: 5}]'], ['200 items', '200 items'],
+  ]);
+});
+
 it('shortens any value', () => {
-  expect([[], [1, 2], [{left_out: 900}, 1], 'x'.repeat(99), '', null].map(short))
+  expect([[], [1, 2], [{left_out: 900}, 1], 'x'.repeat(99), '', null].map(value => short(value)))
     .toEqual(['empty', '[1, 2]', '901 items', `${'x'.repeat(23)}…`, '""', 'none']);
   expect(fieldsOf(7, rankFields([at('n1', 7)]))).toMatchObject([{name: 'state', text: '7'}]);
 });

@@ -1,7 +1,8 @@
 // The view of a protocol that has none of its own. It is made for each run, from the run's message types
 // and states. Colour is the view number, term or epoch, if the state has one.
-import {kKinds, type Json, type NodeAt} from '../../core/protocol';
+import {type At, kKinds, type Json, type NodeAt} from '../../core/protocol';
 import type {Run} from '../../model/run';
+import {roleOf} from '../../model/truth';
 import type {Family, Fields, LaneLook, Legend, NodeLook} from '../family';
 import {Asked} from '../picture/asked';
 import {badgesOf, wordsOf} from './badges';
@@ -38,10 +39,12 @@ function lane(fields: Fields): LaneLook {
   return {shape: unsettled ? 'dashed' : 'line', tone};
 }
 
-function node({state}: NodeAt, paths: Path[]): NodeLook {
-  const {roleKey, epochKey, role, leads, unsettled, tone, label} = summary(membersOfState(state));
+// The core's role has priority over a field with a customary name.
+function node({node: name, state}: NodeAt, at: At, paths: Path[]): NodeLook {
+  const {roleKey, epochKey, unsettled, tone, label, ...own} = summary(membersOfState(state)), stated = roleOf(at, name);
+  const role = stated && roleKey !== 'role' ? capital(stated.text.replaceAll('_', ' ')) : own.role, leads = stated ? !!stated.leads : own.leads;
   const inside = label && label.length <= 10 ? label : undefined; // more does not fit into the circle
-  const fields = fieldsOf(state, paths).filter(({key}) => key !== roleKey && !(inside && key === epochKey));
+  const fields = fieldsOf(state, paths).filter(({key}) => !(key === roleKey && role === own.role) && !(inside && key === epochKey));
   return {shape: leads ? 'full' : unsettled ? 'dashed' : 'ring', tone, role, label: inside, fields};
 }
 
@@ -77,9 +80,9 @@ export function genericFor(run?: Run): Family {
     name: 'Any protocol',
     protocols: [],
     fields: [...kRoleFields, ...kEpochFields],
-    node: of => node(of, paths(of)),
+    node: (of, at) => node(of, at, paths(of)),
     message: ({type = 'Message', text}) => ({...badge(type), loud: true, says: withBody(type, text)}),
-    facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, text}) => [capital(name), text]))],
+    facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, whole}) => [capital(name), whole]))],
     lane, stateFields,
     legend: types.map(badge),
     below: States,

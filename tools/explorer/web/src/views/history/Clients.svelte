@@ -4,6 +4,7 @@
   import type {History} from '../../core/protocol';
   import {keyName} from '../../model/key_names';
   import type {Explorer} from '../../model/explorer.svelte';
+  import {sentence} from '../../model/story';
   import {Asked, oncePerRun} from '../picture/asked';
   import TimePicture from '../picture/TimePicture.svelte';
   import {boxOf, drawClients, drawHistory} from './draw';
@@ -31,12 +32,11 @@
     const verdict = known?.verdict;
     if (explorer.hidden && verdict === 'linearizable') return 'The history is linearizable so far.';
     if (verdict === 'not_linearizable')
-      return refuted ? `The history is not linearizable. ${upper(history!.reason ?? '')}`
+      return refuted ? `The history is not linearizable. ${sentence(history!.reason ?? '')}`
         : 'The history is linearizable so far.';
     if (verdict === 'linearizable') return 'The history is linearizable: each operation takes effect at one instant (its dot) between call and response.';
-    return history?.reason ? upper(history.reason) : 'Linearizability was not checked.';
+    return history?.reason ? sentence(history.reason) : 'Linearizability was not checked.';
   });
-  const upper = (text: string) => (/^c\d/.test(text) ? text : text.replace(/^./, c => c.toUpperCase()));
 </script>
 
 <script module lang="ts">

@@ -2,14 +2,14 @@
      reduce task. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {jobOf, partsAt, roundAt, toneOf} from './jobs';
   import Rows, {type Row} from './Rows.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const job = $derived(jobOf(factsOf(focus.run!), focus.run!.end));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), job = $derived(jobOf(facts, Infinity));
   const round = $derived(roundAt(job, focus.time));
   const maps = $derived(partsAt(job, round, 'map', focus.time, focus.at!.nodes));
   const rows = $derived<Row[]>([

@@ -2,30 +2,29 @@
 <script lang="ts">
   import {seconds} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {workerHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
   import Again from './Again.svelte';
   import {sizeOf} from './attempts';
-  import {jobOf, partsAt, roundAt, roundsOf, travelledAt, waitedAt} from './jobs';
+  import {jobOf, partsAt, roundAt, travelledAt, waitedAt} from './jobs';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const kWorthTelling = 50e6; // ns
 
-  const job = $derived(jobOf(factsOf(focus.run!), focus.run!.end));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), job = $derived(jobOf(facts, Infinity));
   const round = $derived(roundAt(job, focus.time));
   const all = $derived(partsAt(job, round, 'map', focus.time, focus.at!.nodes).concat(partsAt(job, round, 'reduce', focus.time, focus.at!.nodes)));
-  const rounds = $derived(roundsOf(job));
   const travelled = $derived(travelledAt(job, focus.time));
   const waits = $derived((['map', 'reduce'] as const).flatMap(kind => {
-    const wait = waitedAt(job, round, kind, focus.time);
+    const wait = waitedAt(job, round, kind, focus.time, focus.at!.nodes);
     return wait && wait.ns >= kWorthTelling ? [{kind, ...wait}] : [];
   }));
 </script>
 
 <section>
-  <h2 hidden={!all.length}>{rounds > 1 ? `Round ${round + 1} of ${rounds}: ` : ''}{all.filter(p => p.is === 'done').length} of {all.length} tasks completed</h2>
+  <h2 hidden={!all.length}>{round ? `Round ${round + 1}: ` : ''}{all.filter(p => p.is === 'done').length} of {all.length} tasks completed</h2>
   <Holdings {explorer} title="Data on each worker" of={workerHoldings} most={2} />
   <Again {job} time={focus.time} />
   {#if travelled.maps > 0}

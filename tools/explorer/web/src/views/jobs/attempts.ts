@@ -55,10 +55,8 @@ export class Attempts {
     this.crashes.set(worker, time);
     for (const a of this.all) if (a.worker === worker && a.how === 'runs') Object.assign(a, {how: 'crashed', end: time});
   }
-  // What this worker had made is gone, and not only since that was noticed.
-  lose(worker: string, noticed: number, isGone: (attempt: Attempt) => boolean): void {
-    const crashed = this.crashes.get(worker) ?? noticed;
-    for (const a of this.all) if (a.worker === worker && a.how === 'done' && isGone(a)) a.lost ??= crashed;
+  lose(worker: string, time: number, isGone: (attempt: Attempt) => boolean): void {
+    for (const a of this.all) if (a.worker === worker && a.how === 'done' && isGone(a)) a.lost ??= time;
   }
   miss(worker: string, noticed: number): void {
     this.losses.push({worker, crashed: this.crashes.get(worker) ?? noticed, noticed});

@@ -12,7 +12,14 @@ export const toneOf = (round: number, kind: Kind) => 2 * round + (kind === 'map'
 
 export function jobOf(events: TraceEvent[], end: number): Job {
   const attempts = new Attempts(end);
-  for (const event of events) take(attempts, event);
+  let needed = ''; // the stage whose output the current round reads; it is lost with its worker
+  for (const event of events) {
+    const {kind, node = '', fact, fields, time_ns: time} = event, f = (fields ?? {}) as Fields;
+    take(attempts, event);
+    if (fact === 'task_started') needed = stageOf(Number(f.round), 'map');
+    if (fact === 'round_ended') needed = '';
+    if (kind === 'crash' || fact === 'worker_lost') attempts.lose(fact ? String(f.worker) : node, time, a => a.stage === needed);
+  }
   return attempts.job();
 }
 
@@ -33,12 +40,7 @@ function take(to: Attempts, {kind, node = '', fact, fields, time_ns: time}: Trac
       for (const a of to.all) if (a.how === 'runs' && roundOf(a) === round) to.finish(a, 'stopped', time);
       break;
     case 'shuffled': to.readings.push({time, bytes: Number(f.bytes), far: Number(f.far)}); break;
-    // With a worker goes what its map tasks had made in this round.
-    case 'worker_lost': {
-      const last = to.all.at(-1);
-      to.miss(worker, time);
-      to.lose(worker, time, a => a.stage === stageOf(roundOf(last!), 'map'));
-    }
+    case 'worker_lost': to.miss(worker, time);
   }
 }
 
@@ -47,7 +49,6 @@ export function roundAt({attempts}: Job, time: number): number {
   const last = attempts.findLast(a => a.start <= time);
   return last ? roundOf(last) : 0;
 }
-export const roundsOf = ({attempts}: Job) => 1 + Math.max(0, ...attempts.map(roundOf));
 export function partsAt(job: Job, round: number, kind: Kind, time: number, nodes: NodeAt[] = []): Part[] {
   // Only the master knows the tasks that have not started yet.
   const master = nodes.map(({state}) => state as Fields | null).find(state => state?.seats && state.round === round);
@@ -60,8 +61,10 @@ export function travelledAt(job: Job, time: number) {
   return {maps: maps.length, local: maps.filter(a => a.local).length, ...readAt(job, time)};
 }
 // The last task of its kind that is missing, or was: for how long all others had been done, in ns.
-export function waitedAt(job: Job, round: number, kind: Kind, time: number): {task: number; worker: string; ns: number} | undefined {
-  const parts = partsAt(job, round, kind, time), open = parts.filter(part => part.is !== 'done');
+export function waitedAt(
+  job: Job, round: number, kind: Kind, time: number, nodes: NodeAt[] = [],
+): {task: number; worker: string; ns: number} | undefined {
+  const parts = partsAt(job, round, kind, time, nodes), open = parts.filter(part => part.is !== 'done');
   const ends = parts.flatMap(({task}) => job.attempts.find(a =>
     a.stage === stageOf(round, kind) && a.task === task && a.how === 'done' && a.end <= time) ?? []).sort((a, b) => a.end - b.end);
   if (parts.length < 2 || open.length > 1 || ends.length < parts.length - open.length) return undefined;

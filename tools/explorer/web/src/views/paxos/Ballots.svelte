@@ -6,37 +6,37 @@
   import {keyName} from '../../model/key_names';
   import Mark from '../../ui/Mark.svelte';
   import {toneVar} from '../../ui/theme.svelte';
-  import {factsOf} from '../picture/facts';
-  import {type Answer, type Ballot, ballotsOf, keyAt, nameOf, toneOf, upTo} from './ballots';
+  import {factsUntil} from '../picture/facts';
+  import {type Answer, type Ballot, ballotsOf, chosenIn, latestKey, nameOf, toneOf} from './ballots';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus, player} = explorer;
-  const kRow = 36;
+  const kRow = 36, kMostRows = 30; // the core states the last 32 choices of a register
 
   let height = $state(0);
-  const all = $derived(ballotsOf(factsOf(focus.run!).filter(({step}) => step <= focus.step)));
-  const key = $derived(keyAt(all, focus.time));
-  const known = $derived(upTo(all, focus.time, key));
-  const room = $derived(Math.max(5, Math.floor((height - 74) / kRow)));
+  const all = $derived(ballotsOf(factsUntil(focus.run!, focus.step)));
+  const key = $derived(latestKey(all));
+  const known = $derived(all.filter(ballot => ballot.key === key));
+  const room = $derived(Math.max(5, Math.min(kMostRows, Math.floor((height - 74) / kRow))));
   const shown = $derived(known.slice(-room));
 
   function look(answer: Answer | undefined): {shape: 'yes' | 'hollow dot' | 'no' | 'cell'; text?: string; says: string} | null {
-    const by = (time?: number) => time !== undefined && time <= focus.time;
     // In a fast ballot each may take another value.
-    if (by(answer?.accepted) && answer!.fast) return {shape: 'cell', text: cellText(answer!.value ?? ''), says: `accepted ${answer!.value} from a client`};
-    if (by(answer?.accepted)) return {shape: 'yes', says: `accepted ${answer!.value}`};
-    if (by(answer?.refused)) return {shape: 'no', says: 'rejected this ballot for a higher one'};
-    return by(answer?.promised) ? {shape: 'hollow dot', says: 'promised'} : null;
+    if (answer?.accepted && answer.fast) return {shape: 'cell', text: cellText(answer.value ?? ''), says: `accepted ${answer.value} from a client`};
+    if (answer?.accepted) return {shape: 'yes', says: `accepted ${answer.value}`};
+    if (answer?.refused) return {shape: 'no', says: 'rejected this ballot for a higher one'};
+    return answer?.promised ? {shape: 'hollow dot', says: 'promised'} : null;
   }
-  function standing({round, proposer, proposed, value, learned, bound, collided, answers, voters}: Ballot): string {
-    const what = value ?? 'a new state', chosen = answers.get(voters[0])?.value || value;
-    if (learned !== undefined && learned <= focus.time) return `${chosen ?? 'the new state'} is chosen`;
-    if (collided !== undefined && collided <= focus.time) return 'collision';
-    if (proposed === undefined || proposed > focus.time)
-      return known.some(other => other.proposer === proposer && other.round > round) ? 'abandoned' : 'awaiting promises';
+  function standing(ballot: Ballot): string {
+    const {round, proposer, proposed, value: what = 'a new state', bound, collided} = ballot, chosen = chosenIn(ballot, focus.at!);
+    if (chosen !== undefined) {
+      const isLearned = known.some(other => other.learned && (other === ballot || (key === undefined && chosenIn(other, focus.at!) === chosen)));
+      return `${chosen} is chosen${isLearned ? '' : ', not yet learned'}`;
+    }
+    if (collided) return 'collision';
+    if (!proposed) return known.some(other => other.proposer === proposer && other.round > round) ? 'abandoned' : 'awaiting promises';
     return bound ? `adopts ${what} from ${bound}` : `proposes ${what}`;
   }
-  const isChosen = ({learned}: Ballot) => learned !== undefined && learned <= focus.time;
 </script>
 
 <div class="ballots" bind:clientHeight={height}>
@@ -52,7 +52,7 @@
     <tbody>
       {#each shown as ballot (`${ballot.key}/${nameOf(ballot)}`)}
         {const tone = $derived(toneVar(toneOf(ballot.proposer)))}
-        <tr class={{chosen: isChosen(ballot)}} style:--c={tone}>
+        <tr class={{chosen: chosenIn(ballot, focus.at!) !== undefined}} style:--c={tone}>
           <th scope="row"><button onclick={() => player.toStep(focus.run!.stepAt(ballot.begun))}>{nameOf(ballot)}</button></th>
           {#each explorer.shown as name (name)}
             {const cell = $derived(look(ballot.answers.get(name)))}

@@ -7,7 +7,18 @@ import {Asked, oncePerRun} from './asked';
 
 const kFirstWindow = 20_000, kMost = 200_000; // events of the trace; facts, beyond which no picture helps
 
+// Only for pictures over time, which draw the whole run. Any other view uses `factsUntil`.
 export const factsOf = (run: Run): TraceEvent[] => run.source.facts ?? loadedFacts(run);
+
+const kPrefixes = new WeakMap<TraceEvent[], TraceEvent[][]>(); // the latest two of each list
+
+// Returns the facts up to and including a step. The list keeps its identity while it has the same facts.
+export function factsUntil(run: Run, step: number): TraceEvent[] {
+  const all = factsOf(run), count = all.findLastIndex(fact => fact.step <= step) + 1;
+  const latest = kPrefixes.get(all) ?? [], prefix = latest.find(({length}) => length === count) ?? all.slice(0, count);
+  if (!latest.includes(prefix)) kPrefixes.set(all, [prefix, ...latest.slice(0, 1)]);
+  return prefix;
+}
 
 const loadedFacts = oncePerRun<TraceEvent[]>(({source, columns}) => new Asked<TraceEvent[]>([], async more => {
   const end = columns.time.length;

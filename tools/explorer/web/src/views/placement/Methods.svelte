@@ -3,15 +3,15 @@
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import Bars from '../picture/Bars.svelte';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {loadsOf, Rings} from '../ring/ring';
   import {methodName, placingsOf} from './placing';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const all = $derived(placingsOf(factsOf(focus.run!)));
-  const now = $derived(all.findLast(placing => placing.time <= focus.time));
-  const rings = $derived(new Rings(factsOf(focus.run!)));
+  const facts = $derived(factsUntil(focus.run!, focus.step));
+  const all = $derived(placingsOf(facts)), now = $derived(all.at(-1));
+  const rings = $derived(new Rings(facts));
   const ring = $derived(rings.at(focus.time));
   const many = (count: number) => count.toLocaleString('en');
 </script>

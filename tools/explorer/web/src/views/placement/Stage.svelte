@@ -2,15 +2,15 @@
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import Bars from '../picture/Bars.svelte';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import Ring from '../ring/Ring.svelte';
   import {methodName, placingsOf} from './placing';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const facts = $derived(factsOf(focus.run!));
+  const facts = $derived(factsUntil(focus.run!, focus.step));
   const told = $derived(facts.some(event => event.fact === 'key_placed'));
-  const now = $derived(placingsOf(facts).findLast(placing => placing.time <= focus.time));
+  const now = $derived(placingsOf(facts).at(-1));
   const bars = $derived((now?.methods ?? []).map(({name, most}) => ({name: methodName(name), count: most, tone: 1, up: true})));
 </script>
 

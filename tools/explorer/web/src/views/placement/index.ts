@@ -2,7 +2,7 @@
 import type {NodeAt} from '../../core/protocol';
 import type {Family, NodeLook} from '../family';
 import {toneOf} from '../paxos/ballots';
-import {factsOf} from '../picture/facts';
+import {factsUntil} from '../picture/facts';
 import Members from './Members.svelte';
 import Methods from './Methods.svelte';
 import {placingsOf, tell} from './placing';
@@ -17,8 +17,8 @@ export const placement: Family = {
   lane: () => ({shape: 'line', tone: 0}),
   message: () => ({shape: 'dot', loud: false, says: 'a message'}),
   facts: () => [],
-  says: (run, time) => {
-    const now = placingsOf(factsOf(run)).findLast(placing => placing.time <= time);
+  says: (run, step) => {
+    const now = placingsOf(factsUntil(run, step)).at(-1);
     return now && tell(now);
   },
   node,

@@ -1,7 +1,7 @@
 <!-- The votes and decisions, or the declared facts, that each server of a program has reported so far. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {declaredRows, type Row, shownRows, transactionRows} from './reports';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -11,7 +11,7 @@
   const {nodes, words, violations, declared_facts: declared = []} = $derived(focus.run!.opened);
   const servers = $derived(nodes.filter(({role}) => role === 'server').map(({name}) => name));
   const hasReports = $derived(declared.length > 0 || ['began', 'prepared', 'decided'].some(fact => words.includes(fact)));
-  const events = $derived(hasReports ? factsOf(focus.run!).filter(({step}) => step <= focus.step) : []);
+  const events = $derived(hasReports ? factsUntil(focus.run!, focus.step) : []);
   const violation = $derived(events.find(({event}) => event === violations[0]?.event));
   const keyEvents = $derived(violations[0]?.moments.map(({event}) => event) ?? []);
 </script>

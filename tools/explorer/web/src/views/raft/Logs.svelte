@@ -3,6 +3,7 @@
 <script lang="ts">
   import {inGroup} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
+  import {statementsOf} from '../../model/truth';
   import NodeGlyph from '../../ui/NodeGlyph.svelte';
   import {toneVar} from '../../ui/theme.svelte';
   import {clashes, type Log} from './log';
@@ -30,6 +31,10 @@
   const violated = $derived(focus.run!.opened.violations.some(v => v.step <= focus.step));
   const wrong = $derived(violated ? clashes([...logs.values()]) : undefined);
 
+  const prefix = $derived(Number(statementsOf(focus.at!, 'committed_prefix')[0]?.fields!.index ?? 0));
+  const beyond = $derived(statementsOf(focus.at!, 'chosen_slot').map(({fields}) => fields!.slot));
+  const isSettled = (index: number) => index <= prefix || beyond.includes(index);
+
   const compacted = (log: Log) => log.compacted ?? log.first - 1;
   function cell(log: Log, index: number) {
     const entry = log.entries[index - log.first], done = index <= log.committed;
@@ -48,7 +53,7 @@
   <div class="row head">
     <h2>Logs</h2>
     <div class="cells" aria-hidden="true">
-      {#each {length: columns} as _, i (i)}<span class="cell">{first + i}</span>{/each}
+      {#each {length: columns} as _, i (i)}<span class={['cell', {settled: isSettled(first + i)}]}>{first + i}{isSettled(first + i) ? '✓' : ''}</span>{/each}
     </div>
     {#if leader}<span class="index">match</span><span class="index">next</span>{/if}
   </div>
@@ -79,6 +84,7 @@
     <p class="voters">{inGroup(leader!)} needs {voters.map(list => `a majority of {${list.join(', ')}}`).join(' and ')}.</p>
   {/if}
   <p class="key">
+    {#if prefix || beyond.length}<span>✓ index is {settled}</span>{/if}
     <span><i class="full"></i>server knows it is {settled}</span>
     <span><i class="dashed"></i>does not know</span>
     {#if anyCompacted}<span><b>S</b> in a snapshot</span>{/if}
@@ -117,6 +123,7 @@
   .off .cells { opacity: 0.6; }
   .head { height: 20px; }
   .head .cell { height: 18px; line-height: 18px; font-weight: 400; font-size: 12px; border: 0; color: var(--ink-3); }
+  .head .settled { color: var(--ink); white-space: nowrap; }
   .key { font-size: 12px; color: var(--ink-2); margin-top: 8px; display: flex; flex-wrap: wrap; gap: 0 16px; }
   .key i { display: inline-block; width: 13px; height: 12px; border-radius: 3px; vertical-align: -2px; margin-right: 6px; }
   .full { background: var(--ink-2); }

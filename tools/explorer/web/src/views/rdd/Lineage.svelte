@@ -4,7 +4,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Part} from '../jobs/attempts';
   import Rows from '../jobs/Rows.svelte';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {againIfLost, lineageAt} from './lineage';
   import {programOf} from './program';
   import {tellPart} from './tell';
@@ -12,7 +12,7 @@
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const program = $derived(programOf(factsOf(focus.run!), focus.run!.end));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), program = $derived(programOf(facts, Infinity));
   const rows = $derived(lineageAt(program, focus.time));
   let asked = $state<{row: number; title: string; task: number}>();
   const picked = $derived(asked && rows[asked.row]?.title === asked.title ? rows[asked.row].parts[asked.task] : undefined);

@@ -3,7 +3,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import Again from '../jobs/Again.svelte';
   import {readAt, sizeOf} from '../jobs/attempts';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {executorHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
   import {jobAt, lineageAt} from './lineage';
@@ -13,7 +13,7 @@
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const program = $derived(programOf(factsOf(focus.run!), focus.run!.end));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), program = $derived(programOf(facts, Infinity));
   const current = $derived(jobAt(program, focus.time));
   const parts = $derived(lineageAt(program, focus.time).filter(row => row.title.startsWith('Stage')).flatMap(row => row.parts));
   const begun = $derived(program.job.attempts.filter(a => a.start <= focus.time));

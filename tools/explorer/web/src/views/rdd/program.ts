@@ -55,6 +55,7 @@ class Reader {
     const which = {stage: String(f.stage), task, worker};
     if (kind === 'crash' && !this.isOver) {
       attempts.crash(node, time);
+      attempts.lose(node, time, a => program.stages.some(s => String(s.stage) === a.stage && s.reader !== kNone)); // shuffle output
       this.forget(time, k => k.node === node && !k.durable);
     }
     switch (fact) {

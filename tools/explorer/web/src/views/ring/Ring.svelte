@@ -1,21 +1,33 @@
 <!-- The ring of a run at this moment. A server is selected by its arc, its name or its button. -->
 <script lang="ts">
+  import {lengthOf} from '../../core/lists';
   import {list} from '../../model/changes';
   import {keyName} from '../../model/key_names';
   import type {Explorer} from '../../model/explorer.svelte';
   import {toneVar} from '../../ui/theme.svelte';
+  import type {Fields} from '../family';
   import {toneOf} from '../paxos/ballots';
-  import {factsOf} from '../picture/facts';
+  import {factsUntil} from '../picture/facts';
   import {keyNamesOf, Rings} from './ring';
   import RingPicture from './RingPicture.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const rings = $derived(new Rings(factsOf(focus.run!)));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), rings = $derived(new Rings(facts));
   const ring = $derived(rings.at(focus.time));
   const {tokens = [], keys = [], joined = [], left = [], members = [], moved = 0, older = 0} = $derived(ring ?? ({} as Partial<NonNullable<typeof ring>>));
   const change = $derived([joined.length ? `${list(joined)} joined` : '', left.length ? `${list(left)} left` : ''].filter(Boolean).join(', '));
+  // A server reports its tokens when it adopts the ring.
+  const joining = $derived(joined.filter(name => !tokens.some(({node}) => node === name)));
+  // A comparison of placements stores nothing, and gives each key one owner.
+  const stores = $derived(focus.at!.nodes.flatMap(({state}) => [(state as Fields | null)?.store].filter(store => store !== undefined)));
+  const holders = $derived(stores.length ? stores.filter(lengthOf).length : new Set(keys.map(({owner}) => owner)).size);
+  const figure = $derived.by((): [string, ...string[]] => {
+    if (change && older && !joining.length) return [`${moved}`, `of ${older} ${older === 1 ? 'key' : 'keys'} moved`, `after ${change}`];
+    const where = holders ? `on ${holders} ${holders === 1 ? 'server' : 'servers'}` : 'stored';
+    return [`${keys.length}`, `${keys.length === 1 ? 'key' : 'keys'} ${where}`, ...joining.map(name => `${name} is joining`)];
+  });
   const given = $derived(keyNamesOf(explorer.experiment.plan));
 
   function choose(node: string) {
@@ -29,7 +41,7 @@
     {tokens}
     {keys}
     {choose}
-    figure={change && older ? [`${moved}`, `of ${older} ${older === 1 ? 'key' : 'keys'} moved`, `after ${change}`] : [`${keys.length}`, `${keys.length === 1 ? 'key' : 'keys'} on ${members.length} servers`]}
+    {figure}
     nameOf={key => given[key] ?? keyName(key)}
     strong={focus.node ? [focus.node] : joined}
   />

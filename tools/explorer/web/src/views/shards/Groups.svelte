@@ -3,22 +3,22 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import {toneOf} from '../paxos/ballots';
   import Bars from '../picture/Bars.svelte';
+  import {factsUntil} from '../picture/facts';
   import Holdings from '../picture/Holdings.svelte';
   import {heldBy} from './held';
-  import {shardsIn} from './known';
   import {ownerOf, servedBy} from './shards';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const kLately = 500e6; // ns
 
-  const shards = $derived(shardsIn(focus.run!));
-  // Where a group has one server, it has work or none; of several, one is enough.
-  const groups = $derived([...new Set([...shards.owners, ...focus.at!.nodes.filter(n => isShard(n.state)).map(n => ownerOf(n.node))])].sort());
-  const isShard = (state: unknown) => !!state && typeof state === 'object' && 'transactions' in state;
+  const groups = $derived([...new Set(focus.run!.servers.map(ownerOf))].slice(1)); // the first is the controller
+  const writers = $derived(factsUntil(focus.run!, focus.step)
+    .filter(({fact, time_ns}) => fact === 'key_written' && time_ns > focus.time - kLately).map(({node}) => ownerOf(node!)));
+  // Of a group's servers, one that is up is enough.
   const bars = $derived(groups.map(name => ({
-    name, tone: toneOf(name), up: focus.at!.nodes.some(n => ownerOf(n.node) === name && n.up), more: servedBy(shards, name, focus.time),
-    count: shards.writes.filter(w => w.owner === name && w.time <= focus.time && w.time > focus.time - kLately).length,
+    name, tone: toneOf(name), up: focus.at!.nodes.some(n => ownerOf(n.node) === name && n.up), more: servedBy(focus.at!, name),
+    count: writers.filter(writer => writer === name).length,
   })));
 </script>
 

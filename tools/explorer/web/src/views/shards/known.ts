@@ -1,21 +1,16 @@
-import type {Json, TraceEvent} from '../../core/protocol';
+import type {At, TraceEvent} from '../../core/protocol';
 import type {Run} from '../../model/run';
-import type {Fields} from '../family';
 import {Asked, oncePerRun} from '../picture/asked';
 import {factsOf} from '../picture/facts';
 import {type Shards, shardsOf} from './shards';
 
-// The map that clients begin with says who serves what at first.
-const firstMap = oncePerRun<Json>(({source}) => new Asked<Json>(null, async more => {
-  const {nodes} = await source.at(0);
-  more(nodes.map(({state}) => (state as Fields | null)?.map).find(map => map) ?? null);
-}));
+const startOf = oncePerRun<At | null>(({source}) => new Asked<At | null>(null, async more => more(await source.at(0))));
 
-const kOfFacts = new WeakMap<TraceEvent[], {map: Json; shards: Shards}>();
+const kOfFacts = new WeakMap<TraceEvent[], {start: At | null; shards: Shards}>();
 export function shardsIn(run: Run): Shards {
-  const events = factsOf(run), map = firstMap(run), known = kOfFacts.get(events);
-  if (known?.map === map) return known.shards;
-  const shards = shardsOf(events, map, run.end, Object.keys(run.opened.key_names ?? {}).map(Number));
-  kOfFacts.set(events, {map, shards});
+  const events = factsOf(run), start = startOf(run), known = kOfFacts.get(events);
+  if (known?.start === start) return known.shards;
+  const shards = shardsOf(events, start, run.end, Object.keys(run.opened.key_names ?? {}).map(Number));
+  kOfFacts.set(events, {start, shards});
   return shards;
 }

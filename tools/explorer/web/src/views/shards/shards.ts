@@ -1,7 +1,8 @@
 // Which group served each key over time, from what the groups and their controller reported, and when the
 // keys were written.
-import type {Json, TraceEvent} from '../../core/protocol';
-import {keyName} from '../../model/key_names';
+import type {At, TraceEvent} from '../../core/protocol';
+import {keyName, namedKeys} from '../../model/key_names';
+import {statementsOf} from '../../model/truth';
 import type {Fields} from '../family';
 
 export interface Serving {
@@ -31,13 +32,15 @@ interface Range {
 const kEndless = 2 ** 32; // the last shard goes on for ever
 const rangeOf = (fields: Fields): Range => ({first: Number(fields.first), end: Number(fields.end)});
 
-export function shardsOf(events: TraceEvent[], first: Json, end: number, named: number[] = []): Shards {
-  const placed = (((first as Fields | null)?.shards ?? []) as Fields[]).map(s => ({first: Number(s.first), owner: ownerOf(String(s.site))}));
+export const ownedAt = (at: At) => statementsOf(at, 'owned_keys').map(({node, fields}) => ({...rangeOf(fields!), owner: ownerOf(node!)}));
+
+export function shardsOf(events: TraceEvent[], start: At | null, end: number, named: number[] = []): Shards {
+  const placed = start ? ownedAt(start) : [];
   const facts = events.filter(e => e.kind === 'fact').map(e => ({...e, f: e.fields as Fields}));
   const count = 1 + Math.max(0, ...named, ...placed.map(shard => shard.first), ...facts.map(({fact, f}) =>
     fact === 'key_written' ? Number(f.key) : fact === 'shard_left' && Number(f.end) < kEndless ? Number(f.end) - 1 : 0));
   const keys = Array.from({length: count}, (_, key): Serving[] =>
-    [{owner: placed.findLast(shard => shard.first <= key)?.owner ?? null, start: 0, end}]);
+    [{owner: placed.find(shard => shard.first <= key && key < shard.end)?.owner ?? null, start: 0, end}]);
 
   const give = ({first: from, end: to}: Range, owner: string | null, time: number) => {
     for (const serving of keys.slice(from, Math.min(to, count))) {
@@ -66,13 +69,10 @@ export function keysIn({first, end}: Range, count: number): string {
   if (names.some((name, i) => name !== `k${first + i}`)) return names.join(', '); // words have no order
   return last > first ? `${keyName(first)}\u2013${keyName(last)}` : keyName(first);
 }
-// What a group serves at a moment, as ranges.
-export function servedBy({keys}: Shards, owner: string, time: number): string {
-  const out: Range[] = [];
-  for (const [key, serving] of keys.entries()) {
-    if (serving.findLast(s => s.start <= time)?.owner !== owner) continue;
-    if (out.at(-1)?.end === key) out.at(-1)!.end = key + 1;
-    else out.push({first: key, end: key + 1});
-  }
-  return out.map(range => keysIn(range, keys.length)).join(', ') || 'no keys';
+// Returns the keys that the core says a group serves. Of a story's keys, these are the ones with names.
+export function servedBy(at: At, owner: string): string {
+  const named = namedKeys(), count = named.length ? 1 + Math.max(...named) : kEndless;
+  const ranges = ownedAt(at).filter(range => range.owner === owner && range.first < count).sort((a, b) => a.first - b.first);
+  const textOf = (range: Range) => (named.length || range.end < kEndless ? keysIn(range, count) : `${keyName(range.first)} and up`);
+  return ranges.map(textOf).join(', ') || 'no keys';
 }
