@@ -1,6 +1,7 @@
 #include "tools/explorer/truth.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/run/export/event_text.h"
 
@@ -31,14 +32,18 @@ void Truth::take_step(const RunSpec& spec, const World& world, uint32_t step) {
   for (const TraceEvent& event : events) {
     take_event(event, step);
     role_spans_->take(event);
-    affects_others |=
-        event.kind == EventKind::fact || event.kind == EventKind::phase || is_story_event(event);
+    const bool is_election = event.kind == EventKind::fact &&
+                             event.fact.type->tag == spec.groups[event.channel].leader.tag;
+    affects_others |= is_election || event.kind == EventKind::phase || is_story_event(event);
   }
   role_spans_->end_step(world);
   if (affects_others) {
     for (const auto& [server, role] : roles_) update_role(server);
   } else {
-    for (const TraceEvent& event : events) update_role(event.node);
+    NodeId last;
+    for (const TraceEvent& event : events) {
+      if (std::exchange(last, event.node) != event.node) update_role(event.node);
+    }
   }
 }
 

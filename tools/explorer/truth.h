@@ -3,6 +3,7 @@
 // event can change an answer.
 #pragma once
 
+#include <array>
 #include <map>
 #include <memory>
 #include <optional>

@@ -118,7 +118,7 @@ async function played(system: string, changes: object, time = Infinity) {
 it('draws equal halves as two sides, and calls only a server without any link isolated', async () => {
   const split = (...groups: string[][]) => played('raft', {nodes: 4, duration: '50ms', events: [{at: '10ms', partition: {groups}}]});
   const halves = await split(['n1', 'n2'], ['n3', 'n4']);
-  expect(halves.cluster).toContain('Partition: n1 n2 | n3 n4');
+  expect(halves.cluster).toContain('n1 n2 | n3 n4');
   expect(halves.cluster).not.toContain('isolated');
   expect((await loadCuts(halves.explorer.focus.run!))[0].apart).toEqual([['n1', 'n2'], ['n3', 'n4']]);
   expect((await split(['n1'], ['n2'], ['n3'], ['n4'])).cluster.match(/aria-label="n\d[^"]*isolated/g)).toHaveLength(4);

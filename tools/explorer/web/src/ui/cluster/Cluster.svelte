@@ -24,7 +24,7 @@
   const {explorer, play}: Props = $props();
   const {focus, player} = explorer;
   const kUnknown: MessageLook = {shape: 'dot', loud: false, says: 'a message'};
-  const kMostDrawn = 400;
+  const kMostDrawn = 400, kMostNamed = 7; // messages; servers in the caption of a partition
 
   let width = $state(0), height = $state(0);
   const run = $derived(focus.run!);
@@ -105,7 +105,9 @@
     </defs>
     {#if sides.length > 1}
       {#each sides as side (side[0])}<path class="side" d={outline(side)} stroke-width={2 * ring.radius + 30} />{/each}
-      <text class="sides" x="4" y="14">Partition: {sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</text>
+      {#if explorer.shown.length <= kMostNamed}
+        <text class="sides" x="4" y="14">{width > 440 ? 'Partition: ' : ''}{sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</text>
+      {/if}
     {/if}
     {#each explorer.shown as a, i (a)}
       {#each explorer.shown.slice(i + 1) as b (b)}

@@ -60,10 +60,9 @@
         {#each txn.parts as part (part.site)}
           {const phase = $derived(phaseOf(txn, part, focus.at!))}
           {const look = $derived(phase && kLooks[phase])}
-          {const voted = $derived(part.vote && phase && !['works', 'asks'].includes(phase))}
           <tr>
             <th scope="row">{part.site}</th>
-            <td>{voted ? votes[part.vote!] : part.site === txn.coordinator && !part.vote ? '\u2013' : 'not yet'}</td>
+            <td>{part.vote ? votes[part.vote] : part.site === txn.coordinator ? '\u2013' : 'not yet'}</td>
             {#if isDown(part.site)}<td class="down">down</td>
             {:else}
               <td style:color={look && look.tone !== 't0' ? `var(--${look.tone})` : undefined}

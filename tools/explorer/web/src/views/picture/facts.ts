@@ -14,7 +14,13 @@ const kPrefixes = new WeakMap<TraceEvent[], TraceEvent[][]>(); // the latest two
 
 // Returns the facts up to and including a step. The list keeps its identity while it has the same facts.
 export function factsUntil(run: Run, step: number): TraceEvent[] {
-  const all = factsOf(run), count = all.findLastIndex(fact => fact.step <= step) + 1;
+  const all = factsOf(run);
+  let count = 0;
+  for (let high = all.length; count < high;) {
+    const middle = (count + high) >> 1;
+    if (all[middle].step <= step) count = middle + 1;
+    else high = middle;
+  }
   const latest = kPrefixes.get(all) ?? [], prefix = latest.find(({length}) => length === count) ?? all.slice(0, count);
   if (!latest.includes(prefix)) kPrefixes.set(all, [prefix, ...latest.slice(0, 1)]);
   return prefix;
