@@ -4,6 +4,7 @@
 import {execFileSync} from 'node:child_process';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {gzipSync} from 'node:zlib';
+import {decode, encode} from '../explorer/web/src/core/base85.js';
 
 const [page, core, out] = process.argv.slice(2);
 
@@ -14,10 +15,10 @@ function lzma(bytes) {
 }
 
 const element = (id, bytes) =>
-  `<script type="application/octet-stream" id="${id}">${bytes.toString('base64')}</script>\n`;
+  `<script type="application/octet-stream" id="${id}">${encode(bytes)}</script>\n`;
 
 const start = `<script type="module">
-const packed = Uint8Array.from(atob(document.getElementById('ordain-page').textContent), letter => letter.charCodeAt(0));
+const packed = (${decode})(document.getElementById('ordain-page').textContent);
 const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
 const script = new Blob([await new Response(stream).arrayBuffer()], {type: 'text/javascript'});
 await import(URL.createObjectURL(script));

@@ -1,4 +1,5 @@
 // Cores for a page: each is a worker with one open run (protocol.ts, `Core`).
+import {decode} from './base85';
 import {parseAnswer} from './core_error';
 import type {Answer, Columns, Core, Question} from './protocol';
 import {RecordedCore, recordingInPage} from './recorded_core';
@@ -22,7 +23,7 @@ export async function startCore(): Promise<Core> {
 // way that asks nothing of whoever serves it, and is compiled as it comes.
 async function compileCore(): Promise<WebAssembly.Module> {
   const inlined = document.getElementById('ordain-core');
-  if (inlined) return WebAssembly.compile(unlzma(Uint8Array.from(atob(inlined.textContent!), letter => letter.charCodeAt(0))));
+  if (inlined) return WebAssembly.compile(unlzma(decode(inlined.textContent!)));
   const answer = await fetch(new URL('ordain_core.bin', document.baseURI));
   if (!answer.ok) throw new Error(`the simulator could not be loaded: ${answer.url} gives ${answer.status}`);
   const unpacked = answer.body!.pipeThrough(new DecompressionStream('gzip'));
