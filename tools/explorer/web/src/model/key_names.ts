@@ -8,7 +8,9 @@ export function useStoryWords({key_names = {}, value_names = []}: Partial<Opened
   words = [...Object.values(key_names), ...value_names];
 }
 
-export const keyName = (key: unknown): string => keys[String(key)] ?? `k${String(key)}`;
+const kFirstPinnedKey = 2 ** 40; // only the liveness check uses these (protocols/commit/placement.h)
+
+export const keyName = (key: unknown): string => keys[String(key)] ?? (Number(key) >= kFirstPinnedKey ? 'liveness key' : `k${String(key)}`);
 export const namedKeys = (): number[] => Object.keys(keys).map(Number);
 export const beginsWithStoryWord = (text: string): boolean =>
   words.some(word => text.startsWith(word) && !/^[\p{L}\d_]/u.test(text.slice(word.length)));

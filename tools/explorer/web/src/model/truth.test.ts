@@ -11,7 +11,7 @@ import {factsOf} from '../views/picture/facts';
 import {ownedAt, shardsOf} from '../views/shards/shards';
 import {isBlocked, loadCuts} from './cuts';
 import {Explorer} from './explorer.svelte';
-import {useStoryWords} from './key_names';
+import {keyName, useStoryWords} from './key_names';
 import {inSentence, sentence} from './story';
 import {statementsOf} from './truth';
 
@@ -156,4 +156,5 @@ it('gives names and units to the numbers in a state', async () => {
   const text = async (asText: boolean) => JSON.stringify((await run.source.at(step, asText)).nodes.map(({state}) => state));
   expect(await text(false)).toMatch(/\d{8}/);
   expect(await text(true)).not.toMatch(/\d{8}/);
+  expect(keyName(2 ** 40 + 8)).toBe('liveness key');
 });

@@ -70,8 +70,8 @@ describe.each(kRuns)('%s', name => {
       const views = await viewsAt(whole, step);
       expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step));
       // Numbers for transactions, story words and nanoseconds are this long.
-      expect.soft([views.cluster, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, ''))
-        .not.toMatch(/(?<![\d.])\d{10}|undefined|NaN|Infinity/);
+      const text = [views.cluster, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
+      expect.soft(text.match(/.{0,30}((?<![\d.])\d{10}|undefined|NaN|Infinity)/g)).toBeNull();
     }
     choice.txn = null;
   });
