@@ -7,20 +7,12 @@
 #include "sim/core/causal_step.h"
 
 namespace ordain {
-namespace {
-
-bool is_progress_fact(std::string_view kind) {
-  return kind == "committed" || kind == "applied" || kind == "executed" || kind == "decided" ||
-         kind == "chosen" || kind == "learned";
-}
-
-}  // namespace
 
 void LivelockDetector::on_fact(const FactEvent& event) {
   if (event.fact.is<CausalStep>()) return;
   last_fact_ = event.time;
   const std::string_view kind = event.fact.type->name;
-  if (is_progress_fact(kind)) on_progress();
+  if (event.fact.is_progress()) on_progress();
   const auto place =
       std::lower_bound(now_.begin(), now_.end(), event.node.value,
                        [](const auto& entry, uint32_t node) { return entry.first < node; });

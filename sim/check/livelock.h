@@ -2,8 +2,7 @@
 // again and again. The abstract state is what each node reported last, by kind of fact and without
 // its numbers: terms and indices may grow for ever in a livelock (Raft's split votes do).
 //
-// Progress starts the search again: a response to a client, or a fact named Committed, Applied,
-// Executed, Decided, Chosen or Learned.
+// Progress starts the search again: a response to a client, or a fact of FactKind::progress.
 //
 // It only explains a goal that was missed; by itself a recurring state is no violation.
 #pragma once

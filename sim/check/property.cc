@@ -40,7 +40,9 @@ void Report::add(Violation violation, std::string_view signature) {
       *part = names.sentence(*part);
     }
     if (!violation.pending.empty()) violation.pending = names.sentence(violation.pending);
-    if (violation.node.valid()) violation.node = (*groups_)[group_].outside(violation.node);
+    for (NodeId* node : {&violation.node, &violation.subject.node}) {
+      if (node->valid()) *node = (*groups_)[group_].outside(*node);
+    }
   }
   violations_.push_back(std::move(violation));
 }

@@ -36,6 +36,14 @@ struct EventRange {
   bool empty() const { return begin == end; }
 };
 
+// What a pending goal waits for.
+struct GoalSubject {
+  NodeId node{};  // the node that is stuck; invalid if the goal names none
+  // A fact with the subject that is left open, such as a vote without a decision. It need not have
+  // been reported with the same other fields. It has no type if the goal names no subject.
+  Fact fact{};
+};
+
 struct Violation {
   std::string property;
   std::string reason;  // one sentence with the numbers: "n2 and n5 were both elected in term 7"
@@ -55,7 +63,8 @@ struct Violation {
   std::string plain_reason{};  // for students, without technical terms; empty: use `reason`
   Claim claim{};               // about the operation that `event` completes
   std::string
-      diagnosis{};  // the last clause of `reason`, if Property::diagnose_violation() gave one
+      diagnosis{};        // the last clause of `reason`, if Property::diagnose_violation() gave one
+  GoalSubject subject{};  // liveness: Property::pending_subject(), with the node in the world
 };
 
 enum class UndecidedKind : uint8_t {
@@ -212,6 +221,8 @@ class Property {
   virtual std::string diagnose_violation(const FinalState& /*state*/) const { return ""; }
   // Returns whether finish() may be called after any step, as the model checker then does.
   virtual bool can_finish_at_any_step() const { return false; }
+  // Of a pending goal: the first thing that pending() names, as a value. Reports concentrate on it.
+  virtual GoalSubject pending_subject() const { return {}; }
 };
 
 // Implements clone() for a copyable property: struct P : PropertyOf<P> {...}. Base is a property

@@ -12,6 +12,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "sim/base/assert.h"
@@ -21,6 +22,7 @@
 #include "sim/base/node_bits.h"
 #include "sim/base/time.h"
 #include "sim/base/type_name.h"
+#include "sim/core/fact_meaning.h"
 #include "sim/core/field_format.h"
 
 namespace ordain {
@@ -39,6 +41,16 @@ struct FactType {
   bool counts;  // its first field is a number: a term, a ballot, an index
   std::array<const FieldFormat*, kFactWords> formats{};  // null in a fact that a scenario declares
   NumberPattern number_pattern = nullptr;
+  FactMeaning meaning{};            // as declared, or else the defaults
+  uint32_t subject_words = 0;       // a bit for each word of the subject
+  uint32_t peer_word = kFactWords;  // kFactWords: it has no peer
+};
+
+// What a fact is about. Facts of any types with equal subjects concern the same thing.
+struct FactSubject {
+  std::string_view name;  // "txn"
+  uint64_t value = 0;     // the word, or a hash of several
+  friend bool operator==(const FactSubject&, const FactSubject&) = default;
 };
 
 struct Fact {
@@ -53,6 +65,12 @@ struct Fact {
   F as() const;  // requires is<F>()
   // As the struct would be written: names of enumerators and nodes, not words. Requires a type.
   void write_json(JsonWriter& out) const { type->write_json(out, *this); }
+
+  // These require a type.
+  bool is_progress() const { return type->meaning.kind == FactKind::progress; }
+  bool is_bookkeeping() const { return type->meaning.kind == FactKind::bookkeeping; }
+  std::optional<FactSubject> subject() const;
+  NodeId peer() const;  // in the reporter's group; invalid if there is none
 };
 
 // A fact with its place: which node of which group reported it, when, as which trace event.
@@ -122,9 +140,62 @@ constexpr void set_part_formats(FactType& to, List<Part...> /*parts*/) {
   ((to.formats[next++] = &kFieldFormat<FieldType<T, Part>>), ...);
 }
 
+constexpr bool lists_name(std::string_view names, std::string_view name) {
+  while (names.substr(0, names.find(' ')) != name) {
+    if (names.find(' ') == names.npos) return false;
+    names.remove_prefix(names.find(' ') + 1);
+  }
+  return true;
+}
+
+constexpr size_t occurrences(std::string_view text, char c) {
+  size_t count = 0;
+  for (const char each : text) count += each == c ? 1 : 0;
+  return count;
+}
+
+// Returns whether the sentence has all fields other than hashes, and no more.
+constexpr bool has_all_fields(std::string_view sentence, const FactType& type) {
+  size_t shown = 0;
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    const std::string_view field = type.field_names[i];
+    if (field.ends_with("hash")) continue;
+    bool found = false;
+    for (size_t at = sentence.find('{'); at != sentence.npos; at = sentence.find('{', at + 1))
+      found = found || sentence.substr(at + 1, sentence.find('}', at) - at - 1) == field;
+    if (!found) return false;
+    ++shown;
+  }
+  return shown == occurrences(sentence, '{');
+}
+
+// Completes a type that declares no meaning. `node_words` has a bit for each NodeId field.
+constexpr void set_default_meaning(FactType& type, uint32_t node_words) {
+  for (const undeclared::NamedMeaning& known : undeclared::kFacts) {
+    if (known.fact == type.name) type.meaning = known.meaning;
+  }
+  if (!has_all_fields(type.meaning.sentence, type)) type.meaning.sentence = {};
+  if (type.name.starts_with(undeclared::kRoleFactPrefix))
+    type.meaning.role = type.name.substr(undeclared::kRoleFactPrefix.size());
+  if (type.fields == 0) return;
+  type.meaning.subject = type.field_names[0];
+  type.subject_words = 1;
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    if (node_words != 1U << i) continue;
+    type.meaning.peer = type.field_names[i];
+    type.peer_word = i;
+  }
+}
+
+template <class F>
+concept DeclaresMeaning = std::is_same_v<decltype(F::kMeaning), const FactMeaning>;
+
 template <class T, class Field>
 constexpr void add_field(FactType& to) {
   if (to.fields == 0) to.counts = kCounts<T>;
+  if (lists_name(to.meaning.subject, Field::name))
+    to.subject_words |= ((1U << kWordsOf<T>)-1) << to.fields;
+  if (to.meaning.peer == Field::name) to.peer_word = to.fields;
   if constexpr (HasParts<T>) {
     set_part_formats<T>(to, FieldsOf<T>{});
     for (const SnakeName& part : kPartNames<T, Field>) to.field_names[to.fields++] = part.view();
@@ -160,7 +231,24 @@ constexpr FactType describe_fact(List<Field...>) {
                 "a fact has at most six fields");
   const std::string_view name = kFactName<F>.view();
   FactType out{name, name_tag(name), 0, {}, &write_fact<F>, false, {}, &pattern_of_number<F>};
+  if constexpr (DeclaresMeaning<F>) {
+    constexpr FactMeaning meaning = F::kMeaning;
+    static_assert(meaning.subject.empty() ||
+                      (size_t{0} + ... + size_t{lists_name(meaning.subject, Field::name)}) ==
+                          occurrences(meaning.subject, ' ') + 1,
+                  "the subject of a fact must name its members, separated by single spaces");
+    static_assert((meaning.peer.empty() || ... ||
+                   (meaning.peer == Field::name && std::is_same_v<FieldType<F, Field>, NodeId>)),
+                  "the peer of a fact must name one of its members of the type NodeId");
+    out.meaning = meaning;
+  }
   (add_field<FieldType<F, Field>, Field>(out), ...);
+  if constexpr (!DeclaresMeaning<F>) {
+    uint32_t node_words = 0;
+    for (uint32_t i = 0; i < out.fields; ++i)
+      node_words |= out.formats[i]->kind == FieldKind::server ? 1U << i : 0;
+    set_default_meaning(out, node_words);
+  }
   return out;
 }
 

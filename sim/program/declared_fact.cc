@@ -64,6 +64,10 @@ const DeclaredFact* declare_fact(const std::string& name,
   for (const DeclaredField& field : out.declared) out.field_names[out.fields++] = field.name;
   out.write_json = write_declared_fact;
   out.counts = !fields.empty() && fields.front().type == DeclaredField::Type::integer;
+  uint32_t node_words = 0;
+  for (uint32_t i = 0; i < out.fields; ++i)
+    node_words |= fields[i].type == DeclaredField::Type::server ? 1U << i : 0;
+  detail::set_default_meaning(out, node_words);
   return &out;
 }
 

@@ -137,6 +137,7 @@ void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report)
                        now, kNoNode};
       missed.kind = ViolationKind::liveness;
       missed.pending = pending;
+      missed.subject = property->pending_subject();
       missed.cycle = livelock_.cycle_at(now);
       if (const auto* invariant = dynamic_cast<const EventualInvariant*>(property.get()))
         invariant->explain(missed);

@@ -12,6 +12,13 @@ void Protocol::declare_reporters(ReportedBy nodes, const std::vector<const FactT
   }
 }
 
+bool Protocol::role_leads(std::string_view role) const {
+  const auto is_in = [&](const auto& names) {
+    return std::find(std::begin(names), std::end(names), role) != std::end(names);
+  };
+  return leading_roles ? is_in(*leading_roles) : is_in(undeclared::kLeadingRoles);
+}
+
 bool Protocol::has_leader() const {
   return std::any_of(facts.begin(), facts.end(),
                      [&](const FactType* fact) { return fact->tag == leader.tag; });

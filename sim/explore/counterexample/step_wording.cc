@@ -17,23 +17,6 @@ namespace {
 constexpr size_t kLongestStepText = 240;  // bytes of a message's fields, or of a report
 constexpr size_t kFirstReports = 4, kLastReports = 8;
 
-// Frequent facts of protocols and students' programs, by their names and their fields other than
-// hashes.
-constexpr std::pair<std::string_view, const char*> kDetailPredicates[] = {
-    {"joined node tokens change", "puts {node} on the ring (tokens: {tokens})"},
-    {"replica_placed key host place of", "places replica {place} of {of} of k{key} on {host}"},
-    {"output_read task of bytes", "reads the output of reduce task {task}: {bytes} bytes"},
-    {"partition_kept dataset partition bytes durable attempt",
-     "stores partition {partition} of dataset {dataset}"},
-    {"term_advanced term", "enters term {term}"},
-    {"voted term candidate", "votes for {candidate} in term {term}"},
-    {"appended index term", "appends entry {index} of term {term}"},
-    {"matched follower index next_index term",
-     "learns in term {term} that {follower}'s log matches up to entry {index}, and will send entry "
-     "{next_index} next"},
-    {"read_served client sequence index",
-     "serves {client}'s read {sequence} from its state after entry {index}"}};
-
 std::string drop_remark(const TraceEvent& drop) {
   if (drop.kind == EventKind::send) return " (never delivered)";
   const auto cause = static_cast<DropCause>(drop.detail);
@@ -155,25 +138,6 @@ class StepWording {
 };
 
 }  // namespace
-
-std::string detail_predicate(const TraceEvent& event, const Names& names) {
-  const GroupNames inside = names.inside(event.channel, JsonUse::short_text);
-  const std::string json = to_json(event.fact, &inside);
-  if (is_label(json)) return single_line(brief(json, std::string::npos));
-  const std::vector<JsonField> fields = json_fields(json);
-  std::string signature(event.fact.type->name);
-  for (const auto& [name, value] : fields) {
-    if (!name.ends_with("hash")) signature.append(" ").append(name);
-  }
-  for (const auto& [known, pattern] : kDetailPredicates) {
-    if (known != signature) continue;
-    std::string out = pattern;
-    for (const auto& [name, value] : fields)
-      out = replace_all(out, "{" + std::string(name) + "}", brief(value, std::string::npos));
-    return out;
-  }
-  return "";
-}
 
 std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,
                                     const Names& names) {

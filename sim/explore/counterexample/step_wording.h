@@ -10,9 +10,6 @@ namespace ordain {
 // Fills in everything but the state changes, the gap and the short form.
 NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases);
 
-// Returns the words after the node's name for a fact that timelines omit, or "" if it has none.
-std::string detail_predicate(const TraceEvent& event, const Names& names);
-
 // Returns "RequestVote to n2, n3 (partition)" for each type and cause. It names the senders other
 // than `node`.
 std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,

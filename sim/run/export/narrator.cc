@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
 #include "sim/fault/maintenance.h"
+#include "sim/run/export/brief.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
@@ -42,6 +43,14 @@ bool is_story_operation(const TraceEvent& event, const Groups& groups) {
   const Group& group = groups[groups.of(event.node)];
   return group.inside(event.node).value - group.naming.first_story_client <
          group.naming.story_clients;
+}
+
+// A list, such as a set of servers, reads "n1, n2".
+std::string field_words(std::string_view json) {
+  if (!json.starts_with('[')) return brief(json, std::string::npos);
+  std::vector<std::string> items;
+  for (const std::string_view item : json_parts(json)) items.push_back(field_words(item));
+  return items.empty() ? "none" : join(items, ", ");
 }
 
 }  // namespace
@@ -96,6 +105,33 @@ void Narrator::describe_fact(const TraceEvent& event, TimelineEntry& entry) cons
   entry.importance = milestone ? Importance::major : Importance::notable;
   entry.text = names_.node(event.node) + " " + predicate;
   if (phrases_.explanation) entry.explanation = phrases_.explanation(fact);
+}
+
+std::string detail_predicate(const TraceEvent& event, const Names& names) {
+  const GroupNames inside = names.inside(event.channel, JsonUse::short_text);
+  const std::string json = to_json(event.fact, &inside);
+  if (is_label(json)) return single_line(brief(json, std::string::npos));
+  return with_story_words(declared_predicate(event.fact, inside), names.groups());
+}
+
+std::string declared_predicate(const Fact& fact, const GroupNames& names,
+                               const std::string& peers) {
+  const std::string json = to_json(fact, &names);
+  const std::vector<std::string_view> parts = json_parts(json);
+  const auto text_of = [&](std::string_view field) {
+    if (!peers.empty() && field == fact.type->meaning.peer) return peers;
+    for (size_t i = 0; i + 1 < parts.size(); i += 2) {
+      if (parts[i] == to_json(field)) return field_words(parts[i + 1]);
+    }
+    return "{" + std::string(field) + "}";
+  };
+  std::string out;
+  for (std::string_view rest = fact.type->meaning.sentence;;) {
+    const size_t open = rest.find('{'), close = rest.find('}', open);
+    if (close == rest.npos) return single_line(out.append(rest));
+    out.append(rest.substr(0, open)).append(text_of(rest.substr(open + 1, close - open - 1)));
+    rest.remove_prefix(close + 1);
+  }
 }
 
 bool is_effect_of_timer(const TraceEvent& timer, const TraceEvent& next) {

@@ -80,6 +80,14 @@ class Narrator {
   uint64_t liveness_from_ = ~uint64_t{0};  // an event number
 };
 
+// Returns the words after the node's name for a fact that timelines omit: its display_summary(), or
+// else its declared sentence. Returns "" if it has neither, as only a user's fact may.
+std::string detail_predicate(const TraceEvent& event, const Names& names);
+
+// Returns the fact's declared sentence with its values. `peers` replaces the peer, unless empty.
+std::string declared_predicate(const Fact& fact, const GroupNames& names,
+                               const std::string& peers = "");
+
 // Returns whether `next`, the event after a timer event, is an effect of that timer's handler.
 bool is_effect_of_timer(const TraceEvent& timer, const TraceEvent& next);
 
