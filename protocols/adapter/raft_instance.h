@@ -12,6 +12,7 @@
 #include "protocols/adapter/env.h"
 #include "protocols/adapter/raft_storage.h"
 #include "protocols/kv/state_machine.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain::adapter {
 
@@ -36,6 +37,8 @@ struct RaftStatus {
 struct RaftLibraryStarted {
   bool restarted = false;
   BOOST_DESCRIBE_CLASS(RaftLibraryStarted, (), (restarted), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "starts the Raft library",
+                                        .kind = FactKind::bookkeeping};
 };
 
 class RaftInstance : public Instance {

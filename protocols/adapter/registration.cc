@@ -127,6 +127,8 @@ Protocol raft_protocol(const Library& library, Factory factory) {
                          raft::Appended, raft::Truncated, raft::BackedOff, raft::Matched,
                          raft::Committed, raft::Applied, raft::Recovered, raft::SnapshotTaken,
                          raft::SnapshotInstalled, raft::SnapshotLoaded>();
+  out.declare_reporters(ReportedBy::servers, out.facts);
+  out.leading_roles = {"leader"};
   out.tell = tell_raft_fact;
   out.explain = raft::explain;
   out.declare_milestones<raft::Elected>();

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/fact_meaning.h"
 #include "sim/core/program.h"
 #include "sim/fault/maintenance.h"
 
@@ -48,6 +49,9 @@ struct MaintenanceStatus {
   MaintenanceProblem problem = MaintenanceProblem::none;
   uint32_t procedure = 0;  // its place in Layout::procedures
   NodeId server{};
+  static constexpr FactMeaning kMeaning{
+      .sentence = "reports the state of maintenance (in progress: {busy}; problem: {problem})",
+      .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(MaintenanceStatus, (), (busy, problem, procedure, server))
 

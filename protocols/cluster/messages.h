@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/base/time.h"
+#include "sim/core/fact_meaning.h"
 #include "sim/core/frame.h"
 
 namespace ordain::cluster {
@@ -56,40 +57,73 @@ struct EndPolling {};
 BOOST_DESCRIBE_STRUCT(EndPolling, (), ())
 
 // The facts.
-struct ServerReady {};
+struct ServerReady {
+  static constexpr FactMeaning kMeaning{.sentence = "is ready"};
+};
 BOOST_DESCRIBE_STRUCT(ServerReady, (), ())
 inline constexpr Duration kRestartProbeInterval = milliseconds(500);
 struct RestartProgress {
   uint16_t closed_port = 0;  // 0 once the restarted server's port accepts connections
+  static constexpr FactMeaning kMeaning{.sentence = "is probed for an open port after its restart",
+                                        .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(RestartProgress, (), (closed_port))
 // A server has ended as its restart policy allows, without a failed call to excuse it.
 struct ServerExited {
   bool restarts = true;
+  static constexpr FactMeaning kMeaning{.sentence = "has exited (restarts: {restarts})"};
 };
 BOOST_DESCRIBE_STRUCT(ServerExited, (), (restarts))
-struct ServerStable {};  // it has since run for long enough
+struct ServerStable {  // it has since run for long enough
+  static constexpr FactMeaning kMeaning{.sentence = "has kept running since its last exit",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(ServerStable, (), ())
-struct ClientsStarted {};
+struct ClientsStarted {
+  static constexpr FactMeaning kMeaning{.sentence = "starts the clients"};
+};
 BOOST_DESCRIBE_STRUCT(ClientsStarted, (), ())
-struct FinalReadsDue {};
+struct FinalReadsDue {
+  static constexpr FactMeaning kMeaning{.sentence = "asks for the final reads",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(FinalReadsDue, (), ())
 struct TakesRounds {
   bool covers_keys = false;  // the client's final probes will read and write its keys
+  static constexpr FactMeaning kMeaning{.sentence = "works in rounds",
+                                        .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(TakesRounds, (), (covers_keys))
-struct RoundEnded {};  // the client waits for NextRound
+struct RoundEnded {  // the client waits for NextRound
+  static constexpr FactMeaning kMeaning{.sentence = "ends its round",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(RoundEnded, (), ())
-struct ClientExited {};
+struct ClientExited {
+  static constexpr FactMeaning kMeaning{.sentence = "has exited"};
+};
 BOOST_DESCRIBE_STRUCT(ClientExited, (), ())
-struct AssertionHeld {};  // a program's first `always`, unless the cluster file names a model
+struct AssertionHeld {  // a program's first `always`, unless the cluster file names a model
+  static constexpr FactMeaning kMeaning{.sentence = "has checked an assertion",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(AssertionHeld, (), ())
-struct OwnWorkload {};  // a client's operations need not mean what their names suggest
+struct OwnWorkload {  // a client's operations need not mean what their names suggest
+  static constexpr FactMeaning kMeaning{.sentence = "runs its own workload",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(OwnWorkload, (), ())
 // These two occur only with a recovery deadline.
-struct FaultsEnded {};
+struct FaultsEnded {
+  static constexpr FactMeaning kMeaning{.sentence = "begins to wait for the recovery",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(FaultsEnded, (), ())
-struct DeadlinePassed {};  // one probe of the ports later
+struct DeadlinePassed {  // one probe of the ports later
+  static constexpr FactMeaning kMeaning{
+      .sentence = "notes that the deadline of the recovery has passed",
+      .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(DeadlinePassed, (), ())
 
 }  // namespace ordain::cluster

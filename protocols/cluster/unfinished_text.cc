@@ -13,9 +13,10 @@ namespace ordain::cluster {
 namespace {
 
 const hosting::DeclaredFact* unfinished_fact() {
-  static const hosting::DeclaredFact* const type = hosting::declare_fact(
-      "unfinished_text", {{"old_kind"}, {"kind"}, {"text", hosting::DeclaredField::Type::json}});
-  return type;
+  static const hosting::DeclaredFact type = hosting::bookkeeping_fact(
+      "unfinished_text", {{"old_kind"}, {"kind"}, {"text", hosting::DeclaredField::Type::json}},
+      "has written the incomplete text {text}");
+  return &type;
 }
 
 class NoForbiddenLog final : public PropertyOf<NoForbiddenLog> {

@@ -90,6 +90,7 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   out.partitions_data = true;
   out.tolerates = Tolerance::everything();
   out.tolerates.bit_rot = false;  // no other site has a copy
+  out.leading_roles = {"coordinator"};
   out.tell = tell;
   out.key_facts = fact_types<Decided, InDoubt, DoubtEnded, VotesRequested, Halted, Voted, Suspected,
                              RolledBack>();

@@ -101,9 +101,9 @@ std::string tell(const FactEvent& event) {
   }
   if (fact.is<Suspected>()) {
     const auto suspected = fact.as<Suspected>();
-    const bool own = suspected.site == event.node;
-    return "times out waiting for " + (own ? "itself" : name_of(suspected.site)) + " in " +
-           name_of(suspected.txn);
+    if (suspected.site == event.node)
+      return "times out in " + name_of(suspected.txn) + ": its own participant has not replied";
+    return "times out waiting for " + name_of(suspected.site) + " in " + name_of(suspected.txn);
   }
   if (fact.is<LockAwaited>()) {
     const auto awaited = fact.as<LockAwaited>();

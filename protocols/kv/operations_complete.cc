@@ -86,6 +86,20 @@ std::string OperationsComplete::pending() const {
   return "an operation issued after healing has not succeeded: " + join(operations, ", ");
 }
 
+GoalSubject OperationsComplete::pending_subject() const {
+  NodeId answered;  // pending() names these clients only if there are no others
+  for (const auto& [client, share] : shares_) {
+    const auto checks = checks_.find(client);
+    if (fresh_.contains(client) && answered_.contains(client)) {
+      if (!answered.valid()) answered = client;
+    } else if (fresh_.contains(client) || waiting_.contains(client) ||
+               (checks != checks_.end() && checks->second.awaits_retry())) {
+      return {client};
+    }
+  }
+  return {answered};
+}
+
 // A bound that suits the workload may be too short for an election and two more operations.
 std::string OperationsComplete::progress(Time now) const {
   constexpr Duration kLeastTime = seconds(2);

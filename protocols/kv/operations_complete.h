@@ -25,6 +25,7 @@ class OperationsComplete : public Hears<OperationsComplete> {
   void on_heal(const std::vector<NodeId>& core) override;
   bool reached() const override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
   std::string progress(Time now) const override;
   bool is_exempt_from_deadline() const override;
 

@@ -7,12 +7,15 @@
 #include <variant>
 
 #include "protocols/maelstrom/generator.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain::maelstrom {
 
 // The faults have ended, and the client has nothing left to do.
 struct ClientFinished {
   uint64_t operations = 0;
+  static constexpr FactMeaning kMeaning{.sentence = "has finished (operations: {operations})",
+                                        .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(ClientFinished, (), (operations))
 
@@ -20,6 +23,9 @@ BOOST_DESCRIBE_STRUCT(ClientFinished, (), (operations))
 // operation, and otherwise before a random round.
 struct FaultCue {
   bool at_start = false;
+  static constexpr FactMeaning kMeaning{
+      .sentence = "reaches a point at which a fault may be injected",
+      .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(FaultCue, (), (at_start))
 

@@ -71,4 +71,10 @@ std::string CommitLedger::pending(std::string_view /*goal*/) const {
          ", and has not decided";
 }
 
+GoalSubject CommitLedger::pending_subject() const {
+  if (uncertain_.empty()) return {};
+  const auto& [node, transaction] = *uncertain_.begin();
+  return {node, Fact::of(Prepared{Vote::yes, transaction})};
+}
+
 }  // namespace ordain::maelstrom

@@ -24,7 +24,7 @@ class CommitLedger {
   void crash(NodeId node);
   void heal() {}
   std::string pending(std::string_view goal) const;
-  const std::set<std::pair<NodeId, Txn>>& uncertain() const { return uncertain_; }
+  GoalSubject pending_subject() const;
 
  private:
   struct Transaction {

@@ -6,6 +6,7 @@
 
 #include "protocols/maelstrom/fact_reader.h"
 #include "protocols/maelstrom/server_config.h"
+#include "sim/core/fact_meaning.h"
 #include "sim/core/node_table.h"
 #include "sim/program/host.h"
 #include "sim/world/driver_node.h"
@@ -17,7 +18,10 @@ struct DriverConfig : ServerConfig {
 };
 
 // The driver has crashed or broken the protocol, which is the lab's error. The run is given up.
-struct DriverBroken {};
+struct DriverBroken {
+  static constexpr FactMeaning kMeaning{.sentence =
+                                            "has crashed or broken the protocol of drivers"};
+};
 BOOST_DESCRIBE_STRUCT(DriverBroken, (), ())
 
 class Driver {

@@ -219,6 +219,10 @@ class LedgerProperty final : public PropertyOf<LedgerProperty<Ledger, Evidence>>
   }
   void on_heal(const std::vector<NodeId>& /*core*/) override { ledger_.heal(); }
   std::string pending() const override { return is_goal_ ? ledger_.pending(name()) : ""; }
+  GoalSubject pending_subject() const override {
+    if constexpr (requires { ledger_.pending_subject(); }) return ledger_.pending_subject();
+    return {};
+  }
 
  private:
   PropertyText text_;

@@ -383,6 +383,8 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
   out.facts = fact_types<Initialized, ClientFinished>();
   for (const auto& reported : {raft_facts(), commit_facts(), fact_types<FaultCue>()})
     out.facts.insert(out.facts.end(), reported.begin(), reported.end());
+  out.declare_reporters(ReportedBy::servers, out.facts);
+  out.declare_reporters(ReportedBy::clients, fact_types<ClientFinished, FaultCue>());
   out.declare_leader(&Elected::term);
   out.declare_milestones<Elected>();
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
@@ -390,6 +392,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
     return build_cluster(plan, launcher, driver);
   };
   out.check_config = check_config;
+  out.leading_roles = {"leader"};
   out.tell = tell;
   out.cluster_settings = {"rate",
                           "topology",

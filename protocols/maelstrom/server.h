@@ -12,6 +12,7 @@
 #include "protocols/maelstrom/fact_reader.h"
 #include "protocols/maelstrom/server_config.h"
 #include "sim/check/property.h"
+#include "sim/core/fact_meaning.h"
 #include "sim/core/node_table.h"
 #include "sim/program/host.h"
 
@@ -20,6 +21,8 @@ namespace ordain::maelstrom {
 // The program has answered `init`, and `topology` if the workload has one.
 struct Initialized {
   bool after_restart = false;
+  static constexpr FactMeaning kMeaning{.sentence = "has initialized",
+                                        .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(Initialized, (), (after_restart))
 

@@ -17,6 +17,7 @@
 #include "sim/base/describe.h"
 #include "sim/base/time.h"
 #include "sim/check/work_watcher.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain::mapreduce {
 
@@ -24,6 +25,8 @@ namespace ordain::mapreduce {
 struct Serving {
   uint64_t bytes = 0;
   BOOST_DESCRIBE_CLASS(Serving, (), (bytes), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "is serving {bytes} bytes",
+                                        .kind = FactKind::bookkeeping};
 };
 
 // Limits a worker's activity facts to one a second, so that short tasks report none.

@@ -306,6 +306,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   };
   out.demands = job_demands;
   out.prepare = prepare_job;
+  out.leading_roles = {"master"};
   out.tell = tell;
   out.summary = [] { return std::make_unique<JobSummary>(); };
   return out;

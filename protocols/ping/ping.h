@@ -30,10 +30,15 @@ BOOST_DESCRIBE_STRUCT(Pong, (), (round))
 struct Sent {
   NodeId to;
   uint64_t round;
+  static constexpr FactMeaning kMeaning{
+      .sentence = "sends a ping to {to} for round {round}", .subject = "round", .peer = "to"};
 };
 struct Heard {
   NodeId from;
   uint64_t round;
+  static constexpr FactMeaning kMeaning{.sentence = "receives a pong from {from} for round {round}",
+                                        .subject = "round",
+                                        .peer = "from"};
 };
 BOOST_DESCRIBE_STRUCT(Sent, (), (to, round))
 BOOST_DESCRIBE_STRUCT(Heard, (), (from, round))

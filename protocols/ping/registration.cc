@@ -54,6 +54,7 @@ void register_protocol(Registry& registry) {
   ping.config = config_table();
   ping.properties = properties();
   ping.facts = fact_types<Sent, Heard>();
+  ping.declare_reporters(ReportedBy::servers, ping.facts);
   ping.build = build;
   ping.demands = demands;
   ping.tell = tell;

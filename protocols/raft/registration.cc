@@ -373,6 +373,7 @@ void register_protocol(Registry& registry) {
   raft.unused_steps = [](const ClusterPlan& plan, const std::vector<FactEvent>& facts) {
     return unused_admin_steps(config_of(plan).admin, facts, kFactsKeptForWarnings);
   };
+  raft.leading_roles = {"leader"};
   raft.tell = tell;
   raft.explain = explain;
   raft.declare_milestones<Elected, Halted, ConfigCommitted>();

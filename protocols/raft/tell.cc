@@ -22,8 +22,8 @@ std::string tell_refused(const VoteRefused& fact) {
   switch (fact.reason) {
     case Refusal::voted_for_another:
       return whom + ": it has already voted";
-    case Refusal::log_behind:
-      return whom + ": candidate's log is behind";
+    case Refusal::log_behind:  // a mutant gives this reason without comparing the logs
+      return whom + ": it claims a newer log";
     case Refusal::hears_a_leader:
       return whom + ": it has a current leader";
     default:

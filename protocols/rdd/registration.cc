@@ -302,6 +302,7 @@ Protocol protocol(std::string name, const Functions& functions) {
     return problems_of_program(plan, [&] { prepare_once(plan); });
   };
   add_submit_action(out);
+  out.leading_roles = {"driver"};
   out.tell = tell;
   out.unused_steps = input_warnings;
   out.summary = [] { return std::make_unique<ProgramSummary>(); };

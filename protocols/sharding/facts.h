@@ -6,6 +6,7 @@
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain::sharding {
 
@@ -16,6 +17,10 @@ struct TokenPlaced {
   NodeId node;
   uint32_t position = 0;
   BOOST_DESCRIBE_CLASS(TokenPlaced, (), (node, position), (), ())
+  static constexpr FactMeaning kMeaning{
+      .sentence = "places a token of {node} at position {position}",
+      .kind = FactKind::bookkeeping,
+      .subject = "node"};
 };
 
 }  // namespace ordain::sharding

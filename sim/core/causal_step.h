@@ -11,6 +11,8 @@ struct CausalStep {
   Kind kind = Kind::idle;
   uint64_t stamp = 0;  // the receiver gets all that was sent with this stamp
   BOOST_DESCRIBE_CLASS(CausalStep, (), (kind, stamp), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "reports a causal step: {kind}",
+                                        .kind = FactKind::bookkeeping};
 };
 
 }  // namespace ordain

@@ -8,6 +8,7 @@
 #include <cstdint>
 
 #include "sim/base/describe.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain {
 
@@ -16,10 +17,15 @@ struct SharedBootBegan {
   uint64_t boot_seed(uint64_t seed) const { return seed - (seed - 1) % seeds; }
 
   uint32_t seeds = 1;  // in a block
+  static constexpr FactMeaning kMeaning{.sentence = "begins a start that {seeds} seeds share",
+                                        .kind = FactKind::bookkeeping};
 };
 BOOST_DESCRIBE_STRUCT(SharedBootBegan, (), (seeds))
 
-struct SharedBootEnded {};
+struct SharedBootEnded {
+  static constexpr FactMeaning kMeaning{.sentence = "ends the shared start",
+                                        .kind = FactKind::bookkeeping};
+};
 BOOST_DESCRIBE_STRUCT(SharedBootEnded, (), ())
 
 }  // namespace ordain

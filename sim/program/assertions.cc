@@ -16,10 +16,11 @@ constexpr const char* kAssertions = "assertions";
 constexpr size_t kMostAssertionProbes = 20'000, kQuotedRecordBytes = 300;
 
 const DeclaredFact* assertion_fact() {
-  static const DeclaredFact* const type = declare_fact(
+  static const DeclaredFact type = bookkeeping_fact(
       "assertion",
-      {{"message", DeclaredField::Type::json}, {"reached", DeclaredField::Type::boolean}});
-  return type;
+      {{"message", DeclaredField::Type::json}, {"reached", DeclaredField::Type::boolean}},
+      "has the assertion {message} (reached: {reached})");
+  return &type;
 }
 
 // A probe's name is the assertion's message in quotes, so it is never that of another property.

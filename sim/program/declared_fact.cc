@@ -71,6 +71,14 @@ const DeclaredFact* declare_fact(const std::string& name,
   return &out;
 }
 
+DeclaredFact bookkeeping_fact(const std::string& name, const std::vector<DeclaredField>& fields,
+                              std::string_view sentence) {
+  DeclaredFact out = *declare_fact(name, fields);
+  out.meaning.sentence = sentence;
+  out.meaning.kind = FactKind::bookkeeping;
+  return out;
+}
+
 uint64_t json_word(const Value& value, size_t shown_bytes) {
   std::string text = write_value_inline(value);
   if (const auto number = parse_u64(text); number && *number < kHashedBit) return *number;

@@ -34,6 +34,10 @@ struct DeclaredFact : FactType {
 // Requires at most kFactWords fields.
 const DeclaredFact* declare_fact(const std::string& name, const std::vector<DeclaredField>& fields);
 
+// Returns a type of bookkeeping that Ordain itself reports. `sentence` must be a literal.
+DeclaredFact bookkeeping_fact(const std::string& name, const std::vector<DeclaredField>& fields,
+                              std::string_view sentence);
+
 // Returns the word for a value of the type `json`, which must be in a canonical spelling. A
 // non-negative integer is its own word. Other values are hashed, and their text is kept for output.
 uint64_t json_word(const Value& value, size_t shown_bytes = kShownFieldBytes);

@@ -245,8 +245,8 @@ struct Protocol {
   // Empty: a condition may compare any of them with a story's words.
   std::vector<std::pair<std::string, FieldMeaning>> field_meanings{};
   std::vector<std::pair<const FactType*, ReportedBy>> reporters{};
-  // The roles in which a server leads others: {"coordinator"}. Unset: undeclared::kLeadingRoles.
-  std::optional<std::vector<std::string>> leading_roles{};
+  // The roles in which a server leads others: {"coordinator"}. Empty: undeclared::kLeadingRoles.
+  std::vector<std::string> leading_roles{};
   bool role_leads(std::string_view role) const;
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later

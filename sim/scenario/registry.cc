@@ -16,7 +16,7 @@ bool Protocol::role_leads(std::string_view role) const {
   const auto is_in = [&](const auto& names) {
     return std::find(std::begin(names), std::end(names), role) != std::end(names);
   };
-  return leading_roles ? is_in(*leading_roles) : is_in(undeclared::kLeadingRoles);
+  return leading_roles.empty() ? is_in(undeclared::kLeadingRoles) : is_in(leading_roles);
 }
 
 bool Protocol::has_leader() const {

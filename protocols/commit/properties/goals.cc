@@ -57,6 +57,11 @@ std::string Termination::pending() const {
   return owed.empty() ? "" : "no decision at " + listed(owed);
 }
 
+GoalSubject Termination::pending_subject() const {
+  if (owed.empty()) return {};
+  return {owed.begin()->first, Fact::of(Voted{owed.begin()->second, Vote::yes})};
+}
+
 void LocksReleased::on(const WorkBegan& began, const FactEvent& at, Report&) {
   if (!speakers.late(at)) holders.insert({at.node, began.txn});
 }
@@ -100,6 +105,11 @@ void LocksReleased::on_heal(const std::vector<NodeId>& core) {
 
 std::string LocksReleased::pending() const {
   return owed.empty() ? "" : "locks held at " + listed(owed);
+}
+
+GoalSubject LocksReleased::pending_subject() const {
+  if (owed.empty()) return {};
+  return {owed.begin()->first, Fact::of(WorkBegan{owed.begin()->second, kNoNode})};
 }
 
 }  // namespace ordain::commit

@@ -24,6 +24,7 @@ struct Termination : Hears<Termination, Voted, Decided, Recovered, InDoubt> {
   void on(const InDoubt& doubt, const FactEvent& at, Report& report);
   void on_heal(const std::vector<NodeId>& core) override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
   std::set<std::pair<NodeId, Txn>> uncertain;
   std::set<std::pair<NodeId, Txn>> owed;  // of those, at the healing or since
@@ -45,6 +46,7 @@ struct LocksReleased
   void on(const InDoubt& doubt, const FactEvent& at, Report& report);
   void on_heal(const std::vector<NodeId>& core) override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
   std::set<std::pair<NodeId, Txn>> holders;
   std::set<std::pair<NodeId, Txn>> owed;

@@ -79,6 +79,14 @@ std::string LockTablesEmpty::pending() const {
          std::to_string(key) + (others == 0 ? "" : ", and " + std::to_string(others) + " more");
 }
 
+GoalSubject LockTablesEmpty::pending_subject() const {
+  const NodeId site = first_pending();
+  const auto found = stale_.find(site);
+  if (found == stale_.end()) return {site};
+  const auto& [key, holder] = *found->second.begin();
+  return {site, Fact::of(LockListed{key, holder})};
+}
+
 std::string LockTablesEmpty::pending_signature() const {
   return stale_.count(first_pending()) > 0 ? "stale_lock" : "not_listed";
 }

@@ -88,6 +88,7 @@ class LockTablesEmpty : public Hears<LockTablesEmpty, LivenessCheckBegan, Halted
   void on_heal(const std::vector<NodeId>& core) override { sites_.heal(core); }
   bool reached() const override { return !first_pending().valid(); }
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return sites_.too_short(now); }
 

@@ -9,6 +9,7 @@
 #include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 #include "sim/core/durable.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain::mapreduce {
 
@@ -18,6 +19,7 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(DiskDamage, uint8_t, none, corrupt_record, empty_d
 struct Halted {
   DiskDamage damage = DiskDamage::none;
   BOOST_DESCRIBE_CLASS(Halted, (), (damage), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "halts: its disk is damaged"};
 };
 
 // Checks the disk of a restarting node. A torn record was never acknowledged and is no damage.

@@ -245,6 +245,7 @@ void register_protocol(Registry& registry) {
   multi.build = build;
   multi.key_facts = fact_types<Chosen, Elected, Reconfigured, DiskLost, Preempted>();
   multi.check_config = check_config;
+  multi.leading_roles = {"leader"};
   multi.tell = tell;
   multi.declare_leader(&Elected::ballot);
   multi.tolerates = Tolerance::everything();

@@ -31,6 +31,11 @@ std::string DecidedInCore::pending() const {
          names;
 }
 
+GoalSubject DecidedInCore::pending_subject() const {
+  const std::vector<NodeId> waiting = still_waiting();
+  return {waiting.empty() ? kNoNode : waiting.front()};
+}
+
 namespace {
 
 kv::ClientConfig client_config(const Setting& setting) {

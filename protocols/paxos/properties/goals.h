@@ -32,6 +32,7 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
   void on_heal(const std::vector<NodeId>& core) override { core_ = core; }
   bool reached() const override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
  private:
   struct Server {

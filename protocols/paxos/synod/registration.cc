@@ -125,6 +125,7 @@ void register_protocol(Registry& registry) {
     return config.accepts(server->self) ? "acceptor" : config.learns(server->self) ? "learner" : "";
   };
   paxos.check_config = check_config;
+  paxos.leading_roles = {"proposer"};
   paxos.tell = tell;
   paxos.initial = 0;  // until a value is chosen
   paxos.tolerates = Tolerance::everything();

@@ -65,4 +65,11 @@ std::string CoreConverges::pending() const {
   return text;
 }
 
+GoalSubject CoreConverges::pending_subject() const {
+  for (const NodeId node : ledger_.behind()) {
+    if (members_.has(node)) return {node, Fact::of(Committed{ledger_.next_of(node)})};
+  }
+  return {};
+}
+
 }  // namespace ordain::raft

@@ -53,6 +53,7 @@ class CoreConverges : public Hears<CoreConverges, Applied, Recovered, SnapshotIn
   void on_heal(const std::vector<NodeId>& core) override;
   bool reached() const override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
  private:
   // How often leaders have looked further back in a server's log since the healing.

@@ -5,6 +5,7 @@
 
 #include "protocols/sharding/facts.h"
 #include "protocols/sharding/placement/config.h"
+#include "sim/core/fact_meaning.h"
 
 namespace ordain::placement {
 
@@ -15,10 +16,13 @@ struct Joined {
   uint64_t tokens = 0;
   uint64_t change = 0;  // 0: it was there from the start
   BOOST_DESCRIBE_CLASS(Joined, (), (node, tokens, change), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "puts {node} on the ring (tokens: {tokens})",
+                                        .subject = "node"};
 };
 struct Left {
   NodeId node;
   BOOST_DESCRIBE_CLASS(Left, (), (node), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "removes server {node}", .subject = "node"};
 };
 
 // The ring has changed so many times. What follows is about this many requests: one for each key,
@@ -28,6 +32,8 @@ struct Requested {
   uint64_t servers = 0;
   uint64_t requests = 0;
   BOOST_DESCRIBE_CLASS(Requested, (), (change, servers, requests), (), ())
+  static constexpr FactMeaning kMeaning{
+      .sentence = "places {requests} requests on {servers} servers", .subject = "change"};
 };
 
 // What a method makes of them. `needless` are those that moved from one server to another although
@@ -40,6 +46,8 @@ struct Placed {
   uint64_t most = 0;     // on one server
   uint64_t steps = 0;    // of a hundred lookups
   BOOST_DESCRIBE_CLASS(Placed, (), (method, moved, needless, minimal, most, steps), (), ())
+  static constexpr FactMeaning kMeaning{
+      .sentence = "tries {method}: {moved} moved, max load {most}", .subject = "method"};
 };
 
 // With details, for each key: whose it was on the ring, none at first, and whose it is.
@@ -49,6 +57,8 @@ struct KeyPlaced {
   NodeId from;
   NodeId to;
   BOOST_DESCRIBE_CLASS(KeyPlaced, (), (key, position, from, to), (), ())
+  static constexpr FactMeaning kMeaning{
+      .sentence = "places k{key} on {to}", .kind = FactKind::bookkeeping, .subject = "key"};
 };
 
 // With more than one replica: a host of the key on the ring, `place` from 1 to `of`. Keys between
@@ -59,6 +69,8 @@ struct ReplicaPlaced {
   uint64_t place = 0;
   uint64_t of = 0;
   BOOST_DESCRIBE_CLASS(ReplicaPlaced, (), (key, host, place, of), (), ())
+  static constexpr FactMeaning kMeaning{
+      .sentence = "places replica {place} of {of} of k{key} on {host}", .subject = "key"};
 };
 
 }  // namespace ordain::placement

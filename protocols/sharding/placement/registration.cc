@@ -131,6 +131,7 @@ void register_protocol(Registry& registry) {
   out.shrinkable = {{"/changes", true}};
   out.mutants = mutant_entries(mutants(), "placement");
   out.facts = fact_types<Joined, Left, Requested, Placed, TokenPlaced, KeyPlaced, ReplicaPlaced>();
+  out.declare_reporters(ReportedBy::servers, out.facts);
   out.min_servers = kFewest;
   out.build = build;
   out.check_config = check_config;

@@ -33,8 +33,13 @@ std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<WriteRouted>()) {
     const auto routed = fact.as<WriteRouted>();
-    const std::string via = routed.hosts == routed.owners ? "" : names_of(routed.hosts) + " for ";
-    return "sends " + key(routed.key) + " to " + via + "its owners " + names_of(routed.owners);
+    // The fact omits an owner that is suspected and has no substitute.
+    const std::string sends =
+        "sends " + key(routed.key) + " to replicas on " + names_of(routed.hosts);
+    const NodeBits substitutes{routed.hosts.bits & ~routed.owners.bits};
+    const NodeBits replaced{routed.owners.bits & ~routed.hosts.bits};
+    if (substitutes.empty()) return sends;
+    return sends + " (" + names_of(substitutes) + " in place of " + names_of(replaced) + ")";
   }
   if (fact.is<HintKept>()) {
     const auto hint = fact.as<HintKept>();

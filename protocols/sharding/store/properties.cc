@@ -169,6 +169,11 @@ std::string ShardsSettle::pending() const {
   return settled >= owed ? "" : "the shard move of configuration " + std::to_string(owed);
 }
 
+GoalSubject ShardsSettle::pending_subject() const {
+  if (settled >= owed) return {};
+  return {kNoNode, Fact::of(ConfigurationSettled{owed})};
+}
+
 void ExternalConsistency::on_operation(const OpRecord& record, Report&) {
   if (record.op.phase != OpPhase::invoke || !latest.txn.valid()) return;
   before[commit::operation_number(record.client, record.op.number, setting.sites,

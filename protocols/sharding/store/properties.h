@@ -112,6 +112,7 @@ struct ShardsSettle : Hears<ShardsSettle, ConfigurationMade, ConfigurationSettle
   void on(const ConfigurationSettled& settled, const FactEvent& at, Report& report);
   void on_heal(const std::vector<NodeId>& core) override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
   uint64_t latest = 0;  // configuration
   uint64_t settled = 1;

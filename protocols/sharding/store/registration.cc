@@ -185,6 +185,7 @@ void register_protocol(Registry& registry) {
     return server->open ? "moving a shard" : "shard server";
   };
   out.check_config = check_config;
+  out.leading_roles = {"controller"};
   out.tell = tell;
   out.roles = {{"controller", "sharded_store_controller", 1}, {"shard", "sharded_store_shard"}};
   out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {

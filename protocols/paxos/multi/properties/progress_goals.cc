@@ -27,4 +27,10 @@ std::string CoreConverges::pending() const {
   return text;
 }
 
+GoalSubject CoreConverges::pending_subject() const {
+  if (ledger_.behind().empty()) return {};
+  const NodeId node = ledger_.behind().front();
+  return {node, Fact::of(Applied{.slot = ledger_.next_of(node), .client = kNoNode})};
+}
+
 }  // namespace ordain::multi_paxos

@@ -68,6 +68,7 @@ class CoreConverges
   void on_heal(const std::vector<NodeId>& core) override { ledger_.heal(core); }
   bool reached() const override { return ledger_.behind().empty(); }
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
  private:
   kv::CatchingUp ledger_;

@@ -149,6 +149,11 @@ std::string WritesArrive::pending() const {
   return out + " writes affected: " + std::to_string(owed_.size());
 }
 
+GoalSubject WritesArrive::pending_subject() const {
+  if (owed_.empty()) return {};
+  return {kNoNode, Fact::of(Held{.key = owed_.begin()->first, .value = owed_.begin()->second})};
+}
+
 void ReplicasEqual::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
   if (what == Lifecycle::restarted) replicas_.restarted(node);
 }
@@ -180,6 +185,11 @@ std::string ReplicasEqual::pending() const {
     out += " " + name_of(owner) + " has " + joined(replicas_.values(owner, key)) + ";";
   });
   return out + " keys affected: " + std::to_string(owed_.size());
+}
+
+GoalSubject ReplicasEqual::pending_subject() const {
+  if (owed_.empty()) return {};
+  return {kNoNode, Fact::of(Held{*owed_.begin()})};
 }
 
 void RingAgreement::on(const RingAdopted& adopted, const FactEvent& at, Report& report) {

@@ -69,6 +69,7 @@ class WritesArrive : public Hears<WritesArrive, Found, Held, HandedOver, RingAdo
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override;
   void on_heal(const std::vector<NodeId>& core) override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
  private:
   void settle();
@@ -96,6 +97,7 @@ class ReplicasEqual : public Hears<ReplicasEqual, Held, HandedOver, RingAdopted>
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override;
   void on_heal(const std::vector<NodeId>& core) override;
   std::string pending() const override;
+  GoalSubject pending_subject() const override;
 
  private:
   void settle();

@@ -105,7 +105,7 @@ it('shows keys and values as typed, and counts no key as moved that was written 
     await region('Cluster').getByText(key ? 'put request' : 'membership change', {exact: true}).waitFor();
     await skip(1);
   }
-  await region('Events').getByText(/sends agent to its owners/).waitFor();
+  await region('Events').getByText(/sends agent to replicas on/).waitFor();
   expect(await region('State').textContent()).toContain('agent=007');
   await page.getByRole('img', {name: '0 of 1 key moved after n4 joined'}).waitFor();
 });
