@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/rng.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/story.h"
@@ -22,6 +23,8 @@ constexpr uint32_t kLastRank = 40;
 constexpr Duration kDeposalDelay = milliseconds(100);
 // Other servers notice an outage between these times after its beginning and after its end.
 constexpr Duration kEarliestReaction = milliseconds(20), kLatestReaction = milliseconds(300);
+// The fact that a node reports at its restart may wait so long for a write.
+constexpr Duration kLongestRecovery = seconds(1);
 constexpr int kMostRoutineFacts = 3;         // of one form
 constexpr int64_t kBriefFaultsPerRun = 100;  // a brief fault fits into the run so many times
 
@@ -50,7 +53,7 @@ int points_for_leader(const FaultSpan& fault, NodeId node, const std::vector<Rol
     if (role.node != node &&
         std::count(fault.isolated.begin(), fault.isolated.end(), role.node) == 0)
       continue;
-    const bool deposes = role.name == "leader" && role.to.time <= fault.to.time + kDeposalDelay;
+    const bool deposes = role.name == kLeaderRole && role.to.time <= fault.to.time + kDeposalDelay;
     return deposes ? 2 * kFaultOnLeaderPoints : kFaultOnLeaderPoints;
   }
   return 0;
@@ -66,85 +69,97 @@ bool stays_down(const FaultSpan& fault, const RunRecord& record) {
   });
 }
 
-// Returns the server other than `node` that the sentence names, if there is exactly one.
-NodeId only_peer_in(std::string_view text, NodeId node, const Groups& groups) {
-  NodeId out = kNoNode;
-  for (size_t at = 0, end = 0; at < text.size(); at = end + 1) {
-    end = std::min(text.find_first_of(" ,:;", at), text.size());
-    if (end == at || text[end - 1] > '9') continue;
-    const std::optional<NodeId> named = groups.find(std::string(text.substr(at, end - at)));
-    if (!named || *named == node || !groups.is_server(*named)) continue;
-    if (out.valid()) return kNoNode;
-    out = *named;
+// Sets the hashes by which facts are compared.
+void hash_fields(RatedEvent& item) {
+  const FactType& type = *item.fact.type;
+  const std::string_view sentence = type.meaning.sentence;
+  item.form = item.statement = item.apart_from_peer = type.tag;
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    const bool is_stated =
+        sentence.empty() || type.subject_words == 0 || (type.subject_words >> i & 1U) != 0 ||
+        sentence.find('{' + std::string(type.field_names[i]) + '}') != sentence.npos;
+    if (!is_stated) continue;
+    const auto add_to = [&](uint64_t& hash) { hash = mix64(hash + item.fact.words[i]); };
+    add_to(item.statement);
+    if (i != type.peer_word) add_to(item.apart_from_peer);
+    if (type.formats[i] != nullptr && type.formats[i]->kind == FieldKind::choice) add_to(item.form);
   }
-  return out;
 }
 
-struct RatedEvent {
-  KeyEvent event;
-  int points = 0;
-  bool is_election = false;
-  uint64_t subject = 0, content = 0;
-  uint64_t form = 0;      // of a fact: a hash of its predicate up to the first number
-  NodeId peer{};          // of a fact: the only other server that it names, or the previous leader
-  bool is_aside = false;  // a milestone that is not one of the protocol's key facts
-};
-
-// "4 tasks" is a quantity, and "task 4 of stage 1" has none.
-bool has_quantity(std::string_view text) {
-  for (size_t at = text.find(' '); at != text.npos; at = text.find(' ', at + 1)) {
-    const size_t end = text.find_first_not_of("0123456789", at + 1);
-    if (end != text.npos && end > at + 1 && text[end] == ' ' && text.substr(end, 4) != " of ")
-      return true;
-  }
-  return false;
+bool have_one_subject(const RatedEvent& a, const RatedEvent& b) {
+  if (a.fact.type == nullptr || b.fact.type == nullptr) return false;
+  const std::optional<FactSubject> subject = a.fact.subject();
+  return subject && subject == b.fact.subject();
 }
 
-// Joins the facts of one step that differ only in a server: "times out waiting for n1, n4 in t8".
+// Joins the facts of one step that differ only in their peers: "times out waiting for n1, n4 in
+// t8".
 void merge_facts(const Names& names, std::vector<RatedEvent>& all) {
   constexpr size_t kMostMerged = 6;
-  for (RatedEvent& item : all) {
-    if (item.event.kind == EventKind::fact)
-      item.peer = only_peer_in(item.event.text, item.event.node, names.groups());
-  }
+  const Groups& groups = names.groups();
+  const auto name_of_peer = [&](const RatedEvent& item) {
+    const bool is_group = item.fact.peer().value < groups[item.group].parties;
+    return is_group ? groups[groups.of(item.peer)].name : names.node(item.peer);
+  };
   for (size_t i = 0; i < all.size(); ++i) {
-    KeyEvent& first = all[i].event;
-    if (!all[i].peer.valid() || all[i].points == 0) continue;
-    std::string peers = names.node(all[i].peer);
-    const size_t at = first.text.rfind(peers);
-    if (at == std::string::npos) continue;
-    const std::string before = first.text.substr(0, at),
-                      after = first.text.substr(at + peers.size());
+    RatedEvent& first = all[i];
+    if (!first.peer.valid() || first.points == 0) continue;
+    const FactMeaning& meaning = first.fact.type->meaning;
+    if (meaning.sentence.find('{' + std::string(meaning.peer) + '}') == std::string_view::npos)
+      continue;
+    std::vector<std::string> peers{name_of_peer(first)};
     for (size_t k = i + 1; k < std::min(all.size(), i + kMostMerged); ++k) {
-      if (all[k].event.step != first.step || !all[k].peer.valid() || all[k].peer == all[i].peer)
+      RatedEvent& next = all[k];
+      if (next.event.step != first.event.step || next.event.node != first.event.node ||
+          next.apart_from_peer != first.apart_from_peer || !next.peer.valid() ||
+          next.peer == first.peer)
         break;
-      const std::string peer = names.node(all[k].peer);
-      if (all[k].event.text != before + peer + after) break;
-      peers += ", " + peer;
-      all[k].points = 0;
-      first.text = before + peers + after + (has_quantity(after) ? " per server" : "");
+      peers.push_back(name_of_peer(next));
+      next.points = 0;
     }
+    if (peers.size() == 1) continue;
+    const std::string predicate =
+        declared_predicate(first.fact, names.inside(first.group, JsonUse::text), join(peers, ", "));
+    first.event.text = names.node(first.event.node) + " " + with_story_words(predicate, groups);
+  }
+}
+
+// Finds the facts with which a node returns to progress that it had reported before a crash, such
+// as a doubt about a transaction that it had decided, or a job that it completes again.
+void find_relapses(std::vector<RatedEvent>& all) {
+  struct Memory {
+    std::vector<uint64_t> crashes;
+    // By subject: how many crashes came before the last progress on it.
+    std::map<std::pair<std::string_view, uint64_t>, size_t> settled;
+  };
+  std::map<NodeId, Memory> nodes;
+  for (RatedEvent& item : all) {
+    Memory& node = nodes[item.event.node];
+    if (item.event.kind == EventKind::crash) node.crashes.push_back(item.event.at.event);
+    if (item.fact.type == nullptr) continue;
+    const FactSubject subject = item.fact.subject().value_or(FactSubject{item.fact.type->name});
+    const std::pair key(subject.name, subject.value);
+    const auto found = node.settled.find(key);
+    if (found != node.settled.end() && found->second < node.crashes.size())
+      item.after_crash = node.crashes[found->second];
+    if (item.fact.is_progress()) node.settled[key] = node.crashes.size();
   }
 }
 
 // A summary may omit the first time that a node did something, so a later time says "again".
 void rate_repetitions(const std::vector<const FactType*>& key_facts, std::vector<RatedEvent>& all) {
-  std::set<uint64_t> forms, contents;
+  std::set<uint64_t> forms, statements;
   std::set<std::pair<NodeId, uint64_t>> reported;
   for (RatedEvent& item : all) {
-    KeyEvent& event = item.event;
-    if (event.kind != EventKind::fact || item.points == 0) continue;
-    const size_t verb = event.text.find(' ') + 1;
-    item.form =
-        name_tag(event.text.substr(verb, event.text.find_first_of(":0123456789", verb) - verb));
+    if (item.fact.type == nullptr || item.points == 0) continue;
     if (forms.insert(item.form).second) item.points += kFirstOfTopicPoints;
-    const bool repeats = !reported.emplace(event.node, item.content).second && !key_facts.empty();
-    if (contents.insert(item.content).second) continue;
-    const bool is_outcome = !key_facts.empty() && event.topic == key_facts.front()->name;
+    const bool repeats = !reported.emplace(item.event.node, item.statement).second;
+    if (statements.insert(item.statement).second) continue;
+    const bool is_outcome = !key_facts.empty() && item.fact.type == key_facts.front();
     if (item.points < kPinnedPoints)
       item.points = std::max(1, item.points + (is_outcome ? kOldNewsPoints : kRepetitionPoints));
-    if (!repeats || event.text[verb] == '(') continue;
-    event.text.insert(verb + (event.text.compare(verb, 3, "is ") == 0 ? 3 : 0), "again ");
+    if (repeats && !key_facts.empty())
+      item.event.text += item.after_crash ? " (again, after a crash)" : " (again)";
   }
 }
 
@@ -163,21 +178,28 @@ void rate_elections(const RunRecord& record, std::vector<RatedEvent>& all) {
   }
 }
 
+// Returns the item that shows the fault with this event number, or null if it was not kept.
+RatedEvent* fault_at(uint64_t event, std::vector<RatedEvent>& all) {
+  const auto found = std::partition_point(
+      all.begin(), all.end(), [&](const RatedEvent& item) { return item.event.at.event < event; });
+  if (found == all.end() || found->event.at.event != event) return nullptr;
+  return found->merged_into ? fault_at(*found->merged_into, all) : &*found;
+}
+
 // Returns the crash from which the fact's node is recovering, or else the longest recent outage of
 // its peer, or null.
 RatedEvent* fault_behind(const RatedEvent& effect, const RunRecord& record,
                          std::vector<RatedEvent>& all) {
   const KeyEvent& event = effect.event;
   if (event.kind != EventKind::fact) return nullptr;
-  const FaultSpan* cause = nullptr;
+  const FaultSpan *own = nullptr, *cause = nullptr;
+  const Duration recovery = effect.follows_start ? kLongestRecovery : Duration{};
   Duration longest;
   for (const FaultSpan& fault : record.faults) {
     if (fault.from.event > event.at.event) break;
     if (fault.kind == FaultSpan::crash && fault.node == event.node &&
-        fault.to.time == event.at.time) {
-      cause = &fault;
-      break;
-    }
+        fault.to.time <= event.at.time && event.at.time - fault.to.time <= recovery)
+      own = &fault;
     if (!effect.peer.valid() || event.at.time < fault.from.time + kEarliestReaction ||
         event.at.time > fault.to.time + kLatestReaction)
       continue;
@@ -189,31 +211,36 @@ RatedEvent* fault_behind(const RatedEvent& effect, const RunRecord& record,
     if ((stops || separates) && length >= longest)
       std::tie(cause, longest) = std::pair(&fault, length);
   }
+  if (own != nullptr) cause = own;
   if (cause == nullptr || cause->is_liveness_stop) return nullptr;
-  RatedEvent* out = nullptr;  // an earlier crash may stand for this one
-  for (RatedEvent& item : all) {
-    if (item.event.at.event > cause->from.event) break;
-    if (item.event.at.time == cause->from.time && item.event.kind != EventKind::fact &&
-        item.points > 0)
-      out = &item;
-  }
-  return out;
+  return fault_at(cause->from.event, all);
 }
 
 // Returns the node's next fact about an aside's subject, such as the end of its doubt, or null.
 RatedEvent* sequel_of(size_t index, std::vector<RatedEvent>& all) {
   const RatedEvent& aside = all[index];
   for (size_t i = index + 1; aside.is_aside && i < all.size(); ++i) {
-    if (all[i].event.node == aside.event.node && all[i].subject == aside.subject &&
-        all[i].event.topic != aside.event.topic)
+    if (all[i].event.node == aside.event.node && have_one_subject(all[i], aside) &&
+        all[i].fact.type != aside.fact.type)
       return &all[i];
   }
   return nullptr;
 }
 
+// Appends the unranked faults that explain the event, and then the event itself.
+void add_with_causes(RatedEvent& item, const RunRecord& record, std::vector<RatedEvent>& all,
+                     std::vector<RatedEvent*>& out) {
+  RatedEvent* crash = item.after_crash ? fault_at(*item.after_crash, all) : nullptr;
+  SIM_ASSERT(crash != nullptr || !item.after_crash);
+  for (RatedEvent* one : {crash, fault_behind(item, record, all), &item}) {
+    if (one == nullptr || one->event.rank != KeyEvent::kUnranked) continue;
+    if (std::find(out.begin(), out.end(), one) == out.end()) out.push_back(one);
+  }
+}
+
 // Repeatedly takes the event with the most points. Each choice makes its repetitions and its
-// neighbours in time less interesting, and other facts about its subject more so. The fault behind
-// an event and its sequel are ranked just before it.
+// neighbours in time less interesting, and other facts about its subject more so. The faults behind
+// an event and its sequel are ranked just before it, so that no summary has it without them.
 void rank_events(const RunRecord& record, std::vector<RatedEvent>& all) {
   std::map<uint64_t, int> routine;  // the ranked facts, by form
   std::vector<int> changes(all.size()), distances(all.size(), kDistancePoints);
@@ -233,27 +260,29 @@ void rank_events(const RunRecord& record, std::vector<RatedEvent>& all) {
       if (other.event.kind != chosen.event.kind) continue;
       if (other.event.topic == chosen.event.topic) {
         changes[i] += other.is_election ? kFurtherElectionPoints : kSameTopicPoints;
-      } else if (is_fact && other.subject == chosen.subject && !is_related[i]) {
+      } else if (!is_related[i] && have_one_subject(other, chosen)) {
         is_related[i] = true;
         changes[i] += kSameSubjectPoints;
       }
     }
   };
+  std::vector<RatedEvent*> next;
   for (RatedEvent& item : all) {
-    if (item.points >= kPinnedPoints) choose(item, 0);
+    if (item.points >= kPinnedPoints) add_with_causes(item, record, all, next);
   }
+  for (RatedEvent* pinned : next) choose(*pinned, 0);
   const auto total = [&](size_t i) { return all[i].points + changes[i] + distances[i]; };
-  for (uint32_t place = 1; place <= kLastRank; ++place) {
+  for (uint32_t place = 1; place <= kLastRank;) {
     size_t best = all.size();
     for (size_t i = 0; i < all.size(); ++i) {
       if (all[i].points == 0 || all[i].event.rank != KeyEvent::kUnranked) continue;
       if (best == all.size() || total(i) > total(best)) best = i;
     }
     if (best == all.size()) return;
-    for (RatedEvent* needed : {fault_behind(all[best], record, all), sequel_of(best, all)}) {
-      if (needed != nullptr && needed->event.rank == KeyEvent::kUnranked) choose(*needed, place++);
-    }
-    choose(all[best], place);
+    next.clear();
+    if (RatedEvent* sequel = sequel_of(best, all)) add_with_causes(*sequel, record, all, next);
+    add_with_causes(all[best], record, all, next);
+    for (RatedEvent* chosen : next) choose(*chosen, place++);
   }
 }
 
@@ -303,18 +332,23 @@ int KeyEvents::points_of(const TraceEvent& event, const KeyEvent& described) con
 
 const KeyEvent* KeyEvents::take(const TraceEvent& event, uint32_t step) {
   if (event.kind == EventKind::deliver) return nullptr;
+  if (event.kind == EventKind::start) started_.insert(event.node);
+  const bool follows_start = event.kind == EventKind::fact && started_.erase(event.node) > 0;
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::notable);
   if (!entry) return nullptr;
   Item item{key_event_of(std::move(*entry), step)};
   item.points = points_of(event, item.event);
   if (is_story_event(event)) item.event.story_entry = static_cast<uint16_t>(event.a + 1);
   if (event.kind == EventKind::fact) {
-    const std::string_view text = item.event.text;
-    const std::string_view predicate = text.substr(text.find(' ') + 1);
-    const std::string_view clause = predicate.substr(0, predicate.find(':'));
+    const Group& group = names_.groups()[event.channel];
+    const NodeId peer = event.fact.peer();
+    item.fact = event.fact;
+    item.group = event.channel;
+    item.follows_start = follows_start;
     item.is_election = event.fact.type->tag == protocols_[event.channel]->leader.tag;
-    item.subject = name_tag(event.fact.type->field_names[0]) + event.fact.words[0];
-    item.content = name_tag(clause);
+    if (peer.value < group.servers && group.outside(peer) != event.node)
+      item.peer = group.outside(peer);
+    hash_fields(item);
   }
   Topic& topic = topics_[{event.kind, item.event.topic}];
   if (topic.latest.size() == kLatestOfTopic) topic.latest.pop_front();
@@ -349,8 +383,8 @@ void KeyEvents::pin_outcome(std::vector<Item>& all) const {
   if (protocol.key_facts.empty()) return;
   Item* outcome = nullptr;
   for (size_t i = all.size(); i-- > 0;) {
-    if (all[i].event.topic != protocol.key_facts.front()->name) continue;
-    if (outcome == nullptr || all[i].subject == outcome->subject) outcome = &all[i];
+    if (all[i].fact.type != protocol.key_facts.front()) continue;
+    if (outcome == nullptr || all[i].fact.subject() == outcome->fact.subject()) outcome = &all[i];
   }
   if (outcome == nullptr) return;
   outcome->points = kPinnedPoints;
@@ -361,7 +395,7 @@ void KeyEvents::pin_outcome(std::vector<Item>& all) const {
         event.at.time <= outcome->event.at.time)
       continue;
     resumed = std::min(resumed, event.at.time);
-    if (event.topic != outcome->event.topic) continue;
+    if (item.fact.type != outcome->fact.type) continue;
     if (std::exchange(resumed, Time::max()) < event.at.time) outcome = &item;
   }
   outcome->points = kPinnedPoints;
@@ -386,6 +420,7 @@ void KeyEvents::merge_crashes(std::vector<Item>& all) const {
       nodes.push_back(names_.node(all[k].event.node));
       are_servers &= names_.groups().is_server(all[k].event.node);
       all[i].points = std::max(all[i].points, std::exchange(all[k].points, 0));
+      all[k].merged_into = first.at.event;
     }
     if (nodes.size() == 1) continue;
     first.text = (nodes.size() > kMostNamed ? count(nodes.size(), "node") : join(nodes, ", ")) +
@@ -426,25 +461,19 @@ std::vector<KeyEvent> KeyEvents::ranked(const RunRecord& record) const {
   rate_faults(record, all);
   merge_crashes(all);
   pin_outcome(all);
-  std::vector<RatedEvent> rated;
-  rated.reserve(all.size());
-  for (Item& item : all)
-    rated.push_back(
-        {std::move(item.event), item.points, item.is_election, item.subject, item.content});
   const std::vector<const FactType*>& key_facts = protocols_.back()->key_facts;
-  for (RatedEvent& item : rated) {
-    const auto is_topic = [&](const FactType* type) { return item.event.topic == type->name; };
-    item.is_aside = item.event.kind == EventKind::fact && item.event.is_major &&
-                    !key_facts.empty() &&
-                    std::none_of(key_facts.begin(), key_facts.end(), is_topic);
+  for (Item& item : all) {
+    item.is_aside = item.fact.type != nullptr && item.event.is_major && !key_facts.empty() &&
+                    std::count(key_facts.begin(), key_facts.end(), item.fact.type) == 0;
   }
-  merge_facts(names_, rated);
-  rate_repetitions(key_facts, rated);
-  rate_elections(record, rated);
-  rank_events(record, rated);
+  find_relapses(all);
+  merge_facts(names_, all);
+  rate_repetitions(key_facts, all);
+  rate_elections(record, all);
+  rank_events(record, all);
   std::vector<KeyEvent> out;
-  out.reserve(rated.size());
-  for (RatedEvent& item : rated) out.push_back(std::move(item.event));
+  out.reserve(all.size());
+  for (Item& item : all) out.push_back(std::move(item.event));
   return out;
 }
 

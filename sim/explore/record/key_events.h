@@ -3,6 +3,8 @@
 
 #include <deque>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +15,25 @@
 namespace ordain {
 
 KeyEvent key_event_of(TimelineEntry entry, uint32_t step);
+
+// A key event with the values by which it is ranked.
+struct RatedEvent {
+  KeyEvent event;
+  int points = 0;
+  bool is_election = false;
+  bool is_aside = false;       // a milestone that is not one of the protocol's key facts
+  bool follows_start = false;  // the first fact that its node has reported since it started
+  Fact fact{};                 // without a type for any other event
+  uint16_t group = 0;          // of a fact
+  NodeId peer{};               // a fact's peer in the world, or the leader before an election
+  // Hashes of a fact's type and of some of its fields.
+  uint64_t form = 0;             // the enumerators of its statement: "decides to abort"
+  uint64_t statement = 0;        // its subject and the fields of its declared sentence, or else all
+  uint64_t apart_from_peer = 0;  // the statement without the peer
+  // The number of the crash that made the node forget its progress on this subject.
+  std::optional<uint64_t> after_crash{};
+  std::optional<uint64_t> merged_into{};  // the number of the crash that stands for this one
+};
 
 class KeyEvents {
  public:
@@ -25,13 +46,7 @@ class KeyEvents {
   std::vector<KeyEvent> ranked(const RunRecord& record) const;  // uses its roles and faults
 
  private:
-  struct Item {
-    KeyEvent event;
-    int points = 0;
-    bool is_election = false;
-    uint64_t subject = 0;  // of a fact: a hash of its first field's name and value
-    uint64_t content = 0;  // of a fact: a hash of its sentence without the node
-  };
+  using Item = RatedEvent;
   struct Topic {
     std::deque<Item> first, latest;
     uint64_t count = 0;
@@ -46,6 +61,7 @@ class KeyEvents {
   const Names& names_;
   Narrator narrator_;
   std::vector<const Protocol*> protocols_;  // by group
+  std::set<NodeId> started_;                // and have reported no fact since
   std::map<std::pair<EventKind, std::string>, Topic> topics_;
 };
 

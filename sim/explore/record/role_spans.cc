@@ -6,12 +6,6 @@ namespace ordain {
 namespace {
 
 constexpr size_t kMostRoleSpans = 100'000;
-constexpr std::string_view kStepDownFact = "stepped_down", kRoleFactPrefix = "became_";
-
-bool is_leading_role(std::string_view name) {
-  return name == "leader" || name == "primary" || name == "proposer" || name == "coordinator" ||
-         name == "master" || name == "driver" || name == "controller";
-}
 
 // Returns the state's field `role` in lower case, or "" unless it is an enumerator or a string.
 std::string role_field(const World& world, NodeId node) {
@@ -36,17 +30,17 @@ RoleSpans::RoleSpans(const Registry& registry, const Scenario& scenario, const R
   for (size_t i = 0; i < spec.groups.size(); ++i) {
     const Protocol& protocol = *registry.find(scenario.groups[i].protocol);
     const LeaderFact& leader = spec.groups[i].leader;
-    rules_.push_back({leader, protocol.role_of, leader.ends != nullptr});
+    rules_.push_back({leader, &protocol, leader.ends != nullptr});
     for (const FactType* type : protocol.facts) {
-      if (type->name == kStepDownFact && !protocol.runs_programs)
+      if (type->meaning.role == kFollowerRole && !protocol.runs_programs)
         rules_.back().reports_step_downs = true;
     }
   }
   for (const NodeId node : groups.servers()) {
     const uint16_t group = groups.of(node);
     const bool has_state = world != nullptr && !spec.groups[group].runs_programs();
-    servers_[node] = {group,
-                      has_state && (rules_[group].role_of || !role_field(*world, node).empty())};
+    servers_[node] = {
+        group, has_state && (rules_[group].protocol->role_of || !role_field(*world, node).empty())};
   }
 }
 
@@ -75,7 +69,7 @@ void RoleSpans::end_step(const World& world) {
     const uint16_t group = world.group(node);
     if (!world.is_up(node)) {
       set_role(node, "", since);
-    } else if (const auto role_of = rules_[group].role_of) {
+    } else if (const auto role_of = rules_[group].protocol->role_of) {
       const NodeTable& table = world.table(node).inner_table(world.groups()[group].inside(node));
       set_role(node, role_of(table, world.slot(node)), since);
     } else {
@@ -98,12 +92,9 @@ void RoleSpans::take_fact(const TraceEvent& event) {
     });
   }
   if (rules.leader.shard != kNoFactWord) return;  // a server then has several roles at once
-  if (type->name == kStepDownFact) {
-    rules.reports_step_downs = true;
-    set_role(event.node, "follower", now);
-  } else if (type->name.starts_with(kRoleFactPrefix)) {
-    set_role(event.node, type->name.substr(kRoleFactPrefix.size()), now);
-  }
+  const std::string_view role = type->meaning.role;
+  rules.reports_step_downs |= role == kFollowerRole;
+  if (!role.empty()) set_role(event.node, role, now);
 }
 
 // If no fact says when a leader steps down, the election of a later term stands for it.
@@ -121,15 +112,17 @@ void RoleSpans::take_election(const TraceEvent& event) {
       return open.span.leads && open.span.shard == shard && open.term < term;
     });
   }
-  elected.open.push_back({{event.node, now, kOpenEnd, "leader", true, shard}, term});
+  elected.open.push_back(
+      {{event.node, now, kOpenEnd, std::string(kLeaderRole), true, shard}, term});
 }
 
 void RoleSpans::set_role(NodeId node, std::string_view name, TracePoint now) {
   Server& server = servers_[node];
   if (!server.open.empty() && server.open.front().span.name == name) return;
   close(server, now, [](const OpenSpan&) { return true; });
-  if (!name.empty())
-    server.open.push_back({{node, now, kOpenEnd, std::string(name), is_leading_role(name)}});
+  if (name.empty()) return;
+  const bool leads = rules_[server.group].protocol->role_leads(name);
+  server.open.push_back({{node, now, kOpenEnd, std::string(name), leads}});
 }
 
 void RoleSpans::close(Server& server, TracePoint now,

@@ -25,7 +25,7 @@ class RoleSpans {
  private:
   struct GroupRules {
     LeaderFact leader;
-    decltype(Protocol::role_of) role_of = nullptr;
+    const Protocol* protocol = nullptr;
     bool reports_step_downs = false;
   };
   struct OpenSpan {

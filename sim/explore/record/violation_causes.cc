@@ -73,7 +73,7 @@ class KeyCandidates {
       const std::string predicate = detail_predicate(event, names_);
       entry->text =
           predicate.empty() ? without_hashes(entry->text) : name(event.node) + " " + predicate;
-      const bool is_bookkeeping = entry->topic == "matched" || entry->topic == "term_advanced";
+      const bool is_bookkeeping = event.fact.is_bookkeeping() || event.fact.is_progress();
       relevance += predicate.empty() || is_bookkeeping ? kWithoutSentence : kFrequentFact;
     }
     KeyCandidate out{key_event_of(*entry, step),
