@@ -155,6 +155,17 @@ void KeyFields::learn_values(const TraceEvent& message) {
   if (!verbatim_ && is_message_event(message.kind)) add_nested_payloads(message.payload, by_hash_);
 }
 
+std::string KeyFields::hashed_value_of(const TraceEvent& fact) const {
+  const GroupNames inside = names_.inside(fact.channel, JsonUse::short_text);
+  for (const uint64_t word : fact.fact.words) {
+    const auto value = by_hash_.find(word);
+    if (word == 0 || value == by_hash_.end()) continue;
+    const std::string text = brief(to_json(value->second, &inside), std::string::npos);
+    return ": " + single_line(with_readable_numbers(text));
+  }
+  return "";
+}
+
 void KeyFields::learn(const TraceEvent& event) {
   const std::string json = json_of(event), type = type_of_event(event);
   for (const JsonField& field : unwrapped_fields(json)) {

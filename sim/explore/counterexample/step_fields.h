@@ -24,6 +24,8 @@ class KeyFields {
   void learn(const TraceEvent& event);
   // Notes the values in a message, which then replace their hashes in facts.
   void learn_values(const TraceEvent& message);
+  // Returns ": put k1 = 5" for a fact with the hash of such a value, and otherwise "".
+  std::string hashed_value_of(const TraceEvent& fact) const;
   // Returns the protocol's own summary of a delivery or a fact, or "".
   std::string summary_of(const TraceEvent& event) const;
   // Returns the fields of a delivery or a fact, with their values shortened for `room` bytes. Only

@@ -220,7 +220,10 @@ class StepSummariser {
     }
     std::string text = names_.node(event.node) + " ";
     const std::string summary = detail_predicate(event, names_);
-    if (!summary.empty()) return {"fact", shortened(text + summary, 3 * kSummaryWidth)};
+    if (!summary.empty()) {
+      text += summary + fields_.hashed_value_of(event);
+      return {"fact", shortened(text, 3 * kSummaryWidth)};
+    }
     text += event.fact.type->name;
     const bool is_checked = is_witness(violation_, event) || event.number == violation_.event;
     const size_t width = is_checked ? 2 * kSummaryWidth : kSummaryWidth;

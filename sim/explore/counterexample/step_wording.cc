@@ -97,7 +97,9 @@ class StepWording {
     } else if (const auto entry = narrator_.entry(event, Importance::notable)) {
       report("fact", entry->text);
     } else {
-      add_plain_fact(subject + readable(event_text(event, names_)), extends);
+      const std::string words = event.fact.type != nullptr ? detail_predicate(event, names_) : "";
+      add_plain_fact(subject + (words.empty() ? readable(event_text(event, names_)) : words),
+                     extends);
     }
   }
 
