@@ -2,9 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/base/strings.h"
-#include "sim/explore/counterexample/step_wording.h"
 #include "sim/run/export/event_sentence.h"
+#include "sim/run/export/narrator.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/world/story_director.h"
 
@@ -20,19 +19,16 @@ constexpr size_t kMostNewMoments = 2'000;
 }
 
 // Returns a sentence for an event that timelines omit as too frequent, but that the user of an idle
-// cluster waits for; otherwise "".
+// cluster waits for; otherwise "". Of progress, timelines already have the first report.
 std::string played_detail(const TraceEvent& event, const OpenedRun& run) {
   const Names& names = run.names();
-  const std::string& protocol = run.scenario().group().protocol;
-  if (event.kind == EventKind::send && protocol == "raft" && !names.groups().is_server(event.node))
-    return event_sentence(event, names);
-  if (event.kind != EventKind::fact ||
-      !is_listed(
-          protocol + " " + std::string(event.fact.type->name),
-          {"raft voted", "raft appended", "mapreduce task_started", "mapreduce map_completed",
-           "rdd task_started", "rdd task_ended", "rdd partition_kept"}))
+  const bool seeks_leader = event.kind == EventKind::send &&
+                            !names.groups().is_server(event.node) && run.protocol(0).has_leader();
+  if (seeks_leader) return event_sentence(event, names);
+  if (event.kind != EventKind::fact || event.fact.type->meaning.kind != FactKind::ordinary)
     return "";
-  return names.node(event.node) + " " + detail_predicate(event, names);
+  const std::string predicate = detail_predicate(event, names);
+  return predicate.empty() ? "" : names.node(event.node) + " " + predicate;
 }
 
 }  // namespace

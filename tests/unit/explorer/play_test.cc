@@ -114,6 +114,16 @@ INSTANTIATE_TEST_SUITE_P(Bundled, Playgrounds,
                                          "mapreduce", "rdd"),
                          [](const auto& each) { return each.param; });
 
+TEST(PlayedFacts, IncludeThoseThatDeclareNeitherProgressNorBookkeeping) {
+  PlayedSession play("multi_paxos");
+  play.wait(seconds(1));
+  EXPECT_EQ(play.act(R"({"put": {"x": 1}})"), "");
+  play.wait(seconds(1));
+  const std::string moments = write_value_inline(play.at("/moments"));
+  EXPECT_NE(moments.find("a value for slot"), std::string::npos) << moments;
+  EXPECT_EQ(moments.find("applies slot"), std::string::npos) << moments;
+}
+
 TEST(PlaygroundSession, ARefusedEntryChangesNothing) {
   PlayedSession play("raft");
   for (const char* entry :
