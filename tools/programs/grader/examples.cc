@@ -79,10 +79,9 @@ void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, Number
 void narrow_to_subject(const PreparedRun& run, const Violation& violation,
                        const std::vector<TraceEvent>& events, Example& example) {
   const auto& config = run.scenario.group().plan.config_as<maelstrom::Config>();
-  const std::optional<Subject> subject =
-      driver_node(run.scenario.nodes).valid()
-          ? subject_of(violation, events, *config.declarations)
-          : undecided_transaction(events, run.scenario.group().plan.servers);
+  const std::optional<Subject> subject = driver_node(run.scenario.nodes).valid()
+                                             ? subject_of(violation, events, *config.declarations)
+                                             : pending_subject_of(violation);
   if (!subject) return;
   example.subject = single_line(subject->text());
   example.lines = subject_excerpt(*subject, violation, events, Names(run.scenario.nodes, {}));
@@ -203,11 +202,13 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   std::map<uint64_t, std::string> facts;  // their names, by event
   std::map<uint64_t, hosting::HostTimer> timers;
   const PreparedRun prepared = api::prepare(registry, scenario);
-  const bool has_subject = (grading_.lab.driver && driver_node(prepared.scenario.nodes).valid()) ||
-                           (scenario.protocol == "maelstrom" && finding.rule == "ac5_termination");
+  const bool has_driver = grading_.lab.driver && driver_node(prepared.scenario.nodes).valid();
   std::vector<TraceEvent> events;
+  const auto keep = [&](const TraceEvent& event) {
+    if (may_concern_subject(event, prepared.scenario.nodes)) events.push_back(event);
+  };
   options.on_event = [&](const TraceEvent& event) {
-    if (has_subject && may_concern_subject(event, prepared.scenario.nodes)) events.push_back(event);
+    if (has_driver) keep(event);
     if (event.kind == EventKind::timer &&
         (scenario.nodes.is_server(event.node) || event.node == driver_node(scenario.nodes))) {
       timers.emplace(event.number, static_cast<hosting::HostTimer>(event.detail));
@@ -237,7 +238,16 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
   example.lines = excerpt_of(steps, key_facts, kExcerptLines);
-  if (has_subject) narrow_to_subject(prepared, shown, events, example);
+  // Messages are large, so without a driver only a second run keeps them, if they are needed.
+  const bool names_subject =
+      !has_driver && scenario.protocol == "maelstrom" && pending_subject_of(shown);
+  if (names_subject) {
+    api::RunOptions again;
+    again.control = options.control;
+    again.on_event = keep;
+    api::run(registry, prepared, again);
+  }
+  if (has_driver || names_subject) narrow_to_subject(prepared, shown, events, example);
   if (options_.folder.empty()) return;
   Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
   repro.erase("$schema");

@@ -47,9 +47,7 @@ inline Finding ungraded(std::string reason) {
 }
 
 // Returns false for the facts that Ordain itself reports in a program's run.
-inline bool is_reported_fact(std::string_view name) {
-  return name != "initialized" && name != "client_finished" && name != "fault_cue";
-}
+bool is_reported_fact(std::string_view name);
 
 // What all tests of one grading share.
 struct Grading {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/driver.h"
+#include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -119,6 +121,12 @@ std::string RunCounts::facts_by_server(const std::string& name, const Scenario& 
                     std::to_string(found == node_facts_.end() ? 0 : found->second));
   }
   return parts.size() < 2 || facts(name) == 0 ? "" : " (" + join(parts, ", ") + ")";
+}
+
+bool is_reported_fact(std::string_view name) {
+  return !is_listed(
+      name, {kFactType<maelstrom::Initialized>.name, kFactType<maelstrom::ClientFinished>.name,
+             kFactType<maelstrom::FaultCue>.name});
 }
 
 bool RunCounts::program_reported() const {

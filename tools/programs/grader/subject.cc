@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
-#include "protocols/maelstrom/commit_ledger.h"
 #include "protocols/maelstrom/driver_rules.h"
+#include "protocols/maelstrom/facts.h"
 #include "protocols/maelstrom/message.h"
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
@@ -90,16 +90,12 @@ std::optional<Subject> subject_of(const Violation& violation, const std::vector<
   return std::nullopt;
 }
 
-std::optional<Subject> undecided_transaction(const std::vector<TraceEvent>& events,
-                                             uint32_t servers) {
-  maelstrom::CommitLedger ledger({servers});
-  const std::vector<const FactType*> types = maelstrom::CommitLedger::facts();
-  for (const TraceEvent& event : events) {
-    if (event.kind == EventKind::crash) ledger.crash(event.node);
-    if (std::ranges::count(types, event.fact.type) > 0) ledger.hear(event.fact, event.node);
-  }
-  if (ledger.uncertain().empty()) return std::nullopt;
-  return Subject{"txn", Value::string(ledger.uncertain().begin()->second.text())};
+std::optional<Subject> pending_subject_of(const Violation& violation) {
+  const Fact& fact = violation.subject.fact;
+  const std::optional<FactSubject> subject = fact.type != nullptr ? fact.subject() : std::nullopt;
+  if (!subject) return std::nullopt;
+  const std::string field(subject->name);
+  return scalar_subject(field, maelstrom::member(read_json(to_json(fact), "fact"), field));
 }
 
 }  // namespace ordain::grader

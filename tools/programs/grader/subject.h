@@ -29,8 +29,7 @@ Value fields_of_event(const TraceEvent& event);
 std::optional<Subject> subject_of(const Violation& violation, const std::vector<TraceEvent>& events,
                                   const hosting::Declarations& declarations);
 
-// Returns the transaction that a violation of ac5_termination names.
-std::optional<Subject> undecided_transaction(const std::vector<TraceEvent>& events,
-                                             uint32_t servers);
+// Returns the subject of the fact that a pending goal has named.
+std::optional<Subject> pending_subject_of(const Violation& violation);
 
 }  // namespace ordain::grader
