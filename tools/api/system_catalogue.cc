@@ -2,6 +2,7 @@
 
 #include <ordain/load.h>
 
+#include <array>
 #include <filesystem>
 #include <map>
 
@@ -38,6 +39,15 @@ void add_settings(Value& rows, const AnyTable& table, const std::string& prefix 
   }
 }
 
+std::string reporter_of(const Protocol& protocol, const FactType* fact) {
+  constexpr std::array<const char*, 4> kByReporter{"a server", "the first server",
+                                                   "a server other than the first", "a client"};
+  for (const auto& [type, nodes] : protocol.reporters) {
+    if (type == fact) return kByReporter.at(static_cast<size_t>(nodes));
+  }
+  return "a node";
+}
+
 void add_facts(Value& rows, const Protocol& protocol) {
   for (const FactType* fact : protocol.facts) {
     // The facts of programs have texts, which only a run can resolve.
@@ -46,6 +56,8 @@ void add_facts(Value& rows, const Protocol& protocol) {
             ? join({fact->field_names.begin(), fact->field_names.begin() + fact->fields}, ", ")
             : fact_fields_text(*fact);
     add_row(rows, fact->name, fields.empty() ? "no fields" : "fields: " + fields);
+    rows.items.back().set("reporter", Value::string(reporter_of(protocol, fact)));
+    rows.items.back().set("sentence", Value::string(std::string(fact->meaning.sentence)));
   }
 }
 

@@ -66,6 +66,11 @@ std::string remark(const Value& row) {
 }
 
 std::string description(const Value& row) {
+  if (const std::string reporter = text_of(row, "reporter"); !reporter.empty()) {
+    const std::string sentence = text_of(row, "sentence");
+    return reporter + " " + (sentence.empty() ? "reports it" : sentence) + "; " +
+           text_of(row, "about");
+  }
   const std::string more = remark(row);
   return text_of(row, "about") + (more.empty() ? "" : " (" + more + ")");
 }
