@@ -49,6 +49,8 @@
 //       Receives starts, crashes and restarts.
 //   void on_heal(const std::vector<NodeId>&)
 //       Receives the servers and clients that must make progress in the liveness phase.
+//   GoalSubject pending_subject() const
+//       Returns the stuck node, and a fact with the subject that pending() names first.
 //   bool measures_time() const
 //       Returns true if a delay alone can violate it. Its failures are then not shrunk by steps.
 //   void finish(Report&)

@@ -67,6 +67,7 @@
 //   declare_leader(&F::term)     The leader is the server that reported F with the highest term, or
 //   declare_leader<F>()          most recently. Faults can then target "leader" and "follower".
 //   declare_milestones<F...>()   Timelines highlight these facts.
+//   leading_roles                The roles that lead others, for charts: {"sequencer"}.
 //   declare_recovered<F>()       A restarted server counts as down until it reports F. A protocol
 //                                that recovers from its peers needs this.
 //   declare_blocked(&B::id, &E::id)   A node is blocked from fact B until the matching fact E.
@@ -92,6 +93,8 @@
 //   cluster_settings             The keys that single servers may not override: {"key"}.
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
+//
+// A fact's own struct declares its sentence, kind, subject and peer (sim/core/fact_meaning.h).
 //
 // The functions below fill `config`, `build`, `workloads`, `properties`, `mutants`, `facts` and
 // `tell`. A protocol with several kinds of server sets `build` itself: it calls add_nodes<N>() for
