@@ -251,6 +251,9 @@ struct Protocol {
   std::vector<std::pair<const FactType*, ReportedBy>> reporters{};
   // Adds the statements that are true at the start, and returns the rule for one run. May be null.
   std::function<TruthRule(const ClusterPlan&, Statements&)> truth{};
+  // The roles in which a server leads others: {"coordinator"}. Empty: undeclared::kLeadingRoles.
+  std::vector<std::string> leading_roles{};
+  bool role_leads(std::string_view role) const;
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

@@ -128,6 +128,7 @@ void register_protocol(Registry& registry) {
     return config.accepts(server->self) ? "acceptor" : config.learns(server->self) ? "learner" : "";
   };
   paxos.check_config = check_config;
+  paxos.leading_roles = {"proposer"};
   paxos.tell = tell;
   paxos.summary = [] { return std::make_unique<ProposalSummary>(); };
   paxos.initial = 0;  // until a value is chosen
