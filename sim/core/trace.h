@@ -54,6 +54,8 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(DropCause, uint8_t, loss, burst, partition, queue_
 BOOST_DEFINE_FIXED_ENUM_CLASS(DiskFault, uint8_t, torn_write, lost_write, lying_fsync, bit_rot,
                               read_error, write_error, full, stall, changed, restored)
 
+struct Trigger;  // sim/fault/fault_spec.h
+
 // Describes the fault that caused an event, for timelines and warnings. It is not digested.
 struct FaultNote {
   uint64_t strike = 0;           // the id under which the fault's cuts and link rules stand
@@ -69,6 +71,7 @@ struct FaultNote {
   // interrupts a broadcast: "its Commit never reaches n3".
   std::string messages{};
   std::string effect{};  // of a link or disk fault (sim/fault/effect_phrase.h); may be empty
+  std::shared_ptr<const Trigger> trigger{};  // null unless a fact, message or step set it off
 };
 
 struct FileReport;  // file_report.h

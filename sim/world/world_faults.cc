@@ -303,6 +303,8 @@ struct World::Striking {
     out.strike = id();
     out.name = struck.name;
     out.ends = ending;
+    const Trigger& trigger = world.faults_.rule(struck.id).trigger;
+    if (trigger.kind == TriggerKind::fact) out.trigger = std::make_shared<const Trigger>(trigger);
     if (struck.call) {
       out.caller = struck.call->node;
       out.call = struck.call->point.phrase();

@@ -8,7 +8,6 @@
 #include "sim/explore/shrink/shrink.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/teller.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -44,12 +43,12 @@ WhySubject subject_of_why(const PreparedRun& failing, const Control& control) {
 }
 
 NumberedSteps steps_to_violation(const PreparedRun& failing, const Violation& violation,
-                                 FactPhrases phrases, const Control& control) {
-  phrases.shows_messages = phrases.shows_messages || has_programs(failing.spec);
+                                 RecordStepsOptions options) {
+  options.phrases.shows_messages = options.phrases.shows_messages || has_programs(failing.spec);
   const uint64_t seed = failing.scenario.seed;
   return record_steps(failing.spec, seed,
-                      shrinking::with_witnesses(failing.spec, seed, violation, control.stop),
-                      {std::move(phrases), nullptr, control.stop});
+                      shrinking::with_witnesses(failing.spec, seed, violation, options.stop),
+                      options);
 }
 
 // The search copies the run hundreds of times, which programs cannot afford.
@@ -111,7 +110,7 @@ ToldWhy explain_real_servers(const Registry& registry, const PreparedRun& failin
     out.cause = cause_among_faults(*out.shrunk_run);
   } else {
     out.conclude(steps_to_violation(failing, subject.violation,
-                                    fact_phrases(failing.scenario, registry), control),
+                                    step_options(failing.scenario, registry, control.stop)),
                  shrinks ? StepsOrigin::not_shrunk : StepsOrigin::already_shrunk);
     if (shrinks) return out;
     out.cause = cause_among_faults(failing.scenario);
@@ -128,7 +127,7 @@ NumberedSteps counterexample(const Registry& registry, const PreparedRun& failin
   const uint64_t seed = failing.scenario.seed;
   return record_steps(failing.spec, seed,
                       shrinking::with_witnesses(failing.spec, seed, violation, control.stop),
-                      {fact_phrases(failing.scenario, registry), nullptr, control.stop});
+                      step_options(failing.scenario, registry, control.stop));
 }
 
 ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
@@ -138,7 +137,7 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
   }
   const WhySubject subject = subject_of_why(failing, control);
   NumberedSteps steps = steps_to_violation(failing, subject.violation,
-                                           fact_phrases(failing.scenario, registry), control);
+                                           step_options(failing.scenario, registry, control.stop));
   StepsOrigin origin = StepsOrigin::already_shrunk;
   std::shared_ptr<const Scenario> shrunk_run;
   if (!is_shrunk(failing.scenario) || steps.count - steps.after_healing > kShortRepro) {
@@ -160,7 +159,8 @@ ToldWhy explain(const PreparedRun& failing, const Control& control) {
   const WhySubject subject = subject_of_why(failing, control);
   FactPhrases phrases;
   phrases.hides_packets = failing.scenario.nodes.is_cluster_file();
-  NumberedSteps steps = steps_to_violation(failing, subject.violation, phrases, control);
+  NumberedSteps steps =
+      steps_to_violation(failing, subject.violation, {phrases, nullptr, control.stop});
   ToldWhy out = search_counterfactual(failing, {}, control);
   out.conclude(std::move(steps), StepsOrigin::not_shrunk);
   out.cause.insert(0, subject.remark);

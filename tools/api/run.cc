@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/execute.h"
+#include "sim/explore/counterexample/mutant_effects.h"
 #include "sim/explore/record/run_recorder.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
@@ -12,9 +13,6 @@
 
 namespace ordain::api {
 namespace {
-
-// Finding a mutant's steps takes two more runs, which would be seconds for a longer run.
-constexpr uint64_t kMostComparedEvents = 100'000;
 
 void keep_machines(const World& world, RunOutcome& out) {
   for (const NodeId node : world.groups().servers()) {
@@ -48,14 +46,6 @@ void record_steps_of(RunWatch& watch, std::optional<RunRecorder>& recorder) {
 }
 
 }  // namespace
-
-std::set<uint32_t> steps_of(const std::vector<MutantActivity>& mutants) {
-  std::set<uint32_t> out;
-  for (const MutantActivity& mutant : mutants) {
-    for (const PlantedStep& planted : mutant.steps) out.insert(planted.step);
-  }
-  return out;
-}
 
 void set_divergence(RunOutcome& run, std::optional<Divergence> divergence) {
   run.divergence = std::move(divergence);
@@ -168,8 +158,7 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
     out.mutants =
         find_mutant_activity(registry, scenario, prepared.spec, scenario.seed, result.virtual_time);
   }
-  if (recorder)
-    out.record = std::make_shared<RunRecord>(recorder->finish(result, steps_of(out.mutants)));
+  if (recorder) out.record = std::make_shared<RunRecord>(recorder->finish(result));
   if (options.verify) set_divergence(out, verify(prepared.spec, scenario.seed));
   return out;
 }

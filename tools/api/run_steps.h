@@ -42,8 +42,6 @@ using ordain::saved_violation;
 RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
                           const RunOptions& options, RunSummary& summary);
 
-std::set<uint32_t> steps_of(const std::vector<MutantActivity>& mutants);
-
 // Runs the scenario twice more for each of its mutants, up to the time `until`.
 std::vector<MutantActivity> find_mutant_activity(const Registry& registry, const Scenario& scenario,
                                                  const RunSpec& spec, uint64_t seed, Time until);

@@ -33,7 +33,7 @@ class StepPrinter {
     for (const NumberedStep& step : steps_.steps) {
       // The restarts and other repairs at that moment are part of healing.
       if (healing != nullptr && (is_ordinary(step) || step.time != healing->time)) {
-        print_states();
+        print_healed_states();
         healing = nullptr;
       }
       if (step.follows_gap && !brief_) print_gap(last + 1, step.number - (step.numbered ? 1 : 0));
@@ -47,11 +47,16 @@ class StepPrinter {
       if (step.kind == EventKind::phase) healing = &step;
       last = step.number;
     }
-    if (healing != nullptr) print_states();
+    if (healing != nullptr) print_healed_states();
+    print_states("final", steps_.at_violation);
+    for (const StepReport& report : steps_.standstill)
+      row("", report.kind, report.text, Colour::yellow);
     row("", "failure", ending(), Colour::red);
     print_timing();
     return out_ + (brief_ ? legend() : idle_timers_text(steps_.idle_timers, palette_));
   }
+
+  size_t room() const { return std::max(palette_.width(), column() + 20) - column(); }
 
  private:
   // The heading already says what is pending, which can be a long list.
@@ -65,12 +70,14 @@ class StepPrinter {
 
   std::string legend() const {
     uint64_t omitted = steps_.count;
-    bool has_witness = false;
+    bool has_witness = false, has_mutant = false;
     for (const NumberedStep& step : steps_.steps) {
       omitted -= step.numbered ? 1 : 0;
       has_witness = has_witness || step.is_witness;
+      has_mutant = has_mutant || step.has_mutant_effect;
     }
     const std::string text = std::string(has_witness ? "(* marks the evidence; " : "(") +
+                             (has_mutant ? "! marks the mutant's steps; " : "") +
                              (omitted > 0 ? count(omitted, "step") + " omitted; " : "") +
                              "the HTML report has more)";
     return wrapped(palette_, palette_.paint(Colour::dim, text), "  ");
@@ -87,15 +94,18 @@ class StepPrinter {
       row("", "timing", "this schedule delays some " + join(delayed, " and "), Colour::dim);
   }
 
+  // A diagnosis has the state that matters.
+  void print_healed_states() {
+    if (!brief_ || steps_.violation.diagnosis.empty()) print_states("healed", steps_.at_healing);
+  }
+
   // Servers with the same state share a row.
-  void print_states() {
-    if (brief_ && !steps_.violation.diagnosis.empty()) return;  // it has the state that matters
+  void print_states(const char* label, const std::vector<HealedState>& states) {
     constexpr size_t kMostBriefRows = 6;
     std::vector<std::pair<std::string, std::string>> rows;  // the nodes, and their state
-    for (const HealedState& state : steps_.at_healing) {
-      const std::string text = state.changes.empty() ? "as at the start"
-                               : brief_              ? state.summary
-                                                     : changes_text(state.changes);
+    for (const HealedState& state : states) {
+      const bool is_summary = brief_ || !steps_.liveness || state.changes.empty();
+      const std::string text = is_summary ? state.summary : changes_text(state.changes);
       const auto same = std::find_if(rows.begin(), rows.end(),
                                      [&](const auto& other) { return other.second == text; });
       if (same != rows.end()) {
@@ -107,7 +117,7 @@ class StepPrinter {
     for (size_t i = 0; i < rows.size(); ++i) {
       if (brief_ && i == kMostBriefRows)
         return row("", "...", "other states are omitted", Colour::dim);
-      row("", "healed", rows[i].first + ": " + rows[i].second, Colour::plain);
+      row("", label, rows[i].first + ": " + rows[i].second, Colour::plain);
     }
   }
 
@@ -140,7 +150,7 @@ class StepPrinter {
     if (brief_ && is_start && step.key_reports.empty()) return;
     row(step.numbered ? std::to_string(step.number) : "", format_seconds(step.time.ns),
         brief_ ? step.summary : step.headline(), is_ordinary(step) ? Colour::bold : Colour::yellow,
-        step.is_witness);
+        &step);
     for (const StepReport& report : merged(brief_ ? step.key_reports : all_reports(step))) {
       row("", report.kind, report.text, colour_of_label(report.kind));
     }
@@ -158,6 +168,7 @@ class StepPrinter {
 
   static Colour colour_of_label(const std::string& label) {
     if (label == "fact" || label == "op") return Colour::cyan;
+    if (label == "mutant" || label == "correct") return Colour::red;
     return label == "late" ? Colour::yellow : label == "state" ? Colour::plain : Colour::dim;
   }
 
@@ -174,13 +185,14 @@ class StepPrinter {
   }
 
   void row(const std::string& number, const std::string& label, const std::string& text,
-           Colour colour, bool is_marked = false) {
+           Colour colour, const NumberedStep* step = nullptr) {
     const auto right = [](const std::string& word, size_t width) {
       return std::string(width - std::min(width, word.size()), ' ') + word;
     };
     const std::string head = right(number, number_width_) +
-                             palette_.paint(Colour::dim, right(label, label_width_)) +
-                             (is_marked ? "* " : "  ");
+                             (step != nullptr && step->has_mutant_effect ? "!" : " ") +
+                             palette_.paint(Colour::dim, right(label, label_width_ - 1)) +
+                             (step != nullptr && step->is_witness ? "* " : "  ");
     std::string lines = hanging(palette_, head, palette_.paint(colour, breakable(text)), column());
     std::replace(lines.begin(), lines.end(), kTiedSpace, ' ');
     out_ += lines;
@@ -203,7 +215,6 @@ class StepPrinter {
   }
 
   size_t column() const { return number_width_ + label_width_ + 2; }
-  size_t room() const { return std::max(palette_.width(), column() + 20) - column(); }
 
   const NumberedSteps& steps_;
   const Palette& palette_;
@@ -213,16 +224,6 @@ class StepPrinter {
   std::string out_;
 };
 
-// If no earlier witness explains a short run, even a step that seems idle is worth its line: it may
-// be the operation on which an assertion depends.
-NumberedSteps with_every_number(const NumberedSteps& steps) {
-  std::vector<bool> selected;
-  selected.reserve(steps.steps.size());
-  for (const NumberedStep& step : steps.steps)
-    selected.push_back(step.numbered || step.relevance != Relevance::idle);
-  return steps.only(selected);
-}
-
 // Reduces a step to what it means, and to the writes and losses that later steps may depend on.
 void abridge(NumberedStep& step) {
   if (!step.gist.empty()) step.summary = step.gist;
@@ -231,6 +232,29 @@ void abridge(NumberedStep& step) {
     return report.kind == "fact" || (report.kind == "state" && !is_key_restart) ||
            (report.kind == "log" && step.relevance < Relevance::fault);
   });
+}
+
+// Requires an abridged step. A late or lost message is mentioned if the line has room.
+void reduce_to_one_line(NumberedStep& step, size_t room) {
+  for (const StepReport& report : std::exchange(step.key_reports, {})) {
+    const std::string remark = report.kind == "late"   ? " (late)"
+                               : report.kind == "lost" ? "; lost " + report.text
+                                                       : "";
+    if (step.summary.size() + remark.size() <= room) step.summary += remark;
+  }
+  if (step.summary.size() <= room) return;
+  const size_t space = step.summary.rfind(' ', room - 4);
+  step.summary = shortened(step.summary, space < room && space > room / 2 ? space + 1 : room - 3);
+}
+
+// Returns whether every step before the liveness phase is shown. The operations of real servers do
+// not lead to each other, so they are all shown only if no witness explains the failure.
+bool is_shown_whole(const NumberedSteps& steps) {
+  constexpr size_t kOperationsOfShortRun = 20;
+  if (!steps.of_real_servers) return steps.count - steps.after_healing <= kStepsOfShortRun;
+  const std::vector<Relevance> ratings = steps.ratings();
+  return !steps.liveness && steps.count <= kOperationsOfShortRun &&
+         std::count(ratings.begin(), ratings.end(), Relevance::witness) <= 1;
 }
 
 }  // namespace
@@ -244,27 +268,48 @@ std::string counterexample_text(const NumberedSteps& steps, const std::string& r
   return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
 }
 
-// Until the text fits, the least relevant steps are abridged, and then omitted. Witnesses stay.
+// Until the text fits, the least relevant steps are abridged. In a short run they are then reduced
+// to one line, and in a long run omitted. Witnesses stay, and so does what a mutant did.
 std::string steps_text(const NumberedSteps& steps, const Palette& palette, StepDetail detail) {
   if (detail == StepDetail::full) return StepPrinter(steps, palette, detail).print();
-  constexpr size_t kLines = 32, kStepsOfShortRun = 20, kUnabridgedSteps = 5;
+  constexpr size_t kLines = 32, kUnabridgedSteps = 5, kLinesBesideSteps = 16, kLinesOfEnding = 8;
+  const uint64_t kept = is_shown_whole(steps) ? steps.count - steps.after_healing : 0;
+  const size_t lines = std::max<size_t>(kLines, kept + kLinesBesideSteps) +
+                       (steps.liveness || !steps.at_violation.empty() ? kLinesOfEnding : 0);
+  const auto select = [&](const NumberedSteps& from, size_t most) {
+    std::vector<bool> selected = most_relevant(from.ratings(), most);
+    for (size_t i = 0; i < selected.size(); ++i)
+      selected[i] = selected[i] || (from.steps[i].numbered && from.steps[i].number <= kept);
+    return from.only(selected);
+  };
   std::string out;
   const auto fits = [&](const NumberedSteps& shown) {
     out = StepPrinter(shown, palette, detail).print();
-    return static_cast<size_t>(std::count(out.begin(), out.end(), '\n')) <= kLines;
+    return static_cast<size_t>(std::count(out.begin(), out.end(), '\n')) <= lines;
   };
-  const std::vector<Relevance> ratings = steps.ratings();
-  if (!steps.liveness && steps.count <= kStepsOfShortRun &&
-      std::count(ratings.begin(), ratings.end(), Relevance::witness) <= 1 &&
-      fits(with_every_number(steps))) {
-    return out;
+  NumberedSteps shown = select(steps, std::max<size_t>(kLines, kept + kLinesBesideSteps));
+  const auto shorten = [&](const auto& change) {
+    std::vector<Relevance> ratings = shown.ratings();
+    std::replace(ratings.begin(), ratings.end(), Relevance::idle, Relevance::routine);
+    const std::vector<size_t> order = by_relevance(ratings);
+    for (size_t i = order.size(); i > kUnabridgedSteps && !fits(shown); --i) {
+      if (!shown.steps[order[i - 1]].explains_mutant) change(shown.steps[order[i - 1]]);
+    }
+  };
+  shorten(abridge);
+  const size_t room = StepPrinter(shown, palette, detail).room();
+  const auto omit_down_to = [&](size_t fewest) {
+    size_t most = shown.steps.size();
+    while (!fits(select(shown, most)) && most > fewest) --most;
+    shown = select(shown, most);
+  };
+  if (kept > 0) {
+    omit_down_to(static_cast<size_t>(
+        std::count_if(shown.steps.begin(), shown.steps.end(),
+                      [](const NumberedStep& step) { return step.relevance > Relevance::fault; })));
+    shorten([&](NumberedStep& step) { reduce_to_one_line(step, room); });
   }
-  NumberedSteps shown = steps.only(most_relevant(ratings, kLines));
-  const std::vector<size_t> order = by_relevance(shown.ratings());
-  for (size_t i = order.size(); i > kUnabridgedSteps && !fits(shown); --i)
-    abridge(shown.steps[order[i - 1]]);
-  size_t most = order.size();
-  while (!fits(shown.only(most_relevant(shown.ratings(), most))) && most > 0) --most;
+  omit_down_to(0);
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/narrator.h"
 #include "tools/cli/lane_chart.h"
@@ -20,16 +21,8 @@ constexpr size_t kEventsBesideStory = 6;
 
 // Describes the start of the liveness phase; "" if it changes nothing.
 std::string healing_sentence(const api::RunOutcome& run) {
-  constexpr size_t kMostNamed = 3;
-  std::vector<NodeId> stopped = run.names.groups().servers();
-  for (const NodeId node : run.result.core) std::erase(stopped, node);
-  const std::string faults =
-      run.result.faults.empty() && run.result.messages.lost == 0 ? "" : "faults end; ";
-  if (stopped.empty()) return faults.empty() ? "" : faults + "the cluster must now make progress";
-  return faults +
-         (stopped.size() > kMostNamed ? count(stopped.size(), "server")
-                                      : node_list(stopped, run.names, ", ")) +
-         (stopped.size() == 1 ? " is" : " are") + " shut down, and the rest must make progress";
+  const bool has_faults = !run.result.faults.empty() || run.result.messages.lost > 0;
+  return liveness_sentence(run.result.core, has_faults, run.names);
 }
 
 std::string crash_loop_remark(const KeyEvent& event, const api::RunOutcome& run) {

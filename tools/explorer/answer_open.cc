@@ -1,11 +1,13 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/key_causes.h"
+#include "sim/explore/counterexample/mutant_effects.h"
 #include "sim/explore/counterexample/record_steps.h"
-#include "sim/explore/record/violation_causes.h"
+#include "sim/explore/counterexample/step_collector.h"
+#include "sim/explore/record/run_record.h"
 #include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
-#include "tools/api/run_steps.h"
 #include "tools/explorer/answers.h"
 
 namespace ordain::explorer {
@@ -80,23 +82,29 @@ void write_declared_facts(const OpenedRun& run, JsonWriter& out) {
   out.end_object();
 }
 
-// Returns the violation's causes, followed by the violation.
+// Returns the violation's causes, followed by the violation. A playground's run exists only in its
+// timeline, which also saves repeating the beginning of a long run.
 std::vector<Moment> moments_of(OpenedRun& run, const Violation& violation) {
-  const uint64_t first = violation.event - std::min(violation.event, ViolationCauses::kWindow);
-  const uint32_t last_step = run.step_of(violation.event);
-  ViolationCauses causes(run.spec(), run.names(), run.phrases());
-  run.timeline().replay(run.step_of(first), last_step, [&](const World& world, uint32_t step) {
-    for (const TraceEvent& event : world.trace().events()) causes.take(event, step);
+  constexpr uint64_t kWindow = 100'000;  // events
+  const uint32_t first = run.step_of(violation.event - std::min(violation.event, kWindow));
+  const uint32_t last = run.step_of(violation.event);
+  const RecordStepsOptions options = step_options(run.scenario(), run.registry());
+  StepCollector collector(violation, run.spec(), run.names(), options.phrases,
+                          options.correct
+                              ? mutant_steps(run.spec(), *options.correct, run.seed(), violation)
+                              : std::vector<PlantedStep>());
+  run.timeline().replay(first, last, [&](const World& world, uint32_t step) {
+    collector.take_call(world.trace().events(), {step, step == last});
   });
-  std::vector<api::MutantActivity> mutants;
-  if (first == 0) {  // this takes two more simulations
-    mutants = api::find_mutant_activity(run.registry(), run.scenario(), run.spec(), run.seed(),
-                                        violation.time);
-  }
   std::vector<Moment> out;
-  for (const KeyEvent& cause : causes.find(violation, api::steps_of(mutants)))
-    out.push_back(moment_of(cause));
-  out.push_back(moment_of(violation, last_step));
+  for (const KeyCause& cause :
+       key_causes(collector.finish(violation.time), violation, run.names(), options.phrases)) {
+    out.push_back({cause.event, run.step_of(cause.event), cause.time, cause.node,
+                   enum_name(cause.kind), cause.fact,
+                   cause.text + (cause.has_mutant_effect ? " (the mutant takes effect here)" : ""),
+                   cause.explanation, cause.is_major ? 3 : 2});
+  }
+  out.push_back(moment_of(violation, last));
   return out;
 }
 
@@ -130,7 +138,7 @@ void write_counterexample(const OpenedRun& run, JsonWriter& out) {
   if (!is_shrunk(run.scenario()) || run.result().violations.empty()) return;
   out.key("counterexample");
   record_steps(run.spec(), run.seed(), *main_violation(run.scenario(), run.result()),
-               {run.phrases()})
+               step_options(run.scenario(), run.registry()))
       .write(out, "time_ns");
 }
 

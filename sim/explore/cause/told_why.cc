@@ -28,6 +28,9 @@ bool has_irregular_step(const NumberedSteps& steps) {
 }
 
 std::string advice_text(const NumberedSteps& steps) {
+  const auto faulty = std::find_if(steps.steps.begin(), steps.steps.end(),
+                                   [](const NumberedStep& step) { return step.has_mutant_effect; });
+  if (faulty != steps.steps.end()) return "Check the steps in which the mutant takes effect (!).";
   if (steps.liveness) {
     return "No step violates a liveness property, and Ordain cannot tell which one prevents "
            "progress. Check what is still pending, the state at healing and the steps that repeat.";

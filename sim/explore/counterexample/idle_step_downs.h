@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/core/trace.h"
+#include "sim/fault/declared_facts.h"
 
 namespace ordain {
 
@@ -14,9 +15,12 @@ class IdleStepDowns {
   bool take(const TraceEvent& event) {
     if (event.kind == EventKind::crash) leaders_.erase(event.node);
     if (event.kind != EventKind::fact) return false;
-    const std::string_view name = event.fact.type->name;
-    if (name == "elected") leaders_.insert(event.node);
-    return name == "stepped_down" && leaders_.extract(event.node).empty();
+    if (elects(event)) leaders_.insert(event.node);
+    return event.fact.type->meaning.role == kFollowerRole && leaders_.extract(event.node).empty();
+  }
+  // Requires a fact.
+  static bool elects(const TraceEvent& event) {
+    return event.fact.type->tag == LeaderFact{}.tag || event.fact.type->meaning.role == kLeaderRole;
   }
 
  private:

@@ -35,12 +35,26 @@ void write_step_reports(const char* key, const std::vector<StepReport>& reports,
   out.end_array();
 }
 
+void write_node_states(const char* key, const std::vector<HealedState>& states, JsonWriter& out) {
+  out.key(key);
+  out.begin_array();
+  for (const HealedState& state : states) {
+    out.begin_object();
+    out.field("node", state.node);
+    write_field_changes(state.changes, out);
+    out.field("summary", state.summary);
+    out.end_object();
+  }
+  out.end_array();
+}
+
 void write_numbered_step(const NumberedStep& step, std::string_view time_name, JsonWriter& out) {
   out.begin_object();
   if (step.numbered) out.field("number", step.number);
   if (step.follows_gap) out.field("follows_gap", true);
   out.field("highlighted", step.highlighted);
   if (step.is_witness) out.field("witness", true);
+  if (step.has_mutant_effect) out.field("mutant", true);
   if (step.in_cycle) out.field("in_cycle", true);
   if (step.overdue.ns > 0) out.field("overdue_ns", step.overdue.ns);
   out.field("kind", step.kind);
@@ -135,17 +149,9 @@ void NumberedSteps::write(JsonWriter& out, std::string_view time_name) const {
   if (!original_loss.empty()) out.field("original_loss", original_loss);
   if (delays_messages) out.field("delays_messages", true);
   if (!overdue_nodes.empty()) out.field("overdue_nodes", overdue_nodes);
-  if (liveness) {
-    out.key("at_healing");
-    out.begin_array();
-    for (const HealedState& state : at_healing) {
-      out.begin_object();
-      out.field("node", state.node);
-      write_field_changes(state.changes, out);
-      out.end_object();
-    }
-    out.end_array();
-  }
+  if (liveness) write_node_states("at_healing", at_healing, out);
+  if (!standstill.empty()) write_step_reports("standstill", standstill, out);
+  if (!at_violation.empty()) write_node_states("at_violation", at_violation, out);
   out.end_object();
 }
 

@@ -21,11 +21,14 @@ enum class Relevance : uint8_t {
   notable,  // it completes an operation, or reports a fact that has a sentence
   fault,    // or another node's part in the cycle
   recent,   // one of the last steps before the violation, or before healing
-  suspect,  // one of the latest faults, and late or lost messages
+  suspect,  // one of the latest faults, a late or lost message, or on the violation's subject
   cause,    // its message leads to the violating step
   cycle,    // of a liveness violation
-  witness,  // or the violating step, or the healing
+  witness,  // or the violating step, the healing, or a step that explains a mutant
 };
+
+// A counterexample of up to this many steps before the liveness phase omits none of them.
+inline constexpr uint64_t kStepsOfShortRun = 40;
 
 // Returns the indices of the steps that are not idle, by relevance and then from the latest.
 std::vector<size_t> by_relevance(const std::vector<Relevance>& steps);
@@ -33,7 +36,8 @@ std::vector<size_t> by_relevance(const std::vector<Relevance>& steps);
 std::vector<bool> most_relevant(const std::vector<Relevance>& steps, size_t most);
 
 struct StepReport {
-  // "fact", "op", "log", "self" (a message to itself), "wrote", "lost", "fault" or "more"
+  // "fact", "op", "log", "self" (a message to itself), "wrote", "lost", "fault", "more",
+  // "mutant" (what a mutant did differently) or "correct" (what correct code does instead)
   std::string kind;
   std::string text;
   std::string fact{};  // the name of the fact, in a step's `key_reports`
@@ -70,15 +74,32 @@ struct NumberedStep {
   std::string summary{};
   std::vector<StepReport> key_reports{};
   std::vector<std::string> servers{};  // of the operation that it completes (NamedCall::servers)
-  std::string gist{};  // the sentence that can stand for the whole step, if it has one
+  std::string gist{};              // the sentence that can stand for the whole step, if it has one
+  bool has_mutant_effect = false;  // correct code would have acted differently in this step
+  bool explains_mutant = false;    // it stands for all such steps, and its reports say how
 
   std::string headline() const { return fields.empty() ? text : text + ": " + fields; }
 };
 
+// A server's state after healing, or when a state invariant is violated.
 struct HealedState {
   std::string node;
   std::vector<FieldChange> changes;  // since the start of the run
-  std::string summary;               // the key ones: "role=leader term=2"
+  std::string summary;               // the whole state or its key fields: "role=leader term=2"
+};
+
+// An event that leads to the violation (key_causes.h).
+struct KeyCause {
+  uint64_t event = 0;
+  Time time;
+  NodeId node;  // invalid for an event of the whole cluster
+  EventKind kind = EventKind::fact;
+  std::string fact;         // its name, or empty
+  std::string text;         // a sentence
+  std::string explanation;  // of a fact, if the protocol has one
+  bool is_major = false;    // a fault, a recovery, a phase or a milestone
+  uint64_t step = 0;        // NumberedStep::number
+  bool has_mutant_effect = false;
 };
 
 struct FaultNeeds;  // fault_needs.h
@@ -99,6 +120,10 @@ struct NumberedSteps {
   std::string violating_node{};  // the name of `violation.node` in this run
   std::shared_ptr<const FaultNeeds> needs{};  // null unless this is a shrunk run of programs
   std::string original_loss{};  // sentences, if shrinking has changed the lost update or its cause
+  std::vector<KeyCause> causes{};
+  std::vector<StepReport> standstill{};     // with `liveness`: "down", "stuck" and "repeats"
+  std::vector<HealedState> at_violation{};  // if a state invariant is violated
+  bool of_real_servers = false;             // each step is an operation or a fault
 
   std::string length() const;  // "17 steps", "4 steps, then 528 after healing"
   bool empty() const { return ending.empty(); }

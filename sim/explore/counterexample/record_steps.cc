@@ -8,13 +8,19 @@
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/headline.h"
+#include "sim/explore/counterexample/key_causes.h"
 #include "sim/explore/counterexample/late_timers.h"
+#include "sim/explore/counterexample/mutant_effects.h"
+#include "sim/explore/counterexample/related_steps.h"
+#include "sim/explore/counterexample/standstill.h"
 #include "sim/explore/counterexample/step_collector.h"
 #include "sim/explore/counterexample/step_fields.h"
 #include "sim/explore/counterexample/step_folding.h"
 #include "sim/explore/counterexample/step_summary.h"
 #include "sim/explore/counterexample/step_wording.h"
+#include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/teller.h"
 
 namespace ordain {
 namespace {
@@ -26,9 +32,10 @@ void throw_if_stopped(const RecordStepsOptions& options) {
 }
 
 // Simulates up to the end of the step that violates the property. A property may report that late.
-void collect_steps(Run& run, const Violation& violation, const RecordStepsOptions& options,
-                   LateTimers& timers, StepCollector& collector, StepFolder& folder,
-                   Headline& headline) {
+// Returns the number of calls.
+uint64_t collect_steps(Run& run, const Violation& violation, const RecordStepsOptions& options,
+                       LateTimers& timers, StepCollector& collector, StepFolder& folder,
+                       const std::function<void(const TraceEvent&)>& see) {
   const bool folds = options.phrases.shows_messages && !options.phrases.hides_packets;
   const auto is_wanted = [&](const Violation& other) {
     return other.fingerprint == violation.fingerprint && other.event == violation.event;
@@ -41,20 +48,15 @@ void collect_steps(Run& run, const Violation& violation, const RecordStepsOption
         trace.count() > violation.event || std::any_of(found.begin(), found.end(), is_wanted);
     const StepCollector::Call taken{call, violates, timers.take_step(run.world())};
     folds ? folder.take_call(trace.events(), taken) : collector.take_call(trace.events(), taken);
-    for (const TraceEvent& event : trace.events()) headline.take(event);
-    if (violates || !more) return folder.flush();
+    for (const TraceEvent& event : trace.events()) see(event);
+    if (violates || !more) {
+      folder.flush();
+      return call;
+    }
     throw_if_stopped(options);
     trace.forget_events();
     more = run.step();
   }
-}
-
-std::string state_of(const World& world, NodeId node) {
-  const GroupNames inside(world.groups(), world.groups().of(node), JsonUse::short_text);
-  std::string out;
-  JsonWriter writer(out, &inside);
-  world.table(node).write_json(world.slot(node), writer);
-  return out;
 }
 
 void mark_steps_before_crashes(const World& world, std::vector<TracedStep>& traced) {
@@ -103,21 +105,50 @@ void add_changes_and_writes(Run run, std::vector<TracedStep>& traced,
   }
 }
 
-std::vector<HealedState> states_at_healing(Run run, const RecordStepsOptions& options) {
+// Advances the run while `goes_on`, and returns the states of those of `nodes` that are then up.
+// A summary has at most `lines` lines, or two if the whole state fits them.
+std::vector<HealedState> states_after(Run run, const std::function<bool(const Run&)>& goes_on,
+                                      const std::vector<NodeId>& nodes, size_t lines,
+                                      const RecordStepsOptions& options) {
+  constexpr size_t kNameWidth = 4;
   const World& world = run.world();
   std::map<NodeId, std::string> initial;
-  for (const NodeId node : world.groups().servers()) initial[node] = state_of(world, node);
-  while (run.phase() == Run::Phase::safety && run.step()) throw_if_stopped(options);
-  std::vector<HealedState> out;
+  for (const NodeId node : nodes) initial[node] = state_of(world, node);
+  while (goes_on(run) && run.step()) throw_if_stopped(options);
+  std::vector<NodeSnapshot> snapshots;
   for (const auto& [node, before] : initial) {
-    if (!world.is_up(node)) continue;
-    HealedState& state = out.emplace_back();
-    state.node = world.groups().name(node);
-    state.changes = state_changes(before, state_of(world, node), kLongestValue);
-    state.summary =
-        key_values(state.changes, kSummaryWidth - std::min(kSummaryWidth, state.node.size() + 2));
+    if (world.is_up(node))
+      snapshots.push_back({world.groups().name(node), state_of(world, node), before});
+  }
+  const std::vector<std::string> texts = state_excerpts(
+      snapshots, std::max<size_t>(lines, 2) * kSummaryWidth, lines * kSummaryWidth - kNameWidth);
+  std::vector<HealedState> out;
+  for (size_t i = 0; i < snapshots.size(); ++i) {
+    out.push_back({snapshots[i].node,
+                   state_changes(snapshots[i].initial, snapshots[i].state, kLongestValue),
+                   texts[i].empty() ? "as at the start" : texts[i]});
   }
   return out;
+}
+
+void add_states(const RunSpec& spec, uint64_t seed, const Groups& groups, uint64_t calls,
+                const RecordStepsOptions& options, NumberedSteps& out) {
+  constexpr size_t kLinesAtViolation = 3;
+  const RunOptions to_the_end{.stop_at_violation = false};
+  const Violation& violation = out.violation;
+  std::vector<NodeId> nodes = groups.servers();
+  if (out.liveness) {
+    const auto is_unhealed = [](const Run& run) { return run.phase() == Run::Phase::safety; };
+    out.at_healing = states_after(Run(spec, seed, to_the_end), is_unhealed, nodes, 1, options);
+    return;
+  }
+  const auto property = violated_property(spec.groups[violation.group], violation);
+  if (!property || property->as_state_invariant() == nullptr) return;
+  std::erase_if(nodes, [&](NodeId node) { return groups.of(node) != violation.group; });
+  if (violation.node.valid()) nodes.push_back(violation.node);
+  out.at_violation = states_after(
+      Run(spec, seed, to_the_end), [&](const Run&) { return calls-- > 0; }, nodes,
+      kLinesAtViolation, options);
 }
 
 bool overrides_a_delay(const RunSpec& spec) {
@@ -177,7 +208,47 @@ std::string ending_of(const Violation& violation, const FactPhrases& phrases) {
   return phrases.shows_messages ? sentence.substr(0, end) : sentence;
 }
 
+// The long form of a step keeps its numbers.
+void shorten_numbers(NumberedSteps& out) {
+  const auto shorten = [](std::string& text) { text = with_short_numbers(std::move(text)); };
+  for (NumberedStep& step : out.steps) {
+    shorten(step.summary);
+    shorten(step.gist);
+    for (StepReport& report : step.key_reports) shorten(report.text);
+  }
+  for (KeyCause& cause : out.causes) shorten(cause.text);
+  for (StepReport& report : out.standstill) shorten(report.text);
+}
+
+// `core` has the nodes that the liveness phase keeps.
+std::vector<NumberedStep> word_steps(std::vector<TracedStep>& traced,
+                                     const std::vector<NodeId>& core, const Names& names,
+                                     const FactPhrases& phrases) {
+  uint64_t next = 0;
+  const bool quiet_start = !phrases.hides_packets && traced.size() > 1 && traced[0].index == 0 &&
+                           traced[0].effects.empty() && traced[0].drops.empty() &&
+                           !traced[0].mutant;
+  if (quiet_start) {
+    traced.erase(traced.begin());
+    next = 1;
+  }
+  std::vector<NumberedStep> out;
+  for (const TracedStep& step : traced) {
+    NumberedStep& worded = out.emplace_back(word_step(step, names, phrases));
+    worded.follows_gap = std::exchange(next, step.index + 1) != step.index;
+    if (step.trigger.kind == EventKind::phase && step.trigger.a == 1)
+      worded.text = liveness_sentence(core, true, names);
+  }
+  return out;
+}
+
 }  // namespace
+
+RecordStepsOptions step_options(const Scenario& scenario, const Registry& registry,
+                                std::function<bool()> stop) {
+  return {fact_phrases(scenario, registry), nullptr, std::move(stop),
+          spec_without_mutants(scenario, registry)};
+}
 
 NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& violation,
                            const RecordStepsOptions& options) {
@@ -186,15 +257,25 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   out.liveness = violation.kind == ViolationKind::liveness;
   Run run(spec, seed, {.record_trace = true, .stop_at_violation = false});
   const Names names(run.world());
-  StepCollector collector(violation, names, phrases);
+  const RunSpec* correct = options.correct.get();
+  StepCollector collector(violation, spec, names, phrases,
+                          correct != nullptr ? mutant_steps(spec, *correct, seed, violation)
+                                             : std::vector<PlantedStep>());
   LateTimers timers(spec);
   StepFolder folder(violation, names.groups(), collector);
   Headline headline(spec.groups[violation.group].leader);
-  collect_steps(run, violation, options, timers, collector, folder, headline);
+  Standstill standstill(violation, names);
+  const uint64_t calls = collect_steps(run, violation, options, timers, collector, folder,
+                                       [&](const TraceEvent& event) {
+                                         headline.take(event);
+                                         if (!phrases.hides_packets) standstill.take(event);
+                                       });
+  out.standstill = standstill.reports();
   out.headline = headline.text(violation, names);
   out.violation = violation;
   if (violation.node.valid()) out.violating_node = names.node(violation.node);
   out.of_programs = phrases.shows_messages;
+  out.of_real_servers = phrases.hides_packets;
   out.count = collector.count();
   out.after_healing = collector.after_healing();
   out.idle_timers = collector.idle_timers();
@@ -207,23 +288,17 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
       out.overdue_nodes.push_back(names.node(node));
     }
   }
-  uint64_t next = 0;
-  const bool quiet_start = !phrases.hides_packets && traced.size() > 1 && traced[0].index == 0 &&
-                           traced[0].effects.empty() && traced[0].drops.empty();
-  if (quiet_start) {
-    traced.erase(traced.begin());
-    next = 1;
-  }
-  for (const TracedStep& step : traced) {
-    out.steps.push_back(word_step(step, names, phrases));
-    out.steps.back().follows_gap = std::exchange(next, step.index + 1) != step.index;
-  }
+  if (correct != nullptr)
+    describe_mutant_effects(spec, *correct, seed, phrases, options.stop, traced);
+  out.causes = key_causes(traced, violation, names, phrases);
+  out.steps = word_steps(traced, run.core(), names, phrases);
   if (!phrases.shows_messages) {
-    const RunOptions to_the_end{.stop_at_violation = false};
-    add_changes_and_writes(Run(spec, seed, to_the_end), traced, options, out.steps);
-    if (out.liveness) out.at_healing = states_at_healing(Run(spec, seed, to_the_end), options);
+    add_changes_and_writes(Run(spec, seed, {.stop_at_violation = false}), traced, options,
+                           out.steps);
+    add_states(spec, seed, names.groups(), calls, options, out);
   }
   summarise_steps(traced, violation, names, phrases, out.steps);
+  if (!out.of_programs) shorten_numbers(out);
   folder.add_entries(out.steps);
   if (options.events != nullptr) *options.events = events_of(traced);
   out.ending = single_line(out.liveness ? liveness_ending(violation, spec, run)

@@ -18,7 +18,12 @@ struct RecordStepsOptions {
   FactPhrases phrases{};
   std::vector<TraceEvent>* events = nullptr;  // receives the events of the kept steps, in order
   std::function<bool()> stop{};               // if it returns true, Interrupted is thrown
+  std::shared_ptr<const RunSpec> correct{};   // the run without its mutants, to mark their steps
 };
+
+// Returns the options with the scenario's phrases, and with `correct` if it has mutants.
+RecordStepsOptions step_options(const Scenario& scenario, const Registry& registry,
+                                std::function<bool()> stop = {});
 
 // Requires that `violation` is one of this run's.
 NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& violation,

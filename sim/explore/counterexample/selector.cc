@@ -4,12 +4,13 @@
 #include <set>
 #include <tuple>
 
-#include "sim/base/strings.h"
 #include "sim/check/named_call.h"
 #include "sim/core/output.h"
 #include "sim/explore/counterexample/idle_step_downs.h"
+#include "sim/explore/counterexample/related_steps.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/liveness_stop.h"
 
 namespace ordain {
 namespace {
@@ -17,10 +18,6 @@ namespace {
 constexpr size_t kRecentOfServers = 3, kRecentInAll = 6;
 constexpr size_t kSuspectsOfAKind = 3, kSuspectLosses = 2;
 constexpr uint64_t kStepsOfLongRun = 60;
-
-void raise_to(Relevance relevance, TracedStep& step) {
-  step.relevance = std::max(step.relevance, relevance);
-}
 
 // Removes each time of day, such as 15:06:40.123.
 std::string without_clock_times(std::string line) {
@@ -43,9 +40,9 @@ std::set<uint64_t> informative_facts(const std::vector<TracedStep>& steps) {
   for (const TracedStep& step : steps) {
     const TraceEvent& event = step.trigger;
     if (idle.take(event) || event.kind != EventKind::fact) continue;
-    const std::string_view name = event.fact.type->name;
     const bool at_startup = step.number == 0 && steps.back().number > 0;
-    if (!at_startup || name == "elected") latest[{event.node, name}] = event.number;
+    if (!at_startup || IdleStepDowns::elects(event))
+      latest[{event.node, event.fact.type->name}] = event.number;
   }
   std::set<uint64_t> out;
   for (const auto& [kind, event] : latest) out.insert(event);
@@ -120,10 +117,10 @@ void rate_single_events(const Violation& violation, std::vector<TracedStep>& ste
     const bool loses_data =
         event.kind == EventKind::log && event.payload.as<LogLine>().remark == Remark::data_loss;
     if (loses_data || (is_notable(event) && event.kind != EventKind::phase)) {
-      raise_to(++faults <= kSuspectFaults ? Relevance::suspect : Relevance::notable, *step);
+      step->raise_to(++faults <= kSuspectFaults ? Relevance::suspect : Relevance::notable);
     }
-    if (step->overlaps_stall) raise_to(Relevance::suspect, *step);
-    if (step->is_witness || event.number == violation.event) raise_to(Relevance::witness, *step);
+    if (step->overlaps_stall) step->raise_to(Relevance::suspect);
+    if (step->is_witness || event.number == violation.event) step->raise_to(Relevance::witness);
   }
 }
 
@@ -136,18 +133,13 @@ bool is_buggify_remark(const TraceEvent& event) {
   return event.kind == EventKind::log && event.payload.as<LogLine>().remark == Remark::buggify;
 }
 
-bool is_fact_of_harness(const TraceEvent& event) {
-  return event.kind == EventKind::fact &&
-         is_listed(event.fact.type->name, {"fault_cue", "initialized", "assertion"});
-}
-
 void rate_by_content(const Groups& groups, const FactPhrases& phrases,
                      std::vector<TracedStep>& steps) {
   const auto has_sentence = [&](const TraceEvent& event) {
     return is_completion(event) || (event.kind == EventKind::fact && phrases.predicate &&
                                     !phrases.predicate(fact_of(event, groups)).empty());
   };
-  std::set<std::tuple<EventKind, uint8_t, std::string_view>> in_cycle;
+  std::set<HandledInput> in_cycle;
   for (TracedStep& step : steps) {
     const TraceEvent& trigger = step.trigger;
     step.missed.clear();
@@ -158,7 +150,7 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
     // A program wakes up after each of its file changes and sends.
     const bool wakes = phrases.shows_messages && trigger.kind == EventKind::timer;
     const auto is_internal = [&](const TraceEvent& event) {
-      return !step.sends && is_fact_of_harness(event);
+      return !step.sends && event.kind == EventKind::fact && event.fact.is_bookkeeping();
     };
     if (wakes && step.drops.empty() &&
         std::all_of(step.effects.begin(), step.effects.end(), is_internal))
@@ -166,15 +158,15 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
     if (is_notable(trigger) || is_story_event(trigger) ||
         std::any_of(step.effects.begin(), step.effects.end(), is_story_event) ||
         std::any_of(step.effects.begin(), step.effects.end(), is_buggify_remark)) {
-      raise_to(Relevance::fault, step);
+      step.raise_to(Relevance::fault);
     }
     if (step.in_cycle) {  // other nodes often take the same steps
-      const std::string_view message = trigger.payload ? trigger.payload.name() : "";
-      const bool is_first = in_cycle.emplace(trigger.kind, trigger.detail, message).second;
-      raise_to(is_first ? Relevance::cycle : Relevance::fault, step);
+      const bool is_first = in_cycle.insert(step.kind()).second;
+      step.raise_to(is_first ? Relevance::cycle : Relevance::fault);
     }
+    if (is_liveness_stop(trigger)) step.relevance = Relevance::idle;  // the healing names the node
     const bool heals = step.after_healing && trigger.kind == EventKind::phase;
-    if (step.is_witness || heals) raise_to(Relevance::witness, step);
+    if (step.is_witness || heals) step.raise_to(Relevance::witness);
   }
 }
 
@@ -216,7 +208,7 @@ void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& ste
     const bool is_fault = step->numbered && is_notable(step->trigger);
     if (step->relevance == Relevance::idle || (step->after_healing && !is_fault)) continue;
     if (is_short || (servers < kRecentOfServers && all < kRecentInAll)) {
-      raise_to(Relevance::recent, *step);
+      step->raise_to(Relevance::recent);
     }
     if (step->numbered && groups.is_server(step->trigger.node)) ++servers;
     if (step->numbered) ++all;
@@ -228,9 +220,9 @@ void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& ste
     } else if (is_fault) {
       rank = ++faults;
     } else if (losses && !step->drops.empty() && ++lost <= kSuspectsOfAKind) {
-      raise_to(Relevance::recent, *step);
+      step->raise_to(Relevance::recent);
     }
-    if (rank <= kSuspectsOfAKind) raise_to(Relevance::suspect, *step);
+    if (rank <= kSuspectsOfAKind) step->raise_to(Relevance::suspect);
   }
 }
 
@@ -247,7 +239,7 @@ void rate_losses(std::vector<TracedStep>& steps) {
       if (step->loses_after_healing || act_later.contains(drop.node)) step->missed.push_back(drop);
     }
     if (!step->missed.empty()) {
-      raise_to(Relevance::suspect, *step);
+      step->raise_to(Relevance::suspect);
       ++raised;
     }
     if (step->numbered && !is_notable(step->trigger)) act_later.insert(step->trigger.node);
@@ -263,8 +255,8 @@ void rate_first_after_healing(const Groups& groups, std::vector<TracedStep>& ste
     const TraceEvent& trigger = step.trigger;
     if (!step.after_healing || !step.numbered || is_notable(trigger)) continue;
     const bool is_request = trigger.kind == EventKind::deliver && !groups.is_server(trigger.peer);
-    if (++all <= kFirstSteps) raise_to(Relevance::recent, step);
-    if (is_request && ++requests == 1) raise_to(Relevance::recent, step);
+    if (++all <= kFirstSteps) step.raise_to(Relevance::recent);
+    if (is_request && ++requests == 1) step.raise_to(Relevance::recent);
   }
 }
 
@@ -278,7 +270,7 @@ void rate_steps_before_relapse(std::vector<TracedStep>& steps) {
     if (step->is_witness) node = step->trigger.node;
     if (step->relevance == Relevance::routine) step->relevance = Relevance::idle;
     if (step->numbered && step->trigger.node == node && ++shown <= kShownSteps)
-      raise_to(Relevance::cause, *step);
+      step->raise_to(Relevance::cause);
   }
 }
 
@@ -289,7 +281,7 @@ void rate_causes(std::vector<TracedStep>& steps) {
   size_t length = 0;
   for (auto step = steps.rbegin(); step != steps.rend() && length < kLongestChain; ++step) {
     if (!step->numbered || step->number != wanted) continue;
-    raise_to(Relevance::cause, *step);
+    step->raise_to(Relevance::cause);
     wanted = step->caused_by;
     ++length;
   }
@@ -345,7 +337,7 @@ void rate_interrupted_writes(std::vector<TracedStep>& steps) {
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     if (!step->numbered) continue;
     if (const auto found = writers.find(step->number); found != writers.end())
-      raise_to(found->second, *step);
+      step->raise_to(found->second);
     if (step->trigger.kind == EventKind::crash)
       writers.emplace(step->caused_by, std::min(step->relevance, Relevance::cause));
   }
@@ -359,8 +351,8 @@ bool is_notable_remark(const TraceEvent& event) {
   return remark == Remark::refusal || remark == Remark::data_loss || remark == Remark::buggify;
 }
 
-void rate_steps(const Violation& violation, const Groups& groups, const FactPhrases& phrases,
-                std::vector<TracedStep>& steps) {
+void rate_steps(const Violation& violation, const GroupSpec& group, const Groups& groups,
+                const FactPhrases& phrases, std::vector<TracedStep>& steps) {
   if (steps.empty()) return;
   if (phrases.hides_packets) return rate_single_events(violation, steps);
   rate_by_content(groups, phrases, steps);
@@ -370,7 +362,7 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
   const bool has_relapse =
       violation.kind == ViolationKind::liveness && !violation.witnesses.empty();
   if (!has_relapse && std::none_of(steps.begin(), steps.end(), is_in_cycle)) {
-    raise_to(Relevance::witness, steps.back());
+    steps.back().raise_to(Relevance::witness);
   }
   rate_idle_timers(!violation.witnesses.empty(), steps);
   const bool is_long = !phrases.shows_messages &&
@@ -385,12 +377,14 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
     has_relapse ? rate_steps_before_relapse(steps) : rate_first_after_healing(groups, steps);
   }
   if (is_long) rate_context(groups, phrases, steps);
-  if (!phrases.shows_messages) rate_interrupted_writes(steps);
-  if (violation.kind != ViolationKind::safety || violation.cycle.empty()) return;
+  const bool misses_deadline = violation.kind == ViolationKind::safety && !violation.cycle.empty();
+  rate_related_steps(violation, group, steps);
   for (TracedStep& step : steps) {  // the cycle explains a missed deadline; the last steps do not
-    if (step.relevance != Relevance::witness && !is_notable(step.trigger))
+    if (misses_deadline && step.relevance != Relevance::witness && !is_notable(step.trigger))
       step.relevance = Relevance::idle;
   }
+  rate_prerequisites(groups, steps);
+  if (!phrases.shows_messages && !misses_deadline) rate_interrupted_writes(steps);
 }
 
 std::vector<TraceEvent> select_events(const Violation& violation,

@@ -1,5 +1,5 @@
-// Selects the steps that explain a failure. Counterexamples, --why, the timeline of real servers
-// and the grader's feedback all take the most relevant steps that they have room for.
+// Selects the steps that explain a failure. Counterexamples, pages, the explorer, --why, the
+// timeline of real servers and the grader all take the most relevant steps that they have room for.
 #pragma once
 
 #include <algorithm>
@@ -24,8 +24,9 @@ inline bool is_completion(const TraceEvent& event) {
 bool is_notable_remark(const TraceEvent& event);
 
 // Sets the relevance of each step. The last step is the one at which the violation occurs.
-void rate_steps(const Violation& violation, const Groups& groups, const FactPhrases& phrases,
-                std::vector<TracedStep>& steps);
+// `group` is the violation's.
+void rate_steps(const Violation& violation, const GroupSpec& group, const Groups& groups,
+                const FactPhrases& phrases, std::vector<TracedStep>& steps);
 
 // Returns the relevant ones of the completed operations and log lines of real servers, in order.
 std::vector<TraceEvent> select_events(const Violation& violation,

@@ -49,6 +49,16 @@ void add_drop(const TraceEvent& event, TracedStep& sender) {
 
 }  // namespace
 
+StepCollector::StepCollector(const Violation& violation, const RunSpec& spec, const Names& names,
+                             const FactPhrases& phrases,
+                             const std::vector<PlantedStep>& mutant_steps)
+    : violation_(violation),
+      group_(spec.groups[violation.group]),
+      names_(names),
+      phrases_(phrases) {
+  for (const PlantedStep& step : mutant_steps) mutant_steps_.emplace(step.step, step);
+}
+
 void StepCollector::take_call(const std::vector<TraceEvent>& events, Call call) {
   call_ = call;
   current_ = nullptr;
@@ -60,7 +70,20 @@ void StepCollector::take_call(const std::vector<TraceEvent>& events, Call call) 
     ++idle_timers_;
   } else {
     for (const TraceEvent& event : events) take(event);
+    mark_mutant_step();
   }
+}
+
+// Healing restarts several nodes in one call, so the node decides among the call's steps.
+void StepCollector::mark_mutant_step() {
+  const auto planted = mutant_steps_.find(call_.number);
+  if (planted == mutant_steps_.end() || current_ == nullptr) return;
+  TracedStep* marked = current_;
+  for (auto step = steps_.rbegin(); step != steps_.rend(); ++step) {
+    if (step->last_call != call_.number) break;
+    if (step->numbered && step->trigger.node == planted->second.node) marked = &*step;
+  }
+  if (!marked->mutant) marked->mutant = planted->second;
 }
 
 void StepCollector::skip_call(const std::vector<TraceEvent>& events) {
@@ -265,20 +288,26 @@ void StepCollector::mark_late_messages() {
   }
 }
 
-// Keeps the most relevant steps, and the last `spared` ones.
+// Keeps the most relevant steps, the last `spared` ones, and all that a short run shows.
 void StepCollector::discard_steps(size_t spared) {
   mark_late_messages();
-  rate_steps(violation_, names_.groups(), phrases_, steps_);
+  rate_steps(violation_, group_, names_.groups(), phrases_, steps_);
   if (steps_.size() <= kKeptSteps) return;
   std::vector<Relevance> ratings;
   ratings.reserve(steps_.size());
   for (const TracedStep& step : steps_) ratings.push_back(step.relevance);
   const std::vector<bool> selected = most_relevant(ratings, kKeptSteps);
+  const bool is_short = count_ - after_healing() <= kStepsOfShortRun;
   std::vector<TracedStep> kept;
   for (size_t i = 0; i < steps_.size(); ++i) {
-    if (selected[i] || i + spared >= steps_.size()) kept.push_back(std::move(steps_[i]));
+    const bool is_of_short_run = is_short && steps_[i].numbered && !steps_[i].after_healing;
+    if (selected[i] || is_of_short_run || i + spared >= steps_.size())
+      kept.push_back(std::move(steps_[i]));
   }
   steps_ = std::move(kept);
+  for (TracedStep& step : steps_) {  // a spared step may have lost it
+    if (step.prerequisite && find(*step.prerequisite) == nullptr) step.prerequisite.reset();
+  }
 }
 
 }  // namespace ordain

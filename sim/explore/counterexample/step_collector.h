@@ -13,9 +13,9 @@ namespace ordain {
 
 class StepCollector {
  public:
-  // The arguments must outlive the collector.
-  StepCollector(const Violation& violation, const Names& names, const FactPhrases& phrases)
-      : violation_(violation), names_(names), phrases_(phrases) {}
+  // The references must outlive the collector.
+  StepCollector(const Violation& violation, const RunSpec& spec, const Names& names,
+                const FactPhrases& phrases, const std::vector<PlantedStep>& mutant_steps);
 
   struct Call {
     uint64_t number = 0;    // of Run::step(), from 1; 0 is the start
@@ -50,12 +50,15 @@ class StepCollector {
   void place_in_cycle(TracedStep& step);
   TracedStep* step_in_progress(const TraceEvent& event);
   TracedStep* find(uint64_t index);
+  void mark_mutant_step();
   void mark_late_messages();
   void discard_steps(size_t spared);
 
   const Violation& violation_;
+  const GroupSpec& group_;
   const Names& names_;
   const FactPhrases& phrases_;
+  std::map<uint64_t, PlantedStep> mutant_steps_;  // by call
   Call call_;
   std::vector<TracedStep> steps_;
   TracedStep* current_ = nullptr;  // the step that this call has last added to

@@ -8,6 +8,7 @@
 #include "sim/core/vector_clock.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/world.h"
 
 namespace ordain {
 namespace {
@@ -30,7 +31,8 @@ std::vector<std::string> choose_best(const std::vector<ScoredText>& parts,
   size_t used = 0;
   for (const bool required : {true, false}) {
     for (const auto& [score, i] : order) {
-      if (parts[i].is_required != required || (!required && used + parts[i].text.size() > room))
+      if (parts[i].text.empty() || parts[i].is_required != required ||
+          (!required && used + parts[i].text.size() > room))
         continue;
       chosen[i] = parts[i].text;
       used += chosen[i].size() + separator.size();
@@ -56,20 +58,6 @@ std::string join_best(const std::vector<ScoredText>& parts, std::string_view sep
 bool is_blank_value(std::string_view json) {
   return json == "0" || json == "false" || json == "null" || json == "[]" || json == "{}" ||
          json == "\"\"" || json == "\"none\"";
-}
-
-// Abbreviates each number that is too long to be anything but a hash: "#2484".
-std::string with_short_hashes(std::string text) {
-  constexpr size_t kHashDigits = 16, kShownDigits = 4;
-  for (size_t at = 0; (at = text.find_first_of("0123456789", at)) != text.npos;) {
-    size_t length = std::min(text.find_first_not_of("0123456789", at), text.size()) - at;
-    if (length >= kHashDigits) {
-      text.replace(at, length, "#" + text.substr(at, kShownDigits));
-      length = kShownDigits + 1;
-    }
-    at += length;
-  }
-  return text;
 }
 
 // A message that only wraps one record, such as a command, has the fields of that record.
@@ -134,6 +122,72 @@ int score_of_change(const FieldChange& change) {
          (!is_number   ? 0
           : is_counter ? 1
                        : 5);
+}
+
+// A field of the states of several nodes of one kind.
+struct StateRow {
+  std::string path;
+  std::vector<std::string_view> values;  // JSON; empty for a node that lacks the field
+  bool has_changed = false;
+  bool is_own_name = true;  // of every node
+
+  std::string value(size_t column) const {
+    constexpr size_t kLongestField = 40;
+    if (values[column] == "null") return "none";
+    const std::string text = with_readable_numbers(leaf_text(values[column], kLongestField));
+    return with_short_numbers(single_line(text));
+  }
+  std::string text(size_t column) const { return path + "=" + value(column); }
+};
+
+std::vector<JsonLeaf> leaves_of_state(std::string_view json) {
+  const std::vector<JsonField> fields = json_fields(json);
+  if (fields.empty() && json != "{}") return {{".state", {"state", json}}};
+  std::vector<JsonLeaf> out;
+  for (const JsonField& field : fields) add_json_leaves(field, "", out);
+  return out;
+}
+
+void add_state_column(const NodeSnapshot& node, size_t column, size_t columns,
+                      std::vector<StateRow>& rows) {
+  constexpr size_t kMostRows = 400;
+  std::map<std::string, std::string_view> initial;
+  for (const JsonLeaf& leaf : leaves_of_state(node.initial)) initial[leaf.path] = leaf.field.value;
+  for (const JsonLeaf& leaf : leaves_of_state(node.state)) {
+    const std::string path = single_line(leaf.path.substr(1));
+    if (names_a_hash(path)) continue;
+    auto row = std::find_if(rows.begin(), rows.end(),
+                            [&](const StateRow& known) { return known.path == path; });
+    if (row == rows.end() && rows.size() == kMostRows) continue;
+    if (row == rows.end()) row = rows.insert(row, {path, std::vector<std::string_view>(columns)});
+    row->values[column] = leaf.field.value;
+    row->has_changed = row->has_changed || initial[leaf.path] != leaf.field.value;
+    row->is_own_name = row->is_own_name && leaf.field.value == to_json(node.node);
+  }
+}
+
+// Returns "" for each row that is omitted.
+std::vector<std::string> choose_state_rows(const std::vector<StateRow>& rows, size_t whole,
+                                           size_t room) {
+  constexpr int kDiffers = 4;
+  std::vector<ScoredText> parts;
+  size_t size = 0;
+  for (const StateRow& row : rows) {
+    size_t longest = 0;
+    for (size_t i = 0; i < row.values.size(); ++i)
+      longest = row.values[i].size() > row.values[longest].size() ? i : longest;
+    parts.push_back({row.text(longest), score_of_change({row.path, "", row.value(longest)})});
+    size += parts.back().text.size() + 1;
+  }
+  if (size <= whole + 1) return choose_best(parts, " ", whole);
+  for (size_t i = 0; i < rows.size(); ++i) {
+    const std::vector<std::string_view>& values = rows[i].values;
+    const bool differs =
+        std::adjacent_find(values.begin(), values.end(), std::not_equal_to<>()) != values.end();
+    if (differs) parts[i].score += kDiffers;
+    if (!differs && !rows[i].has_changed) parts[i].text.clear();
+  }
+  return choose_best(parts, " ", room);
 }
 
 }  // namespace
@@ -229,7 +283,7 @@ std::string KeyFields::of(const TraceEvent& event, size_t room) const {
     const auto text_in = [&](size_t longest) {
       const std::string text =
           single_line(key + "=" + value_text(type, field, std::max(kShortValue, longest)));
-      return verbatim_ ? text : with_short_hashes(with_readable_numbers(text));
+      return verbatim_ ? text : with_short_numbers(with_readable_numbers(text));
     };
     // The first field usually identifies the message, and a flag or a list gives its outcome.
     const bool is_time = is_label(field.value) && parse_duration(brief(field.value, kShortValue));
@@ -257,7 +311,7 @@ std::string key_changes(const std::vector<FieldChange>& changes, size_t room) {
     }
     const int score = score_of_change(change);
     for (std::string* value : {&change.before, &change.after}) {
-      *value = shortened(with_short_hashes(*value), kShortValue);
+      *value = shortened(with_short_numbers(*value), kShortValue);
     }
     parts.push_back({change.text(), score});
   }
@@ -272,15 +326,56 @@ std::string key_changes(const std::vector<FieldChange>& changes, size_t room) {
   return join(chosen, "; ");
 }
 
-std::string key_values(const std::vector<FieldChange>& changes, size_t room) {
+std::vector<FieldChange> simplest_changes(const std::vector<FieldChange>& changes, size_t most) {
   std::vector<ScoredText> parts;
-  for (const FieldChange& change : changes) {
-    if (names_a_hash(change.path) || change.after.empty()) continue;
-    const std::string value = shortened(with_short_hashes(change.after), kShortValue);
-    parts.push_back({change.path + "=" + (change.before.empty() ? "[" + value + "]" : value),
-                     score_of_change(change)});
+  parts.reserve(changes.size());
+  const auto is_hash = [](const FieldChange& change) { return names_a_hash(change.path); };
+  const bool has_only_hashes = std::all_of(changes.begin(), changes.end(), is_hash);
+  for (const FieldChange& change : changes)  // each takes one byte of the room
+    parts.push_back({is_hash(change) && !has_only_hashes ? "" : "x", score_of_change(change)});
+  const std::vector<std::string> chosen = choose_best(parts, "", most);
+  std::vector<FieldChange> out;
+  for (size_t i = 0; i < changes.size(); ++i) {
+    if (chosen[i].empty()) continue;
+    out.push_back({changes[i].path, with_short_numbers(changes[i].before),
+                   with_short_numbers(changes[i].after)});
   }
-  return join_best(parts, " ", room);
+  return out;
+}
+
+std::string state_of(const World& world, NodeId node) {
+  const GroupNames inside(world.groups(), world.groups().of(node), JsonUse::short_text);
+  std::string out;
+  JsonWriter writer(out, &inside);
+  world.table(node).write_json(world.slot(node), writer);
+  return out;
+}
+
+std::vector<std::string> state_excerpts(const std::vector<NodeSnapshot>& nodes, size_t whole,
+                                        size_t room) {
+  std::map<std::string, std::vector<size_t>> kinds;  // by the names of the fields
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    std::string keys;
+    for (const JsonField& field : json_fields(nodes[i].state)) keys.append(field.key).append(" ");
+    kinds[keys].push_back(i);
+  }
+  std::vector<std::string> out(nodes.size());
+  for (const auto& [keys, members] : kinds) {
+    std::vector<StateRow> rows;
+    for (size_t column = 0; column < members.size(); ++column)
+      add_state_column(nodes[members[column]], column, members.size(), rows);
+    std::erase_if(rows, [](const StateRow& row) { return row.is_own_name && !row.has_changed; });
+    const std::vector<std::string> chosen = choose_state_rows(rows, whole, room);
+    for (size_t column = 0; column < members.size(); ++column) {
+      std::vector<std::string> parts;
+      for (size_t row = 0; row < rows.size(); ++row) {
+        if (!chosen[row].empty() && !rows[row].values[column].empty())
+          parts.push_back(rows[row].text(column));
+      }
+      out[members[column]] = join(parts, " ");
+    }
+  }
+  return out;
 }
 
 }  // namespace ordain

@@ -46,7 +46,19 @@ bool is_bookkeeping(const FieldChange& change);
 // Returns the simplest changes that fit into `room` bytes, and names the other changed fields:
 // "role: follower -> leader; term: 1 -> 2; also log, votes".
 std::string key_changes(const std::vector<FieldChange>& changes, size_t room);
-// The same with only their new values: "role=leader term=2".
-std::string key_values(const std::vector<FieldChange>& changes, size_t room);
+// Returns the `most` simplest changes in their order, and those of hashes only if no other exists.
+std::vector<FieldChange> simplest_changes(const std::vector<FieldChange>& changes, size_t most);
+
+std::string state_of(const World& world, NodeId node);  // as JSON, with display names
+
+struct NodeSnapshot {
+  std::string node;
+  std::string state, initial;  // from state_of()
+};
+// Returns a text for each node: "role=leader term=2". A state that fits into `whole` bytes is shown
+// whole. Otherwise `room` bytes have the fields in which nodes of its kind differ, and then those
+// that have changed. report/pages/state.js applies the same rule to the moment that a page shows.
+std::vector<std::string> state_excerpts(const std::vector<NodeSnapshot>& nodes, size_t whole,
+                                        size_t room);
 
 }  // namespace ordain

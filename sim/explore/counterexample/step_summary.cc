@@ -31,7 +31,6 @@ class StepSummariser {
       : violation_(violation),
         names_(names),
         narrator_(names, phrases),
-        is_milestone_(phrases.is_milestone),
         programs_(phrases.shows_messages),
         fields_(names, programs_) {}
 
@@ -75,13 +74,15 @@ class StepSummariser {
     const bool is_volatile = step.precedes_crash && step.writes.empty() &&
                              kind == EventKind::deliver &&
                              !std::all_of(out.changes.begin(), out.changes.end(), is_bookkeeping);
-    if (step.numbered && names_.groups().is_server(step.trigger.node) &&
-        ((!has_meaning && !is_summarised) || restarts || is_volatile)) {
+    const bool is_compared = step.mutant_reports.size() > 1;  // which shows the key changes
+    if (step.numbered && names_.groups().is_server(step.trigger.node) && !is_compared &&
+        ((!has_meaning && !is_summarised) || restarts || is_volatile || step.explains_mutant)) {
       std::vector<FieldChange> shown = out.changes;
       std::erase_if(shown, [&](const FieldChange& change) {  // the step itself says so
         return restarts && (change.path == "life" || change.path.ends_with("incarnation"));
       });
-      const bool is_key_step = out.highlighted && kind != EventKind::timer && !step.in_cycle;
+      const bool is_key_step =
+          step.explains_mutant || (out.highlighted && kind != EventKind::timer && !step.in_cycle);
       if (has_sentences_ && !restarts && !is_key_step && !is_last)
         std::erase_if(shown, is_bookkeeping);
       const std::string changes = key_changes(shown, kSummaryWidth * (restarts ? 2 : 1));
@@ -99,25 +100,14 @@ class StepSummariser {
         (step.journey.is_out_of_order() || names_.groups().is_server(step.trigger.peer));
     if (is_suspect) reports.insert(reports.begin(), {"late", out.late});
     add_logs_and_losses(step, out);
+    reports.insert(reports.end(), step.mutant_reports.begin(), step.mutant_reports.end());
   }
 
  private:
-  // Prefers a witness, and then a milestone.
   std::string gist_of(const TracedStep& step) const {
-    if (is_notable(step.trigger)) return "";
-    const TraceEvent* best = nullptr;
-    int best_score = -1;
-    for (const TraceEvent& event : step.effects) {
-      const bool witnesses = is_witness(violation_, event);
-      if (event.kind != EventKind::fact || !(witnesses || has_sentence(event))) continue;
-      const int score = witnesses                                                         ? 2
-                        : is_milestone_ && is_milestone_(fact_of(event, names_.groups())) ? 1
-                                                                                          : 0;
-      if (score <= best_score) continue;
-      best = &event;
-      best_score = score;
-    }
-    return best == nullptr ? "" : report_of(*best).text;
+    const TraceEvent* event = key_event_in(step, violation_, narrator_);
+    if (is_notable(step.trigger) || event == nullptr || event->kind != EventKind::fact) return "";
+    return report_of(*event).text;
   }
 
   std::string write_text(const Effect& write) const {
@@ -185,6 +175,9 @@ class StepSummariser {
       }
     }
     for (const TraceEvent& event : step.effects) {
+      if (event.number == step.related_event) choose(event, 2 * kSummaryWidth);
+    }
+    for (const TraceEvent& event : step.effects) {
       if (has_sentence(event)) choose(event, 2 * kSummaryWidth);
     }
     const bool needs_facts = chosen.empty() && step.first_call > 0;
@@ -193,8 +186,9 @@ class StepSummariser {
     }
     const auto is_fact = [](const TraceEvent& event) { return event.kind == EventKind::fact; };
     const auto last = std::find_if(step.effects.rbegin(), step.effects.rend(), is_fact);
-    if (step.relevance == Relevance::cause && step.trigger.kind == EventKind::deliver &&
-        last != step.effects.rend() && !detail_predicate(*last, names_).empty()) {
+    if ((step.relevance == Relevance::cause || step.explains_mutant) &&
+        step.trigger.kind == EventKind::deliver && last != step.effects.rend() &&
+        !detail_predicate(*last, names_).empty()) {
       choose(*last, 2 * kSummaryWidth);
     }
     std::vector<StepReport> out;
@@ -245,7 +239,6 @@ class StepSummariser {
   const Violation& violation_;
   const Names& names_;
   Narrator narrator_;
-  std::function<bool(const FactEvent&)> is_milestone_;
   bool programs_;
   bool has_sentences_ = false;  // the protocol describes its important facts
   KeyFields fields_;

@@ -6,6 +6,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
+#include "sim/explore/counterexample/selector.h"
 #include "sim/explore/counterexample/state_changes.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_sentence.h"
@@ -40,6 +41,8 @@ class StepWording {
     out_.highlighted = step_.relevance >= Relevance::recent;
     out_.is_witness = step_.is_witness;
     out_.in_cycle = step_.in_cycle;
+    out_.has_mutant_effect = step_.mutant.has_value();
+    out_.explains_mutant = step_.explains_mutant;
     out_.overdue = step_.overdue;
     out_.number = step_.number;
     out_.numbered = step_.numbered;
@@ -49,6 +52,7 @@ class StepWording {
     if (event.node.valid() && !is_start_) out_.node = names_.node(event.node);
     out_.text = is_start_ ? "the nodes start"
                           : single_line(narrator_.entry(event).value_or(TimelineEntry{}).text);
+    out_.text += trigger_phrase(event);
     if (step_.overlaps_stall) out_.text += ", invoked at " + format_seconds(step_.invoked.ns);
     if (step_.overdue.ns > 0) out_.text += ", " + approximate_duration(step_.overdue) + " overdue";
     if (event.kind == EventKind::deliver) {
@@ -64,6 +68,8 @@ class StepWording {
     for (const TraceEvent& effect : step_.effects) add_effect(effect);
     cut_reports();
     add_drops();
+    const std::vector<StepReport>& mutant = step_.mutant_reports;
+    out_.reports.insert(out_.reports.end(), mutant.begin(), mutant.end());
     return std::move(out_);
   }
 
@@ -138,6 +144,38 @@ class StepWording {
 };
 
 }  // namespace
+
+std::string fact_sentence(const TraceEvent& event, const Names& names, const Narrator& narrator) {
+  if (const auto entry = narrator.entry(event, Importance::notable)) return entry->text;
+  const std::string predicate = detail_predicate(event, names);
+  if (predicate.empty()) return with_readable_numbers(event_sentence(event, names));
+  return names.node(event.node) + " " + predicate;
+}
+
+const TraceEvent* key_event_in(const TracedStep& step, const Violation& violation,
+                               const Narrator& narrator) {
+  const auto weight_of = [&](const TraceEvent& event) {
+    if (event.kind != EventKind::fact && event.kind != EventKind::operation) return 0;
+    if (is_witness(violation, event)) return 6;
+    const bool is_result = event.kind == EventKind::fact && event.fact.is_progress();
+    const bool is_related =
+        event.number == step.related_event || (is_result && step.explains_mutant);
+    if (const auto entry = narrator.entry(event, Importance::routine))
+      return is_related ? 5 : entry->importance == Importance::major ? 4 : 3;
+    if (is_related) return 2;
+    const bool is_shown = step.explains_mutant && event.kind == EventKind::fact;
+    return is_shown && !event.fact.is_bookkeeping() ? 1 : 0;
+  };
+  const TraceEvent* best = nullptr;
+  int best_weight = 0;
+  for (const TraceEvent& event : step.effects) {
+    int weight = 2 * weight_of(event);
+    if (weight > 0 && event.kind == EventKind::fact && event.fact.is_progress()) ++weight;
+    if (weight > best_weight) best = &event;
+    best_weight = std::max(best_weight, weight);
+  }
+  return best;
+}
 
 std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,
                                     const Names& names) {

@@ -10,6 +10,15 @@ namespace ordain {
 // Fills in everything but the state changes, the gap and the short form.
 NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases);
 
+// Returns the protocol's sentence for a fact, or else its declared one, or else its name and
+// fields.
+std::string fact_sentence(const TraceEvent& event, const Names& names, const Narrator& narrator);
+
+// Returns the fact or operation that can stand for the step, or null. It prefers a witness, then an
+// event that the selector relates to the violation, and then a milestone.
+const TraceEvent* key_event_in(const TracedStep& step, const Violation& violation,
+                               const Narrator& narrator);
+
 // Returns "RequestVote to n2, n3 (partition)" for each type and cause. It names the senders other
 // than `node`.
 std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,

@@ -1,13 +1,20 @@
 // A step of a counterexample as its trace events, before it is put into words.
 #pragma once
 
+#include <algorithm>
+#include <optional>
+#include <tuple>
 #include <vector>
 
 #include "sim/core/effect.h"
 #include "sim/explore/counterexample/late_messages.h"
 #include "sim/explore/counterexample/numbered_steps.h"
+#include "sim/run/planted_steps.h"
 
 namespace ordain {
+
+// What a step handles, on any node: a timer or a type of message.
+using HandledInput = std::tuple<EventKind, uint8_t, std::string_view>;
 
 struct TracedStep {
   uint64_t index = 0;   // among all entries, numbered or not
@@ -30,14 +37,25 @@ struct TracedStep {
   bool after_healing = false;        // in the liveness phase of a liveness violation
   bool repeats = false;              // that phase already has a step with this node and trigger
   bool in_cycle = false;
-  bool precedes_crash = false;  // of its node, which has a disk
-  std::vector<Effect> writes;   // only with `precedes_crash`
-  Time invoked;                 // of an operation on real servers
+  bool precedes_crash = false;        // of its node, which has a disk
+  std::vector<Effect> writes;         // only with `precedes_crash`
+  Time invoked;                       // of an operation on real servers
+  std::optional<PlantedStep> mutant;  // the first of its calls in which a mutant took effect
 
   // The selector sets these.
   Relevance relevance = Relevance::routine;
   bool overlaps_stall = false;
-  std::vector<TraceEvent> missed;  // the drops that probably matter
+  std::vector<TraceEvent> missed;         // the drops that probably matter
+  std::optional<uint64_t> related_event;  // it is on the violation's subject, or triggers a fault
+  std::optional<uint64_t> prerequisite;   // the index of the step that must be shown with this one
+  bool explains_mutant = false;  // it is one of the few that stand for all steps with `mutant`
+
+  std::vector<StepReport> mutant_reports;  // with `explains_mutant`: see mutant_effects.h
+
+  void raise_to(Relevance least) { relevance = std::max(relevance, least); }
+  HandledInput kind() const {
+    return {trigger.kind, trigger.detail, trigger.payload ? trigger.payload.name() : ""};
+  }
 };
 
 }  // namespace ordain

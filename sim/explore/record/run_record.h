@@ -77,7 +77,6 @@ struct RunRecord {
   std::optional<Violation> violation;  // main_violation()
   std::string headline;                // the violation in one sentence, without a full stop
   std::string property_about;          // the violated property's description; may be empty
-  std::vector<KeyEvent> causes;        // at most 8 events that lead to the violation
 
   // Returns the `most` events that best tell the run, or more if more have rank 0.
   std::vector<KeyEvent> key_events(size_t most = 12) const;

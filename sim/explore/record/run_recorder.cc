@@ -6,6 +6,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
 #include "sim/core/frame.h"
+#include "sim/explore/counterexample/state_changes.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
@@ -34,10 +35,10 @@ RunRecorder::RunRecorder(const Registry& registry, const PreparedRun& prepared, 
       infers_steps_(world == nullptr),
       headline_(prepared.spec.group().leader),
       roles_(registry, scenario_, prepared.spec, names_.groups(), world),
-      events_(registry, scenario_, names_),
-      causes_(prepared.spec, names_, phrases_) {}
+      events_(registry, scenario_, names_) {}
 
 void RunRecorder::add(RecordEntry entry) {
+  if (!phrases_.shows_messages) entry.text = with_short_numbers(std::move(entry.text));
   Entries& stream = entries_[static_cast<size_t>(entry.kind)];
   if (entry.kind != EntryKind::operation && entry.kind != EntryKind::message) ++entry_count_;
   (stream.first.size() < kFirstEntries ? stream.first : stream.latest).push_back(std::move(entry));
@@ -59,14 +60,6 @@ void RunRecorder::take(const TraceEvent& event) {
          without_colours(head_of_line(line.text))});
     if (phrases_.shows_messages && !is_effect && !is_story_event(event)) return;  // a program's log
   }
-  if (phrases_.shows_messages &&
-      (event.kind == EventKind::send || event.kind == EventKind::deliver)) {
-    TraceEvent without_payload = event;  // a program's parsed messages are too large to keep
-    without_payload.payload = Payload();
-    causes_.take(without_payload, step_);
-  } else {
-    causes_.take(event, step_);
-  }
   const KeyEvent* described = events_.take(event, step_);
   if (event.kind == EventKind::phase && event.a == 1) liveness_ = now;
   if (event.kind == EventKind::operation) {
@@ -80,7 +73,7 @@ void RunRecorder::take(const TraceEvent& event) {
     const bool ends = is_recovery(event.kind) || event.kind == EventKind::phase ||
                       (event.note && event.note->ends);
     add({ends ? EntryKind::recovery : EntryKind::fault, event.node, now, now,
-         head_of_line(event_sentence(event, names_))});
+         head_of_line(event_sentence(event, names_) + trigger_phrase(event))});
   } else if (is_message_event(event.kind)) {
     take_response(event);
     if (keeps_messages_) take_message(event);
@@ -174,7 +167,7 @@ void RunRecorder::finish_faults(RunRecord& out) const {
   }
 }
 
-RunRecord RunRecorder::finish(const RunResult& result, const std::set<uint32_t>& mutant_steps) {
+RunRecord RunRecorder::finish(const RunResult& result) {
   RunRecord out;
   out.end = {result.events, result.virtual_time};
   out.liveness = liveness_;
@@ -186,7 +179,10 @@ RunRecord RunRecorder::finish(const RunResult& result, const std::set<uint32_t>&
       for (RecordEntry& entry : *part) out.entries.push_back(std::move(entry));
     }
   }
-  for (auto& [id, entry] : open_) out.entries.push_back(std::move(entry));
+  for (auto& [id, entry] : open_) {
+    if (!phrases_.shows_messages) entry.text = with_short_numbers(std::move(entry.text));
+    out.entries.push_back(std::move(entry));
+  }
   std::sort(out.entries.begin(), out.entries.end(),
             [](const RecordEntry& a, const RecordEntry& b) { return a.to.event < b.to.event; });
   out.entry_count = entry_count_;
@@ -196,7 +192,6 @@ RunRecord RunRecorder::finish(const RunResult& result, const std::set<uint32_t>&
   out.violation = *violation;
   out.files = files_.finish(out, result.power_losses);
   out.headline = headline_.text(*violation, names_);
-  out.causes = causes_.find(*violation, mutant_steps);
   for (const PropertyEntry& property :
        registry_.find(scenario_.groups[violation->group].protocol)->properties) {
     if (property.name == violation->property) out.property_about = property.about;

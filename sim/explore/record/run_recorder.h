@@ -3,7 +3,6 @@
 
 #include <deque>
 #include <map>
-#include <set>
 #include <tuple>
 
 #include "sim/core/vector_clock.h"
@@ -11,7 +10,6 @@
 #include "sim/explore/record/file_recorder.h"
 #include "sim/explore/record/key_events.h"
 #include "sim/explore/record/role_spans.h"
-#include "sim/explore/record/violation_causes.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain {
@@ -28,7 +26,7 @@ class RunRecorder {
 
   void take(const TraceEvent& event);
   void end_step(const World& world);  // after the events of the start, and of each step
-  RunRecord finish(const RunResult& result, const std::set<uint32_t>& mutant_steps = {});
+  RunRecord finish(const RunResult& result);
 
  private:
   // The first and the latest entries of one kind.
@@ -57,7 +55,6 @@ class RunRecorder {
   FaultSpans faults_;
   RoleSpans roles_;
   KeyEvents events_;
-  ViolationCauses causes_;
   FileRecorder files_{names_};
   Entries entries_[static_cast<size_t>(EntryKind::log) + 1];
   // The open operations and messages, by node, sender and number.

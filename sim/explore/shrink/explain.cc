@@ -4,7 +4,6 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/mermaid.h"
-#include "sim/scenario/teller.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -41,9 +40,11 @@ Explanation explain(const Scenario& scenario, const Violation& violation,
                     const Registry& registry) {
   const RunSpec spec = prepare_run(scenario, registry).spec;
   std::vector<TraceEvent> events;
+  RecordStepsOptions options = step_options(scenario, registry);
+  options.events = &events;
   Explanation out;
-  out.steps = record_steps(spec, scenario.seed, with_witnesses(spec, scenario.seed, violation),
-                           {fact_phrases(scenario, registry), &events});
+  out.steps =
+      record_steps(spec, scenario.seed, with_witnesses(spec, scenario.seed, violation), options);
   out.lines =
       story_lines(out.steps.only(most_relevant(out.steps.ratings(), kStorySteps)), violation);
   for (const NumberedStep& step : out.steps.steps) {

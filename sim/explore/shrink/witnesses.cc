@@ -6,6 +6,7 @@
 #include "sim/base/interrupted.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_pool.h"
+#include "sim/explore/counterexample/related_steps.h"
 #include "sim/explore/shrink/repeating_turn.h"
 #include "sim/platform/crash_guard.h"
 #include "sim/run/export/names.h"
@@ -160,21 +161,14 @@ Witnesses search_in_child(const WitnessSearch& search) {
   return out;
 }
 
-std::unique_ptr<Property> property_of(const RunSpec& spec, const Violation& violation) {
-  for (const auto& make : spec.groups[violation.group].properties) {
-    std::unique_ptr<Property> property = make();
-    if (property->name() == violation.property) return property;
-  }
-  return nullptr;
-}
-
 }  // namespace
 
 Violation with_witnesses(const RunSpec& spec, uint64_t seed, Violation violation,
                          const std::function<bool()>& stop) {
   if (violation.kind != ViolationKind::safety || !violation.witnesses.empty()) return violation;
   if (is_undecided_label(violation)) return violation;
-  const std::unique_ptr<Property> property = property_of(spec, violation);
+  const std::unique_ptr<Property> property =
+      violated_property(spec.groups[violation.group], violation);
   if (!property) return violation;
   Run run(spec, seed, {.record_trace = true, .stop_at_violation = false});
   WitnessSearch search(*property, violation, run.world().groups());

@@ -6,6 +6,7 @@
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/fault/maintenance.h"
+#include "sim/fault/message_fault.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/liveness_stop.h"
@@ -143,7 +144,7 @@ std::string disk_fault_sentence(const TraceEvent& event, const std::string& node
 }
 
 std::string crash_predicate(const TraceEvent& event, const Names& names) {
-  if (is_liveness_stop(event)) return "is stopped for the liveness check";
+  if (is_liveness_stop(event)) return "is shut down for the liveness check";
   if (event.note && event.note->is_exit) return "exits";
   if (event.detail != 0) return "is killed";
   if (names.groups()[0].naming.loses_power) {
@@ -260,6 +261,31 @@ bool is_notable(const TraceEvent& event) {
   }
 }
 
+std::string trigger_phrase(const TraceEvent& event) {
+  if (!event.note || !event.note->trigger || event.note->ends) return "";
+  const Trigger& trigger = *event.note->trigger;
+  std::string cause = "the step " + trigger.step;
+  if (trigger.fact.type != nullptr) cause = "the fact " + std::string(trigger.fact.type->name);
+  if (const MessageTrigger* message = trigger.message.get()) {
+    cause = (message->at_receiver ? "receiving " : "sending ") +
+            (message->pattern.type == kAnyMessage ? "a message" : message->pattern.type);
+  }
+  return " (triggered by " + single_line(cause) + ")";
+}
+
+std::string liveness_sentence(const std::vector<NodeId>& core, bool ends_faults,
+                              const Names& names) {
+  constexpr size_t kMostNamed = 3;
+  std::vector<NodeId> stopped = names.groups().servers();
+  for (const NodeId node : core) std::erase(stopped, node);
+  if (stopped.empty())
+    return ends_faults ? "faults end, and the cluster must now make progress" : "";
+  return (ends_faults ? "faults end; " : "") +
+         (stopped.size() > kMostNamed ? count(stopped.size(), "server")
+                                      : node_list(stopped, names, ", ")) +
+         (stopped.size() == 1 ? " is" : " are") + " shut down, and the rest must make progress";
+}
+
 std::string event_sentence(const TraceEvent& event, const Names& names) {
   return unnamed_event_sentence(event, names) + fault_name_text(event);
 }
@@ -308,7 +334,7 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
       return is_story_event(event) ? log_text(event) : node + " logs: " + log_text(event);
     case EventKind::phase:
       if (event.a != 1) return event.a == 0 ? "the safety phase begins" : "the run ends";
-      return "faults end, and the cluster must now make progress";
+      return liveness_sentence(names.groups().servers(), true, names);
     default:  // a fact or an output file
       return node + " reports " + unnamed_event_text(event, names);
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "sim/core/trace.h"
 #include "sim/run/export/names.h"
@@ -14,5 +15,11 @@ bool is_notable(const TraceEvent& event);
 // Ends with the name of the fault that caused the event, if it has one.
 std::string event_sentence(const TraceEvent& event, const Names& names);
 std::string unnamed_event_sentence(const TraceEvent& event, const Names& names);
+
+// Returns " (triggered by the fact full)" for the beginning of a fault with a trigger, or "".
+std::string trigger_phrase(const TraceEvent& event);
+// Describes the start of the liveness phase, which shuts down the servers outside `core`.
+std::string liveness_sentence(const std::vector<NodeId>& core, bool ends_faults,
+                              const Names& names);
 
 }  // namespace ordain

@@ -8,8 +8,9 @@ namespace ordain {
 namespace {
 
 constexpr NodeId kN1(0), kN2(1), kN3(2);
-constexpr FactType kElection{"elected", 1, 0, {}, nullptr, false};
-constexpr FactType kResignation{"stepped_down", 2, 0, {}, nullptr, false};
+constexpr FactType kElection{"elected", name_tag("elected"), 0, {}, nullptr, false};
+constexpr FactType kResignation{"stepped_down",         2, 0, {}, nullptr, false, {}, nullptr,
+                                {.role = kFollowerRole}};
 
 TraceEvent event_at(int64_t second, EventKind kind, NodeId node = kNoNode, FaultNote note = {}) {
   TraceEvent out;

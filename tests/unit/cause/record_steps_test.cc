@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <sstream>
 
+#include "sim/check/state_invariant.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "tests/support/lab.h"
 #include "tools/cli/counterexample_text.h"
@@ -97,8 +98,9 @@ TEST(RecordSteps, CutALongRunAndKeepItsFaultsAndItsLastStep) {
   EXPECT_NE(text.find("n3 crashes"), text.npos) << text;
   EXPECT_NE(text.find("failure  safe is violated: 666\n"), text.npos) << text;
   EXPECT_LE(std::count(text.begin(), text.end(), '\n'), 32);
-  ASSERT_EQ(steps.highlights().steps.size(), 2U);
+  ASSERT_EQ(steps.highlights().steps.size(), 3U);
   EXPECT_EQ(steps.highlights().steps[0].number, 1U) << "it has sent the last step's message";
+  EXPECT_EQ(steps.highlights().steps[1].fields, "number=400") << "it has the last checked fact";
 }
 
 // It is violated by 666 after 7, and crashes unless the first number that it sees is 1.
@@ -131,6 +133,38 @@ TEST(RecordSteps, ShowAFactOrElseTheStateWithoutDeclarations) {
   EXPECT_EQ(steps.steps.at(2).summary, "n2 receives Poke from n1: number=1");
   ASSERT_EQ(steps.steps[2].key_reports.size(), 1U);
   EXPECT_EQ(steps.steps[2].key_reports[0].text, "n2 noted number=1");
+}
+
+TEST(RecordSteps, NameTheTriggerOfAFaultAndShowItsReport) {
+  RunSpec spec = spec_of(counting(400), milliseconds(500));
+  FaultRule rule = test::rule_at({}, test::action_on<faults::Crash>({kThird}));
+  rule.trigger.kind = TriggerKind::fact;
+  rule.trigger.fact = {&kFactType<Noted>, kNoNode, {{0, Comparison::equal, 77}}};
+  rule.trigger.after_low = rule.trigger.after_high = milliseconds(20);
+  spec.faults = {rule};
+  std::vector<std::string> causes;
+  for (const KeyCause& cause : steps_of(spec).causes) causes.push_back(cause.text);
+  EXPECT_EQ(causes, (std::vector<std::string>{"n2 reports noted number=77",
+                                              "n3 crashes (triggered by the fact noted)",
+                                              "n2 reports noted number=400"}));
+}
+
+TEST(RecordSteps, PrintTheStateThatViolatesAnInvariant) {
+  RunSpec spec = spec_of(counting(9));
+  spec.group().properties = {[] {
+    const auto check = [](const NodeStates& nodes) {
+      for (const auto& [id, node] : nodes.running<Puppet>()) {
+        if (node.number == 2) return std::string("too large");
+      }
+      return std::string();
+    };
+    return std::make_unique<StateInvariant>("small", check, false);
+  }};
+  const NumberedSteps steps = steps_of(spec);
+  ASSERT_EQ(steps.at_violation.size(), 3U);
+  EXPECT_TRUE(steps.at_violation[0].summary.ends_with(" number=2"));
+  const std::string text = cli::steps_text(steps, {});
+  EXPECT_NE(text.find("final  n3: recovered=false heard=[] fired=[]"), text.npos) << text;
 }
 
 TEST(RecordSteps, MarkAnOverdueTimer) {

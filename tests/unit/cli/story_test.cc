@@ -30,21 +30,22 @@ std::string tell(const FactEvent& event) {
   return "";
 }
 
-TEST(StepsText, AShortRunIsCompleteIfItFitsThePage) {
-  const auto omits_steps = [](uint64_t length, size_t width) {
+TEST(StepsText, AShortRunIsCompleteWithALineForMostSteps) {
+  const auto text_of = [](uint64_t length) {
     NumberedSteps steps;
-    steps.of_programs = true;
     while (steps.count < length) {
       NumberedStep& step = steps.steps.emplace_back();
       step.number = ++steps.count;
-      step.summary = std::string(width, 'x');
+      step.summary = std::string(100, 'x');
+      step.key_reports = {{"lost", "Ping to n2"}};
       step.relevance = step.number == length ? Relevance::witness : Relevance::idle;
     }
-    return steps_text(steps, Palette()).find("omitted") != std::string::npos;
+    return steps_text(steps, Palette());
   };
-  EXPECT_FALSE(omits_steps(20, 10));
-  EXPECT_TRUE(omits_steps(21, 10));
-  EXPECT_TRUE(omits_steps(20, 200));
+  const std::string whole = text_of(40);
+  EXPECT_EQ(whole.find("omitted"), whole.npos) << whole;
+  EXPECT_LE(std::count(whole.begin(), whole.end(), '\n'), 56) << whole;
+  EXPECT_NE(text_of(41).find("40 steps omitted"), whole.npos);
 }
 
 class StoryTest : public testing::Test {

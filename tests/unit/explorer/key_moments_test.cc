@@ -4,11 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "protocols/builtin.h"
-#include "sim/explore/record/violation_causes.h"
-#include "sim/scenario/json_reader.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
-#include "tools/explorer/opened_run.h"
 #include "tools/explorer/session.h"
 
 namespace ordain::explorer {
@@ -30,29 +27,9 @@ std::string explanation_of(const std::string& name) {
   return out;
 }
 
-TEST(KeyMoments, TheWordsOfTheReasonDoNotMatter) {
-  const std::string path = test::source_dir() + "/scenarios/mutants/raft/figure_8.json";
-  const Scenario scenario =
-      read_scenario(read_json(test::read_text(path), path), path, builtin_registry());
-  OpenedRun run(scenario, scenario.seed, builtin_registry());
-  Violation violation = run.result().violations.at(0);
-  ViolationCauses causes(run.spec(), run.names(), run.phrases());
-  run.timeline().replay(0, run.timeline().steps(), [&](const World& world, uint32_t step) {
-    for (const TraceEvent& event : world.trace().events()) causes.take(event, step);
-  });
-  const auto events = [&] {
-    std::vector<uint64_t> out;
-    for (const KeyEvent& cause : causes.find(violation, {})) out.push_back(cause.at.event);
-    return out;
-  };
-  const std::vector<uint64_t> before = events();
-  violation.reason = "a leader lacks a committed entry";
-  EXPECT_EQ(events(), before);
-}
-
 TEST(KeyMoments, Figure8ShowsTheEntryWrittenReplicatedAndWronglyCommitted) {
   const std::string text = explanation_of("mutants/raft/figure_8");
-  for (const char* words : {"n1 appends entry 2 of term 1\n", "appends entry 2 of term 1, as n1",
+  for (const char* words : {"n1 appends entry 2 of term 1\n", "n2 appends entry 2 of term 1",
                             "n5 appends entry 2 of term 2",
                             "n1 commits entry 2 of term 1 (the mutant takes effect here)"}) {
     EXPECT_NE(text.find(words), std::string::npos) << words << " is not in\n" << text;
@@ -72,8 +49,8 @@ TEST(KeyMoments, MutantsOfEveryFamilyShowTheirFaultyStep) {
            {"two_phase_commit/commit_not_forced", "n1 decides to commit t3 (the mutant"},
            {"three_phase_commit/coord_abort_in_precommit", "abort t1: timeout (the mutant"},
            {"sharded_store/forgets_done", "n3 installs k3"},
-           {"ring_store/context_ignored", "put k0 = 19"},
-           {"mapreduce/backup_counts", "n1 receives WorkerReport from n5 (the mutant"}}) {
+           {"ring_store/context_ignored", "stores k0 = 23 (sibling 2 of 2)"},
+           {"mapreduce/backup_counts", "the output of map task 4 on n5 (the mutant"}}) {
     const std::string text = explanation_of("mutants/" + name);
     EXPECT_NE(text.find(words), std::string::npos) << words << " is not in\n" << text;
     EXPECT_NE(text.find("the mutant takes effect here"), std::string::npos) << text;

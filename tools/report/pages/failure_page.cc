@@ -17,8 +17,8 @@ namespace ordain::report {
 namespace {
 
 constexpr uint64_t kMostRepeatedEvents = 1'000'000;
-// Steps and messages cost several times as much as the run, and --no-shrink asks for speed.
-constexpr uint64_t kMostDetailedEvents = 5000;
+// Messages and steps cost several times as much as the run, and --no-shrink asks for speed.
+constexpr uint64_t kMostDetailedEvents = 5000, kMostNumberedEvents = 100'000;
 
 void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
   const DistinctFailure& failure = saved.failure;
@@ -47,9 +47,11 @@ std::string saved_packages(const Scenario& repro) {
 void add_scenario(const Registry& registry, const Scenario& scenario, RunPage& page) {
   page.mutants = enabled_mutants(registry, scenario);
   page.settings = changed_settings(registry, scenario);
-  if (!page.command.empty() && !registry.find(scenario.protocol)->runs_programs) {
-    page.explorer_command = page.command + " --html explorer.html";
-  }
+  if (registry.find(scenario.protocol)->runs_programs) return;
+  if (!page.command.empty()) page.explorer_command = page.command + " --html explorer.html";
+  page.headline = with_short_numbers(page.headline);
+  page.reason = with_short_numbers(page.reason);
+  for (PageSetting& setting : page.settings) setting.value = with_short_numbers(setting.value);
 }
 
 RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& saved,
@@ -68,22 +70,25 @@ RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& sa
 }
 
 // Repeats the run, and adds the protocol's evidence to the page that `describe` makes of it.
-std::string repeat_for_page(const Registry& registry, const PreparedRun& prepared, bool is_detailed,
+// `events` is the length of the run, or 0 for a page with all details.
+std::string repeat_for_page(const Registry& registry, const PreparedRun& prepared, uint64_t events,
                             const NumberedSteps& known, const api::Control& control,
                             const std::function<RunPage(const api::RunOutcome&)>& describe) {
   ProtocolSummary summary(registry, prepared.scenario);
   api::RunOptions options;
   options.keep_history = false;
   options.keep_record = true;
-  options.record_messages = is_detailed;
-  options.number_steps = is_detailed && known.empty();
+  const bool runs_programs = registry.find(prepared.scenario.protocol)->runs_programs;
+  options.record_messages = events <= kMostDetailedEvents;
+  options.number_steps =
+      known.empty() && events <= (runs_programs ? kMostDetailedEvents : kMostNumberedEvents);
   options.control.stop = control.stop;
   options.on_event = [&](const TraceEvent& event) { summary.take(event); };
   const api::RunOutcome run = api::run(registry, prepared, options);
   RunPage page = describe(run);
   page.summary = summary.lines();
   page.tasks = summary.tasks(run.record->end);
-  if (!registry.find(run.scenario.protocol)->runs_programs) {
+  if (!runs_programs) {
     page.states = state_samples(prepared, run, page.steps, control);
     if (page.states.empty())
       page.notes.emplace_back("The servers' states are too large for this page.");
@@ -142,7 +147,7 @@ RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps) {
 std::string page_of_run(const Registry& registry, const PreparedRun& prepared, NumberedSteps steps,
                         const std::string& command, const api::Control& control,
                         std::string plots) {
-  return repeat_for_page(registry, prepared, true, steps, control, [&](const api::RunOutcome& run) {
+  return repeat_for_page(registry, prepared, 0, steps, control, [&](const api::RunOutcome& run) {
     if (steps.empty()) steps = run.steps;
     RunPage page = describe_run(run, std::move(steps));
     if (page.violation) {  // a repro expects its violation, and so has the status of a pass
@@ -205,12 +210,12 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
       return;
     }
     const PreparedRun prepared = api::prepare(registry, scenario);
-    const bool is_detailed = saved.shrunk || failure.first.counts.events <= kMostDetailedEvents;
+    const uint64_t events = saved.shrunk ? 0 : failure.first.counts.events;
     const auto describe = [&](const api::RunOutcome& run) {
       return describe_saved_run(registry, saved, run);
     };
-    save_result_page(page_of_failure(saved), repeat_for_page(registry, prepared, is_detailed,
-                                                             saved.steps, control, describe));
+    save_result_page(page_of_failure(saved),
+                     repeat_for_page(registry, prepared, events, saved.steps, control, describe));
   } catch (const InputError& error) {
     report_warning("no page is saved: " + std::string(error.what()));
   }

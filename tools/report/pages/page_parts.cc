@@ -3,6 +3,7 @@
 #include <cctype>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/report/html_page.h"
@@ -26,13 +27,17 @@ std::string changes_line(const std::vector<FieldChange>& changes, uint64_t omitt
   return join(parts, "; ");
 }
 
-std::string step_item(const NumberedStep& step) {
+// The numbers of programs may mean anything, so they are `verbatim`.
+std::string step_item(const NumberedStep& step, bool verbatim) {
   std::string brief = element("p class=what", html(shortened(step.summary, kLongestStepLine)));
   for (const StepReport& report : step.key_reports) brief += step_line(report.kind, report.text);
+  if (step.has_mutant_effect && !step.explains_mutant)
+    brief += step_line("mutant", "takes effect here too");
   std::string full = element("p class=what", html(shortened(step.headline(), kLongestStepLine))) +
                      step_line("late", step.late) +
                      step_line("state", changes_line(step.changes, step.omitted_changes));
   for (const StepReport& report : step.reports) full += step_line(report.kind, report.text);
+  if (!verbatim) full = with_short_numbers(std::move(full));
   const std::string rank = step.is_witness                       ? "witness"
                            : step.relevance >= Relevance::recent ? "major"
                            : step.relevance == Relevance::idle   ? "idle"
@@ -54,19 +59,20 @@ std::string all_step_items(const NumberedSteps& steps) {
       out += steps.liveness ? "<li class=gap>Steps like these repeat until the end:</li>\n"
                             : "<li class=gap>The last turn of steps that kept repeating:</li>\n";
     }
-    out += step_item(step);
+    out += step_item(step, steps.of_programs);
     if (step.kind != EventKind::phase) continue;
     std::string brief, full;
     for (const HealedState& state : steps.at_healing) {
-      brief += step_line(state.node, state.changes.empty() ? "as at the start" : state.summary);
-      full += step_line(state.node, changes_line(state.changes, 0));
+      brief += step_line(state.node, state.summary);
+      full += step_line(state.node, with_short_numbers(changes_line(state.changes, 0)));
     }
     if (brief.empty()) continue;
     out += element("li class=gap",
                    "The servers' states after healing:" + element("div class=brief", brief) +
                        element("div class=full", full));
   }
-  return out + element("li class=\"gap bad\"", html(shortened(steps.ending, kLongestStepLine)));
+  const std::string ending = steps.of_programs ? steps.ending : with_short_numbers(steps.ending);
+  return out + element("li class=\"gap bad\"", html(shortened(ending, kLongestStepLine)));
 }
 
 }  // namespace
@@ -109,6 +115,20 @@ std::string command_html(const std::string& label, const std::string& command) {
 std::string moment_item(TracePoint at, const std::string& attributes, const std::string& inner) {
   return "<li data-at=" + std::to_string(at.event) + "," + std::to_string(at.time.ns) + attributes +
          "><time>" + format_seconds(at.time.ns) + "</time> " + inner + "</li>\n";
+}
+
+std::string mutant_lines(const NumberedStep& step) {
+  std::string out;
+  for (const StepReport& report : step.key_reports) {
+    if (is_listed(report.kind, {"mutant", "correct"})) out += step_line(report.kind, report.text);
+  }
+  return out;
+}
+
+std::string standstill_lines(const NumberedSteps& steps) {
+  std::string lines;
+  for (const StepReport& report : steps.standstill) lines += step_line(report.kind, report.text);
+  return lines.empty() ? "" : element("div id=standstill", "<h2>Without progress</h2>" + lines);
 }
 
 std::string steps_html(const NumberedSteps& steps, size_t bytes) {

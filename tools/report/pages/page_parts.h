@@ -35,5 +35,8 @@ std::string steps_html(const NumberedSteps& steps, size_t bytes);
 const char* pages_style();
 const char* pages_script();
 const char* state_script();
+// Returns what a mutant did in the step and what correct code does, if the step explains that.
+std::string mutant_lines(const NumberedStep& step);
+std::string standstill_lines(const NumberedSteps& steps);  // "" unless liveness is violated
 
 }  // namespace ordain::report

@@ -123,14 +123,14 @@ std::string stack_cards(const RunPage& page) {
 
 // Keeps the latest items.
 std::string card_list(const std::string& id, const CardItems& items) {
+  constexpr size_t kMostItems = 2 * kMostCardItems;
   std::string out;
   size_t left = items.size();
-  if (left > kMostCardItems) {
-    out = element("li class=gap",
-                  "The log has " + count(left - kMostCardItems, "earlier line") + ".");
+  if (left > kMostItems) {
+    out = element("li class=gap", "The log has " + count(left - kMostItems, "earlier line") + ".");
   }
   for (const auto& [event, item] : items) {
-    if (left-- <= kMostCardItems) out += item;
+    if (left-- <= kMostItems) out += item;
   }
   return element("ol class=moments tabindex=0 id=" + id, out);
 }
@@ -164,7 +164,7 @@ class RunPageWriter {
     for (const NumberedStep& step : page.steps.steps) {
       if (step.is_witness) key_events.push_back(step.event);
     }
-    for (const KeyEvent& cause : record_.causes) key_events.push_back(cause.at.event);
+    for (const KeyCause& cause : page.steps.causes) key_events.push_back(cause.event);
     const bool passed = run.result.verdict == Verdict::pass;
     entries_ = record_.entries_near(
         key_events, passed ? kLogBytesOfPass : kLogBytes,
@@ -172,8 +172,10 @@ class RunPageWriter {
   }
 
   std::string body() const {
-    return page_heading(page_) + mutants_html(page_) +
-           element("div class=cards", faults_card() + witnesses_card() + stack_cards(page_)) +
+    CardItems faults;
+    std::string cards = faults_card(faults);
+    cards += witnesses_card(faults) + stack_cards(page_);
+    return page_heading(page_) + mutants_html(page_) + element("div class=cards", cards) +
            command_html("Replay", page_.command) +
            command_html("Explorer", page_.explorer_command) +
            "<section id=timeline><noscript>The timeline needs JavaScript.</noscript></section>\n" +
@@ -289,8 +291,7 @@ class RunPageWriter {
            (stands_out ? ", " + std::to_string(most->second) + " of them" + most->first : "") + ".";
   }
 
-  std::string faults_card() const {
-    CardItems items;
+  std::string faults_card(CardItems& items) const {
     std::string note;
     std::set<std::string> listed;  // a fault that repeats must not displace the others
     const bool is_crowded = record_.faults.size() > kMostCardItems;
@@ -317,10 +318,12 @@ class RunPageWriter {
       note = page_.violation ? "No fault precedes the failure." : "This run has none.";
     }
     return element("section class=card", "<h2>Faults</h2>" + card_list("faults", items) +
-                                             element("p class=note", html(note)));
+                                             element("p class=note", html(note)) +
+                                             standstill_lines(page_.steps));
   }
 
-  std::string witnesses_card() const {
+  // Omits the causes that `faults` lists.
+  std::string witnesses_card(const CardItems& faults) const {
     CardItems items;
     std::set<std::pair<std::string, Time>> listed;
     const auto add = [&](TracePoint at, const std::string& node, const std::string& line) {
@@ -336,25 +339,29 @@ class RunPageWriter {
     for (const NumberedStep& step : page_.steps.steps) {
       const bool is_last =
           &step == &page_.steps.steps.back() && !page_.steps.liveness && page_.violation;
-      if (!step.is_witness && (!is_last || step.node.empty())) continue;
+      if (!step.is_witness && !step.explains_mutant && (!is_last || step.node.empty())) continue;
       const std::optional<NodeId> node = run_.names.groups().find(step.node);
-      if (has_operations && !(node && run_.names.groups().is_server(*node))) continue;
+      const bool is_server = node && run_.names.groups().is_server(*node);
+      if (has_operations && !is_server && !step.explains_mutant) continue;
       std::vector<std::string> facts;
       for (const StepReport& report : step.key_reports) {
         if (report.kind == "fact" || report.kind == "op") facts.push_back(report.text);
       }
+      if (facts.empty() || step.explains_mutant) facts.insert(facts.begin(), step.summary);
+      const std::string line =
+          card_line(join(facts, "; "), step.numbered ? "step " + std::to_string(step.number) : "");
       add({step.event, step.time}, step.node,
-          card_line(facts.empty() ? step.summary : join(facts, "; "),
-                    step.numbered ? "step " + std::to_string(step.number) : ""));
+          step.explains_mutant ? element("div", line + mutant_lines(step)) : line);
     }
-    for (auto cause = record_.causes.rbegin(); cause != record_.causes.rend(); ++cause) {
-      if (cause->kind != EventKind::fact || items.size() >= kMostCardItems ||
-          listed.contains({name(cause->node), cause->at.time}))
-        continue;
-      items.emplace(
-          cause->at.event,
-          moment_item(cause->at, " class=cause data-node=\"" + html(name(cause->node)) + "\"",
-                      card_line(cause->text)));
+    for (const KeyCause& cause : page_.steps.causes) {
+      const bool is_shown = cause.kind == EventKind::fact || cause.kind == EventKind::operation
+                                ? listed.contains({name(cause.node), cause.time})
+                                : faults.contains(cause.event) || items.contains(cause.event);
+      if (is_shown || cause.kind == EventKind::phase) continue;
+      items.emplace(cause.event,
+                    moment_item({cause.event, cause.time},
+                                " class=cause data-node=\"" + html(name(cause.node)) + "\"",
+                                card_line(cause.text)));
     }
     if (items.empty()) return "";
     return element("section class=card",

@@ -6,7 +6,7 @@
  * @typedef {{up: boolean, text: string}} Server
  * @typedef {{path: string, field: string, item?: string, values: Json[]}} Field
  * @typedef {{now: string, before: string, initial: string}} Cell
- * @typedef {Field & {cells: Cell[], changed: boolean, named: boolean}} Row
+ * @typedef {Field & {cells: Cell[], changed: boolean, differs: boolean, named: boolean}} Row
  * @typedef {{has: string[], main: RegExp, items?: Record<string, (item: Json, i: number, state: Json) => string>}} Layout
  */
 
@@ -14,14 +14,14 @@
 const {nodes, samples} = JSON.parse(document.getElementById('ordain-states').textContent);
 /** @type {{moment: number[], subjects: string[], steps: {to: number[], node: string, text: string}[]}} */
 let selection;  // from pages.js
-const MOST_ITEMS = 8, MOST_ROWS = 2000, SHORT = 44, LONGEST = 160;
+const SMALL_STATE = 16, MOST_ITEMS = 8, MOST_ROWS = 2000, SHORT = 44, LONGEST = 160;
 
 /** @type {(pair: Json) => string} */
 const byKey = ([key]) => (typeof key === 'number' ? `k${key}` : key);
 /** @type {Layout['items']} */
 const SITE_ITEMS = {values: byKey, by_key: byKey, fates: ([, fate]) => fate.txn, shards: shard => `from k${shard.first}`};
 // For each bundled server: fields that identify it, the fields that its paper describes, and the
-// names of the items in its collections. Any other server shows the fields that have changed.
+// names of the items in its collections. Any other server needs no layout; see chosen().
 /** @type {Layout[]} */
 const LAYOUTS = [
   {has: ['current_term', 'lease_forfeited'],
@@ -63,6 +63,11 @@ const isBlank = value => (isNested(value) ? Object.values(value).every(isBlank) 
 /** @type {(list: Json[]) => boolean} */
 const isMap = list => list.every(item => Array.isArray(item) && item.length === 2) &&
   new Set(list.map(([key]) => JSON.stringify(key))).size === list.length;
+
+// Abbreviates hashes and long keys, as with_short_numbers() in state_changes.h does.
+/** @type {(text: string) => string} */
+const withShortNumbers = text => text.replace(/\d{16,}/g, digits => `#${digits.slice(0, 4)}`)
+  .replace(/(?<=k|key=|\[)\d{13,}/g, digits => `#${digits.slice(-4)}`);
 
 /** @type {(value: Json, isInner?: boolean) => string} */
 function textOf(value, isInner = false) {
@@ -140,15 +145,29 @@ function rowsOf(states, layout) {
     const texts = row.values.map(value => textOf(value).replace(`txn=${row.item} `, ''));
     const cells = Array.from({length: texts.length / 3},
                              (_, i) => ({now: texts[3 * i], before: texts[3 * i + 1], initial: texts[3 * i + 2]}));
-    return {...row, cells, changed: cells.some(cell => cell.now !== cell.before), named: isNamed(row, cells)};
+    return {...row, cells, changed: cells.some(cell => cell.now !== cell.before),
+            differs: cells.some(cell => cell.now !== cells[0].now), named: isNamed(row, cells)};
   }).filter(row => row.cells.some(cell => cell.now || cell.before));
 }
 
 /** @type {(row: Row, layout?: Layout) => boolean} */
 function matters(row, layout) {
-  if (!layout) return row.named || row.changed || row.cells.some(cell => cell.now !== cell.initial);
+  if (!layout) return row.named || row.changed || row.differs;
   if (!layout.main.test(row.field)) return (row.named || row.changed) && !ROUTINE.test(row.field);
   return !row.field.endsWith('self') && (row.path.endsWith(']') || !isBlank(row.values));
+}
+
+// Shows a small state whole. Otherwise it prefers the fields in which the servers differ, as
+// state_excerpts() in step_fields.h does, and fills up with those that have changed since the start.
+/** @type {(rows: Row[], layout?: Layout) => Row[]} */
+function chosen(rows, layout) {
+  if (rows.length <= SMALL_STATE) return rows;
+  const main = rows.filter(row => matters(row, layout));
+  const others = rows.filter(row => !main.includes(row) && !(layout && ROUTINE.test(row.field)));
+  const spare = [...others.filter(row => row.differs),
+                 ...others.filter(row => !layout && row.cells.some(cell => cell.now !== cell.initial))];
+  const shown = new Set([...main, ...spare.slice(0, Math.max(SMALL_STATE - main.length, 0))]);
+  return rows.filter(row => shown.has(row));
 }
 
 // Of a long collection, keeps the named items and their neighbours, the changed ones, the first gap,
@@ -172,9 +191,12 @@ const add = (parent, tag, properties) => parent.appendChild(Object.assign(docume
 /** @type {(body: Element, row: Row, ups: boolean[], showsAll: boolean) => void} */
 function drawRow(body, row, ups, showsAll) {
   /** @type {(text: string) => string} */
-  const fitted = text => (text.length > LONGEST && !showsAll ? `${text.slice(0, LONGEST)}…` : text || '–');
+  const fitted = whole => {
+    const text = withShortNumbers(whole);
+    return text.length > LONGEST && !showsAll ? `${text.slice(0, LONGEST)}…` : text || '–';
+  };
   const line = add(body, 'tr', {className: row.named ? 'named' : ''});
-  add(line, 'th', {scope: 'row', textContent: `${row.named ? '▶ ' : ''}${row.path}`});
+  add(line, 'th', {scope: 'row', textContent: `${row.named ? '▶ ' : ''}${withShortNumbers(row.path)}`});
   row.cells.forEach(({now, before}, i) => {
     const cell = add(line, 'td', {textContent: fitted(now), className: ups[i] ? '' : 'down'});
     if (now === before) return;
@@ -187,7 +209,9 @@ function drawRow(body, row, ups, showsAll) {
 function drawTable(box, servers, showsAll) {
   const states = servers.flatMap(server => server.states);
   const layout = LAYOUTS.find(({has}) => has.every(key => states[0]?.[key] !== undefined));
-  const rows = rowsOf(states, layout).filter(row => showsAll || matters(row, layout));
+  /** @type {(row: Row) => boolean} */
+  const isOwnName = row => row.cells.every(({now, initial}, i) => now === servers[i].name && now === initial);
+  const all = rowsOf(states, layout), rows = showsAll ? all : chosen(all.filter(row => !isOwnName(row)), layout);
   if (rows.length === 0) return;
   const table = add(box, 'table'), head = add(add(table, 'thead'), 'tr'), body = add(table, 'tbody');
   for (const textContent of ['field', ...servers.map(({name, up}) => (up ? name : `${name} (down)`))]) {
@@ -195,7 +219,7 @@ function drawTable(box, servers, showsAll) {
   }
   for (const field of new Set(rows.map(row => row.field))) {
     const items = rows.filter(row => row.field === field);
-    const shown = new Set(showsAll ? items.slice(-MOST_ROWS) : excerpt(items));
+    const shown = new Set(showsAll || all.length <= SMALL_STATE ? items.slice(-MOST_ROWS) : excerpt(items));
     for (const row of items) if (shown.has(row)) drawRow(body, row, servers.map(({up}) => up), showsAll);
     if (shown.size === items.length) continue;
     add(add(body, 'tr'), 'td', {className: 'more', colSpan: servers.length + 1,

@@ -37,7 +37,7 @@ std::vector<SampledNode> nodes_to_sample(const Groups& groups, const NumberedSte
 std::vector<uint64_t> events_to_sample(const RunRecord& record, const NumberedSteps& steps) {
   std::vector<uint64_t> out{record.violation ? record.violation->event : record.end.event};
   if (!steps.steps.empty()) out.push_back(steps.steps.back().event);
-  for (const KeyEvent& cause : record.causes) out.push_back(cause.at.event);
+  for (const KeyCause& cause : steps.causes) out.push_back(cause.event);
   for (const KeyEvent& event : record.key_events()) out.push_back(event.at.event);
   for (const size_t i : by_relevance(steps.ratings())) out.push_back(steps.steps[i].event);
   return out;

@@ -79,6 +79,7 @@ export interface NumberedStep {
   number?: number; // absent for the start, and for faults such as partitions
   follows_gap?: boolean;
   highlighted: boolean; // `--why` shows it
+  mutant?: boolean; // a mutant took effect in it
   kind: string;
   event: number; // its first; below 0 if it precedes a recording
   time_ns: number;

@@ -8,6 +8,7 @@
   const {count, idle_timers, liveness, ending} = $derived(focus.run!.opened.counterexample!);
   const rows = $derived(stepRows(focus.run!));
   const reached = $derived(reachedRow(rows, focus.step));
+  const isMarked = $derived(rows.some(row => row.entry.mutant));
   let verbose = $state(false);
 
   // Scrolls only the panel: on a narrow screen, the page itself would jump.
@@ -31,7 +32,7 @@
 {/snippet}
 
 <p class="note">
-  {count} {count === 1 ? 'step' : 'steps'}. Ordain cannot tell which is faulty; check those in bold first.
+  {count} {count === 1 ? 'step' : 'steps'}. {isMarked ? 'The label “mutant” marks a faulty step.' : 'Ordain cannot tell which is faulty; check those in bold first.'}
   {#if idle_timers}Timer steps without any effect ({idle_timers}) are not listed.{/if}
 </p>
 <ol aria-label="Counterexample">
