@@ -152,7 +152,6 @@ Protocol protocol(Layout layout) {
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_plan(plan, *shared); };
-  out.leading_roles = {"leader"};
   out.tell = describe_fact;
   out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
                           "stalls",     "availability", "seeds_per_boot", "facts",

@@ -392,7 +392,6 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
     return build_cluster(plan, launcher, driver);
   };
   out.check_config = check_config;
-  out.leading_roles = {"leader"};
   out.tell = tell;
   out.cluster_settings = {"rate",
                           "topology",

@@ -23,7 +23,7 @@ std::string tell_refused(const VoteRefused& fact) {
     case Refusal::voted_for_another:
       return whom + ": it has already voted";
     case Refusal::log_behind:  // a mutant gives this reason without comparing the logs
-      return whom + ": it claims a newer log";
+      return whom + ": it thinks its log is newer";
     case Refusal::hears_a_leader:
       return whom + ": it has a current leader";
     default:

@@ -1,4 +1,4 @@
-// Decides which servers count as partitioned, for the terminal's chart and the explorer.
+// Decides which servers count as partitioned, for the terminal's chart.
 #pragma once
 
 #include <vector>

@@ -306,7 +306,10 @@ struct World::Striking {
     out.name = struck.name;
     out.ends = ending;
     const Trigger& trigger = world.faults_.rule(struck.id).trigger;
-    if (trigger.kind == TriggerKind::fact) out.trigger = std::make_shared<const Trigger>(trigger);
+    const FactType* fact = trigger.fact.type;
+    if (trigger.kind == TriggerKind::fact &&
+        (fact == nullptr || fact->meaning.kind != FactKind::bookkeeping))
+      out.trigger = std::make_shared<const Trigger>(trigger);
     if (struck.call) {
       out.caller = struck.call->node;
       out.call = struck.call->point.phrase();

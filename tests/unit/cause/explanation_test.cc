@@ -63,6 +63,8 @@ TEST(ShortNumbers, AbbreviateHashesLongKeysAndDurations) {
             "values[k#7780] after 2.005s: hash=#1234");
   const std::string plain = "k12 = 1099511627780 in ballot 1.n2 at 0.25s, ratio 0.12345";
   EXPECT_EQ(with_short_numbers(plain), plain);
+  EXPECT_EQ(with_short_numbers("1700000000000000001, 1700000000000000002, 0.3333333333333333"),
+            "#1700, 1700000000000000002, 0.3333333333333333");
 }
 
 TEST(MutantSteps, ShowTheWrongValueAndTheCorrectOne) {

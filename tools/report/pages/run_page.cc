@@ -363,9 +363,18 @@ class RunPageWriter {
                                 " class=cause data-node=\"" + html(name(cause.node)) + "\"",
                                 card_line(cause.text)));
     }
+    const bool lacks_causes = page_.violation && page_.steps.empty();  // they need a second run
+    if (lacks_causes) {
+      for (const KeyEvent& event : record_.key_events(kMostCardItems)) {
+        if (event.kind == EventKind::fact && event.at.event <= end_.event)
+          add(event.at, name(event.node), card_line(event.text));
+      }
+    }
     if (items.empty()) return "";
     return element("section class=card",
-                   "<h2>Events that lead to the violation</h2>" + card_list("witnesses", items));
+                   element("h2", lacks_causes ? "Key events before the violation"
+                                              : "Events that lead to the violation") +
+                       card_list("witnesses", items));
   }
 
   std::string steps_pane() const {

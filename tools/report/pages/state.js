@@ -192,7 +192,7 @@ const add = (parent, tag, properties) => parent.appendChild(Object.assign(docume
 function drawRow(body, row, ups, showsAll) {
   /** @type {(text: string) => string} */
   const fitted = whole => {
-    const text = withShortNumbers(whole);
+    const text = showsAll ? whole : withShortNumbers(whole);
     return text.length > LONGEST && !showsAll ? `${text.slice(0, LONGEST)}…` : text || '–';
   };
   const line = add(body, 'tr', {className: row.named ? 'named' : ''});
