@@ -2,8 +2,6 @@
 
 #include <string>
 
-#include "sim/run/export/event_text.h"
-
 namespace ordain::paxos {
 
 bool ProposalSummary::count_operation(const OpEvent& op) {
@@ -15,8 +13,9 @@ bool ProposalSummary::count_operation(const OpEvent& op) {
 
 std::vector<SummaryLine> ProposalSummary::lines() const {
   if (proposals_ == 0) return {};
-  std::string text =
-      count(proposals_, "proposal") + ": " + std::to_string(answered_ - lost_) + " chosen";
+  std::string text = std::to_string(proposals_) +
+                     (proposals_ == 1 ? " proposal: " : " proposals: ") +
+                     std::to_string(answered_ - lost_) + " succeeded";
   if (lost_ > 0) text += ", " + std::to_string(lost_) + " lost to another value";
   if (proposals_ > answered_)
     text += ", " + std::to_string(proposals_ - answered_) + " with unknown outcome";

@@ -4,7 +4,6 @@
 #include "protocols/paxos/properties/setting.h"
 #include "protocols/paxos/properties/vote_ledger.h"
 #include "sim/check/statements.h"
-#include "sim/scenario/protocol.h"
 
 namespace ordain::paxos {
 

@@ -3,7 +3,6 @@
 
 #include "protocols/raft/facts.h"
 #include "sim/check/statements.h"
-#include "sim/scenario/protocol.h"
 
 namespace ordain::raft {
 

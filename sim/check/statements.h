@@ -11,9 +11,13 @@
 //   };
 #pragma once
 
+#include <functional>
+
 #include "sim/core/fact.h"
 
 namespace ordain {
+
+struct ClusterPlan;
 
 namespace statement {
 
@@ -52,5 +56,7 @@ class Statements {
   virtual void insert(const Fact& said, NodeId node, Lifetime lifetime) = 0;
   virtual void erase(const Fact& said, NodeId node) = 0;
 };
+
+using TruthRule = std::function<void(const FactEvent&, Statements&)>;  // as in protocol.h
 
 }  // namespace ordain

@@ -98,7 +98,7 @@ class Recount:
                 waiting.pop(node, None)
             elif event['kind'] == 'deliver' and event['type'] == 'Decided' and node in waiting:
                 is_own = event['payload']['value'] == waiting.pop(node)
-                out['chosen' if is_own else 'lost to another value'] += 1
+                out['succeeded' if is_own else 'lost to another value'] += 1
         out['with unknown outcome'] = 2 * out['proposal'] - sum(out.values())
         return out
 

@@ -29,9 +29,15 @@ OutputFile::OutputFile(std::string option, std::string path, std::string replace
     return;
   }
   std::error_code none;
-  const bool exists = fs::exists(path_, none);
-  if (exists || path_.ends_with('/')) open(path_, "ab");  // a read-only file is not replaced
-  if (exists && !fs::is_regular_file(path_, none)) return;
+  // Another command may move the file at any time, so its kind is read only once.
+  const fs::file_status status = fs::status(path_, none);
+  const bool exists = fs::exists(status);
+  if ((exists && !fs::is_regular_file(status)) || path_.ends_with('/')) {
+    open(path_, "ab");
+    return;
+  }
+  // A read-only file is not replaced.
+  if (exists && ::access(path_.c_str(), W_OK) != 0 && errno != ENOENT) fail();
   if (exists && !fs::equivalent(path_, replaceable_, none)) require_kind_of_option(option_, path_);
   target_ = resolved_path(path_).string();
   // Commands in several containers may share both a folder and a process id.

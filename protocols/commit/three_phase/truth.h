@@ -3,7 +3,6 @@
 
 #include "protocols/commit/three_phase/facts.h"
 #include "sim/check/statements.h"
-#include "sim/scenario/protocol.h"
 
 namespace ordain::three_phase {
 

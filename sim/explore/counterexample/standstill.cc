@@ -89,19 +89,22 @@ std::string Standstill::stuck_text() const {
   return join(parts, "; ");
 }
 
-// Timers are named only if no message recurs. Of many types, the frequent ones are heartbeats.
+// Timers are named only if no message recurs. Of many types, the frequent ones lose their nodes.
 std::string Standstill::repeats_text() const {
-  constexpr size_t kMostNamed = 4;
+  constexpr size_t kMostNamed = 4, kLongestList = 120;
   const auto list = [&](const std::set<NodeId>& nodes) {
     return node_list({nodes.begin(), nodes.end()}, names_, ", ");
   };
   const auto text_of = [&](EventKind kind) {
     std::vector<Recurring> shown = recurring_;
     std::erase_if(shown, [&](const Recurring& one) { return one.kind != kind || one.times < 2; });
-    const size_t all = shown.size();
+    std::vector<std::string> frequent;
     while (shown.size() > kMostNamed) {
-      shown.erase(std::max_element(shown.begin(), shown.end(),
-                                   [](const auto& a, const auto& b) { return a.times < b.times; }));
+      const auto most =
+          std::max_element(shown.begin(), shown.end(),
+                           [](const auto& a, const auto& b) { return a.times < b.times; });
+      frequent.push_back(most->name + " (" + std::to_string(most->times) + ")");
+      shown.erase(most);
     }
     std::vector<std::string> parts;
     parts.reserve(shown.size() + 1);
@@ -111,7 +114,7 @@ std::string Standstill::repeats_text() const {
                            : one.name + " from " + list(one.senders) + " to ") +
                       list(one.nodes) + " (" + count(one.times, "time") + ")");
     }
-    if (all > shown.size()) parts.push_back(count(all - shown.size(), "more frequent type"));
+    if (!frequent.empty()) parts.push_back("also " + shortened(join(frequent, ", "), kLongestList));
     return join(parts, "; ");
   };
   const std::string since = "from " + format_seconds(settled_.ns) + " on: ";

@@ -28,6 +28,12 @@ struct TraderConfig {
   bool exits = false, shares = false;
 };
 
+struct SharedCount {
+  std::shared_ptr<int> value = std::make_shared<int>();
+  void encode(Encoder& /*out*/) const {}
+  void write_json(JsonWriter& out) const { out.null(); }
+};
+
 // n1 sends one offer. n2 fails at a copy that arrives after a restart, which needs two faults.
 struct Trader {
   using Config = TraderConfig;
@@ -38,7 +44,7 @@ struct Trader {
   using Ctx = Context<Trader>;
 
   bool has_restarted = false, had_offer = false, has_offer = false;
-  std::shared_ptr<int> timeouts = std::make_shared<int>();  // copies share it
+  SharedCount timeouts;
 
   Trader(const Config&, NodeId) {}
   static Trader recover(const Config& config, NodeId self, const Durable& disk) {
@@ -55,7 +61,7 @@ struct Trader {
     ctx.put(Area::second, Offer{});
     ctx.send(NodeId(1), Offer{});
     ctx.send(NodeId(0), Reminder{});
-    if (ctx.config().shares && ++*timeouts > 1) ctx.send(NodeId(1), Reminder{});
+    if (ctx.config().shares && ++*timeouts.value > 1) ctx.send(NodeId(1), Reminder{});
   }
   void on(const Offer&, NodeId from, Ctx& ctx) {
     if (had_offer && ctx.config().exits) _exit(7);
@@ -67,7 +73,7 @@ struct Trader {
   void on(const Receipt&, NodeId, Ctx&) {}
   void on(const Reminder&, NodeId, Ctx&) {}
 };
-BOOST_DESCRIBE_STRUCT(Trader, (), (has_restarted, had_offer, has_offer))
+BOOST_DESCRIBE_STRUCT(Trader, (), (has_restarted, had_offer, has_offer, timeouts))
 
 const Registry& traders() {
   static const Registry registry = [] {

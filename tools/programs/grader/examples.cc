@@ -141,6 +141,17 @@ void until_stopped(const Grading& grading, const std::function<void()>& runs) {
   }
 }
 
+// `facts` has the names of all facts, by event.
+std::vector<std::string> witness_facts(const Violation& violation,
+                                       const std::map<uint64_t, std::string>& facts) {
+  std::vector<std::string> out;
+  for (const uint64_t event : violation.witnesses) {
+    if (facts.contains(event)) out.push_back(facts.at(event));
+  }
+  if (facts.contains(violation.event)) out.push_back(facts.at(violation.event));
+  return out;
+}
+
 }  // namespace
 
 Example Examples::make(const LabTest& test, const Finding& finding) {
@@ -229,15 +240,10 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   Violation end;  // for a run that breaks only a rule of the grader
   end.event = run.result.events;
   const Violation& shown = violation != nullptr ? *violation : end;
-  std::vector<std::string> key_facts;
-  for (const uint64_t event : shown.witnesses) {
-    if (facts.contains(event)) key_facts.push_back(facts.at(event));
-  }
-  if (facts.contains(shown.event)) key_facts.push_back(facts.at(shown.event));
   NumberedSteps steps = api::counterexample(registry, prepared, shown, options.control);
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
-  example.lines = excerpt_of(steps, key_facts, kExcerptLines);
+  example.lines = excerpt_of(steps, witness_facts(shown, facts), kExcerptLines);
   // Messages are large, so without a driver only a second run keeps them, if they are needed.
   const bool names_subject =
       !has_driver && scenario.protocol == "maelstrom" && pending_subject_of(shown);

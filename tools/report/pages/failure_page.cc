@@ -51,6 +51,7 @@ void add_scenario(const Registry& registry, const Scenario& scenario, RunPage& p
   if (!page.command.empty()) page.explorer_command = page.command + " --html explorer.html";
   page.headline = with_short_numbers(page.headline);
   page.reason = with_short_numbers(page.reason);
+  for (PageSetting& setting : page.settings) setting.value = with_short_numbers(setting.value);
 }
 
 RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& saved,

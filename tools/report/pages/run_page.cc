@@ -217,9 +217,10 @@ class RunPageWriter {
   void add_message_faults(CardItems& items) const {
     for (const size_t i : by_relevance(page_.steps.ratings())) {
       const NumberedStep& step = page_.steps.steps[i];
+      const bool is_healed = record_.liveness && step.event > record_.liveness->event;
       for (const StepReport& report : step.key_reports) {
         if (items.size() >= kMostCardItems) return;
-        if (report.kind != "late" && report.kind != "lost") continue;
+        if ((report.kind != "late" || is_healed) && report.kind != "lost") continue;
         const std::string line =
             report.kind == "late"
                 ? card_line(step.text + " late", report.text)
