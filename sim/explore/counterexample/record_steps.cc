@@ -123,6 +123,7 @@ std::vector<HealedState> states_after(Run run, const std::function<bool(const Ru
   const std::vector<std::string> texts = state_excerpts(
       snapshots, std::max<size_t>(lines, 2) * kSummaryWidth, lines * kSummaryWidth - kNameWidth);
   std::vector<HealedState> out;
+  out.reserve(snapshots.size());
   for (size_t i = 0; i < snapshots.size(); ++i) {
     out.push_back({snapshots[i].node,
                    state_changes(snapshots[i].initial, snapshots[i].state, kLongestValue),
