@@ -1,5 +1,7 @@
 #include "protocols/paxos/multi/properties/progress_goals.h"
 
+#include "protocols/paxos/multi/config.h"
+
 namespace ordain::multi_paxos {
 
 void LeaderElectedInCore::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
