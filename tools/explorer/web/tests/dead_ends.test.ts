@@ -152,7 +152,11 @@ it('searches the list, starts a phone’s next page at its top, and selects a wo
   await page.locator('.say').waitFor();
   expect(await page.evaluate(() => scrollY)).toBe(0);
   await page.setViewportSize({width: 1024, height: 768});
-  expect((await page.getByText('one per split').boundingBox())!.x).toBeGreaterThan(12);
+  await page.getByText('No job has started.').waitFor();
+  await page.keyboard.press('End');
+  await expect.poll(async () => (await page.getByText('one per split').boundingBox())?.x ?? 0, soon).toBeGreaterThan(12);
+  await page.keyboard.press('Home');
+  await page.getByText('No job has started.').waitFor();
   await press('n3');
   await press('Crash');
   await chips(1);
