@@ -1,13 +1,13 @@
-// Collects the events that have a sentence, in bounded memory, and ranks them for summaries.
+// Collects the events that have a sentence, in bounded memory, and rates them for summaries.
 #pragma once
 
 #include <deque>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "sim/explore/record/event_ranks.h"
 #include "sim/explore/record/run_record.h"
 #include "sim/run/export/narrator.h"
 #include "sim/scenario/scenario.h"
@@ -15,25 +15,6 @@
 namespace ordain {
 
 KeyEvent key_event_of(TimelineEntry entry, uint32_t step);
-
-// A key event with the values by which it is ranked.
-struct RatedEvent {
-  KeyEvent event;
-  int points = 0;
-  bool is_election = false;
-  bool is_aside = false;       // a milestone that is not one of the protocol's key facts
-  bool follows_start = false;  // the first fact that its node has reported since it started
-  Fact fact{};                 // without a type for any other event
-  uint16_t group = 0;          // of a fact
-  NodeId peer{};               // a fact's peer in the world, or the leader before an election
-  // Hashes of a fact's type and of some of its fields.
-  uint64_t form = 0;             // the enumerators of its statement: "decides to abort"
-  uint64_t statement = 0;        // its subject and the fields of its declared sentence, or else all
-  uint64_t apart_from_peer = 0;  // the statement without the peer
-  // The number of the crash that made the node forget its progress on this subject.
-  std::optional<uint64_t> after_crash{};
-  std::optional<uint64_t> merged_into{};  // the number of the crash that stands for this one
-};
 
 class KeyEvents {
  public:
