@@ -57,6 +57,7 @@ class Statements {
   virtual void erase(const Fact& said, NodeId node) = 0;
 };
 
-using TruthRule = std::function<void(const FactEvent&, Statements&)>;  // as in protocol.h
+// Updates what is true of a group after one of its facts.
+using TruthRule = std::function<void(const FactEvent&, Statements&)>;
 
 }  // namespace ordain

@@ -12,6 +12,7 @@
 
 #include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
+#include "sim/check/statements.h"
 #include "sim/check/summary.h"
 #include "sim/core/node_table.h"
 #include "sim/fault/declared_facts.h"
@@ -28,10 +29,6 @@ struct StorySpec;
 using ActionList = std::vector<std::shared_ptr<const ActionSpec>>;
 
 class ProgramLauncher;
-class Statements;  // sim/check/statements.h
-
-// Updates what is true of a group after one of its facts.
-using TruthRule = std::function<void(const FactEvent&, Statements&)>;
 
 // What the loader knows when a protocol builds its nodes.
 struct ClusterPlan {

@@ -51,10 +51,9 @@ void on_interrupt(int signal) {
 
 // The program cannot go on after a fault of its own, but it can if kill(1) sent the same signal.
 void on_any_signal(int signal, siginfo_t* info, void* /*context*/) {
-  constexpr std::array kFaults{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
   enforce_deadline(signal);
   pressed = 1;
-  if (!is_listed(signal, kFaults) || info->si_code == SI_USER) return;
+  if (!is_crash_signal(signal) || info->si_code == SI_USER) return;
   std::signal(signal, SIG_DFL);
   std::raise(signal);
 }
@@ -63,6 +62,11 @@ void on_any_signal(int signal, siginfo_t* info, void* /*context*/) {
 void on_failed_write(int /*signal*/) {}
 
 }  // namespace
+
+bool is_crash_signal(int signal) {
+  constexpr std::array kFaults{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
+  return is_listed(signal, kFaults);
+}
 
 void catch_interrupts() {
   if (catches_all) return;

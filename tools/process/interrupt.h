@@ -11,6 +11,9 @@ namespace ordain {
 
 inline constexpr int kInterruptedStatus = 130;
 
+// Returns whether a program's own fault raises this signal.
+bool is_crash_signal(int signal);
+
 void catch_interrupts();  // a second Ctrl-C ends the program at once
 bool interrupted();
 

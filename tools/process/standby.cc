@@ -4,11 +4,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <array>
 #include <csignal>
 #include <cstdio>
 
-#include "sim/base/strings.h"
 #include "sim/platform/platform.h"
 #include "tools/process/interrupt.h"
 
@@ -31,7 +29,6 @@ int wait_status_of(pid_t child) {
 }  // namespace
 
 bool continue_with_standby() {
-  constexpr std::array kCrashes{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
   void* shared =
       ::mmap(nullptr, sizeof(int), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared == MAP_FAILED) return true;
@@ -49,7 +46,7 @@ bool continue_with_standby() {
     if (is_settled || WEXITSTATUS(status) != 0) ::_exit(WEXITSTATUS(status));
     return false;  // a handler has called exit(0)
   }
-  if (!is_listed(WTERMSIG(status), kCrashes)) {
+  if (!is_crash_signal(WTERMSIG(status))) {
     std::signal(WTERMSIG(status), SIG_DFL);
     std::raise(WTERMSIG(status));
   }

@@ -65,6 +65,12 @@ RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& wa
   return result;
 }
 
+std::shared_ptr<const Overrides> overrides_with(const RunSpec& spec, Overrides more) {
+  if (more.empty()) return spec.overrides;
+  if (spec.overrides) more.insert(spec.overrides->begin(), spec.overrides->end());
+  return std::make_shared<const Overrides>(std::move(more));
+}
+
 RunResult result_of(const RunSummary& summary) {
   RunResult out;
   out.seed = summary.seed();

@@ -54,6 +54,9 @@ struct JudgedRun {
 JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch = {},
                   const Steering& steering = {});
 
+// Returns the run's overrides together with `more`, which take precedence.
+std::shared_ptr<const Overrides> overrides_with(const RunSpec& spec, Overrides more);
+
 // The common beginning of several runs, which each continue from a copy of it.
 class SharedPrefix {
  public:

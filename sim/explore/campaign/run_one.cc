@@ -1,6 +1,7 @@
 #include "sim/explore/campaign/run_one.h"
 
 #include "sim/base/quirks/stories.h"
+#include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/seed_token.h"
@@ -11,18 +12,11 @@
 namespace ordain {
 namespace {
 
-std::shared_ptr<const Overrides> merged(const std::shared_ptr<const Overrides>& fixed,
-                                        const Overrides& answered) {
-  auto out = std::make_shared<Overrides>(answered);
-  if (fixed) out->insert(fixed->begin(), fixed->end());
-  return out;
-}
-
 // The same run without the strategy: same digest, or where the two come apart.
 void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summary) {
   RunSpec spec = prepare_run(order.scenario, order.registry, guided.seed()).spec;
   if (guided.aims() != nullptr) guided.aims()->change(spec);
-  if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
+  spec.overrides = overrides_with(spec, summary.answered);
   // Copies of one started program agree even if two starts of it do not.
   const bool has_programs = spec.group().runs_programs();
   // Real time decides how much a program logs before it reaches a limit of the runner.

@@ -76,12 +76,6 @@ std::vector<std::string> workload_settings(const Value& tree, const CommonTolera
   return out;
 }
 
-std::shared_ptr<const Overrides> overrides_with(const RunSpec& spec, Overrides more) {
-  if (more.empty()) return spec.overrides;
-  if (spec.overrides) more.insert(spec.overrides->begin(), spec.overrides->end());
-  return std::make_shared<const Overrides>(std::move(more));
-}
-
 }  // namespace
 
 VariedStory::VariedStory(const Scenario& story, const Registry& registry) {
