@@ -2,7 +2,6 @@
 import {expect, it} from 'vitest';
 import {coreInNode, runOf, textOf} from '../core/in_node';
 import type {Violation} from '../core/protocol';
-import {ring} from '../draw/cluster/layout';
 import {label} from '../draw/timeline/axis';
 import {familyOf} from '../views';
 import {broken} from '../views/program';
@@ -80,11 +79,4 @@ it('finds scenarios by the terms of the field', () => {
 
 it('labels the axis in one unit', () => {
   expect([0, 5e5, 2360e6, 2400e6, 10e9].map(label)).toEqual(['0 s', '0.0005 s', '2.36 s', '2.4 s', '10 s']);
-});
-
-it('leaves room for state fields at both edges of the cluster', () => {
-  for (const count of [2, 3, 4, 5]) {
-    const {places} = ring(Array.from({length: count}, (_, i) => `n${i}`), [], 390, 420, 4);
-    for (const {x, lean} of places.values()) expect(Math.abs(x + lean - 195)).toBeLessThan(195 - 80);
-  }
 });

@@ -1,52 +1,89 @@
-// Where the servers stand, on a ring, and the clients, in its middle, where few lines pass.
-export interface Place {
-  x: number;
-  y: number;
-  below: boolean; // its words stand below it
-  lean: number; // and so much to a side
+// Places the servers on a ring, and the clients outside it, where no link passes.
+import {type Box, type Label, placeLabels, type Point, type Size} from './labels';
+
+export interface Place extends Point {
   client: boolean;
+  label?: Label; // absent if there is no room for text
 }
-export interface Ring {
+// All lengths are in the picture's units, each of which is `scale` pixels.
+export interface Ring extends Size {
+  scale: number;
   radius: number; // of a server
-  lines: number; // of text that fit beside each server: 0, or at least 2
-  cx: number;
-  cy: number;
+  client: Size;
   places: Map<string, Place>;
 }
 
-const kArc = 11, kLine = 16, kLeast = 9;
-const kHalfRole = 42, kHalfField = 84; // half the width of the longest text beside a server
+export const kLine = 16; // the height of a line of text
+export const kUsualSize: Size = {width: 480, height: 330}; // a larger picture is magnified
+const kArc = 12; // around a server, for its timer
+const kRadii = [34, 30, 27, 24], kLeastRadius = 9;
+const kFlattest = 1.9, kTallest = 1.15; // ratios of the ring's axes
+const kMostLabelled = 12, kClientGap = 8;
+const kRoleLabels: Size[] = [{width: 112, height: 2 * kLine}, {width: 84, height: 2 * kLine}, {width: 70, height: kLine}];
+const kFieldLabels: Size[] = [4, 3, 2].map(lines => ({width: 168, height: lines * kLine}));
 
-// Servers shrink to `smallest` of their usual size before their text is left out.
-export function ring(servers: string[], clients: string[], width: number, height: number, wanted = 2, smallest = 0.9): Ring {
-  const n = servers.length, usual = width < 480 ? 28 : 36, start = n === 2 ? Math.PI : -Math.PI / 2;
-  const angles = servers.map((_, i) => start + (i * 2 * Math.PI) / Math.max(1, n));
-  const top = Math.max(0.001, ...angles.map(a => -Math.sin(a))), bottom = Math.max(0.001, ...angles.map(Math.sin));
-  const side = Math.max(0.001, ...angles.map(a => Math.abs(Math.cos(a))));
-  const fit = (r: number, words: number) => n < 2 ? 0 : Math.max(20, Math.min(
-    (height - 2 * (r + kArc) - 2 * words - 4) / (top + bottom), (width / 2 - r - kArc - 16) / side));
-  const room = (R: number) => (n < 2 ? usual : R * Math.sin(Math.PI / n) - kArc - 8);
-  // More than two lines must also stay clear of the server above.
-  const fits = (lines: number) => room(fit(usual, lines * kLine + 6)) >= usual * smallest + (n > 3 ? (lines - 2) * kLine : 0);
-  let lines = Math.max(2, wanted);
-  while (lines && !fits(lines)) lines = lines > 2 ? lines - 1 : 0;
-  const around = lines ? lines * kLine + 6 : 4;
-  const radius = Math.max(kLeast, Math.min(usual, room(fit(usual, around))));
-  const R = fit(radius, around), cx = width / 2, cy = (height - (top + bottom) * R) / 2 + top * R;
+// Spreads points clockwise from the top over an ellipse, which keeps these margins in the area.
+function ellipse(count: number, area: Box, marginX: number, marginY: number): Point[] {
+  const angles = Array.from({length: count}, (_, i) => ((count % 2 ? i : i - 0.5) * 2 * Math.PI) / count);
+  const top = Math.max(...angles.map(Math.cos)), bottom = Math.min(...angles.map(Math.cos));
+  const widest = Math.max(1, area.width / 2 - marginX) / Math.max(0.01, ...angles.map(Math.sin));
+  const highest = Math.max(1, area.height - 2 * marginY) / Math.max(0.01, top - bottom);
+  const rx = Math.min(widest, highest * kFlattest), ry = Math.min(highest, widest * kTallest);
+  return angles.map(angle => ({
+    x: area.x + area.width / 2 + rx * Math.sin(angle),
+    y: area.y + area.height / 2 + ry * ((top + bottom) / 2 - Math.cos(angle)),
+  }));
+}
+
+const shortestLink = (points: Point[]) =>
+  (points.length < 2 ? Number.MAX_VALUE : Math.min(...points.map(({x, y}, i) => Math.hypot(x - points.at(i - 1)!.x, y - points.at(i - 1)!.y))));
+
+// Prefers much text, then large servers, then long links. Every link keeps room for a message.
+function placeServers(count: number, area: Box, labelSizes: Size[]): {radius: number; points: Point[]; labels?: Label[]} {
+  for (const size of count > kMostLabelled ? [] : labelSizes) {
+    for (const radius of kRadii) {
+      const reach = radius + kArc;
+      const rings = [0, 0.15, 0.3, 0.45, 0.7, 1.05]
+        .flatMap(share => [0, size.height].map(text => ellipse(count, area, reach + share * size.width, reach + text)))
+        .filter(points => shortestLink(points) >= 2 * reach + 3 * (radius - 18))
+        .sort((a, b) => shortestLink(b) - shortestLink(a));
+      for (const points of rings) {
+        const labels = placeLabels(points, reach, size, area);
+        if (labels) return {radius, points, labels};
+      }
+    }
+  }
+  for (let radius = kRadii[0]; ; --radius) {
+    const points = ellipse(count, area, radius + kArc, radius + kArc);
+    if (radius === kLeastRadius || shortestLink(points) >= 2.5 * radius + 2 * kArc) return {radius, points};
+  }
+}
+
+// Lines the clients up at the left or the bottom edge. Also returns the area that remains.
+function placeClients(count: number, client: Size, {width, height}: Size, edge: 'left' | 'bottom'): {points: Point[]; rest: Box} {
+  const [length, along, across] = edge === 'left' ? [height, client.height, client.width] : [width, client.width, client.height];
+  const perLine = Math.max(1, Math.min(count, Math.floor(length / (along + kClientGap))));
+  const pitch = Math.min(length / perLine, along + 3 * kClientGap), depth = Math.ceil(count / perLine) * (across + kClientGap);
+  const points = Array.from({length: count}, (_, i) => {
+    const place = length / 2 + ((i % perLine) - (perLine - 1) / 2) * pitch;
+    const inset = Math.floor(i / perLine) * (across + kClientGap) + across / 2 + 2;
+    return edge === 'left' ? {x: inset, y: place} : {x: place, y: height - inset};
+  });
+  return {points, rest: edge === 'left' ? {x: depth, y: 0, width: width - depth, height} : {x: 0, y: 0, width, height: height - depth}};
+}
+
+// `text` says what stands beside a server.
+export function ring(servers: string[], clients: string[], pixels: Size, text: 'role' | 'fields' = 'role'): Ring {
+  const crowding = Math.max(text === 'fields' ? 1.2 : 1, servers.length / 6);
+  const scale = Math.max(1, Math.min(pixels.width / kUsualSize.width, pixels.height / kUsualSize.height) / crowding);
+  const size = {width: pixels.width / scale, height: pixels.height / scale};
+  const client = {width: 16 + 8 * Math.max(2, ...clients.map(name => name.length)), height: 24};
+  const outside = placeClients(clients.length, client, size, servers.length > 2 && size.width > 1.3 * size.height ? 'left' : 'bottom');
+  const {radius, points, labels} = placeServers(servers.length, outside.rest, [...(text === 'fields' ? kFieldLabels : []), ...kRoleLabels]);
   const places = new Map<string, Place>();
-  servers.forEach((name, i) => {
-    const x = cx + R * Math.cos(angles[i]), y = cy + R * Math.sin(angles[i]);
-    const below = Math.sin(angles[i]) > 0.49, off = x - cx; // 0.5, give or take a rounding, for both lower ones of three
-    const free = Math.min(below ? 0 : 24, width / 2 - Math.abs(off) - (wanted > 2 ? kHalfField : kHalfRole));
-    places.set(name, {x, y, below, lean: Math.abs(off) < 5 ? 0 : Math.sign(off) * free, client: false});
-  });
-  const inner = clients.length < 2 ? 0 : Math.min(R * 0.26, 12 + clients.length * 5), lower = n < 2 ? radius + 60 : 0;
-  clients.forEach((name, i) => {
-    const a = -Math.PI / 2 + (i * 2 * Math.PI) / clients.length;
-    const x = cx + inner * Math.cos(a), y = cy + lower + inner * Math.sin(a);
-    places.set(name, {x, y, below: false, lean: 0, client: true});
-  });
-  return {radius, lines, cx, cy, places};
+  servers.forEach((name, i) => places.set(name, {...points[i], label: labels?.[i], client: false}));
+  clients.forEach((name, i) => places.set(name, {...outside.points[i], client: true}));
+  return {...size, scale, radius, client, places};
 }
 
 // The way of a message: it keeps to the right of the line, so that both directions can be seen.

@@ -1,7 +1,7 @@
 <!-- The cluster at this moment: servers on a ring, messages between them. A stroke across it cuts it. -->
 <script lang="ts">
   import type {NodeControls} from '../../core/play_protocol';
-  import {ring as layOut, sideOf} from '../../draw/cluster/layout';
+  import {kUsualSize, ring as layOut, sideOf} from '../../draw/cluster/layout';
   import {cut, inGroup, list} from '../../model/changes';
   import {isBlocked, sidesAt} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
@@ -26,9 +26,12 @@
   const kUnknown: MessageLook = {shape: 'dot', loud: false, says: 'a message'};
   const kMostDrawn = 400, kMostNamed = 7; // messages; servers in the caption of a partition
 
-  let width = $state(0), height = $state(0);
+  let width = $state(kUsualSize.width), height = $state(kUsualSize.height);
   const run = $derived(focus.run!);
-  const ring = $derived(layOut(explorer.shown, explorer.clients, width, height, explorer.family.stateFields ? 4 : 2, play && 0.6));
+  // A growing run has new lists of the same names at every step, which need no new layout.
+  const members = $derived(JSON.stringify([explorer.shown, explorer.clients]));
+  const text = $derived(explorer.family.stateFields ? 'fields' : 'role');
+  const ring = $derived(layOut(...(JSON.parse(members) as [string[], string[]]), {width, height}, text));
   const nodes = $derived(new Map(focus.at!.nodes.map(n => [n.node, n])));
   const before = $derived(new Map(focus.before!.nodes.map(n => [n.node, n])));
   const sides = $derived(sidesAt(run, focus.at!).map(side => side.filter(name => explorer.shown.includes(name))).filter(side => side.length));
@@ -67,17 +70,23 @@
   const cuts = $derived(side.length > 0 && rest.length > 0);
   const smaller = $derived(side.length <= rest.length ? side : rest);
 
+  function pointOf({currentTarget, clientX, clientY}: PointerEvent) {
+    const box = (currentTarget as Element).getBoundingClientRect(), unit = box.width / ring.width;
+    return {x: (clientX - box.x) / unit, y: (clientY - box.y) / unit};
+  }
   function down(event: PointerEvent) {
     const target = event.target as Element;
     if (event.button || event.pointerType === 'touch' || target.closest('[role=button]')) return;
     const svg = event.currentTarget as SVGSVGElement;
     svg.setPointerCapture(event.pointerId);
     void player.stop();
-    const {offsetX: x, offsetY: y} = event;
+    const {x, y} = pointOf(event);
     stroke = {x0: x, y0: y, x1: x, y1: y};
   }
-  function move({offsetX: x1, offsetY: y1}: PointerEvent) {
-    if (stroke) stroke = {...stroke, x1, y1};
+  function move(event: PointerEvent) {
+    if (!stroke) return;
+    const {x, y} = pointOf(event);
+    stroke = {...stroke, x1: x, y1: y};
   }
   function up() {
     const other = smaller === side ? rest : side, names = smaller, done = cuts;
@@ -88,9 +97,14 @@
   }
 </script>
 
-<div class={['cluster', {play}]} bind:clientWidth={width} bind:clientHeight={height}>
+<div class={['cluster', {play}]}>
+  {#if sides.length > 1 && explorer.shown.length <= kMostNamed}
+    <p class="sides">Partition: {sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</p>
+  {/if}
   <svg
-    viewBox="0 0 {width} {height}"
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+    viewBox="0 0 {ring.width} {ring.height}"
     role="group"
     aria-label="Servers and messages in flight"
     onpointerdown={down}
@@ -105,9 +119,6 @@
     </defs>
     {#if sides.length > 1}
       {#each sides as side (side[0])}<path class="side" d={outline(side)} stroke-width={2 * ring.radius + 30} />{/each}
-      {#if explorer.shown.length <= kMostNamed}
-        <text class="sides" x="4" y="14">{width > 440 ? 'Partition: ' : ''}{sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</text>
-      {/if}
     {/if}
     {#each explorer.shown as a, i (a)}
       {#each explorer.shown.slice(i + 1) as b (b)}
@@ -125,18 +136,15 @@
     {/each}
     {#each explorer.clients as name (name)}
       {const p = $derived(ring.places.get(name)!)}
-      {const alone = $derived(explorer.clients.length === 1 && ring.radius > 30)}
-      {const half = $derived(alone ? 20 : Math.max(12, 3 + 3 * name.length))}
       {const busy = $derived(controlsOf(name)?.busy_with)}
       {const operator = $derived(controlsOf(name)?.operator)}
       <g
         transform="translate({p.x.toFixed(1)} {p.y.toFixed(1)})"
         {...play && asButton(`${name}, ${busy ?? (operator ? 'operator' : 'idle')}`, focus.node === name, () => choose({node: name}))}
       >
-        <rect class={['client', {busy}]} x={-half} y={alone ? -14 : -9} width={2 * half} height={alone ? 28 : 18} rx="6" />
-        <text text-anchor="middle" y="4.2" font-size={alone ? 12 : 11} fill="var(--ink-2)">{alone ? 'client' : name}</text>
+        <rect class={['client', {busy}]} x={-ring.client.width / 2} y={-ring.client.height / 2} {...ring.client} rx="6" />
+        <text text-anchor="middle" y="4.5" font-size="13" font-weight="560" fill="var(--ink)">{name}</text>
       </g>
-      {#if operator}<text text-anchor="end" x={p.x + half} y={p.y + 21} font-size="11" fill="var(--ink-2)" pointer-events="none">operator</text>{/if}
     {/each}
     {#each explorer.shown as name (name)}
       {const node = $derived(nodes.get(name)!)}
@@ -144,7 +152,6 @@
         {name}
         place={ring.places.get(name)!}
         radius={ring.radius}
-        lines={ring.lines}
         look={explorer.look(node)}
         before={explorer.family.stateFields?.(before.get(name)!)}
         up={node.up}
@@ -186,13 +193,13 @@
 
 <style>
   .cluster { flex: 1; min-height: 0; width: 100%; position: relative; }
-  svg { position: absolute; inset: 0; width: 100%; height: 100%; display: block; touch-action: manipulation; user-select: none; }
+  svg { position: absolute; top: 14px; width: 100%; height: calc(100% - 14px); overflow: visible; display: block; touch-action: manipulation; user-select: none; }
   .play { --link: var(--line-2); }
   .play g { cursor: pointer; }
   .client { fill: var(--bg); stroke: var(--line-2); stroke-width: 1.5; }
   .busy { stroke: var(--ink); stroke-width: 2; }
   .side { fill: var(--ink); stroke: var(--ink); stroke-linejoin: round; stroke-linecap: round; opacity: 0.06; pointer-events: none; }
-  .sides { fill: var(--fault); font-size: 12px; pointer-events: none; }
+  .sides { position: absolute; color: var(--fault); font-size: 13px; line-height: 14px; }
   .stroke { stroke: var(--fault); stroke-width: 2; stroke-linecap: round; }
   .says { fill: var(--fault); font-size: 12px; font-weight: 600; }
 </style>

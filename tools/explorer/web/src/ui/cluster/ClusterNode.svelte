@@ -1,7 +1,7 @@
 <!-- One server: its role by shape and by word, its timer as an arc that runs out. Spaces between its words
      are for whoever has them read out or speaks them: "n1 Leader". -->
 <script lang="ts">
-  import {arc, type Place} from '../../draw/cluster/layout';
+  import {arc, kLine, type Place} from '../../draw/cluster/layout';
   import {inGroup} from '../../model/changes';
   import type {NodeLook, StateField} from '../../views/family';
   import {differ} from '../../views/generic/fields';
@@ -12,7 +12,6 @@
     name: string;
     place: Place;
     radius: number;
-    lines: number; // of text that fit beside it
     look: NodeLook | null;
     before?: StateField[]; // its fields before this step
     up: boolean;
@@ -24,18 +23,32 @@
     chosen: boolean;
     choose: () => void;
   }
-  const {name, place, radius: r, lines, look, before, up, stopped, paused, cut, slow, patience, chosen, choose}: Props = $props();
+  const {name, place, radius: r, look, before, up, stopped, paused, cut, slow, patience, chosen, choose}: Props = $props();
 
   const tone = $derived(toneVar(look?.tone ?? 0));
   const full = $derived(up && look?.shape === 'full');
   const role = $derived(!up ? (stopped ? 'Stopped' : 'Crashed') : paused ? 'Paused' : (look?.role ?? ''));
   const note = $derived(!up && stopped ? 'liveness check' : cut ? 'isolated' : slow && up ? 'slow' : up ? look?.note : undefined);
-  const heads = $derived(Number(!!role || !look?.fields) + Number(!!note)); // lines above the fields
-  const fields = $derived((up && look?.fields?.slice(0, Math.max(0, lines - heads))) || []);
-  const y = $derived(place.below ? r + 29 : -(r + 5 + 15 * (heads + fields.length)));
-  const kLongest = 24; // characters of a field's line
+  const kLetter = 7; // the usual width of a character
   const clip = (text: string, most: number) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
-  const big = $derived(r > 30);
+  const big = $derived(r >= 30);
+
+  const {label} = $derived(place);
+  const lines = $derived(label ? label.height / kLine : 0), letters = $derived(label ? Math.floor(label.width / kLetter) : 0);
+  const heads = $derived(Math.min(lines, Number(!!role || !look?.fields) + Number(!!note))); // lines above the fields
+  const fields = $derived((up && look?.fields?.slice(0, lines - heads)) || []);
+
+  // Returns the attributes of a line of the label. The text keeps to the side that faces the server, and is
+  // condensed if it is too long.
+  function line(index: number, text = '') {
+    const {x, y, width, height, side} = label!, spare = height - kLine * (heads + fields.length);
+    return {
+      'text-anchor': {left: 'end', right: 'start', above: 'middle', below: 'middle'}[side],
+      x: x - place.x + width * {left: 1, right: 0, above: 0.5, below: 0.5}[side],
+      y: y - place.y + spare * {left: 0.5, right: 0.5, above: 1, below: 0}[side] + kLine * index + 12.5,
+      ...(text.length > letters + 1 && {textLength: Math.max(width, 0.75 * kLetter * text.length), lengthAdjust: 'spacingAndGlyphs'}),
+    };
+  }
 </script>
 
 <g
@@ -43,7 +56,7 @@
   {...asButton([inGroup(name), look?.label, role, note].filter(Boolean).join(', '), chosen, choose)}
   transform="translate({place.x.toFixed(1)} {place.y.toFixed(1)})"
 >
-  <circle class={['halo', {chosen}]} r={r + 17} />
+  <circle class={['halo', {chosen}]} r={r + 13} />
   {#if up && !full && r > 14}
     <circle r={r + 9} fill="none" stroke="var(--line)" stroke-width="3" />
     {#if patience !== null}
@@ -68,30 +81,28 @@
   {#if r > 14}
     {const ink = $derived(full && !paused ? 'var(--on-tone)' : up ? 'var(--ink)' : 'var(--ink-3)')}
     {const small = $derived(Math.min(1, 6.5 / inGroup(name).length))}
-    <text text-anchor="middle" y={look?.label && r > 20 ? -1 : 5} font-size={(big ? 18 : 15) * small} font-weight="640" fill={ink}
+    <text text-anchor="middle" y={look?.label && r > 20 ? -1 : 5} font-size={(big ? 19 : 16) * small} font-weight="640" fill={ink}
       >{inGroup(name)}</text
     >{' '}
     {#if look?.label && r > 20}
       <text
         text-anchor="middle"
         y={big ? 15 : 12}
-        font-size={big ? 12 : 11}
+        font-size={big ? 13 : 12}
         fill={full && !paused ? 'var(--on-tone)' : 'var(--ink-2)'}>{look.label}</text
       >{' '}
     {/if}
   {/if}
-  {#if lines}
-    <text text-anchor="middle" x={place.lean} {y} font-size="13" font-weight="560" fill={up ? 'var(--ink)' : 'var(--fault)'}
-      >{role}</text
-    >{' '}
-    {#if note}
-      <text text-anchor="middle" x={place.lean} y={y + 16 * (heads - 1)} font-size="12" fill={cut || slow ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
+  {#if label}
+    <text {...line(0, role)} font-size="14" font-weight="560" fill={up ? 'var(--ink)' : 'var(--fault)'}>{role}</text>{' '}
+    {#if note && lines > 1}
+      <text {...line(heads - 1, note)} font-size="13" fill={cut || slow ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
     {/if}
     {#each fields as field, i (field.key)}
       {const changed = $derived(differ(field, before?.find(old => old.key === field.key)))}
-      {const text = $derived(clip(field.text, kLongest - 8))}
-      {' '}<text class={['field', {changed}]} text-anchor="middle" x={place.lean} y={y + 15 * (heads + i)}
-        >{clip(field.name, kLongest - text.length)} <tspan>{text}</tspan></text
+      {const text = $derived(clip(field.text, Math.floor((2 * letters) / 3)))}
+      {' '}<text class={['field', {changed}]} {...line(heads + i)}
+        >{clip(field.name, letters - text.length)} <tspan>{text}</tspan></text
       >
     {/each}
   {/if}

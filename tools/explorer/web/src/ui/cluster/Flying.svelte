@@ -55,7 +55,7 @@
     <title>{type}: {look.says}</title>
     {#if held}<circle class="held" r="17" /><text y="-21">held</text>{/if}
     <circle r="15" fill={chosen ? 'var(--sunken)' : 'transparent'} stroke={chosen ? 'var(--ink)' : 'none'} stroke-width="1.5" />
-    <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 30 ? 0.85 : 1} />
+    <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 24 ? 0.85 : 1} />
   </g>
 {/if}
 
@@ -64,5 +64,5 @@
   .message:focus:not(:focus-visible) { outline: none; }
   path { pointer-events: none; }
   .held { fill: var(--bg); stroke: var(--fault); stroke-dasharray: 3 3; }
-  text { font-size: 11px; text-anchor: middle; fill: var(--fault); }
+  text { font-size: 12px; text-anchor: middle; fill: var(--fault); }
 </style>

@@ -8,6 +8,7 @@
   import {siteHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
   import {choice, shownAt, transactionsUntil} from './chosen.svelte';
+  import {logText} from './log';
   import {kLooks} from './strips';
   import {nameOf, phaseOf, type Wait} from './transactions';
   import {span, verdictOf} from './verdict';
@@ -22,7 +23,7 @@
   const waits = $derived(known.waits.filter(w => focus.time < w.end));
   const around = $derived(together(waits.filter(w => w.txn === txn?.id || w.holder === txn?.id)));
   const others = $derived(known.all.filter(t => t !== txn && focus.time < t.end).slice(0, kOthers));
-  const isDown = (site: string) => focus.at!.nodes.find(n => n.node === site)?.up === false;
+  const downNode = (site: string) => focus.at!.nodes.find(n => n.node === site && !n.up);
   const isStory = $derived(!!focus.run!.opened.key_names);
   const dataOf = (site: string) => focus.at!.nodes.flatMap(n => (n.node === site && siteHoldings(n)?.[0]?.items) || []).join(', ') || '\u2013';
   const votes = {yes: 'yes', no: 'no', read_only: 'read-only'};
@@ -60,16 +61,17 @@
         {#each txn.parts as part (part.site)}
           {const phase = $derived(phaseOf(txn, part, focus.at!))}
           {const look = $derived(phase && kLooks[phase])}
+          {const down = $derived(downNode(part.site))}
           <tr>
             <th scope="row">{part.site}</th>
             <td>{part.vote ? votes[part.vote] : part.site === txn.coordinator ? '\u2013' : 'not yet'}</td>
-            {#if isDown(part.site)}<td class="down">down</td>
+            {#if down}<td colspan={isStory ? 2 : 1}><span class="down">down</span>{down.disk ? `; ${logText(down)}` : ''}</td>
             {:else}
               <td style:color={look && look.tone !== 't0' ? `var(--${look.tone})` : undefined}
                 >{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collecting votes' : phase ? 'executing' : 'no record'}</td
               >
+              {#if isStory}<td>{dataOf(part.site)}</td>{/if}
             {/if}
-            {#if isStory}<td>{dataOf(part.site)}</td>{/if}
           </tr>
         {/each}
       </tbody>

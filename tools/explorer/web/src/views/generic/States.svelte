@@ -8,7 +8,7 @@
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const kMostRows = 10, kMostColumns = 5, kMostStatements = 8;
+  const kMostRows = 16, kMostColumns = 5, kMostStatements = 8;
 
   // Of many servers, the page of columns that holds the selected one.
   const first = $derived(Math.floor(Math.max(0, explorer.shown.indexOf(explorer.subject)) / kMostColumns) * kMostColumns);
@@ -29,7 +29,7 @@
   <table aria-label="State of the servers">
     <thead>
       <tr>
-        <td></td>
+        <th scope="col">Field</th>
         {#each columns as {name, up} (name)}<th scope="col" class={{down: !up}}>{inGroup(name)}{up ? '' : ' (down)'}</th>{/each}
       </tr>
     </thead>
@@ -58,14 +58,14 @@
 {/if}
 
 <style>
-  table { width: 100%; table-layout: fixed; border-collapse: collapse; font-size: 12.5px; line-height: 17px; }
+  table { width: 100%; table-layout: fixed; border-collapse: collapse; font-size: 13px; line-height: 17px; }
   th, td { padding: 4px; text-align: right; vertical-align: top; overflow-wrap: anywhere; }
-  thead td { width: 27%; }
+  thead th:first-child { width: 27%; padding-left: 0; text-align: left; }
   tbody tr { border-top: 1px solid var(--line); }
   tbody th { padding-left: 0; text-align: left; font-weight: 400; color: var(--ink-2); }
   .down { color: var(--ink-3); }
   mark { background: var(--ink); color: var(--bg); font-weight: 600; border-radius: 4px; padding: 1px 4px; margin-right: -4px; box-decoration-break: clone; }
   h2 { margin-top: 10px; }
   summary { cursor: pointer; line-height: 24px; }
-  p, summary { font-size: 12.5px; color: var(--ink-2); }
+  p, summary { font-size: 13px; color: var(--ink-2); }
 </style>

@@ -14,7 +14,7 @@ const kRoles = ['role', 'status', 'state', 'mode', 'phase'];
 const kEpochs = ['view', 'view_number', 'term', 'current_term', 'epoch', 'ballot', 'round', 'generation'];
 const kLeads = /^(leader|leading|primary|master|coordinator)$/i;
 const kUnsettled = /candidate|elect|change|recover/i;
-const kMostFacts = 10, kLongestBody = 60;
+const kMostFacts = 16, kLongestBody = 60;
 const kSamples = 6; // moments of the run whose states rank the fields
 
 const capital = (text: string) => text.replace(/^./, c => c.toUpperCase());

@@ -21,4 +21,4 @@
   ]);
 </script>
 
-<Rows {rows} />
+<Rows {rows} input={round ? [] : focus.run!.opened.input} />

@@ -25,7 +25,7 @@
 
 <section>
   <h2 hidden={!all.length}>{round ? `Round ${round + 1}: ` : ''}{all.filter(p => p.is === 'done').length} of {all.length} tasks completed</h2>
-  <Holdings {explorer} title="Data on each worker" of={workerHoldings} most={2} />
+  <Holdings {explorer} title="Data on each worker" of={node => workerHoldings(node, focus.at!.nodes)} most={4} />
   <Again {job} time={focus.time} />
   {#if travelled.maps > 0}
     <p class="detail">{travelled.local} of {travelled.maps} map attempts were data-local. The shuffle has moved {sizeOf(travelled.bytes)} to
@@ -37,6 +37,6 @@
 </section>
 
 <style>
-  section { margin-top: 20px; }
+  section { margin-top: 4px; }
   p { font-size: 13px; color: var(--ink-2); margin-top: 6px; }
 </style>

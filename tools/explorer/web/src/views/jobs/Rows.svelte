@@ -24,18 +24,22 @@
 
   interface Props {
     rows: Row[];
+    input?: string[]; // the text of each part of the input
     marked?: Set<Part>; // what the reader asks about, instead of what is made again now
     pick?: (part: Part) => void;
   }
-  const {rows, marked, pick}: Props = $props();
-  const kCell = 34, kGap = 7, kLeast = 3, kMostLines = 400, kName = 17, kNote = 76, kMargin = 36;
+  const {rows, input = [], marked, pick}: Props = $props();
+  const kCell = 32, kGap = 7, kLeast = 3, kMostLines = 400, kName = 17, kNote = 76, kMargin = 26, kLeastStep = 42;
+  const kLeastText = 58; // the width of a box with text
 
-  let width = $state(0), height = $state(0);
+  let width = $state(450), height = $state(0);
   const isIdle = $derived(rows.every(({parts}) => !parts.length));
-  const left = 96, room = $derived(Math.max(200, width - left - 10));
-  const tall = $derived(Math.max(236, height) - kMargin);
+  const left = 96, room = $derived(Math.max(200, width - left));
+  const least = $derived(Math.max(192, Math.min(300, kMargin + kCell + kLeastStep * (rows.length - 1))));
+  const tall = $derived(Math.max(least, height) - kMargin);
   const step = $derived(Math.min(172, (tall - kCell) / Math.max(1, rows.length - 1)));
   const high = $derived(Math.min(kCell, step * 0.55)), isRoomy = $derived(step - high > 2 * kName);
+  const hasText = $derived(room / input.length >= kLeastText);
   const cell = (count: number) => Math.max(kLeast, Math.min(kCell, room / Math.max(1, count) - kGap));
   const x = (i: number, count: number) => left + (room * (i + 0.5)) / Math.max(1, count);
   const curve = (x0: number, y0: number, x1: number, y1: number) =>
@@ -86,14 +90,20 @@
   {/if}
 {/snippet}
 
-{#if isIdle}<p class="idle">No job has started.</p>{/if}
+{#snippet inputList()}
+  <ol start="0" aria-label="Input">{#each input as text, i (i)}<li>{text}</li>{/each}</ol>
+{/snippet}
+
+{#if isIdle}
+  <div class="idle">No job has started.{#if input.length}{' '}The input has these splits:{@render inputList()}{/if}</div>
+{/if}
 <div class="parts" style:display={isIdle ? 'none' : undefined}>
-  <svg bind:clientWidth={width} bind:clientHeight={height} viewBox="0 -8 {Math.max(1, width)} {tall + kMargin}"
-    role={pick ? 'group' : 'img'} aria-label="Data dependencies">
+  <svg style:flex-basis="{least}px" bind:clientWidth={width} bind:clientHeight={height} viewBox="0 -8 {Math.max(1, width)} {tall + kMargin}"
+    role="group" aria-label="Data dependencies">
     {#each lines as {d, look}, i (i)}<path class={look} {d} />{/each}
     {#each rows as {title, about, tone, parts}, r (r)}
       <text x="0" y={r * step + 15} font-size="13" font-weight="620" fill="var(--ink)">{title}</text>
-      {#if step > 36}<text x="0" y={r * step + 31} font-size="11.5" fill="var(--ink-2)">{about}</text>{/if}
+      {#if step > 36}<text x="0" y={r * step + 31} font-size="12" fill="var(--ink-2)">{about}</text>{/if}
       {#each parts as part, i (part.task)}
         {const size = $derived(cell(parts.length))}
         {const look = $derived(tone ? part.is.replace(' ', '-') : 'block')}
@@ -105,6 +115,11 @@
             <title>{says(title, part)}</title>
             {@render drawn(part, size, look, parts.length)}
           </g>
+        {:else if !tone && part.task < input.length && hasText}
+          {const wide = $derived(room / parts.length - kGap)}
+          <foreignObject transform={place} x={-wide / 2} y={high - kCell} width={wide} height={kCell + 2}>
+            <div class="split" title={input[part.task]}><q>{input[part.task].trim()}</q></div>
+          </foreignObject>
         {:else}
           <g transform={place} style:--c={toneVar(tone)}>
             <title>{says(title, part)}</title>
@@ -118,11 +133,12 @@
     <span><i class="done"></i>completed</span><span><i class="runs"></i>running</span><span><i class="not-yet"></i>pending</span>
     <span><i class="was-lost"></i>lost</span>
   </p>
+  {#if !isIdle && !hasText}<details><summary>Input</summary>{@render inputList()}</details>{/if}
 </div>
 
 <style>
-  .parts { flex: 1; min-height: 0; display: flex; flex-direction: column; padding-right: 12px; }
-  svg { width: 100%; flex: 1; min-height: 0; display: block; }
+  .parts { flex: 1 1 auto; min-height: 0; display: flex; flex-direction: column; }
+  svg { width: 100%; flex: 1 1; height: 0; min-height: 0; display: block; overflow: visible; }
   path { fill: none; stroke: var(--line); stroke-width: 1; }
   .thin { stroke: var(--ink-3); }
   .thick { stroke: var(--ink); stroke-width: 2.2; }
@@ -135,20 +151,25 @@
   rect.lost { fill: var(--bg); stroke: var(--fault); stroke-width: 1.4; stroke-dasharray: 4 3; }
   .picks, .picks:focus-visible { cursor: pointer; outline: none; }
   .picks:focus-visible rect:last-of-type { stroke: var(--ink); stroke-width: 2.6; stroke-dasharray: none; }
-  .where { font-size: 11px; fill: var(--ink-2); }
-  .note { font-size: 11px; font-weight: 600; fill: var(--ink); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
+  .where { font-size: 12px; fill: var(--ink-2); }
+  .note { font-size: 12px; font-weight: 600; fill: var(--ink); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
   .where.lost { fill: var(--fault); }
-  .number { font-size: 12.5px; font-weight: 650; fill: var(--on-tone); }
+  .number { font-size: 14px; font-weight: 650; fill: var(--on-tone); }
   .number.runs { fill: var(--c); }
   .number.not-yet { fill: var(--ink-3); }
   .number.lost { fill: var(--fault); }
-  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); padding: 8px 0; }
-  .idle { margin: auto; font-size: 14px; }
+  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); padding: 2px 0; }
+  .idle { margin: auto; padding: 12px 0; color: var(--ink-2); }
+  ol { color: var(--ink); overflow-wrap: anywhere; }
+  .split { height: 100%; display: grid; place-items: center; padding: 0 3px; border: 1.3px solid var(--arc); border-radius: 6px; background: var(--bg); }
+  q {
+    quotes: none; font-size: 13px; line-height: 15px; text-align: center; overflow: hidden; overflow-wrap: anywhere;
+    display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; line-clamp: 2;
+  }
   span { display: inline-flex; align-items: center; gap: 6px; }
   i { width: 16px; height: 11px; border-radius: 3px; border: 1.5px solid var(--ink-2); }
   i.done { background: var(--ink-2); }
   i.runs { background: color-mix(in srgb, var(--ink-2) 16%, var(--bg)); }
   i.not-yet { border-style: dashed; }
   i.was-lost { border-color: var(--fault); }
-  @media (max-width: 719px) { .parts { padding: 0 var(--gap); } }
 </style>

@@ -22,8 +22,8 @@ function drawAttempt(pen: Pen, {palette}: Scene, at: Layout, attempt: Attempt): 
   const {name} = attempt, texts = [lost === undefined ? name : `${name}, lost`, name, String(attempt.task)];
   const look = gone ? 'dashed' : how === 'stopped' ? 'outlined' : 'full';
   drawBar(pen, palette, at.left, {x0, x1, y, look, tone, texts, half: Math.min(11, at.row / 2 - 3)});
-  const why = attempt.note, type = {size: 10.5, align: 'right'} as const;
-  if (why && pen.measure(texts[0], {size: 11.5, weight: 600}) + pen.measure(why, type) + 26 < x1 - x0)
+  const why = attempt.note, type = {size: 12, align: 'right'} as const;
+  if (why && pen.measure(texts[0], {size: 12, weight: 600}) + pen.measure(why, type) + 26 < x1 - x0)
     pen.text(why, x1 - 7, y + 0.5, type, {fill: look === 'full' ? palette['on-tone'] : tone});
 }
 

@@ -46,7 +46,7 @@
       <tr>
         <th scope="col">{key === undefined ? 'Ballots' : `Ballots for ${keyName(key)}`}</th>
         {#each explorer.shown as name (name)}<th scope="col" class="who">{name}</th>{/each}
-        <th></th>
+        <th scope="col" class="said">Outcome</th>
       </tr>
     </thead>
     <tbody>
@@ -93,6 +93,7 @@
   td svg { display: block; margin: auto; }
   .said { font-size: 13px; color: var(--ink-2); padding-left: 12px; }
   .chosen { background: color-mix(in srgb, var(--c) 12%, var(--bg)); }
+  .chosen button { color: color-mix(in srgb, var(--c) 70%, var(--ink)); }
   .chosen .said { color: var(--ink); font-weight: 600; }
   p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); margin-top: 10px; }
   span { display: inline-flex; gap: 6px; align-items: center; white-space: nowrap; }

@@ -8,13 +8,14 @@
     explorer: Explorer;
     title: string;
     of: (node: NodeAt) => Holding[] | undefined; // nothing for a node that never stores data
+    onDisk?: (node: NodeAt) => string | undefined; // describes a node that is down
     most?: number; // lines for one node
   }
-  const {explorer, title, of, most = 3}: Props = $props();
+  const {explorer, title, of, onDisk, most = 3}: Props = $props();
   const kMostNodes = 7, kMostItems = 12;
   const rows = $derived(explorer.focus.at!.nodes.filter(n => explorer.shown.includes(n.node)).flatMap(node => {
     const held = of(node);
-    return held ? [{...node, held}] : [];
+    return held ? [{...node, held, disk: node.up ? undefined : onDisk?.(node)}] : [];
   }));
   // A node may use the lines that the others leave free.
   const lines = $derived(rows.reduce((sum, {up, held}) => sum + ((up && held.length) || 1), 0));
@@ -26,14 +27,14 @@
   <table class="holdings">
     <caption>{title}</caption>
     <tbody>
-      {#each rows as {node, up, held} (node)}
+      {#each rows as {node, up, held, disk} (node)}
         <tr>
           <th scope="row">{node}</th>
           <td>
-            {#if !up}<p class="down">down</p>
+            {#if !up}<p><span class="down">down</span>{disk ? `; ${disk}` : ''}</p>
             {:else}
               {#each held.slice(-room) as holding, i (i)}
-                <p class={{labelled: holding.label}} title={textOf(holding)}>{#if holding.label}<span>{holding.label}:</span>{/if} {textOf(holding)}</p>
+                <p class={{temporary: holding.temporary}} title={textOf(holding)}>{#if holding.label}<span>{holding.label}:</span>{/if} {textOf(holding)}</p>
               {:else}
                 <p><span>nothing</span></p>
               {/each}
@@ -47,12 +48,14 @@
 {/if}
 
 <style>
-  table { border-collapse: collapse; width: 100%; margin-top: 10px; font-size: 13px; line-height: 17px; }
+  table { border-collapse: collapse; width: 100%; margin-top: 6px; font-size: 13px; line-height: 17px; }
   caption { text-align: left; font-size: 12px; font-weight: 600; color: var(--ink-2); padding-bottom: 4px; }
-  th, td { text-align: left; vertical-align: top; padding: 3px 0; border-top: 1px solid var(--line); }
+  th, td { text-align: left; vertical-align: top; padding: 2px 0; border-top: 1px solid var(--line); }
   th { font-weight: 620; padding-right: 8px; }
   td:not(.more) { width: 100%; max-width: 0; overflow-wrap: anywhere; }
-  p:not(:only-child), .labelled { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  p { display: inline-block; vertical-align: top; max-width: 100%; margin-right: 12px; }
+  p:not(:only-child) { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  .temporary { padding: 0 5px; border-radius: 5px; outline: 1.5px dashed var(--ink-2); }
   span, .more { color: var(--ink-2); }
   .down { color: var(--fault); }
 </style>

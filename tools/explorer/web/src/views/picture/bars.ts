@@ -14,7 +14,7 @@ export interface Bar {
   half?: number; // of its height
 }
 
-const kType: Type = {size: 11.5, weight: 600};
+const kType: Type = {size: 12, weight: 600};
 
 // `from`: where the picture begins, so that words stay in sight.
 export function drawBar(pen: Pen, palette: Palette, from: number, bar: Bar): void {

@@ -7,6 +7,7 @@ import type {Fields} from '../family';
 export interface Holding {
   label?: string; // "map 3", "frozen"
   items: string[]; // "x=red", "fox 2"
+  temporary?: boolean; // the node keeps it only for another node
 }
 
 export const pairsOf = <K, V>(value: Json | undefined) => listOf(value).items as [K, V][];
@@ -16,12 +17,6 @@ export const nonEmpty = (all: Holding[]) => all.filter(({items}) => items.length
 export function siteHoldings({state}: NodeAt): Holding[] | undefined {
   const site = (state as Fields | null)?.site as Fields | undefined;
   return site && nonEmpty([{items: pairsOf<number, Json>(site.values).map(assignment)}]);
-}
-
-export function replicaHoldings({state}: NodeAt): Holding[] {
-  const valuesOf = (siblings: Json) => (listOf((siblings as Fields).versions).items as Fields[]).map(({value}) => value).join(' | ');
-  const items = pairsOf<Json, Fields>((state as Fields | null)?.store).map(([, {key, siblings}]) => assignment([key, valuesOf(siblings)]));
-  return nonEmpty([{items: items.sort()}]);
 }
 
 // Decodes keys and values that each follow their length in bytes. Stops with "…" at a field that is
@@ -35,14 +30,20 @@ export function recordsOf(data: Json): string[] {
   }
   return out;
 }
-const linesOf = (blocks: Json | undefined) =>
-  pairsOf<Json, string>(blocks).flatMap(([, text]) => String(text).replaceAll('\t', ' ').split('\n')).filter(Boolean);
+const linesOf = (text: Json) => String(text).replaceAll('\t', ' ').split('\n').filter(Boolean);
 
-export function workerHoldings({state}: NodeAt): Holding[] | undefined {
+// Each attempt of a reduce task writes its own file. Only the one that the master has committed is output.
+export function workerHoldings({state}: NodeAt, nodes: NodeAt[]): Holding[] | undefined {
   const s = (state ?? {}) as Fields;
   if (!s.made) return undefined;
   const maps = pairsOf<number, Json[]>(s.made).map(([task, pieces]) => ({label: `map ${task}`, items: pieces.flatMap(recordsOf)}));
-  return nonEmpty([...maps, {label: 'output replica', items: linesOf(s.blocks)}]);
+  const blocks = new Map(pairsOf<Json, Json>(s.blocks).map(([id, text]) => [JSON.stringify(id), text]));
+  const files = listOf(nodes.map(node => (node.state as Fields | null)?.files).find(Boolean));
+  const outputs = files.items.map((file, i) => ({
+    label: `output ${files.before + i}`,
+    items: (listOf(file).items as Fields[]).flatMap(({id}) => linesOf(blocks.get(JSON.stringify(id)) ?? '')),
+  }));
+  return nonEmpty([...maps, ...outputs]);
 }
 
 export function executorHoldings({state}: NodeAt): Holding[] | undefined {

@@ -10,24 +10,25 @@
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const kLeast = 4, kLonger = 3; // columns at least, and beyond the longest log
-  const kName = 62, kIndexes = 76; // pixels
+  const kWanted = 10; // columns; cells shrink before there are fewer
+  const kName = 46, kIndexes = 42, kShortCaption = 4; // pixels, pixels, characters
 
-  let width = $state(0);
+  let width = $state(440);
+  let paged = $state<number>(); // the first index, while the reader looks at other entries than the usual ones
   const nodes = $derived(focus.at!.nodes.filter(n => explorer.shown.includes(n.node)));
   const logs = $derived(new Map<string, Log>(nodes.map(n => [n.node, explorer.family.log!.of(n.state)])));
   const end = $derived(Math.max(0, ...[...logs.values()].map(log => log.first + log.entries.length - 1)));
   const tracks = $derived(!!explorer.family.log!.progress);
   const settled = $derived(explorer.family.log!.settled ?? 'committed');
   const captions = $derived(!!focus.run!.opened.key_names); // a story has few commands, and each matters
-  const room = $derived(Math.max(kLeast, Math.floor((width - kName - (tracks ? kIndexes : 0)) / (captions ? 48 : 38))));
+  const fitting = (pitch: number) => Math.floor((width - kName - (tracks ? kIndexes : 0)) / pitch);
+  const columns = $derived(Math.max(1, fitting(captions ? 46 : 36), Math.min(kWanted, fitting(captions ? 31 : 22))));
   // A partition may leave several leaders: the selected one counts, or else that of the highest term.
   const leaders = $derived(nodes.filter(n => n.up && logs.get(n.node)!.progress)
     .sort((a, b) => explorer.look(b)!.tone - explorer.look(a)!.tone).map(n => n.node));
   const leader = $derived(leaders.find(name => name === focus.node) ?? leaders.at(0));
   const progressOf = (name: string) => (leader && name !== leader ? logs.get(leader)!.progress![inGroup(name)] : undefined);
   const voters = $derived((leader && logs.get(leader)!.voters) || []);
-  const columns = $derived(Math.min(room, Math.max(kLeast, end + kLonger)));
   const violated = $derived(focus.run!.opened.violations.some(v => v.step <= focus.step));
   const wrong = $derived(violated ? clashes([...logs.values()]) : undefined);
 
@@ -38,24 +39,43 @@
   const compacted = (log: Log) => log.compacted ?? log.first - 1;
   function cell(log: Log, index: number) {
     const entry = log.entries[index - log.first], done = index <= log.committed;
-    if (!entry) return {entry, look: index <= compacted(log) ? 'gone' : 'void', done, clash: false};
+    if (!entry) return {entry, look: index <= compacted(log) ? 'gone' : index < log.first ? 'omitted' : 'void', done, clash: false};
     const clash = violated && wrong?.get(index) !== undefined && wrong?.get(index) !== entry.id;
     return {entry, look: done ? 'done' : 'open', done, clash};
   }
   const firstClash = $derived(Math.min(...[...logs.values()].flatMap(log =>
     log.entries.flatMap((_, i) => (cell(log, log.first + i).clash ? log.first + i : [])))));
   // If not all entries have room, the table shows the first conflict, or else the last entries.
-  const first = $derived(Math.max(1, Math.min(firstClash - 1, end + Number(tracks) - room + 1)));
+  const latest = $derived(Math.max(1, end - columns + 1)), usual = $derived(Math.max(1, Math.min(firstClash - 1, latest)));
+  const first = $derived(Math.min(paged ?? usual, latest));
+  const indexes = $derived(Array.from({length: columns}, (_, i) => first + i));
+  function turn(pages: number) {
+    const to = Math.max(1, Math.min(latest, first + pages * columns));
+    paged = to === usual ? undefined : to;
+  }
+  const isWide = (index: number) => captions && [...logs.values()].some(log => (cell(log, index).entry?.caption?.length ?? 0) > kShortCaption);
+  const widths = $derived(indexes.map(index => `minmax(0, ${isWide(index) ? 1.3 : 1}fr)`).join(' '));
+  const kAbsent: {[look: string]: {text: string; says: string} | undefined} = {
+    gone: {text: 'S', says: 'is compacted into a snapshot'},
+    omitted: {text: '…', says: 'is too old to be shown; go to an earlier moment'},
+  };
   const anyCompacted = $derived([...logs.values()].some(log => first <= compacted(log)));
 </script>
 
-<div class={['logs', {tracks, captions}]} bind:clientWidth={width}>
-  <div class="row head">
+<div class={['logs', {tracks}]} style:--widths={widths} bind:clientWidth={width}>
+  <header>
     <h2>Logs</h2>
+    {#if latest > 1}
+      <button class="tool" aria-label="Earlier entries" aria-disabled={first === 1} onclick={() => turn(-1)}>‹ Earlier</button>
+      <span>{first}–{indexes.at(-1)} of {end}</span>
+      <button class="tool" aria-label="Later entries" aria-disabled={first === latest} onclick={() => turn(1)}>Later ›</button>
+    {/if}
+  </header>
+  <div class="row head">
     <div class="cells" aria-hidden="true">
-      {#each {length: columns} as _, i (i)}<span class={['cell', {settled: isSettled(first + i)}]}>{first + i}{isSettled(first + i) ? '✓' : ''}</span>{/each}
+      {#each indexes as index, i (i)}<span class={['cell', {settled: isSettled(index)}]}>{index}</span>{/each}
     </div>
-    {#if leader}<span class="index">match</span><span class="index">next</span>{/if}
+    {#if leader}<span class="index">match<br />next</span>{/if}
   </div>
   {#each nodes as node (node.node)}
     {const log = $derived(logs.get(node.node)!)}
@@ -63,20 +83,20 @@
     <div class={['row', {off: !node.up}]}>
       <div class="name"><NodeGlyph look={explorer.look(node)} up={node.up} />{inGroup(node.node)}</div>
       <div class="cells">
-        {#each {length: columns} as _, i (i)}
-          {const {entry, look, done, clash} = $derived(cell(log, first + i))}
+        {#each indexes as index, i (i)}
+          {const {entry, look, done, clash} = $derived(cell(log, index))}
           <span
-            class={['cell', look, {clash, match: progress?.match_index === first + i, next: progress?.next_index === first + i}]}
+            class={['cell', look, {clash, match: progress?.match_index === index, next: progress?.next_index === index}]}
             style:--c={entry ? toneVar(entry.tone) : undefined}
-            title={entry ? `entry ${first + i}: ${entry.says()}; ${inGroup(node.node)} ${done ? 'knows' : 'does not know'} that it is ${settled}`
-              : look === 'gone' ? `entry ${first + i} is compacted into a snapshot` : undefined}
-            >{entry?.text ?? (look === 'gone' ? 'S' : '')}{#if captions && entry?.caption}<small>{entry.caption}</small>{/if}</span
+            title={entry ? `entry ${index}: ${entry.says()}; ${inGroup(node.node)} ${done ? 'knows' : 'does not know'} that it is ${settled}`
+              : kAbsent[look] && `entry ${index} ${kAbsent[look].says}`}
+            >{entry?.text ?? kAbsent[look]?.text}{#if captions && entry?.caption}<small>{entry.caption}</small>{/if}</span
           >
         {/each}
+        {#if progress?.next_index === first + columns}<span class="beyond next"></span>{/if}
       </div>
       {#if progress}
-        <span class="index" title="{leader}’s matchIndex for {node.node}">{progress.match_index}</span>
-        <span class="index" title="{leader}’s nextIndex for {node.node}">{progress.next_index}</span>
+        <span class="index" title="{leader}’s matchIndex and nextIndex for {node.node}">{progress.match_index}<br />{progress.next_index}</span>
       {/if}
     </div>
   {/each}
@@ -84,7 +104,7 @@
     <p class="voters">{inGroup(leader!)} needs {voters.map(list => `a majority of {${list.join(', ')}}`).join(' and ')}.</p>
   {/if}
   <p class="key">
-    {#if prefix || beyond.length}<span>✓ index is {settled}</span>{/if}
+    {#if prefix || beyond.length}<span><i class="settled"></i>index is {settled}</span>{/if}
     <span><i class="full"></i>server knows it is {settled}</span>
     <span><i class="dashed"></i>does not know</span>
     {#if anyCompacted}<span><b>S</b> in a snapshot</span>{/if}
@@ -95,20 +115,24 @@
 </div>
 
 <style>
-  .logs { margin-top: 26px; }
-  .row { display: grid; grid-template-columns: 62px 1fr; align-items: center; height: var(--log-row, 38px); }
-  .tracks .row { grid-template-columns: 62px minmax(0, 1fr) 42px 34px; }
-  .index { font-size: 12px; color: var(--ink-2); text-align: right; }
-  .name { display: flex; align-items: center; gap: 8px; font-weight: 600; white-space: nowrap; }
-  .cells { display: flex; gap: 4px; }
+  .logs { margin-top: 8px; }
+  header { display: flex; align-items: center; height: 24px; font-size: 13px; color: var(--ink-2); white-space: nowrap; }
+  header h2 { width: 40px; }
+  header .tool { height: 24px; padding: 0 6px; color: var(--ink); }
+  header [aria-disabled='true'] { opacity: 0.45; cursor: default; }
+  .row { display: grid; grid-template-columns: 46px minmax(0, 1fr); align-items: center; height: var(--log-row, 38px); }
+  .tracks .row { grid-template-columns: 46px minmax(0, 1fr) 42px; }
+  .index { font-size: 12px; line-height: 13px; color: var(--ink-2); text-align: right; }
+  .name { display: flex; align-items: center; gap: 4px; font-weight: 600; white-space: nowrap; }
+  .cells { grid-column: 2; position: relative; display: grid; grid-template-columns: var(--widths); gap: 2px; }
   .cell {
-    width: 34px; height: calc(var(--log-row, 38px) - 8px); flex: none; border-radius: 6px; border: 1.5px solid transparent;
+    height: calc(var(--log-row, 38px) - 8px); border-radius: 5px; border: 1.5px solid transparent;
     font-size: 14px; line-height: calc(var(--log-row, 38px) - 11px); text-align: center; font-weight: 600;
     position: relative; transition: background-color 0.25s, color 0.25s;
   }
-  .captions .cell { width: 44px; flex-basis: 44px; }
-  .cell:has(small) { font-size: 12px; line-height: calc(var(--log-row, 38px) / 2 - 6px); }
-  small { display: block; font-size: 11px; font-weight: 500; letter-spacing: -0.03em; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  .beyond { position: absolute; left: 100%; width: 16px; height: calc(100% - 1px); }
+  .cell:has(small) { font-size: 12px; line-height: calc(var(--log-row, 38px) / 2 - 5.5px); }
+  small { display: block; margin: 0 -1px; font-size: 12px; font-weight: 500; letter-spacing: -0.05em; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .voters { font-size: 13px; margin-top: 8px; }
   .match::before, .next::after { content: ''; position: absolute; top: calc(100% + 2px); left: calc(50% - 3px); }
   .match::before, .key .dot { width: 6px; height: 6px; border-radius: 3px; background: var(--ink); }
@@ -117,22 +141,18 @@
   .key :is(.dot, .arrow) { vertical-align: 1px; margin-right: 4px; }
   .done { background: var(--c); color: var(--on-tone); }
   .open { border: 1.5px dashed var(--c); color: var(--c); }
-  .void { background: var(--void); }
+  .void, .omitted { background: var(--void); }
   .gone { background: var(--line); color: var(--ink-2); font-weight: 400; }
   .clash { outline: 2px solid var(--fault); outline-offset: 2px; }
-  .off .cells { opacity: 0.6; }
-  .head { height: 20px; }
-  .head .cell { height: 18px; line-height: 18px; font-weight: 400; font-size: 12px; border: 0; color: var(--ink-3); }
-  .head .settled { color: var(--ink); white-space: nowrap; }
+  .off .name { color: var(--fault); }
+  .off .done { background: color-mix(in srgb, var(--c) 25%, var(--bg)); color: var(--ink); }
+  .head { height: 20px; grid-template-rows: 20px; align-items: end; }
+  .head .cell { height: 18px; line-height: 16px; font-weight: 400; font-size: 12px; border: 0; color: var(--ink-3); }
+  .head .settled, .key i.settled { color: var(--ink); border-radius: 0; border-bottom: 2px solid var(--ink); }
   .key { font-size: 12px; color: var(--ink-2); margin-top: 8px; display: flex; flex-wrap: wrap; gap: 0 16px; }
   .key i { display: inline-block; width: 13px; height: 12px; border-radius: 3px; vertical-align: -2px; margin-right: 6px; }
   .full { background: var(--ink-2); }
   .dashed { border: 1.5px dashed var(--ink-2); }
   .red { outline: 2px solid var(--fault); outline-offset: -2px; }
-  @media (max-width: 719px) {
-    .row { grid-template-columns: 54px 1fr; height: 36px; }
-    .cells { gap: 3px; }
-    .cell { flex: 0 1 34px; height: 28px; line-height: 25px; }
-    .wide { display: none; }
-  }
+  @media (max-width: 719px) { .wide { display: none; } }
 </style>

@@ -24,10 +24,9 @@
   }
 </script>
 
-<Rows {rows} {marked} {pick} />
+<Rows {rows} {marked} {pick} input={focus.run!.opened.input} />
 <p aria-live="polite">{picked ? tellPart(rows, picked, marked!) : rows.length ? 'Select a partition to see its lineage.' : ''}</p>
 
 <style>
-  p { font-size: 13px; line-height: 19px; min-height: 38px; color: var(--ink-2); padding: 0 12px 4px 0; }
-  @media (max-width: 719px) { p { padding: 0 var(--gap) 4px; } }
+  p { font-size: 13px; line-height: 19px; color: var(--ink-2); padding: 0 12px 4px 0; }
 </style>

@@ -35,6 +35,6 @@
 </section>
 
 <style>
-  section { margin-top: 20px; }
+  section { margin-top: 4px; }
   p { font-size: 13px; color: var(--ink-2); margin-top: 6px; }
 </style>

@@ -8,6 +8,7 @@
   import type {Fields} from '../family';
   import {toneOf} from '../paxos/ballots';
   import {factsUntil} from '../picture/facts';
+  import {hintsAt} from './replicas';
   import {keyNamesOf, Rings} from './ring';
   import RingPicture from './RingPicture.svelte';
 
@@ -28,6 +29,7 @@
     const where = holders ? `on ${holders} ${holders === 1 ? 'server' : 'servers'}` : 'stored';
     return [`${keys.length}`, `${keys.length === 1 ? 'key' : 'keys'} ${where}`, ...joining.map(name => `${name} is joining`)];
   });
+  const hints = $derived(explorer.shown.map(server => ({server, keys: hintsAt(server, facts)})));
   const given = $derived(keyNamesOf(explorer.experiment.plan));
 
   function choose(node: string) {
@@ -43,12 +45,13 @@
     {choose}
     {figure}
     nameOf={key => given[key] ?? keyName(key)}
+    hintedAt={key => hints.filter(({keys}) => keys.has(key)).map(({server}) => server)}
     strong={focus.node ? [focus.node] : joined}
   />
   <div class="servers" role="group" aria-label="Servers">
     {#each focus.at!.nodes.filter(n => explorer.shown.includes(n.node)) as {node, up} (node)}
       <button class="tool" aria-pressed={focus.node === node} onclick={() => choose(node)}>
-        <i class={{out: !members.includes(node)}} style:--c={toneVar(toneOf(node))}></i>{node}{#if !up}<b>down</b>{/if}
+        <i class={{out: !members.includes(node)}} style:--c={toneVar(toneOf(node))}></i>{#if up}{node}{:else}<s>{node}</s><span class="sr">down</span>{/if}
       </button>
     {/each}
   </div>
@@ -59,14 +62,13 @@
 </div>
 
 <style>
-  .ring { flex: 1; min-height: 0; display: flex; flex-direction: column; }
-  .servers, p { display: flex; flex-wrap: wrap; justify-content: center; }
-  .servers { max-height: 64px; overflow-y: auto; flex: none; font-size: 13px; }
-  button { gap: 5px; height: 28px; padding: 0 6px; }
+  .ring { flex: 1; min-height: 226px; display: grid; grid-template: minmax(0, 1fr) auto / minmax(0, 1fr) auto; }
+  .servers { display: grid; align-content: safe center; justify-items: start; height: 0; min-height: 100%; overflow-y: auto; font-size: 13px; }
+  button { position: relative; gap: 5px; height: 28px; padding: 0 6px; }
   button i { width: 10px; height: 10px; border-radius: 5px; border: 1.5px solid var(--c); background: var(--c); }
   button .out { background: none; }
-  b { color: var(--fault); font-weight: 500; }
-  p { gap: 2px 12px; font-size: 12px; line-height: 16px; color: var(--ink-2); padding: 4px 0; }
+  s { color: var(--fault); }
+  p { grid-column: 1 / -1; display: flex; flex-wrap: wrap; justify-content: center; gap: 2px 12px; font-size: 12px; line-height: 16px; color: var(--ink-2); padding: 4px 0; }
   span { display: inline-flex; align-items: center; gap: 6px; white-space: nowrap; }
   p i { background: var(--ink-2); width: 2px; height: 7px; }
   p .arc { width: 18px; height: 7px; opacity: 0.5; }

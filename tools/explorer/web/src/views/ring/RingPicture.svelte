@@ -10,18 +10,29 @@
     keys: Key[];
     figure: [number: string, ...lines: string[]]; // in the middle
     nameOf?: (key: number) => string; // absent: keys have no labels
+    hintedAt?: (key: number) => string[]; // the servers that keep a hint of it
     strong?: string[]; // servers that stand out
     choose?: (server: string) => void;
   }
-  const {tokens, keys, figure, nameOf, strong = [], choose}: Props = $props();
-  const kRadius = 130, kWide = 14, kShort = 9, kLong = 22, kLabelled = 20, kMostNames = 200;
+  const {tokens, keys, figure, nameOf, hintedAt, strong = [], choose}: Props = $props();
+  const kWide = 14, kShort = 8, kLong = 16, kLabelled = 20, kMostNames = 200, kLargest = 130, kLine = 16;
+
+  // A small picture shrinks its circle, but not its text.
+  let width = $state(500), height = $state(320);
+  const margin = $derived({x: nameOf ? 78 : 28, y: 24});
+  const scale = $derived(Math.max(1, Math.min(width / 2 / (kLargest + margin.x), height / 2 / (kLargest + margin.y))));
+  const edge = $derived({x: width / 2 / scale, y: height / 2 / scale});
+  const radius = $derived(Math.max(60, Math.min(edge.x - margin.x, edge.y - margin.y)));
+  // The lines in the middle, broken to fit inside the servers' names.
+  const caption = $derived(figure.slice(1).flatMap(line => (radius < 110 && line.match(/\S.{0,11}(?= |$)|\S+/g)) || line));
+  const figureY = $derived(radius / 9 - 7 * caption.length);
 
   const place = (at: number, r: number) => ({x: Math.sin(at * 2 * Math.PI) * r, y: -Math.cos(at * 2 * Math.PI) * r});
   const point = (at: number, r: number) => Object.values(place(at, r)).map(n => n.toFixed(1)).join(' ');
   const stroke = (at: number, from: number, to: number) => `M${point(at, from)}L${point(at, to)}`;
-  const half = (to: number) => `A${kRadius} ${kRadius} 0 0 1 ${point(to, kRadius)}`;
-  const arc = (from: number, to: number) => `M${point(from, kRadius)}${half((from + to) / 2)}${half(to)}`;
-  const tip = ({before}: Key) => kRadius + 12 + (before ? kLong : kShort);
+  const half = (to: number) => `A${radius} ${radius} 0 0 1 ${point(to, radius)}`;
+  const arc = (from: number, to: number) => `M${point(from, radius)}${half((from + to) / 2)}${half(to)}`;
+  const tip = ({before}: Key) => radius + 9 + (before ? kLong : kShort);
   const short = (name: string) => name.replace(/^(.{6}).{4,}/u, '$1…');
   const colourOf = (server: string) => toneVar(toneOf(server));
 
@@ -33,13 +44,13 @@
     return Object.entries(out);
   }
   const strokesOf = (moved: boolean) =>
-    joined(keys.filter(key => !!key.before === moved), key => key.owner, key => stroke(key.at, kRadius + 12, tip(key)));
+    joined(keys.filter(key => !!key.before === moved), key => key.owner, key => stroke(key.at, radius + 9, tip(key)));
 
   // Names stand at the longest arcs, and none in another's way.
   const names = $derived.by(() => {
     const taken: {node: string; x: number; y: number}[] = [];
     for (const {node, from, to} of [...arcs].sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, kMostNames)) {
-      const at = place((from + to) / 2, kRadius - 26), wanted = to - from > 0.015 || taken.every(t => t.node !== node);
+      const at = place((from + to) / 2, radius - 19), wanted = to - from > 0.015 || taken.every(t => t.node !== node);
       if (wanted && taken.every(t => Math.hypot(t.x - at.x, t.y - at.y) > 26)) taken.push({node, ...at});
     }
     return taken;
@@ -48,42 +59,50 @@
     const some = nameOf ? keys.slice(0, keys.length > kLabelled ? 10 : kLabelled).sort((a, b) => a.at - b.at) : [];
     return [1, -1].flatMap(side => {
       const own = some.filter(key => key.at < 0.5 === side > 0).sort((a, b) => side * (a.at - b.at));
-      const rows = spread(own.map(key => place(key.at, kRadius + 44).y), 18, 178);
-      return own.map((key, i) => ({key, side, y: rows[i], x: side * Math.max(24, Math.sqrt(Math.max(0, 182 ** 2 - rows[i] ** 2)))}));
+      const lines = own.flatMap(key => [{key, hint: ''}, ...(hintedAt?.(key.key) ?? []).map(hint => ({key, hint}))]).slice(0, (2 * edge.y) / kLine);
+      const outer = radius + 32, rows = spread(lines.map(({key}) => place(key.at, outer).y), kLine, edge.y - kLine / 2);
+      return lines.map((line, i) => ({...line, side, y: rows[i], x: side * Math.max(24, Math.sqrt(Math.max(0, outer ** 2 - rows[i] ** 2)))}));
     });
   });
 </script>
 
-<svg viewBox={nameOf ? '-250 -190 500 380' : '-168 -168 336 336'} role="img" aria-label={figure.join(' ')}>
-  <circle r={kRadius} fill="none" stroke="var(--line)" stroke-width={kWide} />
-  {#each joined(arcs, one => one.node, one => arc(one.from, one.to)) as [node, d] (node)}
-    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-    <path {d} data-server={node} class={{choose}} fill="none" stroke={colourOf(node)} stroke-width={kWide} opacity={strong.includes(node) ? 1 : 0.5} onclick={() => choose?.(node)} />
-  {/each}
-  {#if tokens.length <= 2 * kMostNames}
-    <path d={tokens.map(t => stroke(t.at, kRadius - 9, kRadius + 9)).join('')} stroke="var(--ink)" stroke-width={tokens.length > 60 ? 0.5 : 1.2} pointer-events="none" />
-  {/if}
-  {#each [false, true] as moved (moved)}
-    {#each strokesOf(moved) as [owner, d] (owner)}
-      <path {d} stroke={colourOf(owner)} stroke-width={keys.length > 100 ? (moved ? 1.6 : 1) : moved ? 3 : 2.2} opacity={moved ? 1 : 0.75} />
+<div bind:clientWidth={width} bind:clientHeight={height}>
+  <svg viewBox="{-edge.x} {-edge.y} {2 * edge.x} {2 * edge.y}" role="img" aria-label={figure.join(' ')}>
+    <circle r={radius} fill="none" stroke="var(--line)" stroke-width={kWide} />
+    {#each joined(arcs, one => one.node, one => arc(one.from, one.to)) as [node, d] (node)}
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
+      <path {d} data-server={node} class={{choose}} fill="none" stroke={colourOf(node)} stroke-width={kWide} opacity={strong.includes(node) ? 1 : 0.5} onclick={() => choose?.(node)} />
     {/each}
-  {/each}
-  {#each labels as {key, side, x, y} (key.key)}
-    <path d="M{point(key.at, tip(key) + 2)}L{x} {y}" stroke="var(--line-2)" />
-    <text x={x + side * 3} y={y + 5} text-anchor={side > 0 ? 'start' : 'end'} font-size="15" font-weight={key.before ? 700 : 400} fill={colourOf(key.owner)}
-      ><title>{nameOf!(key.key)}: {key.before ? `moved from ${key.before} to ${key.owner}` : `on ${key.owner}`}</title>{short(nameOf!(key.key))}</text
-    >
-  {/each}
-  {#each names as {node, x, y}, i (i)}
-    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-    <text {x} y={y + 4} class={{choose}} text-anchor="middle" font-size="13.5" font-weight="620" fill={colourOf(node)} onclick={() => choose?.(node)}>{node}</text>
-  {/each}
-  {#each figure as line, i (i)}
-    <text y={i ? 4 + 18 * i : 0} text-anchor="middle" font-size={i ? 14 : 42} font-weight={i ? 400 : 600} fill={i ? 'var(--ink-2)' : 'var(--ink)'}>{line}</text>
-  {/each}
-</svg>
+    {#if tokens.length <= 2 * kMostNames}
+      <path d={tokens.map(t => stroke(t.at, radius - 9, radius + 9)).join('')} stroke="var(--ink)" stroke-width={tokens.length > 60 ? 0.5 : 1.2} pointer-events="none" />
+    {/if}
+    {#each [false, true] as moved (moved)}
+      {#each strokesOf(moved) as [owner, d] (owner)}
+        <path {d} stroke={colourOf(owner)} stroke-width={keys.length > 100 ? (moved ? 1.6 : 1) : moved ? 3 : 2.2} opacity={moved ? 1 : 0.75} />
+      {/each}
+    {/each}
+    {#each labels.filter(({hint}) => hint) as {hint, side, x, y}, i (i)}
+      <text x={x} y={y + 4} text-anchor={side > 0 ? 'start' : 'end'} font-size="12" font-style="italic" fill={colourOf(hint)}>hint: {hint}</text>
+    {/each}
+    {#each labels.filter(({hint}) => !hint) as {key, side, x, y} (key.key)}
+      <path d="M{point(key.at, tip(key) + 2)}L{x} {y}" stroke="var(--line-2)" />
+      <text x={x + side * 3} y={y + 5} text-anchor={side > 0 ? 'start' : 'end'} font-size="15" font-weight={key.before ? 700 : 400} fill={colourOf(key.owner)}
+        ><title>{nameOf!(key.key)}: {key.before ? `moved from ${key.before} to ${key.owner}` : `on ${key.owner}`}</title>{short(nameOf!(key.key))}</text
+      >
+    {/each}
+    {#each names as {node, x, y}, i (i)}
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
+      <text {x} y={y + 4} class={{choose}} text-anchor="middle" font-size={radius < 110 ? 12 : 13.5} font-weight="620" fill={colourOf(node)} onclick={() => choose?.(node)}>{node}</text>
+    {/each}
+    <text y={figureY} text-anchor="middle" font-size={radius / 3.2} font-weight="600" fill="var(--ink)">{figure[0]}</text>
+    {#each caption as line, i (i)}
+      <text y={figureY + 14 * (i + 1)} text-anchor="middle" font-size={radius < 110 ? 12 : 13} fill="var(--ink-2)">{line}</text>
+    {/each}
+  </svg>
+</div>
 
 <style>
-  svg { flex: 1 1 0; width: 100%; min-height: 0; display: block; }
+  div { flex: 1 1 0; width: 100%; min-height: 0; position: relative; }
+  svg { position: absolute; width: 100%; height: 100%; overflow: visible; }
   .choose { cursor: pointer; }
 </style>

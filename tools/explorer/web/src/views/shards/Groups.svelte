@@ -1,12 +1,14 @@
 <!-- What each group stores and serves now, and how much was written there lately. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
+  import {logText} from '../commit/log';
   import {toneOf} from '../paxos/ballots';
   import Bars from '../picture/Bars.svelte';
   import {factsUntil} from '../picture/facts';
   import Holdings from '../picture/Holdings.svelte';
   import {heldBy} from './held';
-  import {ownerOf, servedBy} from './shards';
+  import Maps from './Maps.svelte';
+  import {ownerOf} from './shards';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
@@ -17,10 +19,11 @@
     .filter(({fact, time_ns}) => fact === 'key_written' && time_ns > focus.time - kLately).map(({node}) => ownerOf(node!)));
   // Of a group's servers, one that is up is enough.
   const bars = $derived(groups.map(name => ({
-    name, tone: toneOf(name), up: focus.at!.nodes.some(n => ownerOf(n.node) === name && n.up), more: servedBy(focus.at!, name),
+    name, tone: toneOf(name), up: focus.at!.nodes.some(n => ownerOf(n.node) === name && n.up),
     count: writers.filter(writer => writer === name).length,
   })));
 </script>
 
-<Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} />
-<Bars title="Keys, and writes in the last 500 ms" {bars} />
+<Maps {explorer} />
+<Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} onDisk={explorer.groups.length ? undefined : logText} />
+<Bars title="Writes in the last 500 ms" {bars} />

@@ -31,10 +31,10 @@
       pen.dot(at.x(time), at.y(rowOf(key))!, Math.min(2.6, half - 1), {fill: palette[toneName(toneOf(owner))]});
     let free = at.left;
     for (const {time, says} of shards.changes) {
-      const x = at.x(time), text = pen.measure(says, {size: 10.5});
+      const x = at.x(time), text = pen.measure(says, {size: 12});
       pen.lines([x, 24, x, scene.height], {stroke: palette['ink-3'], dash: [2, 3], alpha: 0.7});
       if (x < free || x + text + 4 > at.right) continue;
-      pen.text(says, x + 3, 33, {size: 10.5}, {fill: palette['ink-2']});
+      pen.text(says, x + 3, 33, {size: 12}, {fill: palette['ink-2']});
       free = x + text + kChanges;
     }
   }

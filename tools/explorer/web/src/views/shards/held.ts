@@ -22,6 +22,6 @@ export function heldBy({state}: NodeAt): {shards: number; move?: string; data: H
   return {
     shards: shards.length,
     move: !own.open ? undefined : to === site.self ? `awaits one from ${from}` : giving,
-    data: nonEmpty([{items: values(false)}, {label: 'frozen', items: frozen}]),
+    data: nonEmpty([{items: values(false)}, {label: 'frozen', items: frozen, temporary: true}]),
   };
 }

@@ -1,7 +1,7 @@
 // Which group served each key over time, from what the groups and their controller reported, and when the
 // keys were written.
 import type {At, TraceEvent} from '../../core/protocol';
-import {keyName, namedKeys} from '../../model/key_names';
+import {keyName} from '../../model/key_names';
 import {statementsOf} from '../../model/truth';
 import type {Fields} from '../family';
 
@@ -68,11 +68,4 @@ export function keysIn({first, end}: Range, count: number): string {
   const names = Array.from({length: last - first + 1}, (_, i) => keyName(first + i));
   if (names.some((name, i) => name !== `k${first + i}`)) return names.join(', '); // words have no order
   return last > first ? `${keyName(first)}\u2013${keyName(last)}` : keyName(first);
-}
-// Returns the keys that the core says a group serves. Of a story's keys, these are the ones with names.
-export function servedBy(at: At, owner: string): string {
-  const named = namedKeys(), count = named.length ? 1 + Math.max(...named) : kEndless;
-  const ranges = ownedAt(at).filter(range => range.owner === owner && range.first < count).sort((a, b) => a.first - b.first);
-  const textOf = (range: Range) => (named.length || range.end < kEndless ? keysIn(range, count) : `${keyName(range.first)} and up`);
-  return ranges.map(textOf).join(', ') || 'no keys';
 }

@@ -1,0 +1,67 @@
+<!-- Who owns each shard according to the controller, who serves it now, and where each client would send a request. -->
+<script lang="ts">
+  import type {Explorer} from '../../model/explorer.svelte';
+  import {namedKeys} from '../../model/key_names';
+  import {toneVar} from '../../ui/theme.svelte';
+  import {toneOf} from '../paxos/ballots';
+  import {columnsOf, mapsAt, ownerIn, serversOf} from './maps';
+
+  const {explorer}: {explorer: Explorer} = $props();
+  const at = $derived(explorer.focus.at!);
+  const {controller, clients} = $derived(mapsAt(at));
+  const columns = $derived(columnsOf(controller ? [controller, ...clients] : clients, namedKeys()));
+</script>
+
+{#snippet cell(owner: string | undefined, look: 'served' | 'mapped' | 'stale')}
+  <td class={look} style:--c={toneVar(owner ? toneOf(owner) : 0)}>{owner}{#if look === 'stale'}{' '}<small>stale</small>{/if}</td>
+{/snippet}
+
+{#if columns.length}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div role="group" aria-label="Shard maps" tabindex="0">
+    <table>
+      <thead>
+        <tr><th scope="col">Shard maps</th>{#each columns as {key, title} (key)}<th scope="col">{title}</th>{/each}</tr>
+      </thead>
+      <tbody>
+        {#if controller}
+          <tr>
+            <th scope="row">Controller <small>config {controller.number}</small></th>
+            {#each columns as {key} (key)}{@render cell(ownerIn(controller, key), 'mapped')}{/each}
+          </tr>
+        {/if}
+        <tr>
+          <th scope="row">Served by</th>
+          {#each columns as {key} (key)}
+            {const servers = $derived(serversOf(at, key))}
+            {#if servers.length === 1}{@render cell(servers[0], 'served')}
+            {:else}<td class={servers.length ? 'conflict' : 'unserved'}>{servers.join(' and ') || 'nobody'}</td>{/if}
+          {/each}
+        </tr>
+        {#each clients as map (map.number)}
+          <tr>
+            <th scope="row">{map.holders.join(', ')} <small>config {map.number}</small></th>
+            {#each columns as {key} (key)}
+              {const isStale = $derived(controller && map.number < controller.number && ownerIn(map, key) !== ownerIn(controller, key))}
+              {@render cell(ownerIn(map, key), isStale ? 'stale' : 'mapped')}
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+{/if}
+
+<style>
+  div { margin-top: 6px; overflow-x: auto; }
+  table { width: 100%; border-spacing: 3px; }
+  th { font-weight: 620; }
+  th:first-child { width: 160px; padding: 0; text-align: left; }
+  thead th:first-child { font-size: 12px; color: var(--ink-2); }
+  small { font-size: 12px; font-weight: 400; color: var(--ink-2); white-space: nowrap; }
+  td { width: 100px; padding: 1px 3px; border: 1.5px solid var(--c); border-radius: 5px; text-align: center; font-weight: 600; color: var(--c); }
+  .served { background: var(--c); color: var(--on-tone); }
+  .stale, .unserved { border-style: dashed; }
+  .unserved { --c: var(--ink-2); font-weight: 400; }
+  .conflict { --c: var(--fault); }
+</style>
