@@ -13,7 +13,7 @@
 namespace ordain::explorer {
 
 // The picture of a run that is shown first where not all of them fit.
-BOOST_DEFINE_ENUM_CLASS(LessonView, diagram, state, timeline, clients)
+BOOST_DEFINE_ENUM_CLASS(LessonView, diagram, state, timeline, clients, lamport, vector)
 
 struct LessonRun {
   Place place;

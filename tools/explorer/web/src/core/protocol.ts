@@ -337,7 +337,7 @@ export interface AskLesson extends LessonTexts {
   do: 'lesson'; // runs all its runs
 }
 export interface Lesson extends Outline {
-  runs: {scenario: string; seed: string; view: 'diagram' | 'state' | 'timeline' | 'clients'}[]; // to be opened like this, with its changes in it
+  runs: {scenario: string; seed: string; view: 'diagram' | 'state' | 'timeline' | 'clients' | 'lamport' | 'vector'}[]; // to be opened like this, with its changes in it
   parts: LessonPart[];
 }
 export interface LessonPart {

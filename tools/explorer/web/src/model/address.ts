@@ -40,6 +40,8 @@ export interface Place {
   view?: string; // of the timeline
   tab?: string; // of the panel
   group?: string;
+  clocks?: string; // that the message diagram shows
+  event?: number; // selected among those clocks
 }
 export function readPlace(about: URLSearchParams): Place {
   const get = (key: string) => about.get(key) ?? undefined;
@@ -48,13 +50,15 @@ export function readPlace(about: URLSearchParams): Place {
     scenario: get('scenario'), text: get('text'), seed: get('seed'), node: get('node'),
     changes: [...about.getAll('set').map(change), ...about.getAll('need').map(needed)],
     step: count('step'), time: count('time'), message: count('message'), view: get('view'), tab: get('tab'), group: get('group'),
+    clocks: get('clocks'), event: count('event'),
   };
 }
 export function writePlace(place: Place, page = 'run'): string {
-  const {changes, step, time, message, ...rest} = place;
+  const {changes, step, time, message, event, ...rest} = place;
   const settings = (areNeeded: boolean) => changes.filter(c => !!c.needed === areNeeded).map(c => c.setting);
   return writeAddress(page, {
     ...rest, set: settings(false), need: settings(true), step: step?.toString(), time: time?.toString(), message: message?.toString(),
+    event: event?.toString(),
   });
 }
 

@@ -10,6 +10,7 @@ import type {Details} from './details.svelte';
 import {Experiment, type Plan} from './experiment.svelte';
 import {Focus} from './focus.svelte';
 import {type Lanes, loadLanes} from './lanes';
+import {ClockView} from './logical/view.svelte';
 import {Player} from './player.svelte';
 import type {LiveRun} from './live.svelte';
 import type {Run} from './run';
@@ -20,6 +21,7 @@ export class Explorer {
   readonly focus = new Focus();
   readonly player = new Player(this.focus);
   readonly zoom = new Zoom(this.focus);
+  readonly logical = new ClockView();
   lanes = $state.raw<Lanes>(new Map());
   cuts = $state.raw<CutSpan[]>([]);
   readonly family: Family = $derived(familyOf(this.focus.run?.opened.protocol ?? '', this.focus.run ?? undefined));
@@ -126,12 +128,14 @@ export class Explorer {
       scenario: file, text: packed, seed, changes, step, node: node ?? undefined, message: message ?? undefined,
       time: run && time > run.timeOf(step) + 1 ? time : undefined,
       view: this.lens || undefined, tab: this.tab || undefined, group: this.group === this.groups[0] ? undefined : this.group,
+      ...this.logical.place,
     };
   }
   // Goes to that place in the open run. It ignores what the run does not have.
-  async restore({step, time = 0, node, message, view = '', tab = '', group = ''}: Place): Promise<void> {
+  async restore({step, time = 0, node, message, view = '', tab = '', group = '', clocks, event}: Place): Promise<void> {
     const {focus} = this, run = focus.run!;
     Object.assign(this, {lens: view, tab, group: this.groups.includes(group) ? group : this.groups[0]});
+    this.logical.show(clocks, event);
     focus.choose({
       node: run.opened.nodes.find(n => n.name === node)?.name,
       message: message !== undefined && run.flights.isMessage(message) ? message : undefined,

@@ -32,13 +32,14 @@
   // The reader's choice lasts until the lesson turns to another run.
   let chosen = $state.raw<{run: unknown; tab: string}>();
   const tab = $derived.by(() => {
-    const wanted = {diagram: 'Diagram', state: stateName, timeline: views[0]?.name, clients: 'Clients'}[run.view];
+    const wanted = {diagram: 'Diagram', state: stateName, timeline: views[0]?.name, clients: 'Clients', lamport: 'Messages', vector: 'Messages'}[run.view];
     return [chosen?.run === run ? chosen.tab : undefined, wanted].find(name => name && tabs.includes(name)) ?? tabs[0];
   });
   const View = $derived(views.find(v => v.name === tab)?.view);
   const packed = $derived(pack(run.scenario));
   let cutting = $state(false), held = $state(-1);
 
+  $effect.pre(() => explorer.logical.show(lesson.runs[reading.current.run].view)); // anew for each part
   $effect.pre(() => void (explorer.hidden = reading.hidesFuture));
   $effect.pre(() => {
     const {limit} = reading;
