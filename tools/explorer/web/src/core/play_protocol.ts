@@ -1,35 +1,53 @@
-// The requests of a playground, whose run grows while the user adds entries to its story. That run is
-// also the session's open run (protocol.ts). A refused request changes nothing.
+// The requests that play a run, which grows while the user adds entries to it. That run is also the
+// session's open run (protocol.ts). A refused request changes nothing.
 import type {At, Json, Moment, Opened} from './protocol';
 
 export type Entry = {[key: string]: Json}; // of a scenario's "events"
 
+export interface AskPlay {
+  do: 'play'; // opens any scenario; without the last two members, its steps and digest are those of `open`
+  scenario: string;
+  seed?: string; // as in `open`
+  settings?: string[];
+  challenge?: boolean;
+  entries?: Entry[]; // replace the user's entries; as in `StoryLine.entry`, with "at"
+  until_ns?: number; // at least the last entry's time; default: the scenario's end, or a playground's last entry
+}
 export type PlayRequest =
-  | {do: 'play'; scenario: string; settings?: string[]; challenge?: boolean} // opens it, and runs to its duration
+  | AskPlay
   | {do: 'advance'; until_ns: number; one_step?: boolean} // one step ends at a delivery or a timer
-  | {do: 'act'; entry: Entry; at_ns?: number} // by default at the current time
-  | {do: 'undo'} // removes the last entry, and returns to its time
-  | {do: 'saved'};
+  | {do: 'next_event'} // advances to the next moment; if there is none, the clock stays
+  | {do: 'act'; entry: Entry; at_ns?: number} // by default now; an earlier time removes the user's later entries
+  | {do: 'look'; time_ns: number} // after all events of an earlier instant; it changes nothing
+  | {do: 'saved'}
+  | {do: 'playground'; protocol: string}; // builds one from the examples of its actions; needs no open run
 export interface PlayAnswers {
   play: Played & Offer;
   advance: Played;
+  next_event: Played & {idle_ns?: number}; // present if nothing happens for so long
   act: Played;
-  undo: Played;
-  saved: {scenario: string; digest: string}; // the story until the current time
+  look: Situation;
+  saved: {scenario: string; digest: string}; // the run until the current time
+  playground: {scenario: string};
 }
 
-export interface Played {
-  opened: Opened; // `end_ns` is the current time
-  first_event: number; // the first new one; 0 also replaces all moments and entries
-  moments: Moment[]; // new ones
-  entries: StoryLine[]; // new ones
-  stopped?: {cause: 'violation' | 'limit'; text: string};
-  other_violations?: {property: string; reason: string}[]; // of the safety properties that a challenge leaves out
-  state: At; // a node is null if it has not changed since the previous response
+export interface Situation {
+  state: At;
   controls: NodeControls[];
   messages: InFlight[];
   why_not: (string | null)[]; // for each of the offer's actions
   chosen: number[]; // for each of the offer's settings, its current choice or -1
+}
+// In its state, a node is null if it has not changed since the previous `Played`.
+export interface Played extends Situation {
+  opened: Opened; // `end_ns` is the current time
+  first_event: number; // the first new one; 0 also replaces all moments and entries
+  moments: Moment[]; // new ones, at most the latest 2000
+  entries: StoryLine[]; // the user's new ones; in a playground, all entries are the user's
+  not_acted: {index: number; reason: string}[]; // among all the user's entries, until now
+  at_end?: boolean; // the scenario ends here, so `advance` has stopped; a further one plays on
+  stopped?: {cause: 'violation' | 'limit'; text: string};
+  other_violations?: {property: string; reason: string}[]; // of the safety properties that a challenge leaves out
 }
 export interface StoryLine {
   at_ns?: number; // absent if the entry has another trigger
@@ -53,9 +71,12 @@ export interface InFlight {
   due_ns: number;
   held: boolean;
   held_ns?: number;
+  entries: {drop?: Entry; hold?: Entry; release?: Entry}; // each affects this very message
 }
 
 export interface Offer {
+  is_playground: boolean;
+  written: StoryLine[]; // the scenario's own story, which goes on beside the user's entries
   speed: number; // virtual nanoseconds per real second
   can_slow: boolean;
   actions: Action[];
@@ -67,7 +88,8 @@ export interface Action {
   name: string;
   text: string; // "put x = 1"
   about: string;
-  takes_to: boolean;
+  takes_to: boolean; // it is a client's, so its entry may also have "to" and "client"
+  performers: string[]; // the nodes that can carry it out
   entry: Entry; // with "$0", "$1" and so on for the arguments
-  arguments: {type: 'key' | 'value' | 'server'; example: string}[];
+  arguments: {type: 'key' | 'value' | 'server' | 'text'; example: string}[]; // a text has several lines
 }

@@ -36,6 +36,7 @@ export interface Opened {
   words: string[]; // types of messages, names of facts and timers, by the numbers of `Columns.what`
   key_names?: Record<string, string>; // a story's words, by the keys' numbers
   value_names?: string[]; // and those that it uses as values
+  input?: string[]; // the lines of the text that a story submits with a job
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];
   declared_facts?: string[]; // the facts that the scenario declares for its programs
@@ -109,6 +110,7 @@ export interface Moment {
   text: string; // "n3 refuses n1 its vote in term 2"
   why?: string; // "It has given its one vote of this term to n3."
   weight: 1 | 2 | 3; // 3: a turn of the story; 1: one of many alike
+  fold?: string; // equal for repetitions, which differ only in numbers; absent: it never folds
 }
 export interface AskStory {
   do: 'story';
@@ -178,6 +180,18 @@ export interface At {
   cuts: Cut[]; // in force
   reach: Reach;
   truth: Statement[]; // the oldest first
+  requests?: NodeRequest[]; // each node's latest action of a story
+}
+export interface NodeRequest {
+  node: string;
+  text: string; // "put x = 1"
+  since_ns: number;
+  to?: string;
+  result?: string; // "ok", "1" or "no response"; absent, like the rest, while the node waits
+  items?: string[]; // all named values of the result: "be = 2"
+  ok?: boolean;
+  server?: string; // that answered
+  end_ns?: number;
 }
 export interface Reach { // tools/explorer/cuts_in_force.h
   sides: string[][]; // the connected sets of servers; none if all are connected
@@ -197,6 +211,7 @@ export interface NodeAt {
   paused: boolean;
   state: Json; // its described fields; of long lists the end, see lists.ts
   timers: Timer[];
+  disk?: {type: string; fields: Json}[]; // of a node that is down: the last durable records of each area
 }
 export interface Timer {
   timer: string;
