@@ -9,6 +9,7 @@ import {change} from '../model/changes';
 import {Explorer} from '../model/explorer.svelte';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
+import ClientRows from '../ui/cluster/ClientRows.svelte';
 import Cluster from '../ui/cluster/Cluster.svelte';
 import {choice} from './commit/chosen.svelte';
 import type {Fields} from './family';
@@ -19,6 +20,7 @@ const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? 3 : 1, kLongest = kThorou
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
+  'ring_store/hinted_handoff',
   ...(kThorough ? [
     'raft/swarm', 'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
     'three_phase_commit/swarm', 'three_phase_commit/partition', 'paxos_commit/swarm', 'ring_store/swarm_moves', 'ring_store/given_keys',
@@ -45,6 +47,7 @@ async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step
     view && render(view as Component<{explorer: Explorer}>, {props}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
   const draw = () => ({
     cluster: html(Cluster, {explorer, play: {flying: [], controls: [], still: true, divide() {}}}),
+    clients: html(ClientRows, {explorer}),
     stage: html(family.stage, {explorer}),
     below: html(family.below, {explorer}),
     panel: at.nodes.filter(({node}) => explorer.shown.includes(node)).map(node => family.facts(node, at)),
@@ -70,7 +73,7 @@ describe.each(kRuns)('%s', name => {
       const views = await viewsAt(whole, step);
       expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step));
       // Numbers for transactions, story words and nanoseconds are this long.
-      const text = [views.cluster, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
+      const text = [views.cluster, views.clients, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
       expect.soft(text.match(/.{0,30}((?<![\d.])\d{10}|undefined|NaN|Infinity)/g)).toBeNull();
     }
     choice.txn = null;

@@ -9,14 +9,15 @@ import {keysOf, orderOf} from './history/order';
 import {ballotsOf, chosenIn, latestKey, nameOf} from './paxos/ballots';
 import {familyOf} from '.';
 import {isForced} from './picture/facts';
-import {executorHoldings, recordsOf, replicaHoldings, workerHoldings} from './picture/holdings';
+import {executorHoldings, recordsOf, workerHoldings} from './picture/holdings';
 import {partsFor} from './jobs/Rows.svelte';
 import {againIfLost, lineageAt} from './rdd/lineage';
 import {programOf} from './rdd/program';
 import {lossesAt, tellPart} from './rdd/tell';
 import {arcsOf, ownerOf, Rings} from './ring/ring';
 import {heldBy} from './shards/held';
-import {servedBy, shardsOf} from './shards/shards';
+import {serversOf} from './shards/maps';
+import {shardsOf} from './shards/shards';
 
 const ms = 1e6;
 const facts = (run: Run) => run.source.events(0, run.opened.events - 1, ['fact', 'crash', 'start']);
@@ -128,7 +129,7 @@ it('the sharded store: each key is served by one group at a time, and by the one
     .toEqual([['n2', null, 'n3', null, 'n4'], ['n2', null, 'n3'], ['n2', null, 'n3']]);
   for (const {key, time, owner} of shards.writes)
     expect(shards.keys[key].some(s => s.owner === owner && s.start <= time && time <= s.end)).toBe(true);
-  expect(servedBy(await run.source.at(run.lastStep), 'n3')).toBe('k4\u2013k9');
+  expect(serversOf(await run.source.at(run.lastStep), 4)).toEqual(['n3']);
 });
 
 // The nodes after the first step with a matching event.
@@ -141,7 +142,7 @@ async function after(scenario: string, event: RegExp, settings: string[] = []) {
 
 it('a moving shard is drawn at the server that has its data', async () => {
   const {nodes, look} = await after('sharded_store/one_move', /^send Handover/);
-  expect(heldBy(nodes[1])!.data).toEqual([{label: 'frozen', items: ['k0=10', 'k1=20']}]);
+  expect(heldBy(nodes[1])!.data).toEqual([{label: 'frozen', items: ['k0=10', 'k1=20'], temporary: true}]);
   expect([look(1).note, look(2).role]).toEqual(['keeps a frozen copy', 'Serves 1 shard']);
   expect((await after('sharded_store/one_move', /^shard_arrived/)).look(2).role).toBe('Serves 2 shards');
   const hasty = await after('sharded_store/one_move', /^send Handover/, ['/mutants=["sh.delete_before_ack"]']);
@@ -150,8 +151,7 @@ it('a moving shard is drawn at the server that has its data', async () => {
 
 it('pictures use the words of a story', async () => {
   expect((await after('paxos/bound_by_a_vote', /^learned/)).look(2).role).toBe('Learned blue');
-  expect((await after('ring_store/hinted_handoff', /^hint_kept/)).nodes.flatMap(replicaHoldings)).toContainEqual({items: ['x=1']});
-  expect((await after('mapreduce/lost_worker', /^round_ended/)).nodes.flatMap(workerHoldings))
+  expect((await after('mapreduce/lost_worker', /^round_ended/)).nodes.flatMap((node, _, all) => workerHoldings(node, all)))
     .toContainEqual({label: 'map 0', items: ['or 1', 'to 2', 'be 2', 'not 1']});
   expect((await after('rdd/lost_partition', /^job_ended/)).nodes.flatMap(executorHoldings))
     .toContainEqual({label: 'cached 0', items: 'to be or not to be'.split(' ')});

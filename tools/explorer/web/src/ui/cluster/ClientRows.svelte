@@ -3,6 +3,7 @@
   import type {Action} from '../../core/play_protocol';
   import type {Explorer} from '../../model/explorer.svelte';
   import {labelOf} from '../../model/play/requests';
+  import {hasRow} from './clients';
 
   interface Props {
     explorer: Explorer;
@@ -20,7 +21,7 @@
   const offers = (action: Action, name: string) => explorer.clients.includes(name) && action.performers.includes(name);
 </script>
 
-{#if names.length && focus.at!.requests}
+{#if requests.size || actions.some(action => hasRow(action, explorer.clients))}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul class="clients" aria-label="Clients" tabindex="0">
     {#each names as name (name)}
@@ -34,8 +35,9 @@
             <span class="request" title={text}>{text}</span>
             {#if waits}<span class="quiet">waiting…</span>
             {:else}
-              <span class={['result', {failed: !latest.ok}]} title={latest.result}>
-                → <strong>{latest.result}</strong>{latest.server ? ` from ${latest.server}` : ''}
+              {const result = $derived(latest.items?.map(item => item.replaceAll(' ', '\u00a0')).join(', ') || latest.result)}
+              <span class={['result', {failed: !latest.ok}]} title={result}>
+                → <strong>{result}</strong>{latest.server ? ` from ${latest.server}` : ''}
               </span>
             {/if}
           {:else}<span class="quiet">no request yet</span>{/if}

@@ -24,7 +24,7 @@
 
   interface Props {
     rows: Row[];
-    input?: string[]; // the text of each part of the input
+    input?: string[]; // its lines; a short text has a split for each
     marked?: Set<Part>; // what the reader asks about, instead of what is made again now
     pick?: (part: Part) => void;
   }
@@ -39,7 +39,7 @@
   const tall = $derived(Math.max(least, height) - kMargin);
   const step = $derived(Math.min(172, (tall - kCell) / Math.max(1, rows.length - 1)));
   const high = $derived(Math.min(kCell, step * 0.55)), isRoomy = $derived(step - high > 2 * kName);
-  const hasText = $derived(room / input.length >= kLeastText);
+  const hasText = $derived(rows.find(({tone}) => !tone)?.parts.length === input.length && room / input.length >= kLeastText);
   const cell = (count: number) => Math.max(kLeast, Math.min(kCell, room / Math.max(1, count) - kGap));
   const x = (i: number, count: number) => left + (room * (i + 0.5)) / Math.max(1, count);
   const curve = (x0: number, y0: number, x1: number, y1: number) =>
@@ -90,12 +90,8 @@
   {/if}
 {/snippet}
 
-{#snippet inputList()}
-  <ol start="0" aria-label="Input">{#each input as text, i (i)}<li>{text}</li>{/each}</ol>
-{/snippet}
-
 {#if isIdle}
-  <div class="idle">No job has started.{#if input.length}{' '}The input has these splits:{@render inputList()}{/if}</div>
+  <div class="idle">No job has started.{#if input.length}{' '}Its input will be:<blockquote>{input.join('\n')}</blockquote>{/if}</div>
 {/if}
 <div class="parts" style:display={isIdle ? 'none' : undefined}>
   <svg style:flex-basis="{least}px" bind:clientWidth={width} bind:clientHeight={height} viewBox="0 -8 {Math.max(1, width)} {tall + kMargin}"
@@ -115,7 +111,7 @@
             <title>{says(title, part)}</title>
             {@render drawn(part, size, look, parts.length)}
           </g>
-        {:else if !tone && part.task < input.length && hasText}
+        {:else if !tone && hasText}
           {const wide = $derived(room / parts.length - kGap)}
           <foreignObject transform={place} x={-wide / 2} y={high - kCell} width={wide} height={kCell + 2}>
             <div class="split" title={input[part.task]}><q>{input[part.task].trim()}</q></div>
@@ -133,7 +129,7 @@
     <span><i class="done"></i>completed</span><span><i class="runs"></i>running</span><span><i class="not-yet"></i>pending</span>
     <span><i class="was-lost"></i>lost</span>
   </p>
-  {#if !isIdle && !hasText}<details><summary>Input</summary>{@render inputList()}</details>{/if}
+  {#if !isIdle && !hasText && input.length}<details><summary>Input</summary><blockquote>{input.join('\n')}</blockquote></details>{/if}
 </div>
 
 <style>
@@ -160,7 +156,7 @@
   .number.lost { fill: var(--fault); }
   p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); padding: 2px 0; }
   .idle { margin: auto; padding: 12px 0; color: var(--ink-2); }
-  ol { color: var(--ink); overflow-wrap: anywhere; }
+  blockquote { margin: 6px 0; padding-left: 10px; border-left: 2px solid var(--line-2); color: var(--ink); white-space: pre-line; overflow-wrap: anywhere; }
   .split { height: 100%; display: grid; place-items: center; padding: 0 3px; border: 1.3px solid var(--arc); border-radius: 6px; background: var(--bg); }
   q {
     quotes: none; font-size: 13px; line-height: 15px; text-align: center; overflow: hidden; overflow-wrap: anywhere;
