@@ -71,10 +71,10 @@ it('shows the last ten entries of a log, and offers the earlier ones', async () 
 });
 
 it('draws a key as a hint exactly if its server is not among the next servers clockwise', async () => {
-  const run = await runOf('ring_store/hinted_handoff'), facts = await run.source.events(0, run.opened.events - 1, ['fact']);
+  const run = await runOf('ring_store/hinted_handoff', ['/config/n=3']), facts = await run.source.events(0, run.opened.events - 1, ['fact']);
   const {tokens, keys: [key]} = new Rings(facts).at(Infinity)!;
   const clockwise = [...tokens.filter(({at}) => at >= key.at), ...tokens].map(({node}) => node);
-  const owners = [...new Set(clockwise)].slice(0, JSON.parse(textOf('ring_store/hinted_handoff')).config.n), seen = new Set<boolean>();
+  const owners = [...new Set(clockwise)].slice(0, 3), seen = new Set<boolean>();
   for (const step of new Set(facts.filter(({fact}) => fact === 'held' || fact === 'handed_over').map(fact => fact.step))) {
     for (const node of (await run.source.at(step)).nodes) {
       for (const {temporary = false} of replicaHoldings(node, hintsAt(node.node, facts.filter(fact => fact.step <= step)))) {

@@ -43,10 +43,10 @@ function placeServers(count: number, area: Box, labelSizes: Size[]): {radius: nu
   for (const size of count > kMostLabelled ? [] : labelSizes) {
     for (const radius of kRadii) {
       const reach = radius + kArc;
-      const rings = [0, 0.15, 0.3, 0.45, 0.7, 1.05]
-        .flatMap(share => [0, size.height].map(text => ellipse(count, area, reach + share * size.width, reach + text)))
+      const rings = [1.05, 0.7, 0.45, 0.3, 0.15, 0]
+        .flatMap(share => [size.height, 0].map(text => ellipse(count, area, reach + share * size.width, reach + text)))
         .filter(points => shortestLink(points) >= 2 * reach + 3 * (radius - 18))
-        .sort((a, b) => shortestLink(b) - shortestLink(a));
+        .sort((a, b) => Math.round(shortestLink(b)) - Math.round(shortestLink(a)));
       for (const points of rings) {
         const labels = placeLabels(points, reach, size, area);
         if (labels) return {radius, points, labels};

@@ -29,7 +29,7 @@
   const full = $derived(up && look?.shape === 'full');
   const role = $derived(!up ? (stopped ? 'Stopped' : 'Crashed') : paused ? 'Paused' : (look?.role ?? ''));
   const note = $derived(!up && stopped ? 'liveness check' : cut ? 'isolated' : slow && up ? 'slow' : up ? look?.note : undefined);
-  const kLetter = 7; // the usual width of a character
+  const kLetter = 6.8, kRoleLetter = 8; // the usual widths of a character
   const clip = (text: string, most: number) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
   const big = $derived(r >= 30);
 
@@ -39,14 +39,14 @@
   const fields = $derived((up && look?.fields?.slice(0, lines - heads)) || []);
 
   // Returns the attributes of a line of the label. The text keeps to the side that faces the server, and is
-  // condensed if it is too long.
-  function line(index: number, text = '') {
+  // condensed if its estimated `length` exceeds the label's width.
+  function line(index: number, length = 0) {
     const {x, y, width, height, side} = label!, spare = height - kLine * (heads + fields.length);
     return {
       'text-anchor': {left: 'end', right: 'start', above: 'middle', below: 'middle'}[side],
       x: x - place.x + width * {left: 1, right: 0, above: 0.5, below: 0.5}[side],
       y: y - place.y + spare * {left: 0.5, right: 0.5, above: 1, below: 0}[side] + kLine * index + 12.5,
-      ...(text.length > letters + 1 && {textLength: Math.max(width, 0.75 * kLetter * text.length), lengthAdjust: 'spacingAndGlyphs'}),
+      ...(length > width && {textLength: Math.max(width, 0.72 * length), lengthAdjust: 'spacingAndGlyphs'}),
     };
   }
 </script>
@@ -94,9 +94,9 @@
     {/if}
   {/if}
   {#if label}
-    <text {...line(0, role)} font-size="14" font-weight="560" fill={up ? 'var(--ink)' : 'var(--fault)'}>{role}</text>{' '}
+    <text {...line(0, kRoleLetter * role.length)} font-size="14" font-weight="560" fill={up ? 'var(--ink)' : 'var(--fault)'}>{role}</text>{' '}
     {#if note && lines > 1}
-      <text {...line(heads - 1, note)} font-size="13" fill={cut || slow ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
+      <text {...line(heads - 1, kLetter * note.length)} font-size="13" fill={cut || slow ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
     {/if}
     {#each fields as field, i (field.key)}
       {const changed = $derived(differ(field, before?.find(old => old.key === field.key)))}

@@ -135,7 +135,7 @@
 <style>
   .parts { flex: 1 1 auto; min-height: 0; display: flex; flex-direction: column; }
   svg { width: 100%; flex: 1 1; height: 0; min-height: 0; display: block; overflow: visible; }
-  path { fill: none; stroke: var(--line); stroke-width: 1; }
+  path { fill: none; stroke: var(--line-2); stroke-width: 1; }
   .thin { stroke: var(--ink-3); }
   .thick { stroke: var(--ink); stroke-width: 2.2; }
   .block { fill: var(--bg); stroke: var(--arc); stroke-width: 1.3; }

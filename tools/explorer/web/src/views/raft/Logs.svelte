@@ -11,7 +11,7 @@
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const kWanted = 10; // columns; cells shrink before there are fewer
-  const kName = 46, kIndexes = 42, kShortCaption = 4; // pixels, pixels, characters
+  const kName = 46, kIndexes = 42, kShortCaption = 3; // pixels, pixels, characters
 
   let width = $state(440);
   let paged = $state<number>(); // the first index, while the reader looks at other entries than the usual ones
@@ -90,7 +90,7 @@
             style:--c={entry ? toneVar(entry.tone) : undefined}
             title={entry ? `entry ${index}: ${entry.says()}; ${inGroup(node.node)} ${done ? 'knows' : 'does not know'} that it is ${settled}`
               : kAbsent[look] && `entry ${index} ${kAbsent[look].says}`}
-            >{entry?.text ?? kAbsent[look]?.text}{#if captions && entry?.caption}<small>{entry.caption}</small>{/if}</span
+            >{entry?.text ?? kAbsent[look]?.text}{#if captions && entry?.caption}<small class={{long: entry.caption.length > kShortCaption}}>{entry.caption}</small>{/if}</span
           >
         {/each}
         {#if progress?.next_index === first + columns}<span class="beyond next"></span>{/if}
@@ -133,6 +133,7 @@
   .beyond { position: absolute; left: 100%; width: 16px; height: calc(100% - 1px); }
   .cell:has(small) { font-size: 12px; line-height: calc(var(--log-row, 38px) / 2 - 5.5px); }
   small { display: block; margin: 0 -1px; font-size: 12px; font-weight: 500; letter-spacing: -0.05em; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  .long { margin: 0 calc(-10% - 1px); scale: 0.83 1; }
   .voters { font-size: 13px; margin-top: 8px; }
   .match::before, .next::after { content: ''; position: absolute; top: calc(100% + 2px); left: calc(50% - 3px); }
   .match::before, .key .dot { width: 6px; height: 6px; border-radius: 3px; background: var(--ink); }

@@ -19,7 +19,7 @@
 
   // A small picture shrinks its circle, but not its text.
   let width = $state(500), height = $state(320);
-  const margin = $derived({x: nameOf ? 78 : 28, y: 24});
+  const margin = $derived({x: nameOf ? 90 : 28, y: 24});
   const scale = $derived(Math.max(1, Math.min(width / 2 / (kLargest + margin.x), height / 2 / (kLargest + margin.y))));
   const edge = $derived({x: width / 2 / scale, y: height / 2 / scale});
   const radius = $derived(Math.max(60, Math.min(edge.x - margin.x, edge.y - margin.y)));
@@ -82,7 +82,7 @@
       {/each}
     {/each}
     {#each labels.filter(({hint}) => hint) as {hint, side, x, y}, i (i)}
-      <text x={x} y={y + 4} text-anchor={side > 0 ? 'start' : 'end'} font-size="12" font-style="italic" fill={colourOf(hint)}>hint: {hint}</text>
+      <text x={x} y={y + 4} text-anchor={side > 0 ? 'start' : 'end'} font-size="12" font-style="italic" fill={colourOf(hint)}>hint on {hint}</text>
     {/each}
     {#each labels.filter(({hint}) => !hint) as {key, side, x, y} (key.key)}
       <path d="M{point(key.at, tip(key) + 2)}L{x} {y}" stroke="var(--line-2)" />
