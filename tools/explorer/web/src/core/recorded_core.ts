@@ -2,6 +2,7 @@
 // The recording of a long run lacks its beginning; the answers number steps and events from what is left.
 import {columnsOf} from './columns';
 import {CoreError} from './core_error';
+import type {PlayAnswers} from './play_protocol';
 import type {
   Answer, At, Catalogue, Change, Changes, Columns, Core, Cut, History, Json, Moment, Opened, Question, Reach, Statement, Story,
   TraceEvent,
@@ -27,6 +28,10 @@ export interface Recorded {
 const kRefusal = {
   error: 'This file is a recording of one run, which cannot be changed',
   suggestion: 'to change the run, use the serve subcommand of the program that wrote the file',
+};
+const kNothingToPlay: Omit<PlayAnswers['play'], 'opened' | 'state'> = {
+  first_event: 0, moments: [], entries: [], not_acted: [], controls: [], messages: [], why_not: [], chosen: [],
+  is_playground: false, written: [], speed: 0, can_slow: false, actions: [], settings: [], properties: [], bugs: [],
 };
 const kStatesPerSlice = 500; // then the page gets a turn
 
@@ -75,6 +80,9 @@ export class RecordedCore implements Core {
       case 'open':
         if (q.settings?.length || (q.seed ?? opened.seed) !== opened.seed) break;
         return opened;
+      case 'play':
+        if (q.entries) break;
+        return {...kNothingToPlay, opened: this.answer({...q, do: 'open'}), state: this.at(opened.steps)};
       case 'story': return {moments: recorded.story.moments.map(m => this.renumber(m))};
       case 'events': return {events: this.events.slice(q.first, q.last + 1).filter(e => q.kinds?.includes(e.kind) ?? true)};
       case 'at': return this.at(q.step);

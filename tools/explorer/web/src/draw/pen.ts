@@ -107,7 +107,7 @@ export class CanvasPen implements Pen {
 
 // A canvas's drawing surface in its own pixels, cleared.
 export function surface(
-  canvas: HTMLCanvasElement, width: number, height: number, ratio = devicePixelRatio || 1,
+  canvas: HTMLCanvasElement, width: number, height: number, ratio = (devicePixelRatio || 1) * scale.factor,
 ): CanvasRenderingContext2D {
   const w = Math.round(width * ratio), h = Math.round(height * ratio);
   if (canvas.width !== w || canvas.height !== h) Object.assign(canvas, {width: w, height: h});

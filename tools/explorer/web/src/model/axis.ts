@@ -33,7 +33,8 @@ export class Axis {
 const kShortened = 0.13; // what is left of quiet time beyond about one message's delay
 
 // `flights`: begin and end of each message in the order of their beginnings; `delay`: a usual one.
-export function quietAxis(flights: Iterable<readonly [number, number]>, end: number, delay: number, start = 0): Axis {
+// No quiet stretch is longer than `most` delays.
+export function quietAxis(flights: Iterable<readonly [number, number]>, end: number, delay: number, start = 0, most = Infinity): Axis {
   const times = [start], places = [0], gaps: Gap[] = [];
   const longest = delay * 1.1;
   let time = start, place = 0;
@@ -46,7 +47,7 @@ export function quietAxis(flights: Iterable<readonly [number, number]>, end: num
   const quiet = (until: number) => {
     const gap = until - time;
     if (gap <= 0) return;
-    const shown = gap <= longest ? gap : longest + (gap - longest) * kShortened;
+    const shown = gap <= longest ? gap : Math.min(most * delay, longest + (gap - longest) * kShortened);
     if (gap - shown > 2.5 * delay) gaps.push({start: time, end: until});
     knot(until, shown);
   };

@@ -1,5 +1,7 @@
 // What somebody does to a run, as a setting of its scenario: `ordain run --set ...` does it again. The
 // words for it follow from the setting, so that an address or a file needs nothing else.
+import type {Entry} from '../core/play_protocol';
+import {toStrictJson} from './scenario_json';
 
 export interface Change {
   setting: string; // "/faults/-={...}", as --set takes it
@@ -15,15 +17,12 @@ export function list(names: string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-// A fault that is asked for at a time strikes right after what is seen there.
-export const fault = (time: number, what: object) =>
-  change(`/faults/-=${JSON.stringify({at: `${Math.round(time) + 1}ns`, ...what})}`);
-export const crash = (node: string, time: number) => fault(time, {crash: node});
-export const restart = (node: string, time: number) => fault(time, {restart: node});
-export const heal = (time: number) => fault(time, {heal: 'all'});
-export const cut = (side: string[], rest: string[], time: number) =>
-  fault(time, {partition: {groups: [side, rest]}});
-export const isFault = ({setting}: Change) => setting.startsWith('/faults/-=');
+// The user's entries, in place of those that the scenario's text has.
+export function continuation(scenario: string, entries: Entry[]): Change[] {
+  const cleared = 'continuation' in JSON.parse(toStrictJson(scenario)) ? ['/continuation={"events":[]}'] : [];
+  return [...cleared, ...entries.map(entry => `/continuation/events/-=${JSON.stringify(entry)}`)].map(change);
+}
+export const isContinuation = ({setting}: Pick<Change, 'setting'>) => /^\/continuation[/=]/.test(setting);
 // The liveness phase would end the reader's faults, and stop other servers.
 export const kNoHealing = '/liveness=false';
 export const kRules = '/fault_semantics=';
@@ -31,22 +30,8 @@ export const kRules = '/fault_semantics=';
 // `choice` is a message's name in a scenario: "n1>n2#17".
 const override = (choice: string, what: string) =>
   change(`/overrides/${choice.replaceAll('~', '~0').replaceAll('/', '~1')} ${what}`);
-export const lose = (choice: string) => override(choice, 'drop=1');
-export const double = (choice: string) => override(choice, 'duplicate=1');
-export const delay = (choice: string, ms: number) => override(choice, `delay="${ms}ms"`);
-// The same as a time beyond the shortest that its link allows, so that it can also come earlier.
+// The message takes so much longer than the shortest time that its link allows.
 export const arrive = (choice: string, beyond: number) => override(choice, `delay="${Math.max(0, Math.round(beyond))}ns"`);
-// A timer that was set at `set` runs out right after what is seen at `time`.
-export const fire = (choice: string, set: number, time: number) =>
-  override(choice, `after="${Math.max(1, Math.round(time) + 1 - set)}ns"`);
-
-// Sends Raft's server `node` a request to write a value that none of the `earlier` changes writes.
-const kRequest = '/config/requests/-', kFirstValue = 1001;
-export function request(node: string, time: number, earlier: Change[]): Change {
-  const values = earlier.map(c => Number(c.setting.startsWith(kRequest) && /"value":(\d+)/.exec(c.setting)?.[1]) || 0);
-  const value = Math.max(kFirstValue - 1, ...values) + 1;
-  return change(`${kRequest}=${JSON.stringify({at: `${Math.round(time) + 1}ns`, to: node, value})}`);
-}
 
 export const mutants = (names: string[]) => change(`/mutants=${JSON.stringify(names)}`);
 export function needed(setting: string): Change {
@@ -54,7 +39,8 @@ export function needed(setting: string): Change {
 }
 export const isMutants = ({setting}: Change) => setting.startsWith('/mutants=');
 
-// ---- and back: what a setting does, in words ----
+// ---- and back: what a setting does, in words. Faults and requests come from live runs and older links ----
+const kRequest = '/config/requests/-';
 export function change(setting: string): Change {
   const split = setting.indexOf('='), place = setting.slice(0, split), value = setting.slice(split + 1);
   const said = place === '/faults/-' ? faultWords(value) : place === kRequest ? requestWords(value) : undefined;

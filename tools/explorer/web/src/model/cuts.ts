@@ -12,13 +12,14 @@ export interface CutSpan {
 const kChanges = new Set((['partition', 'heal', 'hold', 'release', 'phase'] as const).map(kind => kKinds.indexOf(kind)));
 const kMost = 300; // that a time line can show
 
-export async function loadCuts(run: Run): Promise<CutSpan[]> {
+// `known` keeps the states by their steps, for when the run has grown.
+export async function loadCuts(run: Run, known: {[step: number]: At} = {}): Promise<CutSpan[]> {
   const {kind, step} = run.columns, out: CutSpan[] = [];
   const steps = run.start > 0 ? [0] : []; // a recording may begin during a partition
   for (let i = 0; i < kind.length && steps.length <= kMost; ++i)
     if (kChanges.has(kind[i]) && steps.at(-1) !== step[i]) steps.push(step[i]);
   for (const [i, s] of steps.slice(0, kMost).entries()) {
-    const at = await run.source.at(s), start = at.time_ns, sides = sidesAt(run, at);
+    const at = (known[s] ??= await run.source.at(s)), start = at.time_ns, sides = sidesAt(run, at);
     const apart = sides.filter(side => 2 * side.length <= sides.flat().length);
     const end = i + 1 < steps.length ? run.timeOf(steps[i + 1]) : run.end;
     if (apart.length && end > start) out.push({start, end, apart});

@@ -1,9 +1,12 @@
-// What is looked at: a scenario, a seed, and what somebody changed. Its run is always the whole of it
-// run anew, so there is nothing on the page that the command line could not make again.
+// What is looked at: a scenario, a seed, and the user's settings and entries. Its run is always one that
+// the command line can make again. A method that the core refuses throws, and changes nothing. Call only
+// one at a time, as Explorer does.
+import type {Entry, Offer, PlayAnswers, Played, PlayRequest, StoryLine} from '../core/play_protocol';
 import type {Core, Failed, Moment} from '../core/protocol';
-import {type Change, isFault, isMutants, kNoHealing} from './changes';
-import {loadRun, type Run} from './run';
-import {simulate} from './source';
+import {pack} from './address';
+import {type Change, change, continuation, isContinuation} from './changes';
+import {GrowingRun} from './play/growing_run';
+import type {Run} from './run';
 
 export interface Plan {
   file?: string; // of the library: "raft/leader_crash.json"
@@ -12,57 +15,92 @@ export interface Plan {
   seed?: string; // absent: the scenario's own
   changes: Change[];
 }
-
-const kEarlier = 8;
-const isSame = (a: Plan, b: Plan) => (a.seed ?? '') === (b.seed ?? '')
-  && a.changes.map(c => c.setting).join('\n') === b.changes.map(c => c.setting).join('\n');
+export type Advance = Extract<PlayRequest, {do: 'advance' | 'next_event'}>;
 
 export class Experiment {
   plan = $state.raw<Plan | null>(null);
   run = $state.raw<Run | null>(null);
-  before = $state.raw<Moment[] | null>(null); // the story without any change
-  earlier = $state.raw<Plan[]>([]); // other runs of this scenario that were looked at, the latest first
+  offer = $state.raw<Offer>()!; // this and `now` are set once a run is open
+  now = $state.raw<Played>()!; // at the end of the run so far
+  story = $state.raw<StoryLine[]>([]); // the user's entries
+  until = $state<number>(); // ns, if the run has been played beyond its plan's end
+  before = $state.raw<Moment[] | null>(null); // the key events without any change
   failed = $state.raw<Failed | null>(null);
-  busy = $state(false);
-  private latest = 0;
+  private trace?: GrowingRun;
 
-  constructor(readonly core: Core) {}
+  constructor(readonly core: Core, private readonly isChallenge = false) {}
 
-  // Runs `plan`; says whether that run is there now (another may have been asked for meanwhile, or
-  // the scenario may be wrong: then the run before stays).
-  async open(plan: Plan): Promise<boolean> {
-    const mine = ++this.latest, settings = plan.changes.map(c => c.setting);
-    this.busy = true;
-    try {
-      const source = await simulate(this.core, {scenario: plan.scenario, seed: plan.seed, settings});
-      const run = await loadRun(source);
-      if (mine !== this.latest) return false;
-      const same = this.plan?.scenario === plan.scenario && this.plan.seed === plan.seed;
-      if (!plan.changes.length) this.before = run.story;
-      else if (!same) this.before = null;
-      const others = this.plan?.scenario === plan.scenario ? [this.plan, ...this.earlier] : [];
-      this.earlier = others.filter((p, i) => !isSame(p, plan) && !others.slice(0, i).some(q => isSame(p, q))).slice(0, kEarlier);
-      this.plan = plan;
-      this.run = run;
-      this.failed = null;
-      return true;
-    } catch (error) {
-      if (mine === this.latest) this.failed = asFailed(error);
-      return false;
-    } finally {
-      if (mine === this.latest) this.busy = false;
-    }
+  // The plan that ends where this run does.
+  get exact(): Plan {
+    const plan = this.plan!;
+    if (this.until === undefined) return plan;
+    const others = plan.changes.filter(({setting}) => !setting.startsWith(this.endKey));
+    return {...plan, changes: [...others, change(`${this.endKey}${this.until}ns`)]};
   }
-  change(...changes: Change[]): Promise<boolean> {
-    return this.with({changes: [...this.plan!.changes, ...changes]});
+  // The changes other than the story and its end.
+  get settings(): Change[] {
+    return this.plan!.changes.filter(one => !isContinuation(one) && !one.setting.startsWith(this.endKey));
   }
-  undo(change: Change): Promise<boolean> {
-    let rest = this.plan!.changes.filter(c => c !== change);
-    if (isFault(change) && !rest.some(isFault)) rest = rest.filter(c => c.setting !== kNoHealing);
-    return this.with({changes: rest.some(isMutants) ? rest : rest.filter(c => !c.needed)});
+  private get endKey(): string {
+    return this.offer.is_playground ? '/duration=' : '/continuation/until=';
   }
-  with(part: Partial<Plan>): Promise<boolean> {
-    return this.open({...this.plan!, ...part});
+
+  async open(plan: Plan, until?: number): Promise<void> {
+    const played = await this.play(plan, until), same = this.plan?.scenario === plan.scenario && this.plan.seed === plan.seed;
+    await this.take(played, played, plan, until);
+    if (!plan.changes.length) this.before = this.run!.story;
+    else if (!same) this.before = null;
+  }
+  // Replaces the user's entries and settings.
+  async rewrite(entries: Entry[], settings: Change[], until?: number): Promise<void> {
+    const played = await this.play({...this.plan!, changes: settings}, until, entries);
+    await this.take(played, played, await this.planOf(played.entries, settings), until);
+  }
+  // Adds an entry in place of all later ones. A playground then ends at that time. Any other run goes on
+  // to its end, with these settings.
+  async act(entry: Entry, time: number, settings: Change[]): Promise<void> {
+    const played = await this.replacing(() => this.core.ask({do: 'act', entry, at_ns: time}));
+    const plan = await this.planOf(this.storyAfter(played), settings);
+    if (this.offer.is_playground) return this.take(played, this.offer, plan);
+    await this.open(plan).catch(async error => {
+      await this.open(this.plan!, this.until);
+      throw error;
+    });
+  }
+  async advance(request: Advance): Promise<PlayAnswers['next_event']> {
+    const played = await this.core.ask(request);
+    await this.take(played, this.offer, this.plan!, played.opened.end_ns);
+    return played;
+  }
+
+  private play({scenario, seed, changes}: Plan, until_ns?: number, entries?: Entry[]): Promise<Played & Offer> {
+    const settings = changes.map(c => c.setting);
+    return this.replacing(() => this.core.ask({do: 'play', scenario, seed, settings, entries, until_ns, challenge: this.isChallenge}));
+  }
+  // Holds back the views' requests until it is known whether their run still exists.
+  private async replacing<T extends Played>(ask: () => Promise<T>): Promise<T> {
+    const {trace} = this;
+    if (!trace || !(await trace.isCurrent)) return ask();
+    const answer = ask();
+    trace.isCurrent = answer.then(played => played.first_event > 0, () => true);
+    return answer;
+  }
+  // A playground's file holds its story. Any other scenario stays as it is, and gets the story as settings.
+  private async planOf(story: StoryLine[], settings: Change[]): Promise<Plan> {
+    const plan = this.plan!;
+    if (!this.offer.is_playground) return {...plan, changes: [...settings, ...continuation(plan.scenario, story.map(line => line.entry))]};
+    const {scenario} = await this.core.ask({do: 'saved'});
+    return {scenario, packed: await pack(scenario), changes: []};
+  }
+  private storyAfter({first_event, entries}: Played): StoryLine[] {
+    if (first_event === 0) return entries;
+    return entries.length ? [...this.story, ...entries] : this.story;
+  }
+  private async take(now: Played, offer: Offer, plan: Plan, until?: number): Promise<void> {
+    const isNew = now.first_event === 0, trace = isNew ? (this.trace = new GrowingRun(this.core, offer)) : this.trace!;
+    now.state.nodes = now.state.nodes.map((node, i) => node ?? this.now.state.nodes[i]);
+    const run = await (isNew && !offer.is_playground ? trace.whole(now) : trace.extended(now));
+    Object.assign(this, {plan, run, offer, now, story: this.storyAfter(now), until: until && Math.max(until, now.opened.end_ns)});
   }
 }
 

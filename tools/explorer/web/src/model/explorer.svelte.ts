@@ -1,33 +1,40 @@
 // All that a page about one run shares. Views take an `explorer` and draw what is in focus; a lesson
 // may hold several, each with a core of its own.
+import type {PlayAnswers, Situation} from '../core/play_protocol';
 import {type Core, kNever, type NodeAt, type Timer} from '../core/protocol';
 import {familyOf} from '../views';
 import type {Family, NodeLook, Shown} from '../views/family';
 import type {Place} from './address';
-import {type Change, change, isFault, isMutants, kNoHealing, mutants, needed} from './changes';
+import {coalesced} from './coalesced';
 import {type CutSpan, loadCuts} from './cuts';
 import type {Details} from './details.svelte';
-import {Experiment, type Plan} from './experiment.svelte';
+import {type Advance, asFailed, Experiment, type Plan} from './experiment.svelte';
 import {Focus} from './focus.svelte';
-import {type Lanes, loadLanes} from './lanes';
+import {LaneReader, type Lanes} from './lanes';
 import {ClockView} from './logical/view.svelte';
+import {Editor} from './play/editor.svelte';
 import {Player} from './player.svelte';
 import type {LiveRun} from './live.svelte';
 import type {Run} from './run';
 import {Zoom} from './zoom.svelte';
 
+type Options = Omit<Situation, 'state'>;
+const kNoOptions: Options = {controls: [], messages: [], why_not: [], chosen: []};
+
 export class Explorer {
   readonly experiment: Experiment;
   readonly focus = new Focus();
-  readonly player = new Player(this.focus);
+  readonly player: Player = new Player(this);
+  readonly editor: Editor = new Editor(this);
   readonly zoom = new Zoom(this.focus);
   readonly logical = new ClockView();
   lanes = $state.raw<Lanes>(new Map());
   cuts = $state.raw<CutSpan[]>([]);
   readonly family: Family = $derived(familyOf(this.focus.run?.opened.protocol ?? '', this.focus.run ?? undefined));
   traced = $state(false); // only the exchange that the step belongs to
-  hidden = $state(false); // what has not happened yet
-  lastingFaults = false; // the reader's first fault turns the liveness phase off
+  hidesFuture = $state(false);
+  readOnly = $state(false);
+  pending = $state(0); // requests that wait for their turn or for the core
 
   tab = $state(''); // of the panel
   lens = $state(''); // name of the chosen time view; else the first that fits
@@ -37,8 +44,8 @@ export class Explorer {
   readonly clients = $derived.by(() =>
     ((this.members('server') && this.members('client')) || []).filter(name => !this.family.idle?.includes(name)));
 
-  constructor(core: Core) {
-    this.experiment = new Experiment(core);
+  constructor(core: Core, isChallenge = false) {
+    this.experiment = new Experiment(core, isChallenge);
   }
 
   close(): void {
@@ -57,12 +64,34 @@ export class Explorer {
 
   live = $state.raw<LiveRun | null>(null); // of real processes, while one is looked at
   get changeable(): boolean {
-    return this.live ? this.live.running : this.focus.run!.source.simulated;
+    return this.live ? this.live.running : this.focus.run!.source.simulated && !this.readOnly;
   }
-  get whyNoFaults(): string | undefined {
-    const {healed, end} = this.focus.run!;
-    if (this.live || this.focus.time < healed) return undefined;
-    return `${healed < end ? 'The liveness check has begun' : 'The run has ended'}. Go back to inject or end a fault.`;
+  get isPlayground(): boolean {
+    return !!this.experiment.offer?.is_playground;
+  }
+  get canGrow(): boolean {
+    return this.changeable && !this.live && !this.experiment.now.stopped;
+  }
+  // Whether the run cannot go on from the shown time.
+  get isStopped(): boolean {
+    return !this.live && !!this.experiment.now?.stopped && this.focus.time >= this.focus.end;
+  }
+  // What has not happened yet is not drawn.
+  get hidden(): boolean {
+    return this.hidesFuture || !!this.focus.run?.growth;
+  }
+  // The servers that a request may name.
+  get receivers(): string[] {
+    return this.shown.filter(name => name !== this.family.controller);
+  }
+  // What the user can act on at the shown time. Before the run's end, it is as recent as `lookAround`.
+  get options(): Options {
+    return (this.live ? undefined : this.isAtEnd ? this.experiment.now : this.looked) ?? kNoOptions;
+  }
+  lookAround = async () => {};
+  private looked = $state.raw<Options>();
+  private get isAtEnd(): boolean {
+    return this.focus.time >= this.focus.end;
   }
 
   get details(): Details {
@@ -111,18 +140,30 @@ export class Explorer {
     return mine.length ? mine.map(n => n.name) : null;
   }
 
-  // Opens a run, at its violation if it has one and no other place is asked for.
-  async open(plan: Plan, step?: number, node?: string): Promise<boolean> {
+  // Does one thing after another with the core's run. Returns false if it fails, and `experiment.failed` says why.
+  attempt(work: () => Promise<void>): Promise<boolean> {
+    ++this.pending;
+    return (this.queue = this.queue.then(work).then(() => true, error => {
+      this.experiment.failed = asFailed(error);
+      return false;
+    }).finally(() => --this.pending));
+  }
+  private queue = Promise.resolve(true);
+
+  // Opens a run as the first version of its story.
+  open(plan: Plan, step?: number, until?: number): Promise<boolean> {
     this.leave();
-    if (!(await this.experiment.open(plan))) return false;
-    const run = this.experiment.run!, at = step ?? run.opened.violations[0]?.step ?? 0;
-    await this.enter(run.timeOf(Math.min(at, run.lastStep)), true);
-    if (node) this.focus.choose({node});
-    return true;
+    return this.attempt(async () => {
+      await this.player.stop();
+      await this.experiment.open(plan, until);
+      this.editor.versions.clear();
+      const run = this.experiment.run!;
+      await this.enter(step === undefined ? undefined : run.timeOf(Math.min(step, run.lastStep)), true);
+    });
   }
   // What an address says of this place.
   get place(): Place {
-    const {file, packed, seed, changes} = this.experiment.plan!, {run, step, node, message} = this.focus;
+    const {file, packed, seed, changes} = this.experiment.exact, {run, step, node, message} = this.focus;
     const time = Math.floor(this.focus.time);
     return {
       scenario: file, text: packed, seed, changes, step, node: node ?? undefined, message: message ?? undefined,
@@ -140,37 +181,9 @@ export class Explorer {
       node: run.opened.nodes.find(n => n.name === node)?.name,
       message: message !== undefined && run.flights.isMessage(message) ? message : undefined,
     });
+    focus.menu = false;
     if (step === undefined || step > run.lastStep) return;
-    await focus.show(step, run.stepAt(time) === step ? Math.min(Math.max(time, run.timeOf(step)), run.end) : run.timeOf(step));
-  }
-  // The same place in a run with these changes; a fault that was asked for here is the next step.
-  async change(...changes: Change[]): Promise<boolean> {
-    if (this.live) return this.live.strike(changes);
-    if (changes.some(isFault)) {
-      const {healed, end, opened} = this.focus.run!;
-      if (this.whyNoFaults) {
-        this.experiment.failed = {error: this.whyNoFaults};
-        return false;
-      }
-      const first = !this.experiment.plan!.changes.some(isFault), failsLater = opened.violations.some(v => v.time_ns >= healed);
-      if (this.lastingFaults && first && healed < end && !failsLater) changes.unshift(change(kNoHealing));
-    }
-    return this.again(() => this.experiment.change(...changes));
-  }
-  async undo(change: Change): Promise<boolean> {
-    return this.again(() => this.experiment.undo(change));
-  }
-  // The same place in another run of this scenario.
-  async turnTo(plan: Plan): Promise<boolean> {
-    return this.again(() => this.experiment.open(plan));
-  }
-  // The same scenario with other planted bugs or another seed; it opens as a new run does.
-  async plant(names: string[], needs: string[] = []): Promise<boolean> {
-    const others = this.experiment.plan!.changes.filter(c => !isMutants(c) && !c.needed);
-    return this.open({...this.experiment.plan!, changes: [...others, mutants(names), ...needs.map(needed)]});
-  }
-  async sow(seed: string): Promise<boolean> {
-    return this.open({...this.experiment.plan!, seed});
+    await focus.show(step, run.stepAt(time) === step ? Math.min(Math.max(time, run.timeOf(step)), focus.end) : run.timeOf(step));
   }
 
   // Nobody looks at the real processes any more.
@@ -187,32 +200,57 @@ export class Explorer {
     const latest = source.simulated || focus.time >= end;
     await focus.enter(run, latest ? run.end : focus.time);
     latest ? this.zoom.fit() : this.zoom.enter(false);
-    void this.loadRest(run);
+    this.startReading();
   }
-  private async again(how: () => Promise<boolean>): Promise<boolean> {
-    await this.player.stop();
-    if (!(await how())) {
-      await this.focus.enter(this.focus.run!, this.focus.time);
-      return false;
-    }
-    await this.enter(Math.round(this.focus.time) + 1, false);
-    return true;
-  }
-  private async enter(time: number, whole: boolean): Promise<void> {
-    const run = this.experiment.run!;
-    void this.player.stop(); // it moves through the run before
-    await this.focus.enter(run, time);
+
+  // These two belong inside `attempt`. A new run opens at its violation, at the end of the user's story, or at its start.
+  async enter(time?: number, isNew = time === undefined): Promise<void> {
+    const {experiment, focus} = this, run = experiment.run!, [violation] = run.opened.violations;
+    const end = run.growth ? experiment.now.opened.end_ns : run.end, hasGrown = run.details === focus.run?.details;
+    const first = violation ? run.timeOf(Math.min(violation.step, run.lastStep)) : this.isPlayground || experiment.story.length ? end : run.start;
+    experiment.failed = null;
+    this.player.idle = undefined;
+    if (isNew) void this.player.stop();
+    await focus.enter(run, time ?? first, end);
     if (this.group === undefined || !this.groups.includes(this.group)) this.group = this.groups[0];
-    if (whole && this.family.opensWhole) this.zoom.fit();
-    else this.zoom.enter(whole);
-    void this.loadRest(run);
+    if (isNew && this.family.opensWhole && !run.growth) this.zoom.fit();
+    else this.zoom.enter(isNew);
+    if (hasGrown) void this.readRest();
+    else this.startReading();
   }
-  private async loadRest(run: Run): Promise<void> {
-    for await (const lanes of loadLanes(run, this.family)) {
-      if (this.focus.run !== run) return;
-      this.lanes = lanes;
+  async grow(request: Advance): Promise<PlayAnswers['next_event']> {
+    const {experiment, focus} = this, before = focus.run!;
+    if (this.isAtEnd) this.looked = experiment.now;
+    const played = await experiment.advance(request);
+    focus.extend(experiment.run!, played.opened.end_ns);
+    if (focus.run !== before) {
+      this.zoom.enter(!before.growth);
+      void this.readRest();
     }
-    const cuts = await loadCuts(run);
-    if (this.focus.run === run) this.cuts = cuts;
+    return played;
+  }
+
+  private readRest = async () => {};
+  // Each run gets its own readers, because a replaced run leaves their requests unanswered.
+  private startReading(): void {
+    const {focus} = this, {details} = focus.run!, reader = new LaneReader(), states = {};
+    const isShown = () => focus.run!.details === details;
+    this.looked = undefined;
+    this.lookAround = coalesced(async () => {
+      if (!isShown() || this.isAtEnd) return;
+      const looked = await focus.run!.source.look?.(Math.floor(focus.time));
+      if (isShown()) this.looked = looked;
+    });
+    this.readRest = coalesced(async () => {
+      if (!isShown()) return;
+      for await (const lanes of reader.read(focus.run!, this.family)) {
+        if (!isShown()) return;
+        this.lanes = lanes;
+      }
+      const cuts = await loadCuts(focus.run!, states);
+      if (isShown()) this.cuts = cuts;
+    });
+    void this.lookAround();
+    void this.readRest();
   }
 }

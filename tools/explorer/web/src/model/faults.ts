@@ -1,6 +1,5 @@
-// The faults that apply to a server or a link in a given state. A playground adds the chosen entry to
-// its story, and any other run to its scenario's faults.
-import type {Entry} from '../core/play_protocol';
+// The faults that apply to a server, a link or a message in a given state, as entries of a story.
+import type {Entry, InFlight, NodeControls} from '../core/play_protocol';
 import type {Cut, NodeAt} from '../core/protocol';
 import {isBlocked} from './cuts';
 
@@ -30,7 +29,18 @@ export function isolateChoices(node: string, servers: string[], cuts: Cut[]): Ch
 export const healChoices = (cuts: Cut[]): Choice[] =>
   (cuts.some(cut => !cut.holds) ? [{label: 'Heal the network', entry: {heal: 'all'}}] : []);
 
-// Only a story can restore a single link.
+// Of several timers with one name, the next one is offered.
+export const timerChoices = (timers: NodeControls['timers'] = []): Choice[] => [...timers]
+  .sort((a, b) => a.due_ns - b.due_ns)
+  .filter(({timer}, i, all) => all.findIndex(other => other.timer === timer) === i)
+  .map(({timer, entry}) => ({label: `Fire ${timer.replaceAll('_', ' ')} timer`, entry}));
+
+export function messageChoices({entries: {drop, hold, release, duplicate}, held}: InFlight): Choice[] {
+  const all = {Drop: drop, ...(held ? {Release: release} : {Hold: hold, Duplicate: duplicate})};
+  return Object.entries(all).flatMap(([label, entry]) => (entry ? {label, entry, harms: entry === drop} : []));
+}
+
+// A live run has no story, and cannot restore a single link.
 export function linkChoices([a, b]: Link, cuts: Cut[], inStory: boolean): Choice[] {
   const ways = [{from: a, to: b}, {from: b, to: a}];
   const cut = ways.filter(({from, to}) => isBlocked(cuts, from, to)), open = ways.filter(way => !cut.includes(way));

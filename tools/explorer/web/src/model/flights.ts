@@ -1,6 +1,7 @@
 // The messages of a run: a message is known by the event of its sending. Which are under way at a
 // time is answered without looking at the whole run, however long it is.
 import {type Columns, kKinds, kNever, type Node, type TraceEvent} from '../core/protocol';
+import type {Growth} from './run';
 
 const kSend = kKinds.indexOf('send'), kCopy = kKinds.indexOf('duplicate');
 const kDrop = kKinds.indexOf('drop');
@@ -22,7 +23,7 @@ export class Flights {
   readonly delay: number; // a usual one between servers, in ns
   private readonly under: number[][] = []; // messages of earlier blocks under way in each block
 
-  constructor(private readonly columns: Columns, private readonly nodes: Node[], readonly end: number) {
+  constructor(private readonly columns: Columns, private readonly nodes: Node[], readonly end: number, private readonly growth?: Growth) {
     this.delay = this.median();
   }
 
@@ -32,8 +33,8 @@ export class Flights {
     for (let b = 0; b < blocks; ++b) this.under.push([]);
     for (let i = 0; i < columns.time.length; ++i) {
       if (!this.isMessage(i)) continue;
-      const first = (i / kBlock | 0) + 1, last = this.before(this.endOf(i)) / kBlock | 0;
-      for (let b = first; b <= last; ++b) this.under[b].push(i);
+      const end = this.endOf(i);
+      for (let b = (i / kBlock | 0) + 1; b < blocks && columns.time[b * kBlock] <= end; ++b) this.under[b].push(i);
     }
   }
 
@@ -52,7 +53,7 @@ export class Flights {
   // Time of arrival or loss. What is lost as it is sent is drawn for as long as others fly.
   endOf(event: number): number {
     const {time, pair} = this.columns, sent = time[event];
-    if (pair[event] === kNever) return Math.max(this.end, sent + this.delay);
+    if (pair[event] === kNever) return this.growth?.arrivals.get(event) ?? Math.max(this.end, sent + this.delay);
     const end = time[pair[event]];
     return this.isLost(event) && end === sent ? sent + this.delay * 1.1 : end;
   }
@@ -95,6 +96,6 @@ export class Flights {
       if (this.isMessage(i) && pair[i] !== kNever && time[pair[i]] > time[i])
         delays.push(time[pair[i]] - time[i]);
     delays.sort((a, b) => a - b);
-    return delays[delays.length >> 1] ?? Math.max(1, this.end / 20);
+    return delays[delays.length >> 1] ?? this.growth?.delay ?? Math.max(1, this.end / 20);
   }
 }

@@ -19,7 +19,8 @@ export class Focus {
   link = $state.raw<Link | null>(null); // chosen
   honest = $state(false); // true time, instead of quiet time shortened
   shared = $state.raw<Axis | null>(null); // while another run is shown beside this one
-  seek?: (time: number) => void; // replaces `show` in a playground, whose clock decides the place
+  menu = $state(false); // of what is chosen: whether it is open
+  end = $state(0); // ns up to which the run has been played
 
   private states = new Map<number, At>();
   private wanted: {step: number; time: number} | null = null;
@@ -29,37 +30,47 @@ export class Focus {
   get axis(): Axis {
     return this.shared ?? (this.honest ? this.run!.honest : this.run!.quiet);
   }
+  // The place that is shown once its states have arrived.
+  get target(): {step: number; time: number} {
+    return this.wanted ?? this;
+  }
   // Shows another run at this place, or where it would be.
-  async enter(run: Run, time: number): Promise<void> {
+  async enter(run: Run, time: number, end = run.end): Promise<void> {
     useStoryWords(run.opened);
     this.states.clear();
     if (run.opened.name !== this.run?.opened.name) this.timers.clear();
-    this.message = null;
+    if (this.message !== null) this.choose();
     this.next = run;
     this.loop = 0;
-    const step = run.stepAt(Math.min(time, run.end));
-    await this.show(step, Math.max(run.timeOf(step), Math.min(time, run.end)));
+    this.end = end;
+    const step = run.stepAt(Math.min(time, end));
+    await this.show(step, Math.max(run.timeOf(step), Math.min(time, end)));
   }
-  // Shows the latest state of a run that is still growing.
-  present(run: Run, at: At, time: number): void {
+  // Stays at this place of a run that has grown.
+  extend(run: Run, end: number): void {
     useStoryWords(run.opened);
-    if (time < this.time) this.timers.clear();
+    Object.assign(this, {run, end});
+  }
+  // Shows the run's end, whose state is known, without asking for that of the step before.
+  present(at: At): void {
+    const step = this.run!.lastStep;
     this.measure(at);
-    if (run !== this.run) Object.assign(this, {run, step: run.lastStep, at, before: at});
-    this.time = time;
+    if (step !== this.step) Object.assign(this, {step, at, before: at});
+    Object.assign(this, {time: this.end, wanted: null, loop: 0});
   }
   toStep(step: number): Promise<void> {
     const run = this.latest, to = Math.max(0, Math.min(run.lastStep, step));
     return this.show(to, run.timeOf(to));
   }
   toTime(time: number): Promise<void> {
-    const run = this.latest, to = Math.max(0, Math.min(run.end, time));
+    const run = this.latest, to = Math.max(0, Math.min(this.end, time));
     return this.show(run.stepAt(to), to);
   }
   choose(what: {node?: string; message?: number; link?: Link} = {}): void {
     this.link = what.link ?? null;
     this.node = what.node ?? null;
     this.message = what.message ?? null;
+    this.menu = (this.link ?? this.node ?? this.message) !== null;
   }
 
   // The longest that a timer of this name was ever set to, as far as was seen: one scale for all.
@@ -77,7 +88,6 @@ export class Focus {
     return this.next ?? this.run!;
   }
   async show(step: number, time: number): Promise<void> {
-    if (this.seek) return this.seek(time);
     // A caller may still have a step of the run before, which the latest run need not have.
     if (step > this.latest.opened.steps && step > this.latest.lastStep) return;
     this.wanted = {step, time};
@@ -90,7 +100,7 @@ export class Focus {
         const at = this.states.get(s) ?? await this.ask(run, s);
         if (mine !== this.loop) return; // another run was entered
         if (this.wanted?.step === s && this.wanted.time === t) this.wanted = null;
-        Object.assign(this, {run, step: s, time: t, at, before: before ?? at, next: null});
+        Object.assign(this, {run: this.latest, step: s, time: t, at, before: before ?? at, next: null});
       }
     } finally {
       if (mine === this.loop) this.loop = 0;

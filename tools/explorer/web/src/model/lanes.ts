@@ -13,15 +13,25 @@ export type Lanes = ReadonlyMap<string, Span[]>;
 
 const kFirstWindow = 8192; // steps
 
-export async function* loadLanes(run: Run, family: Family): AsyncGenerator<Lanes> {
-  const nodes = new Map(run.servers.map(name => [name, new Lane(family)]));
-  for (let first = 0, size = kFirstWindow; first <= run.lastStep; first += size, size *= 2) {
-    const last = Math.min(run.lastStep, first + size);
-    const {start, changes} = await run.source.changes(first, last, family.fields);
-    if (first === 0)
-      for (const [name, lane] of nodes) lane.take({step: 0, node: name, fields: start[name] as Fields}, 0);
-    for (const change of changes) nodes.get(change.node)?.take(change, run.timeOf(change.step));
-    yield new Map([...nodes].map(([name, lane]) => [name, lane.until(run.end)]));
+// Reads one run. After it has grown, only the new steps are read.
+export class LaneReader {
+  private nodes?: Map<string, Lane>;
+  private first = 0;
+
+  async *read(run: Run, family: Family): AsyncGenerator<Lanes> {
+    let size = kFirstWindow;
+    do {
+      const last = Math.min(run.lastStep, this.first + size);
+      const {start, changes} = await run.source.changes(this.first, last, family.fields);
+      if (!this.nodes) {
+        this.nodes = new Map(run.servers.map(name => [name, new Lane(family)]));
+        for (const [name, lane] of this.nodes) lane.take({step: 0, node: name, fields: start[name] as Fields}, 0);
+      }
+      for (const change of changes) this.nodes.get(change.node)?.take(change, run.timeOf(change.step));
+      this.first = last;
+      size *= 2;
+      yield new Map([...this.nodes].map(([name, lane]) => [name, lane.until(run.end)]));
+    } while (this.first < run.lastStep);
   }
 }
 

@@ -98,7 +98,7 @@ export class Reading {
     const {home} = this, time = home.time_ns ?? focus.run!.timeOf(home.step);
     if (step !== undefined) await focus.toStep(step);
     else if (this.isChallenge) await focus.toTime(focus.run!.end);
-    else if (this.settings.length) await focus.toTime(Math.max(time, ...this.settings.map(s => (change(s).time ?? 0) + 1)));
+    else if (this.settings.length) await focus.toTime(Math.max(time, this.lastChange));
     else if (next && !fresh && !this.loading && time > focus.time) await player.playTo(home.step, time);
     else await this.jump(home);
     if (mine !== this.moves) return;
@@ -145,7 +145,7 @@ export class Reading {
   // Takes note of a run that the reader has changed in the diagram.
   adopt(plan: Plan): void {
     const settings = plan.changes.map(c => c.setting), key = this.keyOf(settings);
-    if (this.own.has(plan) || key === this.staged) return;
+    if (this.own.delete(plan) || key === this.staged) return;
     this.staged = key;
     this.draft(settings);
   }
@@ -160,8 +160,11 @@ export class Reading {
 
   private moves = 0;
   private staged = ''; // the run and settings that were asked for last
-  private readonly own = new WeakSet<Plan>(); // that the lesson has opened, and not the reader
+  private readonly own = new WeakSet<Plan>(); // that the lesson has opened, and not the reader, who may return to one with Undo
 
+  private get lastChange(): number {
+    return Math.max(...this.settings.map(s => (change(s).time ?? 0) + 1), ...this.explorer.experiment.story.map(line => line.at_ns ?? 0));
+  }
   private get home(): {step: number; time_ns?: number} {
     const {current, part} = this;
     return current.question?.kind === 'predict' && !this.isOpen(part) ? current.end : startOf(current);
@@ -186,7 +189,7 @@ export class Reading {
   // Says whether another run was open before.
   private async stage(): Promise<boolean> {
     const {explorer, settings} = this, {scenario, seed} = this.lesson.runs[this.current.run], key = this.keyOf(settings);
-    const isShown = !explorer.experiment.busy && explorer.focus.run === explorer.experiment.run;
+    const isShown = !explorer.pending && explorer.focus.run === explorer.experiment.run && !explorer.experiment.until;
     if (this.staged === key && !explorer.live && isShown) return false;
     this.staged = key;
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- replaced whole, never changed

@@ -1,6 +1,7 @@
 // The form of a "Fix it" question. Each setting that may change gets a field, whose kind follows from
 // the scenario's schema, or from the current value where the schema says nothing.
 import type {Json, LessonQuestion} from '../core/protocol';
+import {isContinuation} from './changes';
 import type {Schema} from '../pages/editor/schema';
 
 export type Unit = '' | 'ms' | '%';
@@ -39,6 +40,7 @@ export function parsed(text: string): Json {
 }
 
 export function isAllowed(setting: string, may: LessonQuestion['may']): boolean {
+  if (isContinuation({setting})) return may.some(({pointer}) => isInjected(pointer));
   return may.some(({pointer}) => `${pointerOf(setting)}/`.startsWith(`${pointer}/`));
 }
 // Faults and single messages are changed in the diagram, and have no field.

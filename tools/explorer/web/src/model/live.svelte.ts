@@ -1,8 +1,9 @@
 // Real processes on this machine, which `ordain serve` has started: followed while they run, and killed,
 // cut off and restarted by hand. Whatever is done to them is a setting of the scenario, as on any run, so
 // that the simulator can do the same again.
+import type {Entry} from '../core/play_protocol';
 import type {Failed, Told, Violation} from '../core/protocol';
-import {type Change, change} from './changes';
+import {change} from './changes';
 import {ask, type Done} from './errand.svelte';
 import {asFailed} from './experiment.svelte';
 import type {Explorer} from './explorer.svelte';
@@ -75,11 +76,10 @@ export class LiveRun {
       this.number = '';
     }
   }
-  async strike(changes: Change[]): Promise<boolean> {
+  async strike(fault: Entry): Promise<boolean> {
     const {experiment} = this.explorer;
     try {
-      for (const {setting} of changes) await ask('POST', this.number, JSON.parse(setting.slice(setting.indexOf('=') + 1)));
-      experiment.plan = {...experiment.plan!, changes: [...experiment.plan!.changes, ...changes]};
+      await ask('POST', this.number, fault);
       return true;
     } catch (error) {
       experiment.failed = asFailed(error);

@@ -1,40 +1,85 @@
 // Moves the focus by itself: playing, and gliding from step to step. A message of usual delay takes
-// 0.6 s at speed 1. Where motion is not wanted, steps jump.
+// 0.6 s at speed 1. Where motion is not wanted, steps jump. At the end of the run, it plays on.
+import type {Explorer} from './explorer.svelte';
 import type {Focus} from './focus.svelte';
+import {kGrain} from './play/editor.svelte';
 
 const kMessage = 620; // ms for a message's delay at speed 1
 const kLongest = 5000; // ms to play to a given place
+const kLongestFrame = 100; // ms; a hidden tab does not catch up
+const kLongestStep = 5e9; // ns that a step waits for a delivery or a timer
 export const kSpeeds = [0.25, 0.5, 1, 2, 4, 8, 16, 64, 256];
 
 export class Player {
   playing = $state(false);
   speed = $state(1);
+  waiting = $state(false); // for the user, who is filling in a request
+  idle = $state.raw<{at: number; for: number}>(); // ns: the last search for an event found none
   private frame = 0;
+  private stops = 0;
 
-  constructor(private readonly focus: Focus) {}
+  constructor(private readonly explorer: Explorer) {}
+
+  private get focus(): Focus {
+    return this.explorer.focus;
+  }
+  get moving(): boolean {
+    return this.playing && !this.waiting && !this.focus.menu;
+  }
+  get canGoOn(): boolean {
+    const {step, time, end, run} = this.focus;
+    return step < run!.lastStep || time < end || this.explorer.canGrow;
+  }
 
   toggle(): void {
     if (this.playing) return void this.stop();
-    const {focus} = this, run = focus.run!;
-    if (focus.time >= run.end) void focus.toStep(0);
     void this.stop();
+    if (!this.canGoOn) void this.focus.toStep(0);
     this.playing = true;
-    let place = focus.axis.place(focus.time >= run.end ? 0 : focus.time), before = performance.now();
-    this.each(now => {
-      if (focus.run !== run) return false;
-      place += (Math.min(60, now - before) * run.flights.delay * this.speed) / kMessage;
+    void this.play(this.stops);
+  }
+  private async play(stops: number): Promise<void> {
+    for (let before = performance.now(), owed = 0; stops === this.stops;) {
+      const now = await new Promise<number>(requestAnimationFrame);
+      const elapsed = Math.max(0, Math.min(kLongestFrame, now - before)) * this.speed;
       before = now;
-      void focus.toTime(focus.axis.time(place));
-      return place < focus.axis.length;
-    });
+      if (!this.moving || document.querySelector('dialog[open]')) continue;
+      const hasWorked = await this.explorer.attempt(async () => {
+        if (stops === this.stops) owed = await this.tick(elapsed, owed);
+      });
+      if (!hasWorked) void this.stop();
+    }
+  }
+  // Plays `elapsed` ms. A growing run moves in true time and whole grains; returns the ns that are left.
+  private async tick(elapsed: number, owed: number): Promise<number> {
+    const {focus, explorer} = this, {time} = focus.target, run = focus.run!;
+    if (!run.growth && time < focus.end) {
+      await focus.toTime(focus.axis.time(focus.axis.place(time) + (elapsed * run.flights.delay) / kMessage));
+      if (focus.time >= focus.end) void this.stop();
+      return 0;
+    }
+    const wanted = time + owed + (elapsed / 1000) * explorer.experiment.offer.speed;
+    const to = Math.max(time, Math.floor(wanted / kGrain) * kGrain);
+    if (to > focus.end && explorer.canGrow) {
+      const {state} = await explorer.grow({do: 'advance', until_ns: to});
+      if (focus.target.time === time) focus.present(state); // or the user has gone elsewhere
+    } else if (to > time) await focus.toTime(to);
+    if (!this.canGoOn) void this.stop();
+    return wanted - to;
   }
   async stop(): Promise<void> {
     cancelAnimationFrame(this.frame);
+    ++this.stops;
     this.playing = false;
     this.stopped?.();
     const {landing} = this;
     this.landing = null;
+    this.stopped = undefined;
     if (landing !== null) await this.focus.toStep(landing);
+  }
+  // Ends a move to a given place, but lets the clock run.
+  async land(): Promise<void> {
+    if (this.landing !== null || this.stopped) await this.stop();
   }
   private landing: number | null = null; // of a glide: where it ends, also when it is cut short
   // Glides to a step that is near, and jumps to one that is far.
@@ -76,14 +121,50 @@ export class Player {
   private stopped?: () => void;
   // To the beginning of this step, or from there to the step before.
   back(): Promise<void> {
-    const {run, step, time} = this.focus;
-    return this.toStep(time > run!.timeOf(step) ? step : step - 1);
+    void this.stop();
+    const {step, time} = this.focus.target, run = this.focus.run!;
+    return this.toStep(time > run.timeOf(step) ? step : run.columns.step[run.stepEvent[step] - 1] ?? 0);
   }
-  // To the next or previous turn of the story.
-  toMoment(direction: 1 | -1): void {
-    const {run, step} = this.focus, turns = run!.story.filter(m => m.weight > 1);
-    const next = direction > 0 ? turns.find(m => m.step > step) : turns.findLast(m => m.step < step);
-    if (next) void this.toStep(next.step);
+  forward(): Promise<boolean> {
+    return this.explorer.attempt(async () => {
+      await this.stop();
+      const {focus, explorer} = this, {step} = focus.target;
+      if (step >= focus.run!.lastStep && explorer.canGrow) await explorer.grow({do: 'advance', until_ns: focus.end + kLongestStep, one_step: true});
+      await (step < focus.run!.lastStep ? this.toStep(step + 1) : focus.toTime(focus.end));
+    });
+  }
+  // The clock stops once at the end of a scenario.
+  skip(ns: number): Promise<boolean> {
+    return this.explorer.attempt(async () => {
+      await this.land();
+      const {focus, explorer} = this, to = Math.round(focus.target.time) + ns;
+      if (to > focus.end && this.playsOn) await explorer.grow({do: 'advance', until_ns: to});
+      await focus.toTime(to);
+    });
+  }
+  previousEvent(): Promise<void> {
+    void this.stop();
+    return this.toStep(this.eventSteps.findLast(step => step < this.focus.target.step) ?? 0);
+  }
+  nextEvent(): Promise<boolean> {
+    return this.explorer.attempt(async () => {
+      await this.stop();
+      const {focus, explorer} = this, {step} = focus.target, next = () => this.eventSteps.find(later => later > step);
+      if (next() === undefined && this.playsOn) {
+        const {idle_ns} = await explorer.grow({do: 'next_event'});
+        this.idle = idle_ns ? {at: focus.end, for: idle_ns} : undefined;
+      }
+      const found = next();
+      await (found === undefined || found > focus.run!.lastStep ? focus.toTime(focus.end) : this.toStep(found));
+    });
+  }
+  private get playsOn(): boolean {
+    return this.explorer.canGrow && (!!this.focus.run!.growth || this.focus.target.time >= this.focus.end);
+  }
+  // A scenario's key events, or each instant with an event in a run that is being played.
+  private get eventSteps(): number[] {
+    const run = this.focus.run!;
+    return run.growth ? run.story.map(m => run.stepAt(m.time_ns)) : run.story.filter(m => m.weight > 1 && m.kind !== 'verdict').map(m => m.step);
   }
 
   private each(tick: (now: number) => boolean): void {

@@ -8,6 +8,14 @@ import type {Source} from './source';
 
 const kDeliver = kKinds.indexOf('deliver'), kCrash = kKinds.indexOf('crash'), kPhase = kKinds.indexOf('phase');
 
+// What is known of a run that is still being played, beside its trace.
+export interface Growth {
+  arrivals: Map<number, number>; // ns at which each message in flight is due
+  delay: number; // a usual one, until a message has arrived
+  details?: Details; // of the same run when it was shorter
+}
+const kLongestQuiet = 3; // message delays that idle time takes in the picture of such a run
+
 export class Run {
   readonly start: number; // ns; above 0 in a recording that lacks its beginning
   readonly end: number;
@@ -15,17 +23,18 @@ export class Run {
   readonly lastStep: number;
   readonly flights: Flights;
   readonly honest: Axis;
-  readonly details = new Details(this);
+  readonly details: Details;
   private firstEvents?: Uint32Array; // computed on demand, because a playground makes a Run for every step
   private quietAxis?: Axis;
   private readonly stops = new Map<string, number>(); // the step at which the liveness phase stops a node
 
-  constructor(readonly source: Source, readonly columns: Columns, readonly story: Moment[]) {
+  constructor(readonly source: Source, readonly columns: Columns, readonly story: Moment[], readonly growth?: Growth) {
     const {step, time} = columns, events = time.length;
     this.start = source.opened.recording?.start_ns ?? 0;
     this.end = Math.max(1, source.opened.end_ns, events ? time[events - 1] : 0);
     this.lastStep = events ? step[events - 1] : 0;
-    this.flights = new Flights(columns, source.opened.nodes, this.end);
+    this.flights = new Flights(columns, source.opened.nodes, this.end, growth);
+    this.details = growth?.details ?? new Details(this);
     this.honest = Axis.honest(this.end, this.start);
     const healed = columns.kind.indexOf(kPhase);
     this.healed = healed < 0 ? this.end : time[healed];
@@ -44,7 +53,7 @@ export class Run {
     return (this.firstEvents = out);
   }
   get quiet(): Axis {
-    return (this.quietAxis ??= quietAxis(this.flights.spans(), this.end, this.flights.delay, this.start));
+    return (this.quietAxis ??= quietAxis(this.flights.spans(), this.end, this.flights.delay, this.start, this.growth && kLongestQuiet));
   }
   get opened(): Opened {
     return this.source.opened;

@@ -1,5 +1,6 @@
 // What the views read: one run. A simulated one can be changed and run again; a recorded one (of real
 // processes, see recording.ts) answers the same questions from what was written down.
+import type {Situation} from '../core/play_protocol';
 import type {
   Answer, At, Changes, Columns, Core, Failed, History, Moment, Open, Opened, Question, TraceEvent,
 } from '../core/protocol';
@@ -16,6 +17,7 @@ export interface Source {
   at(step: number, asText?: boolean): Promise<At>; // a recording ignores `asText`
   changes(first: number, last: number, fields: string[]): Promise<Changes>;
   history(): Promise<History>;
+  look?(time: number): Promise<Situation>; // what the user can act on
 }
 
 // Returns why the loader refuses a scenario with these settings, if it does. It runs nothing.
@@ -23,25 +25,17 @@ export function refusalOf(core: Core, scenario: string, settings: string[], arme
   return core.ask({do: 'search', scenario, settings, armed, from: '0', runs: 0}).then(() => undefined, error => ({error: String(error), ...error}));
 }
 
-const latest = new WeakMap<Core, Open>(); // the request whose run each core holds
-
-// Runs a scenario in `core`, whose earlier run is gone from then on: questions about it stay unanswered.
+// Runs a scenario in `core`, whose earlier run is gone from then on.
 export async function simulate(core: Core, what: Omit<Open, 'do'>): Promise<Source> {
-  const before = latest.get(core), mine: Open = {do: 'open', ...what};
-  latest.set(core, mine);
-  const opened = await core.ask(mine).catch(error => {
-    if (before && latest.get(core) === mine) { // the core has dropped the earlier run, which the page still shows
-      latest.set(core, before);
-      core.ask(before).catch(() => {});
-    }
-    throw error;
-  });
-  return sourceOf(core, opened, () => latest.get(core) === mine);
+  return sourceOf(core, await core.ask({do: 'open', ...what}));
 }
 
-// Reads the core's open run, for as long as that is the current one.
-export function sourceOf(core: Core, opened: Opened, isCurrent = () => true): Source {
-  const ask = <Q extends Question>(question: Q): Promise<Answer<Q>> => (isCurrent() ? core.ask(question) : new Promise(() => {}));
+// Reads the core's open run. Once that is no longer the current one, questions stay unanswered.
+export function sourceOf(core: Core, opened: Opened, isCurrent?: () => Promise<boolean>): Source {
+  const ask = async <Q extends Question>(question: Q): Promise<Answer<Q>> => {
+    for (let known; known !== isCurrent?.();) if (!(await (known = isCurrent!()))) return new Promise(() => {});
+    return core.ask(question);
+  };
   return {
     opened,
     simulated: !opened.recording,
@@ -51,5 +45,6 @@ export function sourceOf(core: Core, opened: Opened, isCurrent = () => true): So
     at: (step, as_text) => ask({do: 'at', step, as_text}),
     changes: (first, last, fields) => ask({do: 'changes', first, last, fields}),
     history: () => ask({do: 'history'}),
+    look: opened.recording ? undefined : time_ns => ask({do: 'look', time_ns}),
   };
 }

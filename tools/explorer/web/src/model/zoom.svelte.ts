@@ -2,6 +2,7 @@
 import type {Focus} from './focus.svelte';
 
 const kMessages = 70; // one after another, that a run at first shows
+const kWhileGrowing = 20; // likewise, of a run that is being played
 const kPast = 0.85; // of the window
 
 export class Zoom {
@@ -18,9 +19,15 @@ export class Zoom {
   }
   // Another run is in focus: `anew`, so near that single messages can be told, or as near as it was.
   enter(anew: boolean): void {
+    if (this.focus.run!.growth) return this.grow(anew);
     if (anew || this.to > this.length || this.wasWhole) this.fit();
     const near = this.length / (kMessages * this.focus.run!.flights.delay);
     if (anew && near > 2) this.by(near);
+    this.follow();
+  }
+  // The window keeps its size, and leaves room for what will happen.
+  private grow(anew: boolean): void {
+    this.set(this.from, anew ? kWhileGrowing * this.focus.run!.flights.delay : this.to - this.from);
     this.follow();
   }
   private wasWhole = true;
@@ -29,7 +36,7 @@ export class Zoom {
   }
   by(factor: number, around = this.focus.axis.place(this.focus.time)): void {
     const least = this.focus.run!.flights.delay * 4, now = this.to - this.from;
-    const size = Math.min(this.length, Math.max(least, now / factor));
+    const size = Math.min(Math.max(this.length, now), Math.max(least, now / factor));
     const share = Math.max(0, Math.min(1, (around - this.from) / now));
     this.set(around - size * share, size);
   }

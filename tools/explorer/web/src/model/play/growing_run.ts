@@ -1,56 +1,67 @@
-// A playground's trace as the views read it. Each update fetches only the new events.
-import type {Played} from '../../core/play_protocol';
-import {type At, type Columns, type Core, kKinds, kNever, type Moment, type TraceEvent} from '../../core/protocol';
-import {Run} from '../run';
-import {kFactKinds, sourceOf} from '../source';
+// A played run as the views read it. When it grows, only the new events are fetched.
+import type {Offer, Played} from '../../core/play_protocol';
+import {type At, type Columns, type Core, kNever, type Moment, type Opened, type TraceEvent} from '../../core/protocol';
+import {loadRun, Run} from '../run';
+import {kFactKinds, type Source, sourceOf} from '../source';
 
 const kColumns = ['time', 'step', 'kind', 'node', 'peer', 'what', 'pair'] as const;
-const kSendKinds = ['send', 'duplicate'], kDrop = kKinds.indexOf('drop');
-const kRecent = 400; // events, among which lost messages are still drawn
+const kRecent = 512; // new events whose details are fetched at once
+const kStride = 2; // real seconds by which pictures over time are extended
 
 export class GrowingRun {
-  run?: Run;
-  readonly sends = new Map<number, TraceEvent>(); // of recent messages, and of those in flight
+  isCurrent = Promise.resolve(true); // whether the core holds this run; pending while it may replace it
+  private run?: Run;
   private store?: Columns; // with spare capacity
   private facts: TraceEvent[] = [];
+  private eventsRead = 0; // for their facts
   private moments: Moment[] = [];
   private start?: Promise<At>;
 
-  constructor(private readonly core: Core) {}
+  constructor(private readonly core: Core, private readonly offer: Offer) {}
 
-  // Pictures over time reach to `horizon`, which is after the current time and seldom changes.
-  async update({opened, first_event: first, moments, messages}: Played, horizon: number): Promise<Run> {
-    const count = opened.events, source = sourceOf(this.core, {...opened, end_ns: horizon});
-    if (this.run?.end === horizon && first === count && !moments.length) return this.run;
-    if (first < count) {
-      const recent = Math.max(first, count - kRecent);
-      const [columns, older, newer] = await Promise.all([
-        source.columns(first, count - 1),
-        first < recent ? source.events(first, recent - 1, kFactKinds) : [],
-        source.events(recent, count - 1, [...kFactKinds, ...kSendKinds]),
-      ]);
-      this.append(columns);
-      const facts = [...older, ...newer.filter(event => kFactKinds.includes(event.kind))];
-      if (facts.length) this.facts = this.facts.concat(facts);
-      for (const event of newer) if (kSendKinds.includes(event.kind)) this.sends.set(event.event, event);
-    }
-    const flying = new Set(messages.map(message => message.event));
-    for (const event of this.sends.keys()) if (event < count - kRecent && !flying.has(event)) this.sends.delete(event);
-    for (const {event} of messages.slice(-kRecent))
-      if (!this.sends.has(event)) this.sends.set(event, (await source.events(event, event))[0]);
-    if (this.run?.end !== horizon) this.facts = [...this.facts]; // views cache by this list, and use the run's end
+  // Reads a run that has reached its scenario's end. Its views fetch the rest on demand.
+  async whole({opened}: Played): Promise<Run> {
+    const run = await loadRun(this.source(opened));
+    this.store = {...run.columns};
+    this.moments = run.story.filter(({kind}) => kind !== 'verdict');
+    return (this.run = run);
+  }
+
+  // The run's `end` lies ahead of the clock and seldom changes, so that most frames need no new run.
+  async extended({opened, first_event: first, moments, messages, stopped}: Played): Promise<Run> {
+    const stride = kStride * this.offer.speed, count = opened.events;
+    const end = stopped ? opened.end_ns : (Math.floor(opened.end_ns / stride) + 2) * stride;
+    if (this.run?.end === end && first === count && !moments.length) return this.run;
+
+    const source = this.source({...opened, end_ns: end}), recent = await this.fetch(source, first, count);
+    if (this.run?.end !== end) this.facts = [...this.facts]; // views cache by this list, and use the run's end
     if (moments.length) this.moments = this.moments.concat(moments);
-    const at = (step: number, asText?: boolean) => (step || asText ? source.at(step, asText) : (this.start ??= source.at(0)));
     const columns = {first: 0, ...Object.fromEntries(kColumns.map(name => [name, this.store![name].subarray(0, count)]))};
-    return (this.run = new Run({...source, at, facts: this.facts}, columns as Columns, this.moments));
+    const arrivals = new Map(messages.filter(({held}) => !held).map(({event, due_ns}) => [event, due_ns]));
+    const growth = {arrivals, delay: this.offer.speed / 2, details: this.run?.details};
+    this.run = new Run({...source, facts: this.facts}, columns as Columns, this.moments, growth);
+    this.run.details.extend(this.run, recent);
+    return this.run;
   }
 
-  // Returns the recent messages that the network dropped as they were sent.
-  lost(): TraceEvent[] {
-    const {pair, kind, step} = this.store!;
-    return [...this.sends.values()].filter(({event}) => kind[pair[event]] === kDrop && step[pair[event]] === step[event]);
+  private source(opened: Opened): Source {
+    const source = sourceOf(this.core, opened, () => this.isCurrent);
+    return {...source, at: (step, asText) => (step || asText ? source.at(step, asText) : (this.start ??= source.at(0)))};
   }
-
+  // Stores the new columns and facts, and returns the latest events.
+  private async fetch(source: Source, first: number, count: number): Promise<TraceEvent[]> {
+    const recent = Math.max(first, count - kRecent);
+    const [columns, older, newer] = await Promise.all([
+      first < count ? source.columns(first, count - 1) : undefined,
+      this.eventsRead < recent ? source.events(this.eventsRead, recent - 1, kFactKinds) : [],
+      recent < count ? source.events(recent, count - 1) : [],
+    ]);
+    if (columns) this.append(columns);
+    const facts = [...older, ...newer.filter(event => kFactKinds.includes(event.kind))];
+    if (facts.length) this.facts = this.facts.concat(facts);
+    this.eventsRead = count;
+    return newer;
+  }
   private append(more: Columns): void {
     const store = (this.store ??= more), count = more.first + more.time.length;
     for (const name of kColumns) {

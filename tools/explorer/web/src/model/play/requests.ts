@@ -1,17 +1,17 @@
 // Turns a protocol's action into a form, and the filled form into an entry of the story.
-import type {Action, Entry, StoryLine} from '../../core/play_protocol';
-import {title} from '../story';
+import type {Action, Entry, Offer, StoryLine} from '../../core/play_protocol';
+import {sentence, title} from '../story';
 
 const kKeys = 'xyzabcdefghij';
 const kLetters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const kWords = ['red', 'blue', 'green', 'yellow', 'purple', 'orange'];
 
-export const labelOf = ({name, text, arguments: all}: Action) => (all.length ? `${title(name)}…` : title(text));
+export const labelOf = ({name, text, arguments: all}: Action) => (all.length ? `${title(all[0].type === 'text' ? text : name)}…` : title(text));
 
 // Splits "put x = 1" into the text before each argument, and the text after the last one.
 export function phrases({name, text, arguments: all}: Action): string[] {
   const words = text.replace(' [', ': ').replace(']', '').replace(name, title(name)).split(/(\W)/);
-  const before = all.map(({example}) => words.splice(0, words.indexOf(example) + 1).slice(0, -1).join('').trim());
+  const before = all.filter(({type}) => type !== 'text').map(({example}) => words.splice(0, words.indexOf(example) + 1).slice(0, -1).join('').trim());
   return [...before, words.join('').trim()];
 }
 
@@ -27,10 +27,19 @@ export function suggested(action: Action, story: StoryLine[], spreads: boolean):
   });
 }
 
-export function entryOf(action: Action, values: string[], to?: string): Entry {
+export function entryOf(action: Action, values: string[], to?: string, client?: string): Entry {
   const text = JSON.stringify(action.entry).replace(/"\$(\d+)"/g, (_, index) => {
     const value = values[index].trim();
     return action.arguments[index].type === 'value' && /^(0|-?[1-9]\d{0,14})$/.test(value) ? value : JSON.stringify(value);
   });
-  return {...JSON.parse(text), ...(to && action.takes_to ? {to} : {})};
+  return {...JSON.parse(text), ...(action.takes_to && {...(to && {to}), ...(client && {client})})};
+}
+
+// Returns an entry in the words of the button that made it.
+export function describe({text, entry}: StoryLine, {actions}: Offer): string {
+  const {groups} = (entry.partition ?? {}) as {groups?: string[][]}, {target, speed} = (entry.slow ?? {}) as Record<string, unknown>;
+  if (groups) return `Partition ${groups.map(side => [side].flat().join(', ')).join(' | ')}`;
+  if (target && speed) return `Slow ${target} down to ${speed}`;
+  if (!actions.some(action => action.takes_to && action.name in entry)) return sentence(text);
+  return sentence(text) + (entry.client ? ` from ${entry.client}` : '') + (entry.to ? ` via ${entry.to}` : '');
 }

@@ -1,0 +1,137 @@
+// The user's changes to the open run. Each makes a new version, and returns false if it is refused.
+import type {Entry, StoryLine} from '../../core/play_protocol';
+import {type Change, change, isMutants, kNoHealing, mutants, needed} from '../changes';
+import type {Experiment, Plan} from '../experiment.svelte';
+import type {Explorer} from '../explorer.svelte';
+import {describe} from './requests';
+import {type Version, Versions} from './versions.svelte';
+
+export const kGrain = 100_000; // ns; keeps the times of a story short
+const kPlaygroundStart = 1e6; // ns
+
+export class Editor {
+  readonly versions = new Versions();
+  opening = $state.raw<{entries: number; time: number}>(); // of a challenge; the user cannot change it
+  lastingFaults = false; // the user's first fault turns the liveness phase off
+
+  constructor(private readonly explorer: Explorer) {}
+
+  get own(): StoryLine[] {
+    return this.experiment.story.slice(this.opening?.entries);
+  }
+  // The time of the earliest possible entry.
+  get earliest(): number {
+    return this.opening?.time ?? (this.explorer.isPlayground ? kPlaygroundStart : 0);
+  }
+
+  // Adds a request or a fault at the shown time.
+  act(entry: Entry): Promise<boolean> {
+    if (this.explorer.live) return this.explorer.live.strike(entry);
+    return this.edit(async shown => {
+      const time = this.entryTime(shown), {settings} = this.experiment;
+      await this.experiment.act(entry, time, this.endsHealing(entry, time) ? [...settings, change(kNoHealing)] : settings);
+      return time;
+    });
+  }
+  rewrite(entries: Entry[]): Promise<boolean> {
+    return this.edit(async shown => {
+      await this.replace(entries, this.experiment.settings, this.until);
+      return this.explorer.isPlayground ? Infinity : shown;
+    });
+  }
+  remove(line: StoryLine): Promise<boolean> {
+    return this.edit(async shown => {
+      const index = this.own.findIndex(({entry}) => JSON.stringify(entry) === JSON.stringify(line.entry));
+      const rest = this.own.filter((other, i) => (this.own.includes(line) ? other !== line : i !== index));
+      const settings = this.experiment.settings.filter(({setting}) => rest.length || setting !== kNoHealing);
+      await this.replace(rest.map(({entry}) => entry), settings, this.until);
+      return shown;
+    });
+  }
+  // Starts again without entries, and with only these settings.
+  reset(settings: Change[] = []): Promise<boolean> {
+    return this.edit(async () => {
+      await this.replace([], settings, this.earliest || undefined);
+      return this.earliest;
+    });
+  }
+
+  set(added: Change): Promise<boolean> {
+    return this.withChanges(all => [...all.filter(other => !(isMutants(added) && isMutants(other))), added]);
+  }
+  unset(removed: Change): Promise<boolean> {
+    return this.withChanges(all => all.filter(other => other !== removed && !(isMutants(removed) && other.needed)));
+  }
+  setMutants(names: string[], needs: string[] = []): Promise<boolean> {
+    const others = this.experiment.plan!.changes.filter(c => !isMutants(c) && !c.needed);
+    return this.load({...this.experiment.plan!, changes: [...others, mutants(names), ...needs.map(needed)]}, this.until);
+  }
+  setSeed(seed: string): Promise<boolean> {
+    return this.load({...this.experiment.plan!, seed}, this.until);
+  }
+  // Opens a plan at `time`, or else where a new run opens.
+  load(plan: Plan, until?: number, time?: number): Promise<boolean> {
+    return this.edit(() => this.experiment.open(plan, until).then(() => time));
+  }
+
+  undo(): Promise<boolean> {
+    return this.move('earlier');
+  }
+  redo(): Promise<boolean> {
+    return this.move('later');
+  }
+
+  private get experiment(): Experiment {
+    return this.explorer.experiment;
+  }
+  private get until(): number | undefined {
+    return this.experiment.until ?? (this.explorer.isPlayground ? this.experiment.now.opened.end_ns : undefined);
+  }
+  private get current(): Version {
+    const {plan, until, settings, offer} = this.experiment;
+    const name = [...settings.map(({text}) => text), ...this.own.map(line => describe(line, offer))].join('; ');
+    return {plan: plan!, until, name, time: this.explorer.focus.target.time};
+  }
+  // Returns a round time if nothing happens until then.
+  private entryTime(shown: number): number {
+    const {run, end} = this.explorer.focus, round = Math.ceil(shown / kGrain) * kGrain;
+    return Math.max(this.earliest, round <= end && run!.stepAt(round) === run!.stepAt(shown) ? round : Math.floor(shown));
+  }
+  // The liveness phase would end the user's fault. It stays if its check is what fails.
+  private endsHealing(entry: Entry, time: number): boolean {
+    const {run, offer, story} = this.experiment, {healed, end, opened} = run!;
+    const isFault = (one: Entry) => !offer.actions.some(({name}) => name in one);
+    const isFirst = isFault(entry) && !story.some(line => isFault(line.entry));
+    return this.lastingFaults && isFirst && time < healed && healed < end && !opened.violations.some(v => v.time_ns >= healed);
+  }
+  private replace(entries: Entry[], settings: Change[], until?: number): Promise<void> {
+    const fixed = this.experiment.story.slice(0, this.opening?.entries ?? 0).map(({entry}) => entry);
+    return this.experiment.rewrite([...fixed, ...entries], settings, until);
+  }
+  private withChanges(changed: (all: Change[]) => Change[]): Promise<boolean> {
+    return this.edit(async shown => {
+      const plan = this.experiment.plan!;
+      await this.experiment.open({...plan, changes: changed(plan.changes)}, this.until);
+      return shown;
+    });
+  }
+  // `work` gets the shown time, and returns the one to show after it.
+  private edit(work: (shown: number) => Promise<number | undefined>): Promise<boolean> {
+    return this.explorer.attempt(async () => {
+      await this.explorer.player.land();
+      const left = this.current, time = await work(left.time);
+      this.versions.changedFrom(left);
+      await this.explorer.enter(time);
+    });
+  }
+  private move(to: 'earlier' | 'later'): Promise<boolean> {
+    return this.explorer.attempt(async () => {
+      await this.explorer.player.stop();
+      const left = this.current, [wanted] = this.versions[to];
+      if (!wanted || this.explorer.live) return;
+      await this.experiment.open(wanted.plan, wanted.until);
+      this.versions.movedFrom(left, to);
+      await this.explorer.enter(wanted.time);
+    });
+  }
+}
