@@ -8,7 +8,7 @@
   import {Explorer} from '../model/explorer.svelte';
   import {partingOf, sharedAxis} from '../model/parting';
   import {Zoom} from '../model/zoom.svelte';
-  import Timeline from './Timeline.svelte';
+  import PhysicalTime from './PhysicalTime.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus, zoom, experiment} = explorer;
@@ -60,13 +60,13 @@
       </select>
       <span><button onclick={() => explorer.turnTo(beside)}>Switch to this run</button></span>
     </h2>
-    <Timeline explorer={other} mark={parting} />
+    <PhysicalTime explorer={other} mark={parting} />
     <h2>
       Current run
       {#if parting === undefined}<span>the runs are identical</span>
       {:else}<span>the runs diverge at <button onclick={() => focus.toTime(parting)}>{seconds(parting)}</button></span>{/if}
     </h2>
-    <Timeline {explorer} mark={parting} />
+    <PhysicalTime {explorer} mark={parting} />
   {/if}
 </div>
 

@@ -2,9 +2,13 @@
 import {CanvasPen, surface, type Pen} from '../draw/pen';
 import {SvgPen} from '../draw/svg_pen';
 import {drawTimeline} from '../draw/timeline';
+import {drawLogicalTime} from '../draw/timeline/logical';
+import {Grid} from '../draw/timeline/logical_grid';
 import {drawPresent} from '../draw/timeline/present';
 import {Layout, type Scene} from '../draw/timeline/scene';
 import type {Explorer} from '../model/explorer.svelte';
+import {kMostNodes} from '../model/logical/clocks';
+import {Diagram} from '../model/logical/diagram';
 import {exchange} from '../model/trace';
 import {save} from './save';
 import {theme} from './theme.svelte';
@@ -19,10 +23,21 @@ export function sceneOf(explorer: Explorer, width: number, height: number, mark?
   };
 }
 
+// Returns nothing while no clocks are shown. A live run has none, because it reports only some messages.
+export function diagramOf({focus, logical, hidden, live}: Explorer): Diagram | undefined {
+  if (!logical.kind || live || focus.run!.opened.nodes.length > kMostNodes) return undefined;
+  return new Diagram(focus.run!, logical.kind, hidden ? focus.step : Infinity);
+}
+
 export function savePicture(explorer: Explorer, kind: 'svg' | 'png'): void {
-  const height = kMargin + kRow * explorer.shown.length, scene = sceneOf(explorer, kWide, height);
-  const layout = new Layout(scene), {font, bg} = theme.palette, name = `${explorer.focus.run!.opened.name}.${kind}`;
+  const {logical, focus: {run, step}} = explorer, {palette} = theme, {font, bg} = palette, name = `${run!.opened.name}.${kind}`;
+  const diagram = diagramOf(explorer), height = kMargin + kRow * (diagram?.rows ?? explorer.shown).length;
   const draw = (pen: Pen) => {
+    if (diagram) {
+      const grid = new Grid(diagram, kWide, height, logical.centre);
+      return drawLogicalTime(pen, {grid, palette, step, selected: diagram.selection(logical.event, step)});
+    }
+    const scene = sceneOf(explorer, kWide, height), layout = new Layout(scene);
     drawTimeline(pen, scene, layout);
     drawPresent(pen, scene, layout, explorer);
   };

@@ -6,6 +6,7 @@ export type ClockKind = 'lamport' | 'vector';
 export class ClockView {
   kind = $state<ClockKind>(); // none: the diagram is drawn to the scale of time
   event = $state<number>(); // its number in the trace; none: the selection follows the current step
+  centre = $state(0); // the column to which the diagram is scrolled
 
   get place(): Pick<Place, 'clocks' | 'event'> {
     return {clocks: this.kind, event: this.event};

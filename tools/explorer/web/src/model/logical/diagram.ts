@@ -1,0 +1,104 @@
+// The events that the diagram of logical time shows, their labels, and the ways between them.
+import type {Run} from '../run';
+import {type Clocks, clocksOf, countWhile, type LogicalEvent, relation} from './clocks';
+import type {ClockKind} from './view.svelte';
+
+export class Diagram {
+  readonly clocks: Clocks;
+  readonly rows: number[]; // all servers, and the clients that have events; also the entries of a vector
+  readonly columns: number;
+
+  // Steps after `lastStep` are hidden.
+  constructor(readonly run: Run, readonly kind: ClockKind, readonly lastStep = Infinity) {
+    this.clocks = clocksOf(run);
+    this.rows = run.opened.nodes.flatMap(({role}, node) => (role === 'server' || this.upTo(node, Infinity) ? [node] : []));
+    this.columns = this.columnsUntil(lastStep);
+  }
+
+  shows(event: LogicalEvent): boolean {
+    return event.step <= this.lastStep;
+  }
+  columnsUntil(step: number): number {
+    return Math.max(-1, ...this.rows.map(node => this.last(node, event => event.step <= step)?.column ?? -1)) + 1;
+  }
+  // The node's last event in or before the column.
+  upTo(node: number, column: number): LogicalEvent | undefined {
+    return this.last(node, event => event.column <= column);
+  }
+  between(firstColumn: number, lastColumn: number): LogicalEvent[] {
+    return this.rows.flatMap(node => this.clocks.byNode[node].slice(
+      this.count(node, event => event.column < firstColumn), this.count(node, event => event.column <= lastColumn)));
+  }
+
+  // The event with this number if it is shown, else the first event of the latest step that has any.
+  selection(number: number | undefined, step: number): LogicalEvent | undefined {
+    const {events} = this.clocks;
+    const chosen = number === undefined ? undefined : events[countWhile(events, event => event.number < number)];
+    if (chosen && chosen.number === number && this.shows(chosen)) return chosen;
+    const latest = events[countWhile(events, event => event.step <= step) - 1];
+    return latest && events[countWhile(events, event => event.step < latest.step)];
+  }
+  next({node, column}: LogicalEvent): LogicalEvent | undefined {
+    return this.after(node, column);
+  }
+  // The nearest event in the next row above (-1) or below (1) that has any.
+  across({node, column}: LogicalEvent, way: 1 | -1): LogicalEvent | undefined {
+    for (let row = this.rows.indexOf(node) + way; row in this.rows; row += way) {
+      const left = this.upTo(this.rows[row], column), right = this.after(this.rows[row], column);
+      if (left && right) return column - left.column <= right.column - column ? left : right;
+      if (left ?? right) return left ?? right;
+    }
+    return undefined;
+  }
+
+  // Each row has its past first, then its concurrent events, and then its future.
+  totals(selected: LogicalEvent): {past: number; concurrent: number; future: number} {
+    const total = (test: (event: LogicalEvent) => boolean) => this.rows.reduce((sum, node) => sum + this.count(node, test), 0);
+    const past = total(event => relation(event, selected) === 'past');
+    const notFuture = total(event => relation(event, selected) !== 'future');
+    return {past, concurrent: notFuture - past - 1, future: total(() => true) - notFuture};
+  }
+
+  // Without an event, the initial clock.
+  label(event?: LogicalEvent): string {
+    return this.kind === 'lamport' ? `${event?.lamport ?? 0}` : this.vectorText(node => event?.vector[node] ?? 0);
+  }
+  // "max(1, 6) + 1 = 7"
+  calculation(event: LogicalEvent): string {
+    const own = this.label(event.previous), start = event.send ? `max(${own}, ${this.label(event.send)})` : own;
+    const tick = this.kind === 'lamport' ? '1' : this.vectorText(node => Number(node === event.node));
+    return `${start} + ${tick} = ${this.label(event)}`;
+  }
+  // A receive needs none, because its arrow leads back to the send.
+  caption({kind, messages}: LogicalEvent): string {
+    if (messages) return [...new Set(messages.map(message => this.word(message)))].join(', ');
+    return kind === 'receive' ? '' : kind;
+  }
+  sentence(event: LogicalEvent): string {
+    const {run} = this, name = run.name(event.node), peer = (number: number) => run.name(run.columns.peer[number]);
+    switch (event.kind) {
+      case 'send': return `${name} sends ${this.caption(event)} to ${[...new Set(event.messages!.map(peer))].join(', ')}`;
+      case 'receive': return `${name} receives ${this.word(event.number)} from ${peer(event.number)}`;
+      case 'timer': return `${name}’s ${this.word(event.number)} timer fires`;
+      case 'crash': return `${name} crashes`;
+      case 'restart': return `${name} restarts`;
+    }
+  }
+
+  private vectorText(entry: (node: number) => number): string {
+    return `[${this.rows.map(entry).join(',')}]`;
+  }
+  private word(number: number): string {
+    return this.run.opened.words[this.run.columns.what[number]] ?? '';
+  }
+  private count(node: number, test: (event: LogicalEvent) => boolean): number {
+    return countWhile(this.clocks.byNode[node], event => this.shows(event) && test(event));
+  }
+  private last(node: number, test: (event: LogicalEvent) => boolean): LogicalEvent | undefined {
+    return this.clocks.byNode[node][this.count(node, test) - 1];
+  }
+  private after(node: number, column: number): LogicalEvent | undefined {
+    const found = this.clocks.byNode[node][this.count(node, event => event.column <= column)];
+    return found && this.shows(found) ? found : undefined;
+  }
+}
