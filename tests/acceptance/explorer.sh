@@ -27,4 +27,4 @@ line 'a run as one file is smaller than 2 MB' one_file
 line 'in Chromium: every view of a newly shrunk failure of each mutant' fresh_failures
 full_line 'the core in the page makes the runs of the program' page_tests unit
 full_line 'in Chromium: steps, what-ifs, sharing, lessons, accessibility' page_tests browser
-full_line 'a million events, and a what-if, on the screen in time' node tests/acceptance/page_speed.mjs "$ordain"
+full_line 'a million events, a what-if and Next event, on the screen in time' node tests/acceptance/page_speed.mjs "$ordain"

@@ -1,6 +1,6 @@
 // node page_speed.mjs ORDAIN: how quick the explorer's page is in Chromium, with the figures that are
 // asked. A million events of seven nodes: what is seen first, and how long a key takes to show. Ten
-// seconds of Raft: how long until a what-if is on the screen.
+// seconds of Raft: how long until a what-if is on the screen. An idle cluster: the cost of Next event.
 import {spawn} from 'node:child_process';
 import {existsSync} from 'node:fs';
 import {createRequire} from 'node:module';
@@ -16,8 +16,8 @@ const url = await new Promise(resolve => server.stdout.once('data', text => reso
 const executablePath = ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(existsSync);
 const browser = await chromium.launch({executablePath, args: ['--disable-gpu']});
 
-async function open(hash) {
-  const page = await browser.newPage({viewport: {width: 1440, height: 900}});
+async function open(hash, reducedMotion) {
+  const page = await browser.newPage({viewport: {width: 1440, height: 900}, reducedMotion});
   page.setDefaultTimeout(kPatience);
   await page.goto(url + hash);
   await page.locator('.clock').waitFor();
@@ -47,12 +47,39 @@ async function whatIf(page) {
     addEventListener('click', () => (start = performance.now()), {capture: true, once: true});
     window.took = new Promise(resolve => {
       new MutationObserver(() => {
-        if (start && document.querySelector('.chips li')) requestAnimationFrame(() => resolve(performance.now() - start));
+        if (start && document.querySelector('.entries li')) requestAnimationFrame(() => resolve(performance.now() - start));
       }).observe(document.body, {childList: true, subtree: true});
     });
   });
   await page.getByRole('button', {name: 'Crash', exact: true}).click();
   return page.evaluate(() => window.took);
+}
+
+// Presses the keys one after another. Returns the ms until the page has drawn what the last one did.
+function timeOfKeys(page, keys) {
+  return page.evaluate(async all => {
+    const start = performance.now();
+    for (const key of all) {
+      document.body.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
+      do await new Promise(resolve => setTimeout(resolve));
+      while (document.querySelector('main[aria-busy=true]'));
+    }
+    await new Promise(requestAnimationFrame);
+    return performance.now() - start;
+  }, keys);
+}
+
+// The median cost of a search that finds nothing, relative to that of skipping the time that it searched.
+async function idleSearch(system) {
+  const page = await open(`#/play?system=${system}`, 'reduce'), ratios = [];
+  await timeOfKeys(page, 'ss');
+  for (let i = 0; i < 5; ++i) {
+    const search = await timeOfKeys(page, 'l');
+    const [seconds] = /\d+/.exec(await page.getByText(/^Nothing new happens/).textContent());
+    ratios.push(search / await timeOfKeys(page, 's'.repeat(Number(seconds))));
+  }
+  await page.close();
+  return ratios.sort((a, b) => a - b)[2];
 }
 
 let missed = 0;
@@ -73,6 +100,11 @@ try {
   await short.reload();
   await short.locator('.clock').waitFor();
   figure('ten seconds of Raft: a what-if', await whatIf(short), 100);
+  for (const system of ['raft', 'multi_paxos', 'mapreduce']) {
+    const ratio = await idleSearch(system);
+    console.log(`idle ${system}: Next event costs ${ratio.toFixed(2)} times as much as advancing the clock (asked: 2)`);
+    if (ratio > 2) ++missed;
+  }
 } finally {
   await browser.close();
   server.kill();

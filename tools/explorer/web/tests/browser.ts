@@ -42,7 +42,7 @@ export class Reader {
   // Opens an address, and waits for what it shows. Steps jump: no test waits for a glide.
   async open(hash: string, {url, theme = 'light', ...rest}: Visit = {}): Promise<Page> {
     const context = await this.browser.newContext({viewport: {width: 1440, height: 900}, reducedMotion: 'reduce', ...rest});
-    context.setDefaultTimeout(240_000);
+    context.setDefaultTimeout(Number(process.env.ORDAIN_PATIENCE_MS ?? 240_000));
     const page = await context.newPage();
     page.on('pageerror', error => this.complaints.push(String(error.stack)));
     page.on('console', message => message.type() === 'error' && this.complaints.push(`${message.text()} (${message.location().url})`));
@@ -63,6 +63,9 @@ export function toldRun([scenario, ...options]: string[]): {digest: string} {
   return JSON.parse(stdout);
 }
 
+// Waits until a run's page has carried out all that was asked of it.
+export const settled = (page: Page) => page.waitForFunction(() => document.querySelector('main[aria-busy=false]') !== null);
+
 // What a button puts on the clipboard.
 export async function copied(page: Page, button: string): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -73,13 +76,14 @@ export async function copied(page: Page, button: string): Promise<string> {
 
 // The digest of the page's run, and of the run that its command makes in a shell.
 export async function digests(page: Page): Promise<{page: string; command: string}> {
+  await settled(page);
   const command = await copied(page, 'Copy command');
-  const line = `${command.replace(/^ordain /, '"$0" ')} --format json`;
+  const line = `${command.replace(/(^|\| )ordain /, '$1"$$0" ')} --format json`;
   const out = execFileSync('sh', ['-c', `${line} || [ $? -eq 1 ]`, kProgram], {
     cwd: kRoot, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'],
   });
   await page.locator('h1 button').click();
-  const shown = await page.locator('output').textContent();
+  const shown = await page.locator('dialog output').textContent();
   await page.keyboard.press('Escape');
   return {page: shown!, command: JSON.parse(out).digest};
 }

@@ -27,7 +27,7 @@ afterAll(async () => {
 afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
-const chips = (count: number) => expect.poll(() => page.locator('.chips li', {hasNotText: 'No automatic healing'}).count(), soon).toBe(count);
+const chips = (count: number) => expect.poll(() => page.locator('.entries li', {hasNotText: 'No automatic healing'}).count(), soon).toBe(count);
 async function visit(hash: string, viewport = kWide) {
   await page.setViewportSize(viewport);
   await page.goto(`${home}#/read`);
@@ -39,6 +39,11 @@ async function copy(what: string): Promise<string> {
   await press(`Copy ${what}`);
   await page.getByText(`Copied the ${what}`).waitFor();
   return page.getByRole('textbox', {name: `The ${what}`}).inputValue();
+}
+async function put(server: string, value: string) {
+  await page.getByRole('button', {name: new RegExp(`^${server}, `)}).click();
+  await page.getByRole('form', {name: 'Put'}).getByLabel('Value').fill(value);
+  await page.keyboard.press('Enter');
 }
 async function digestOfCommand(): Promise<string> {
   const command = (await copy('command')).replace('| ordain ', '| "$0" ');
@@ -54,21 +59,24 @@ async function isInView(name: string | RegExp, role: 'button' | 'application' = 
 it('keeps a client request over a reload, and undoes changes with Back and Ctrl+Z', async () => {
   await visit(`${kCrash}&step=300&node=n2&view=Events`);
   await page.getByTitle(/nextIndex for n/).first().waitFor();
-  await press('Client request');
-  await page.locator('.chips').getByText(/n2.* write 1001 at/).waitFor();
+  await put('n2', '1001');
+  await page.locator('.entries').getByText(/1001 via n2/).waitFor();
+  await page.keyboard.press('2');
   await press('Pause');
   await chips(2);
   const link = await copy('link');
-  expect(link).toMatch(/node=n2&view=Events&set=\/config\/requests/);
+  expect(link).toMatch(/view=Events.*&set=\/continuation\/events/);
   await page.reload();
   await chips(2);
   await page.getByRole('searchbox', {name: 'Filter'}).waitFor();
   await page.goBack();
   await chips(1);
-  await page.keyboard.press('Control+z');
+  await page.getByRole('button', {name: /^Remove: Put/}).click();
   await chips(0);
-  await page.goBack();
+  await page.keyboard.press('Control+z');
   await chips(1);
+  await page.goBack();
+  await chips(0);
 });
 
 it('applies the settings that a mutant needs, and disables one that excludes it', async () => {
@@ -86,9 +94,9 @@ it('applies the settings that a mutant needs, and disables one that excludes it'
 });
 
 it('reports a refused change and goes on, and offers a way out of a bad link', async () => {
-  await visit('#/run?scenario=raft/leader_crash.json&set=/clients/workload=queue&set=/duration=1s&node=n1');
-  await press('Client request');
-  await page.getByRole('alert').getByText(/Not applied: .*no plain writes/).waitFor();
+  await visit(kCrash);
+  await page.locator('input[type=file]').setInputFiles({name: 'bad.json', mimeType: 'application/json', buffer: Buffer.from('{"protocol": "rapht"}')});
+  await page.getByRole('alert').getByText(/Not applied: .*rapht/).waitFor();
   await page.keyboard.press('l');
   await page.locator('.say').getByText('becomes a candidate').waitFor();
   await page.goto(`${home}${kCrash}&set=/nodes=none`);
@@ -117,13 +125,12 @@ it('stays in the editor after a typo, keeps its text, and copies a command that 
   await editor.getByText('mine').waitFor();
 });
 
-it('shows the lost entry of Figure 8, with its buttons and its whole timeline in view', async () => {
+it('shows the lost entry of Figure 8, with its whole timeline in view', async () => {
   await visit(kCrash);
   await press('Search seeds');
   await press('Stop');
   await page.getByRole('listitem').filter({hasText: 'violates commit_own_term'}).getByRole('link').click();
   await page.getByText('Violated: Leader completeness').waitFor();
-  expect(await isInView('Try without single faults')).toBe(true);
   await page.setViewportSize({width: 1366, height: 650});
   await expect.poll(() => isInView(/^Timeline/, 'application'), soon).toBe(true);
 });
@@ -157,7 +164,7 @@ it('searches the list, starts a phone’s next page at its top, and selects a wo
   await expect.poll(async () => (await page.getByText('one per split').boundingBox())?.x ?? 0, soon).toBeGreaterThan(12);
   await page.keyboard.press('Home');
   await page.getByText('No job has started.').waitFor();
-  await press('n3');
+  await page.getByRole('button', {name: /^n3, /}).click();
   await press('Crash');
   await chips(1);
 });
@@ -181,7 +188,6 @@ it('draws a program’s reported logs, and opens on its violation', async () => 
   await page.locator('.when').getByText('Violated: Election safety').waitFor();
   await page.getByRole('button', {name: 'n0, term 1, Leader'}).waitFor();
   await page.locator('.logs').getByTitle(/^entry 3: .*term 1/).first().waitFor();
-  await page.locator('.under').getByText('append_entries_ok').waitFor();
   await page.getByText('Standard error of n1').waitFor();
   expect(await page.locator('.cluster').textContent()).not.toMatch(/lin-kv|last log/);
   expect(await copy('link')).toMatch(/^file:.*step=\d+/);

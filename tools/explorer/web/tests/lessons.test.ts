@@ -121,7 +121,7 @@ it('keeps every picture on a phone, and the play bar covers no question in Prese
     await page.setViewportSize(viewport);
     await page.getByRole('radio').first().check();
     await button('Run').scrollIntoViewIfNeeded();
-    expect([await inSight(button('Run')), await inSight(button('Play'))]).toEqual([true, true]);
+    expect([await inSight(button('Run')), await inSight(button('Run the clock'))]).toEqual([true, true]);
   }
 });
 
@@ -146,16 +146,16 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await button('Crash').click();
   await button('Check').click();
   await told(/a run in which n3 reports "sent"/);
-  await button(/^Undo: n2 crashes/).click();
+  await button(/^Remove: Crash n2/).click();
   await button(/^n1/).click();
   await button('Crash').click();
-  await button(/^Undo: n1 crashes/).waitFor();
+  await button(/^Remove: Crash n1/).waitFor();
   expect(await here().getByRole('status').textContent()).toBe('');
   await button('Check').click();
   await told(/^Correct\./);
 
   await link('Explore').click();
-  await page.locator('header').getByRole('button', {name: /^Undo: n1 crashes/}).waitFor();
+  await page.getByRole('region', {name: 'Your story'}).getByRole('button', {name: /^Remove: Crash n1/}).waitFor();
   await page.goBack();
   await told(/^Correct\./);
   await page.reload();
@@ -175,7 +175,7 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await button(/^Check this step/).click();
   await told('It has not happened yet.');
   for (let step = 0; step < 40 && !(await here().getByRole('status').getByText(/^Correct\./).count()); ++step) {
-    await button('Step forward').click();
+    await button('Step').click();
     await button(/^Check this step/).click();
     await page.locator('button:enabled', {hasText: /^Check this step/}).waitFor(); // while it is decided, it cannot be pressed
   }
@@ -186,10 +186,10 @@ it('lets a student submit a request to Raft, and marks a lesson done only when i
   await lesson('figure_8', 10);
   await button(/^n4,/).click();
   await button('Crash').click();
-  await button(/^Undo: n4 crashes/).waitFor();
+  await button(/^Remove: Crash n4/).waitFor();
   await button(/Leader/).click();
-  await button('Client request').click();
-  await button(/^Undo: Request to/).waitFor();
+  await button('Send').first().click();
+  await button(/^Remove: Put/).waitFor();
   await button('Check').click();
   await told(/^Correct\./);
   const {events, set} = [...answers('linearizability').values()].at(-1)!;
@@ -226,10 +226,10 @@ it('lets a student solve a challenge in the playground, and records it beside th
 });
 
 it('shows in the table of ballots only what has happened at this step', async () => {
-  await go('#/run?scenario=paxos/bound_by_a_vote.json&node=n1');
+  await go('#/run?scenario=paxos/bound_by_a_vote.json&node=n1&tab=step');
   const accepted = page.locator('.ballots tbody tr:first-child td:nth-of-type(1) [aria-label^=accepted]');
   for (let step = 0; step < 30 && !(await accepted.count()); ++step) {
-    await button('Step forward').click();
+    await button('Step').click();
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
   expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*(none)?red in 1\.n1/);

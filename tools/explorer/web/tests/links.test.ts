@@ -56,7 +56,7 @@ it('adds the rules of the link’s engine only if they change the run', async ()
   await go('#/run?scenario=raft/leader_crash.json&step=5');
   expect(await link()).not.toHaveProperty('set');
   await go('#/run?scenario=raft/leader_crash.json&step=5&engine=0.4');
-  await page.getByRole('button', {name: 'Undo: Rules of engine 0.4'}).waitFor();
+  await page.getByRole('button', {name: 'Remove: Rules of engine 0.4'}).waitFor();
   const {digest} = toldRun(['raft/leader_crash.json', '--set', 'fault_semantics=0.4']);
   expect(await digests(page)).toEqual({page: digest, command: digest});
 });

@@ -31,7 +31,7 @@ it('follows real processes, kills their leader, and has the verdict', async () =
   await page.getByRole('status').getByText('No violations').waitFor();
   expect(await barriers(page)).toEqual([]);
   await page.getByRole('link', {name: 'Open in the simulator'}).click();
-  await page.locator('.chips li').nth(1).waitFor(); // both faults, at their times
+  await page.locator('.entries li').nth(1).waitFor(); // both faults, at their times
 });
 
 it('says how to start processes where it cannot', async () => {

@@ -7,7 +7,7 @@ import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kSystems} from '../src/model/play/systems';
-import {barriers, copied, kProgram, kRoot, Reader} from './browser';
+import {barriers, copied, kProgram, kRoot, Reader, settled} from './browser';
 
 const folder = mkdtempSync(join(tmpdir(), 'ordain-')), soon = {timeout: 60_000};
 let reader: Reader, page: Page;
@@ -25,10 +25,11 @@ const clock = async () => parseFloat((await page.locator('.clock').textContent()
 async function press(...names: (string | RegExp)[]) {
   for (const name of names) await button(name).click();
   await page.getByRole('dialog', {name: 'Actions'}).waitFor({state: 'detached'});
+  await settled(page);
 }
 async function play(title: string) {
   await page.getByRole('link', {name: 'Ordain'}).click();
-  await page.getByRole('link', {name: `Play ${title}`}).click();
+  await page.getByRole('link', {name: new RegExp(`^(Play )?${title}$`)}).first().click();
   await button('Run the clock').waitFor();
 }
 async function skip(seconds: number) {
@@ -45,26 +46,87 @@ async function download(): Promise<{digest: string; events: object[]}> {
   return {digest, events: JSON.parse(readFileSync(file, 'utf8')).events};
 }
 
-it.each(kSystems)('plays $title: an action, a fault, undo, the link and the download', async ({system, title}) => {
+const kPlaygrounds = [...kSystems.map(({title}) => title), 'Multi-Paxos'];
+it.each(kPlaygrounds)('plays %s: a request, a fault and the link, without barriers', async title => {
   await play(title);
-  await page.getByRole('group', {name: 'Requests'}).getByRole('button').first().click();
-  if (!['mapreduce', 'rdd'].includes(system)) await press('Send');
+  await region('Cluster').locator('button').first().click();
+  if (await button('Send').count()) await press('Send');
   await entries(1);
   await skip(2);
-  await region('Events').getByText(/→ (ok|red|committed)/).waitFor();
-  const before = await download();
+  await region('Events').getByText(/→ /).first().waitFor();
   await press(/^n2, /, 'Crash');
   await skip(1);
-  await button(/^n2, .*Crashed/).waitFor();
-  const after = await download(), link = await copied(page, 'Copy link');
-  expect(after.events).toMatchObject([before.events[0], {crash: 'n2'}]);
-  expect(after.digest).not.toBe(before.digest);
-  await press('Undo');
-  await entries(1);
-  expect(await download()).toEqual(before);
+  const played = await download(), link = await copied(page, 'Copy link');
+  await play(title);
   await page.goto(link);
-  await entries(2);
-  expect(await download()).toEqual(after);
+  await button(/^n2, .*Crashed/).waitFor();
+  expect(await download()).toEqual(played);
+  expect(await barriers(page)).toEqual([]);
+  await page.setViewportSize({width: 1280, height: 720});
+});
+
+it('opens the playgrounds that have no file, without barriers', async () => {
+  await page.getByRole('link', {name: 'Ordain'}).click();
+  const links = page.getByRole('navigation', {name: 'Playgrounds'}).getByRole('link');
+  await links.first().waitFor();
+  for (const title of process.env.ORDAIN_THOROUGH ? await links.allTextContents() : ['Ping']) {
+    await play(title);
+    await skip(1);
+    await download();
+    expect(await barriers(page), title).toEqual([]);
+  }
+});
+
+it('counts the words of the user’s text', async () => {
+  await play('MapReduce');
+  await button(/^Submit/).click();
+  await page.getByLabel('Text').fill('tea for two\nand tea for me');
+  await press('Send');
+  await skip(2);
+  await page.getByRole('list', {name: 'Clients'}).getByText(/tea\W+2/).waitFor();
+  await download();
+});
+
+it('says when nothing is pending, and marks an entry that an edit has left without its message', async () => {
+  await play('Paxos');
+  await press('Next event');
+  await page.getByRole('status').getByText(/^Nothing new happens/).waitFor();
+  expect(await clock()).toBe(0.001);
+  await press('Propose…', 'Send', 'Next event');
+  await button(/^Prepare from/).press('Enter');
+  await press('Drop');
+  await skip(1);
+  expect(await page.getByText('Did not act').count()).toBe(0);
+  await press(/^Remove: Propose/);
+  await page.getByText('Did not act').waitFor();
+});
+
+it('runs the clock with the space bar after a click, and reaches servers and links with few keys', async () => {
+  await play('Raft');
+  await press('Step');
+  await page.keyboard.press(' ');
+  await press('Pause the clock');
+  await page.keyboard.press('5');
+  await button('Link to n2').press(' ');
+  await page.getByRole('heading', {name: 'Link between n2 and n5'}).waitFor();
+});
+
+it('is the same picture at 1920x1080 as at 1280x720, and takes clicks at the same places', async () => {
+  await play('Raft');
+  await skip(1);
+  const seen = [];
+  for (const factor of [1.5, 1]) {
+    await page.setViewportSize({width: 1280 * factor, height: 720 * factor});
+    await expect.poll(async () => (await button('Step').boundingBox())!.height, soon).toBe(32 * factor);
+    await page.keyboard.press('End');
+    await expect.poll(clock, soon).toBe(1.001);
+    await page.mouse.click(700 * factor, 698 * factor); // on the slider
+    await expect.poll(clock, soon).toBeLessThan(1);
+    seen.push({time: await clock(), x: (await region('State').boundingBox())!.x / factor});
+    expect(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight)).toBe(true);
+  }
+  expect(seen[0].time).toBeCloseTo(seen[1].time, 1);
+  expect(seen[0].x).toBeCloseTo(seen[1].x, 0);
 });
 
 it('opens a link of engine 0.11 with its story and at its time', async () => {
@@ -112,7 +174,7 @@ it('shows keys and values as typed, and counts no key as moved that was written 
 
 it('stops at the start of the map tasks, and marks the backup of a slow one', async () => {
   await play('MapReduce');
-  await press(/^Submit/, 'Next event');
+  await press(/^Submit/, 'Send', 'Next event');
   await region('Events').getByText(/starts map task \d on n2/).waitFor();
   await press(/^n2, /, 'Slow down');
   await skip(2);
@@ -133,7 +195,7 @@ it('acts on a timer, messages and a link by keyboard, and replays the story afte
   await skip(1);
   expect(await region('Events').textContent()).not.toContain('n1 is elected leader of term 1');
   expect(await region('Events').textContent()).toMatch(/n4 votes for n1 in term 1 \(so does n5\)/);
-  expect(await region('Your story').textContent()).toContain('Drop message 1 from n1 to n2');
+  expect(await region('Your story').textContent()).toMatch(/Drop .*RequestVote from n1 to n2/);
   await press('RequestVote from n1 to n3, held', 'Release');
   const whole = await download();
   await page.keyboard.press('Home');

@@ -16,36 +16,26 @@ const kCrash = '#/run?scenario=raft/leader_crash.json', kLost = '#/run?scenario=
 const sentence = (page: Page) => page.locator('.say').textContent();
 const clock = (page: Page) => page.locator('.clock').textContent();
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click();
-const changed = (page: Page) => page.getByText('Effect of your change').waitFor();
 
 // To the first election: five servers, one of which asks the others for their votes.
 async function electing(): Promise<Page> {
   const page = await reader.open(kCrash);
   await page.keyboard.press('l');
-  await page.getByText('becomes a candidate in term 1').waitFor();
+  await page.locator('.say').getByText('becomes a candidate in term 1').waitFor();
   return page;
 }
 
 it('shows a run, steps, and steps back to the same place', async () => {
   const page = await electing(), before = await clock(page), place = await page.locator('main').textContent();
   await page.keyboard.press('l');
-  await page.getByText('is elected leader of term 1').waitFor();
+  await page.locator('.say').getByText('is elected leader of term 1').waitFor();
   expect(await clock(page)).not.toBe(before);
   await page.keyboard.press('j');
-  await page.getByText('becomes a candidate in term 1').waitFor();
+  await page.locator('.say').getByText('becomes a candidate in term 1').waitFor();
   expect(await page.locator('main').textContent()).toBe(place);
 });
 
-it('loses a message as the command line does', async () => {
-  const page = await electing();
-  await page.keyboard.press('m');
-  await press(page, 'Drop');
-  await changed(page);
-  const {page: here, command} = await digests(page);
-  expect(here).toBe(command);
-});
-
-it('doubles and delays a message, crashes, pauses, and fires a timer as the command line does', async () => {
+it('drops, doubles and delays a message, crashes, pauses, and fires a timer as the command line does', async () => {
   const page = await electing(), seen = new Set<string>();
   const same = async () => {
     const {page: here, command} = await digests(page);
@@ -53,10 +43,10 @@ it('doubles and delays a message, crashes, pauses, and fires a timer as the comm
     expect(seen).not.toContain(here);
     seen.add(here);
   };
-  for (const [key, action] of [['m', 'Duplicate'], ['m', 'Delay'], ['n', 'Fire timer'], ['n', 'Pause'], ['n', 'Crash']]) {
+  for (const [key, action] of [['m', 'Duplicate'], ['m', 'Delay'], ['m', 'Drop'], ['n', 'Fire election timer'], ['n', 'Pause'], ['n', 'Crash']]) {
     await page.keyboard.press(key);
     await press(page, action);
-    await page.locator('.chips li', {hasNotText: 'No automatic healing'}).nth(seen.size).waitFor();
+    await page.locator('.entries li', {hasNotText: 'No automatic healing'}).nth(seen.size).waitFor();
     await same();
     await page.keyboard.press('Escape');
   }
@@ -65,10 +55,11 @@ it('doubles and delays a message, crashes, pauses, and fires a timer as the comm
 it('lets the reader choose what happens next', async () => {
   const page = await electing(), whole = (await digests(page)).page;
   await page.keyboard.press('Escape');
+  await page.getByRole('tab', {name: 'This step'}).click();
   await page.getByText('Choose the next event').click();
   const last = page.getByRole('button', {name: /^Next: .* receives /}).last(), what = (await last.getAttribute('aria-label'))!;
   await last.click();
-  await page.locator('.chips li').waitFor();
+  await page.locator('.entries li').waitFor();
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
   expect(here).not.toBe(whole);
@@ -83,12 +74,12 @@ it('cuts the cluster along a stroke, and heals when the change is taken back', a
   await page.mouse.down();
   await page.mouse.move(x + width - 8, y + height * 0.62, {steps: 4});
   await page.mouse.up();
-  await page.getByText(/are separated from the rest at/).waitFor();
+  await page.locator('.entries').getByText(/^Partition/).waitFor();
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
   expect(here).not.toBe(whole);
-  await page.getByRole('button', {name: /^Undo: .* separated/}).click();
-  await page.locator('.chips li').first().waitFor({state: 'detached'});
+  await page.getByRole('button', {name: /^Remove: Partition/}).click();
+  await page.locator('.entries li').first().waitFor({state: 'detached'});
   expect((await digests(page)).page).toBe(whole);
 });
 
@@ -100,6 +91,21 @@ it('opens a failing run at its violation, and passes with the bug taken out', as
   await page.getByText('Violated: Leader completeness').waitFor({state: 'detached'});
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
+});
+
+it('plays on beyond a story’s end, and keeps that in the link and the command', async () => {
+  const page = await reader.open('#/play?scenario=raft/stale_leader.json'), end = parseFloat((await clock(page))!);
+  await page.getByRole('button', {name: 'Put…'}).first().click();
+  await page.getByLabel('Value', {exact: true}).fill('tea');
+  await press(page, 'Send');
+  await page.getByText('Effect of your change').waitFor();
+  await press(page, '+1 s');
+  await page.getByRole('list', {name: 'Clients'}).getByText(/tea\s*→ ok/).waitFor();
+  const {page: here, command} = await digests(page), time = await clock(page);
+  expect(here).toBe(command);
+  expect(parseFloat(time!)).toBeGreaterThan(end);
+  const other = await reader.open(new URL(await copied(page, 'Copy link')).hash);
+  expect([(await digests(other)).page, await clock(other)]).toEqual([here, time]);
 });
 
 it('does not call a node that the liveness phase stops crashed', async () => {

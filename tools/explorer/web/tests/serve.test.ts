@@ -76,7 +76,7 @@ it('has every schedule tried', async () => {
 it('has a failure shortened, and opens the shortest run', async () => {
   const page = await reader.open('#/run?scenario=dup_votes.json', {url});
   const events = async () => {
-    await page.getByRole('button', {name: 'Events', exact: true}).click();
+    await page.getByRole('button', {name: 'Full trace', exact: true}).click();
     const said = await page.getByText(/^[\d,]+ events$/).textContent();
     return Number(said!.replace(/\D/g, ''));
   };

@@ -1,4 +1,6 @@
 // What diagrams are drawn with: the same drawing goes to a canvas or into an SVG file.
+import {scale} from '../ui/scale.svelte';
+
 export interface Style {
   fill?: string;
   stroke?: string;

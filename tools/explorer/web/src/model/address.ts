@@ -31,6 +31,7 @@ export function writeAddress(page: string, about: {[key: string]: string | strin
 export interface Place {
   scenario?: string; // a file of the library
   text?: string; // or, packed, a scenario that is in none
+  lesson?: string; // whose challenge it is
   seed?: string;
   changes: Change[];
   step?: number;
@@ -47,7 +48,7 @@ export function readPlace(about: URLSearchParams): Place {
   const get = (key: string) => about.get(key) ?? undefined;
   const count = (key: string) => (/^\d+$/.test(get(key) ?? '') ? Number(get(key)) : undefined);
   return {
-    scenario: get('scenario'), text: get('text'), seed: get('seed'), node: get('node'),
+    scenario: get('scenario'), text: get('text'), lesson: get('lesson'), seed: get('seed'), node: get('node'),
     changes: [...about.getAll('set').map(change), ...about.getAll('need').map(needed)],
     step: count('step'), time: count('time'), message: count('message'), view: get('view'), tab: get('tab'), group: get('group'),
     clocks: get('clocks'), event: count('event'),

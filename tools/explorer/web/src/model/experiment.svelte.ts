@@ -2,7 +2,7 @@
 // the command line can make again. A method that the core refuses throws, and changes nothing. Call only
 // one at a time, as Explorer does.
 import type {Entry, Offer, PlayAnswers, Played, PlayRequest, StoryLine} from '../core/play_protocol';
-import type {Core, Failed, Moment} from '../core/protocol';
+import type {Core, Failed, Moment, Opened} from '../core/protocol';
 import {pack} from './address';
 import {type Change, change, continuation, isContinuation} from './changes';
 import {GrowingRun} from './play/growing_run';
@@ -20,7 +20,8 @@ export type Advance = Extract<PlayRequest, {do: 'advance' | 'next_event'}>;
 export class Experiment {
   plan = $state.raw<Plan | null>(null);
   run = $state.raw<Run | null>(null);
-  offer = $state.raw<Offer>()!; // this and `now` are set once a run is open
+  offer = $state.raw<Offer>()!; // this and the next two are set once a run is open
+  opened = $state.raw<Opened>()!; // when the plan was opened
   now = $state.raw<Played>()!; // at the end of the run so far
   story = $state.raw<StoryLine[]>([]); // the user's entries
   until = $state<number>(); // ns, if the run has been played beyond its plan's end
@@ -100,6 +101,7 @@ export class Experiment {
     const isNew = now.first_event === 0, trace = isNew ? (this.trace = new GrowingRun(this.core, offer)) : this.trace!;
     now.state.nodes = now.state.nodes.map((node, i) => node ?? this.now.state.nodes[i]);
     const run = await (isNew && !offer.is_playground ? trace.whole(now) : trace.extended(now));
+    if (isNew) this.opened = now.opened;
     Object.assign(this, {plan, run, offer, now, story: this.storyAfter(now), until: until && Math.max(until, now.opened.end_ns)});
   }
 }

@@ -9,6 +9,7 @@ import {coalesced} from './coalesced';
 import {type CutSpan, loadCuts} from './cuts';
 import type {Details} from './details.svelte';
 import {type Advance, asFailed, Experiment, type Plan} from './experiment.svelte';
+import {type Flight, flyingAt} from './flights';
 import {Focus} from './focus.svelte';
 import {LaneReader, type Lanes} from './lanes';
 import {ClockView} from './logical/view.svelte';
@@ -88,6 +89,7 @@ export class Explorer {
   get options(): Options {
     return (this.live ? undefined : this.isAtEnd ? this.experiment.now : this.looked) ?? kNoOptions;
   }
+  readonly flying: Flight[] = $derived.by(() => flyingAt(this.focus.run!, this.focus, this.options.messages));
   lookAround = async () => {};
   private looked = $state.raw<Options>();
   private get isAtEnd(): boolean {

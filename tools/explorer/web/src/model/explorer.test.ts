@@ -7,17 +7,17 @@ import {familyOf} from '../views';
 import {broken} from '../views/program';
 import {logOf} from '../views/raft/log';
 import {readAddress, readPlace, writePlace} from './address';
-import {cut, mutants, needed, request} from './changes';
+import {change, mutants, needed} from './changes';
 import {loadCuts} from './cuts';
+import {Experiment} from './experiment.svelte';
 import {Focus} from './focus.svelte';
 import {entryOf} from './library';
 import {search} from './scenario_list';
-import {simulate} from './source';
 
 it('writes every part of a place into its link, and reads older links', () => {
   const place = {
     scenario: 'raft/a b.json', seed: '7', step: 12, time: 345, message: 6, node: 'n2', view: 'Events', tab: 'state', group: 'shard1',
-    changes: [mutants(['rf.fig8']), request('n1', 5e8, []), needed('/config/no_op=false')],
+    changes: [mutants(['rf.fig8']), change('/continuation/events/-={"at":"1s","get":"x"}'), needed('/config/no_op=false')],
   };
   expect(readPlace(readAddress(writePlace(place)).about)).toEqual(place);
   expect(readPlace(readAddress('#/run?scenario=x.json&set=/nodes%3D3&step=4&time=x').about))
@@ -25,9 +25,11 @@ it('writes every part of a place into its link, and reads older links', () => {
 });
 
 it('keeps the run open after a refused change', async () => {
-  const core = await coreInNode(), scenario = textOf('ping/happy'), source = await simulate(core, {scenario});
-  await expect(simulate(core, {scenario, settings: ['/nodes=many']})).rejects.toThrow('/nodes');
-  expect((await source.at(3)).step).toBe(3);
+  const experiment = new Experiment(await coreInNode()), scenario = textOf('ping/happy');
+  await experiment.open({scenario, changes: []});
+  const refused = experiment.open({scenario, changes: [change('/nodes=many')]}), meanwhile = experiment.run!.source.at(3);
+  await expect(refused).rejects.toThrow('/nodes');
+  expect((await meanwhile).step).toBe(3);
 });
 
 it('asks a run that is being entered for no step of the run before', async () => {
@@ -46,13 +48,13 @@ it('leads with the sentences of an isolation anomaly, and not with its name', ()
 });
 
 it('ends a partition’s band when the liveness phase heals the network', async () => {
-  const run = await runOf('raft/leader_crash', ['/duration=1s', cut(['n1'], ['n2', 'n3', 'n4', 'n5'], 5e8).setting]);
+  const run = await runOf('raft/leader_crash', ['/duration=1s', '/faults/-={"at":"500ms","partition":{"isolate":"n1"}}']);
   expect(run.end).toBeGreaterThan(1e9);
-  expect(await loadCuts(run)).toEqual([{start: 5e8 + 1, end: 1e9, apart: [['n1']]}]);
+  expect(await loadCuts(run)).toEqual([{start: 5e8, end: 1e9, apart: [['n1']]}]);
 });
 
-it('gives each client request a new value, which Raft commits', async () => {
-  const first = request('n1', 6e8, []), second = request('n2', 7e8, [first]);
+it('describes the client requests of older links, which Raft commits', async () => {
+  const [first, second] = [1, 2].map(n => change(`/config/requests/-={"at":"${5 + n}00000001ns","to":"n${n}","value":100${n}}`));
   const run = await runOf('raft/happy_path', ['/duration=1s', first.setting, second.setting]);
   const {operations} = await run.source.history();
   expect(second.text).toBe('Request to n2: write 1002 at 0.700 s');

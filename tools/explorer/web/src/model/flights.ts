@@ -1,7 +1,8 @@
 // The messages of a run: a message is known by the event of its sending. Which are under way at a
 // time is answered without looking at the whole run, however long it is.
+import type {InFlight} from '../core/play_protocol';
 import {type Columns, kKinds, kNever, type Node, type TraceEvent} from '../core/protocol';
-import type {Growth} from './run';
+import type {Growth, Run} from './run';
 
 const kSend = kKinds.indexOf('send'), kCopy = kKinds.indexOf('duplicate');
 const kDrop = kKinds.indexOf('drop');
@@ -17,6 +18,22 @@ export interface Flight {
   share: number; // of its way, 0 to 1
   lost: boolean;
   held?: boolean;
+}
+
+const kMostDrawn = 400;
+const kHeadStart = 0.15, kHeldAt = 0.4; // of a message's way; its tail then shows its direction from the start
+
+// `known` says which messages are held, and when the others are due unless a later fault hits them.
+export function flyingAt(run: Run, {time, step}: {time: number; step: number}, known: InFlight[]): Flight[] {
+  const {columns, flights, details} = run, byEvent = new Map(known.map(one => [one.event, one]));
+  return flights.during(time, step).slice(-kMostDrawn).map(message => {
+    const sent = columns.time[message], {held, due_ns: due = flights.endOf(message)} = byEvent.get(message) ?? {};
+    return {
+      message, sent, held, event: details.get(message), from: run.name(columns.node[message]), to: run.name(columns.peer[message]),
+      share: held ? kHeldAt : Math.min(1, kHeadStart + ((1 - kHeadStart) * (time - sent)) / Math.max(1, due - sent)),
+      lost: flights.isLost(message),
+    };
+  });
 }
 
 export class Flights {

@@ -13,7 +13,7 @@ export const kSpeeds = [0.25, 0.5, 1, 2, 4, 8, 16, 64, 256];
 export class Player {
   playing = $state(false);
   speed = $state(1);
-  waiting = $state(false); // for the user, who is filling in a request
+  waiting = $state(false); // for the user, who has a menu open
   idle = $state.raw<{at: number; for: number}>(); // ns: the last search for an event found none
   private frame = 0;
   private stops = 0;
@@ -24,7 +24,7 @@ export class Player {
     return this.explorer.focus;
   }
   get moving(): boolean {
-    return this.playing && !this.waiting && !this.focus.menu;
+    return this.playing && !this.waiting;
   }
   get canGoOn(): boolean {
     const {step, time, end, run} = this.focus;

@@ -7,6 +7,7 @@
   import type {PageProps} from '.';
   import Findings from './home/Findings.svelte';
   import Lessons from './home/Lessons.svelte';
+  import Playgrounds from './home/Playgrounds.svelte';
   import Scenarios from './home/Scenarios.svelte';
   import Systems from './home/Systems.svelte';
   import RunPage from './RunPage.svelte';
@@ -35,6 +36,7 @@
         <p>Send requests to a simulated cluster, crash its servers and cut its links. You can undo everything.</p>
         {#if systems.length}<Systems {systems} {lessons} />{/if}
       {/if}
+      <Playgrounds {library} except={catalogue ? [] : systems.map(({system}) => system)} />
       <Findings {library} />
       {#if !catalogue && lessons.length}<section><h2>All lessons, in order</h2><Lessons {library} /></section>{/if}
       {#if catalogue || !systems.length}<Scenarios {library} />{/if}

@@ -6,7 +6,6 @@ import EditorPage from './EditorPage.svelte';
 import HomePage from './HomePage.svelte';
 import LessonPage from './LessonPage.svelte';
 import LivePage from './LivePage.svelte';
-import PlayPage from './PlayPage.svelte';
 import ReadPage from './ReadPage.svelte';
 import RunPage from './RunPage.svelte';
 
@@ -17,7 +16,7 @@ export interface PageProps {
 
 export const kPages: {[name: string]: Component<PageProps>} = {
   '': HomePage,
-  play: PlayPage,
+  play: RunPage,
   lesson: LessonPage,
   compare: ComparePage,
   read: ReadPage,

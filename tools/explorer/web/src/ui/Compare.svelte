@@ -4,9 +4,9 @@
   import {onDestroy, untrack} from 'svelte';
   import {startCore} from '../core/client';
   import {seconds} from '../model/changes';
-  import type {Plan} from '../model/experiment.svelte';
   import {Explorer} from '../model/explorer.svelte';
   import {partingOf, sharedAxis} from '../model/parting';
+  import type {Version} from '../model/play/versions.svelte';
   import {Zoom} from '../model/zoom.svelte';
   import PhysicalTime from './PhysicalTime.svelte';
 
@@ -21,18 +21,20 @@
     focus.shared = null;
     zoom.enter(false);
   });
-  const plain = $derived({...experiment.plan!, changes: []});
-  const all = $derived([...(experiment.plan!.changes.length ? [plain] : []), ...experiment.earlier.filter(p => p.changes.length || p.seed !== plain.seed)]);
+  const kMost = 8; // earlier versions
+  const plain: Version = $derived({plan: {...experiment.plan!, changes: []}, name: '', time: 0});
+  const all = $derived([...(experiment.plan!.changes.length && !explorer.isPlayground ? [plain] : []), ...explorer.editor.versions.earlier.slice(0, kMost)]
+    .filter((one, i, others) => others.findIndex(first => nameOf(first) === nameOf(one)) === i));
   let chosen = $state(0);
   const beside = $derived(all[chosen] ?? all[0]);
-  function nameOf({changes, seed}: Plan): string {
-    const what = changes.map(c => c.text).join('; ') || 'Without your changes';
-    return (seed ?? '') === (plain.seed ?? '') ? what : `${seed ? `Seed ${seed}` : 'Default seed'}: ${what}`;
+  function nameOf({name, plan: {seed}}: Version): string {
+    const what = name || 'Without your changes';
+    return (seed ?? '') === (plain.plan.seed ?? '') ? what : `${seed ? `Seed ${seed}` : 'Default seed'}: ${what}`;
   }
-  async function load(plan: Plan) {
+  async function load({plan, until}: Version) {
     const made = other ?? new Explorer(await startCore());
     Object.assign(made, {zoom: new Zoom(made.focus)}); // opening a run moves its zoom
-    await made.open(plan, 0);
+    await made.open(plan, 0, explorer.isPlayground ? focus.end : until);
     Object.assign(made, {zoom}); // one window for both, even where one run has ended
     if (gone) made.close();
     else other = made;
@@ -58,7 +60,7 @@
       <select aria-label="Run to compare with" bind:value={chosen}>
         {#each all as plan, i (plan)}<option value={i}>{nameOf(plan)}</option>{/each}
       </select>
-      <span><button onclick={() => explorer.turnTo(beside)}>Switch to this run</button></span>
+      <span><button onclick={() => explorer.editor.load(beside.plan, beside.until, focus.time)}>Switch to this run</button></span>
     </h2>
     <PhysicalTime explorer={other} mark={parting} />
     <h2>
@@ -71,9 +73,7 @@
 </div>
 
 <style>
-  .both { --map: 150px; min-height: 348px; }
-  :global(.page:has(.both) .sentence) { min-height: 0; }
-  :global(.page:has(.both) .story) { padding-top: 12px; }
+  .both { --map: 126px; min-height: 300px; }
   h2 { height: 24px; display: flex; align-items: center; white-space: nowrap; }
   select { font: inherit; color: inherit; background: none; border: 0; max-width: 60%; padding: 0; height: 24px; }
   select:only-child { appearance: none; }

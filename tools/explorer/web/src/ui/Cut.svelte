@@ -1,21 +1,16 @@
 <!-- Cutting the cluster without drawing across it. -->
 <script lang="ts">
-  import {cut} from '../model/changes';
   import type {Explorer} from '../model/explorer.svelte';
+  import {partition} from '../model/faults';
   import Dialog from './Dialog.svelte';
 
-  interface Props {
-    explorer: Explorer;
-    close: () => void;
-    divide?: (side: string[], rest: string[]) => unknown;
-  }
-  const {explorer, close, divide = (side, rest) => explorer.change(cut(side, rest, explorer.focus.time))}: Props = $props();
+  const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
   let side = $state<string[]>(explorer.focus.node ? [explorer.focus.node] : []);
   const rest = $derived(explorer.shown.filter(name => !side.includes(name)));
 
   function submit(event: SubmitEvent) {
     event.preventDefault();
-    divide([...side], rest);
+    void explorer.editor.act(partition([...side], rest));
     close();
   }
 </script>

@@ -33,7 +33,7 @@
 <style>
   dialog {
     margin: auto; padding: 0; border: 1px solid var(--line); border-radius: 12px; background: var(--surface);
-    color: var(--ink); box-shadow: 0 18px 60px #0003; max-width: min(92vw, 460px); max-height: 88vh;
+    color: var(--ink); box-shadow: 0 18px 60px #0003; max-width: min(92vw, 460px); max-height: calc(88 * var(--vh));
   }
   .wide { max-width: min(94vw, 760px); }
   dialog::backdrop { background: #0003; }

@@ -82,7 +82,7 @@
 </div>
 
 <style>
-  .events { height: 262px; display: flex; flex-direction: column; gap: 8px; }
+  .events { height: 220px; display: flex; flex-direction: column; gap: 8px; }
   .ask { display: flex; align-items: center; gap: 14px; color: var(--ink-2); font-size: 13px; padding: 4px 4px 0; }
   input { width: min(460px, 100%); height: 32px; padding: 0 10px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); color: var(--ink); }
   input::placeholder { color: var(--ink-3); }

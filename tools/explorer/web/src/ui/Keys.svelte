@@ -10,7 +10,7 @@
 <Dialog title="Keyboard shortcuts" {close}>
   <dl>
     {#each commands.filter(c => c.says) as command (command.says)}
-      <dt>{#each command.keys as key (key)}<kbd>{name(key)}</kbd>{/each}</dt>
+      <dt>{#each command.label ? [command.label] : command.keys as key (key)}<kbd>{name(key)}</kbd>{/each}</dt>
       <dd>{command.says}</dd>
     {/each}
   </dl>

@@ -8,6 +8,7 @@
   import {kMostEvents, type LogicalEvent} from '../model/logical/clocks';
   import type {Diagram} from '../model/logical/diagram';
   import {handle} from './keys.svelte';
+  import {pointIn} from './scale.svelte';
   import {theme} from './theme.svelte';
 
   const {explorer, diagram}: {explorer: Explorer; diagram: Diagram} = $props();
@@ -58,15 +59,17 @@
   }
   function press(event: PointerEvent) {
     canvas.setPointerCapture(event.pointerId);
-    pressed = {x: event.offsetX, dragged: false};
+    pressed = {x: pointIn(event).x, dragged: false};
   }
-  function drag({offsetX}: PointerEvent) {
-    if (!pressed || (!pressed.dragged && Math.abs(offsetX - pressed.x) < kDragFrom)) return;
-    scroll(pressed.x - offsetX);
-    pressed = {x: offsetX, dragged: true};
+  function drag(event: PointerEvent) {
+    const {x} = pointIn(event);
+    if (!pressed || (!pressed.dragged && Math.abs(x - pressed.x) < kDragFrom)) return;
+    scroll(pressed.x - x);
+    pressed = {x, dragged: true};
   }
-  function release({offsetX, offsetY}: PointerEvent) {
-    if (pressed && !pressed.dragged) select(grid.eventAt(offsetX, offsetY));
+  function release(event: PointerEvent) {
+    const {x, y} = pointIn(event);
+    if (pressed && !pressed.dragged) select(grid.eventAt(x, y));
   }
   function wheel(event: WheelEvent) {
     if (!event.shiftKey && Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return;

@@ -8,6 +8,7 @@
   import {Layout} from '../draw/timeline/scene';
   import type {Explorer} from '../model/explorer.svelte';
   import {sceneOf} from './picture';
+  import {pointIn} from './scale.svelte';
   import {theme} from './theme.svelte';
 
   const {explorer, mark}: {explorer: Explorer; mark?: number} = $props();
@@ -35,22 +36,22 @@
   function press(event: PointerEvent) {
     present.setPointerCapture(event.pointerId);
     void player.stop();
-    const found = hit(scene, layout, event.offsetX, event.offsetY);
+    const found = hit(scene, layout, pointIn(event).x, pointIn(event).y);
     if (found.node) return focus.choose(focus.node === found.node ? {} : {node: found.node});
     focus.choose({message: found.message});
     if (found.step !== undefined) void focus.toStep(found.step);
     else if (found.time !== undefined) void focus.toTime(found.time);
   }
   function drag(event: PointerEvent) {
-    if (present.hasPointerCapture(event.pointerId) && event.offsetX > layout.left && !focus.node)
-      void focus.toTime(layout.time(event.offsetX));
+    if (present.hasPointerCapture(event.pointerId) && pointIn(event).x > layout.left && !focus.node)
+      void focus.toTime(layout.time(pointIn(event).x));
   }
   function wheel(event: WheelEvent) {
     event.preventDefault();
-    const {deltaX, deltaY, shiftKey, offsetX} = event;
+    const {deltaX, deltaY, shiftKey} = event;
     const pixels = layout.right - layout.left, size = zoom.to - zoom.from;
     if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) zoom.pan(((deltaX || deltaY) / pixels) * size);
-    else zoom.by(Math.exp(-deltaY / 400), zoom.from + ((offsetX - layout.left) / pixels) * size);
+    else zoom.by(Math.exp(-deltaY / 400), zoom.from + ((pointIn(event).x - layout.left) / pixels) * size);
   }
   // Svelte's own wheel listeners are passive, and the page would scroll as well.
   const zoomable = (canvas: HTMLCanvasElement) => {

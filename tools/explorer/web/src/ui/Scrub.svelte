@@ -4,6 +4,7 @@
   import {CanvasPen, surface} from '../draw/pen';
   import {seconds} from '../model/changes';
   import type {Explorer} from '../model/explorer.svelte';
+  import {pointIn} from './scale.svelte';
   import {theme} from './theme.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -15,7 +16,7 @@
 
   $effect(() => {
     if (!width) return;
-    const {axis, time, run} = focus, {lanes, hidden, shown} = explorer, {palette} = theme;
+    const {axis, time, run} = focus, {lanes, hidesFuture: hidden, shown} = explorer, {palette} = theme;
     const pen = new CanvasPen(surface(canvas, width, height), palette.font);
     const window = zoom.whole ? null : {from: zoom.from, to: zoom.to};
     drawStrip(pen, {run: run!, axis, lanes, rows: shown, time, hidden, window, width, height, palette, edge: kEdge});
@@ -25,7 +26,7 @@
     if (event.type === 'pointerdown') canvas.setPointerCapture(event.pointerId);
     else if (!canvas.hasPointerCapture(event.pointerId)) return;
     void player.stop();
-    const share = (event.offsetX - kEdge) / (width - 2 * kEdge);
+    const share = (pointIn(event).x - kEdge) / (width - 2 * kEdge);
     void focus.toTime(focus.axis.time(share * focus.axis.length));
     zoom.follow();
   }
@@ -44,7 +45,7 @@
     tabindex="0"
     aria-label="Time"
     aria-valuemin="0"
-    aria-valuemax={Math.round(focus.run!.end / 1e6)}
+    aria-valuemax={Math.round(focus.end / 1e6)}
     aria-valuenow={Math.round(focus.time / 1e6)}
     aria-valuetext={seconds(focus.time)}
     onpointerdown={drag}
@@ -57,7 +58,4 @@
   .scrub { flex: 1; height: 36px; min-width: 0; position: relative; }
   canvas { position: absolute; inset: 0; width: 100%; height: 100%; cursor: pointer; touch-action: none; }
   canvas:focus-visible { outline: 1.5px solid var(--arc); outline-offset: 3px; }
-  @media (max-width: 1120px) {
-    .scrub { order: -2; flex: 0 0 100%; height: 34px; }
-  }
 </style>

@@ -20,15 +20,9 @@
 </div>
 
 <style>
-  .sentence { min-height: 176px; }
+  .sentence { flex: none; min-height: 88px; }
   .when { font-size: 13px; color: var(--ink-3); height: 20px; }
   .bad { color: var(--fault); font-weight: 600; display: inline-flex; gap: 7px; align-items: center; }
-  .say { font-size: 25px; line-height: 32px; font-weight: 580; letter-spacing: -0.016em; margin-top: 6px; text-wrap: balance; }
-  .why { font-size: 15px; line-height: 22px; color: var(--ink-2); margin-top: 10px; text-wrap: pretty; max-width: 54ch; }
-  @media (min-width: 1121px) and (max-height: 870px) { .sentence { min-height: 158px; } }
-  @media (max-width: 1120px) {
-    .sentence { min-height: 138px; }
-    .say { font-size: 20px; line-height: 26px; margin-top: 2px; }
-    .why { font-size: 14px; line-height: 20px; margin-top: 6px; }
-  }
+  .say { font-size: 17px; line-height: 22px; font-weight: 580; letter-spacing: -0.01em; text-wrap: pretty; }
+  .why { font-size: 13px; line-height: 18px; color: var(--ink-2); margin: 4px 0; text-wrap: pretty; }
 </style>

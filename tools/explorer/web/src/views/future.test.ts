@@ -42,11 +42,12 @@ async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step
   explorer.experiment.plan = plan;
   await focus.enter(run, 0);
   await focus.toStep(step);
+  Object.defineProperty(explorer, 'flying', {value: []}); // a message's position depends on when it will arrive
   const {family} = explorer, at = focus.at!;
   const html = <Props extends {explorer: Explorer}>(view: Component<Props> | undefined, props: Props) =>
     view && render(view as Component<{explorer: Explorer}>, {props}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
   const draw = () => ({
-    cluster: html(Cluster, {explorer, play: {flying: [], controls: [], still: true, divide() {}}}),
+    cluster: html(Cluster, {explorer}),
     clients: html(ClientRows, {explorer}),
     stage: html(family.stage, {explorer}),
     below: html(family.below, {explorer}),

@@ -41,17 +41,15 @@ export class Editor {
   }
   remove(line: StoryLine): Promise<boolean> {
     return this.edit(async shown => {
-      const index = this.own.findIndex(({entry}) => JSON.stringify(entry) === JSON.stringify(line.entry));
-      const rest = this.own.filter((other, i) => (this.own.includes(line) ? other !== line : i !== index));
-      const settings = this.experiment.settings.filter(({setting}) => rest.length || setting !== kNoHealing);
-      await this.replace(rest.map(({entry}) => entry), settings, this.until);
+      const rest = this.own.filter(other => other !== line).map(({entry}) => entry);
+      await this.replace(rest, rest.length ? this.experiment.settings : this.settingsWithHealing, this.until);
       return shown;
     });
   }
-  // Starts again without entries, and with only these settings.
-  reset(settings: Change[] = []): Promise<boolean> {
+  // Starts again without the user's entries.
+  reset(...added: Change[]): Promise<boolean> {
     return this.edit(async () => {
-      await this.replace([], settings, this.earliest || undefined);
+      await this.replace([], [...this.settingsWithHealing, ...added], this.earliest || undefined);
       return this.earliest;
     });
   }
@@ -86,6 +84,9 @@ export class Editor {
   }
   private get until(): number | undefined {
     return this.experiment.until ?? (this.explorer.isPlayground ? this.experiment.now.opened.end_ns : undefined);
+  }
+  private get settingsWithHealing(): Change[] {
+    return this.experiment.settings.filter(({setting}) => setting !== kNoHealing);
   }
   private get current(): Version {
     const {plan, until, settings, offer} = this.experiment;

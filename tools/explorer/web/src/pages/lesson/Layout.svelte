@@ -1,19 +1,22 @@
 <!-- The text beside its run, or below it on a narrow screen. Only the text scrolls, so the pictures and
      the buttons that turn the page stay in sight. Presenting shows one part at a time, in large type. -->
 <script lang="ts">
+  import {onMount} from 'svelte';
   import type {Reading} from '../../model/lesson.svelte';
   import type {Library} from '../../model/library';
   import {lessonsOf} from '../../model/shelf';
   import Header from '../../ui/Header.svelte';
   import {type Command, handle} from '../../ui/keys.svelte';
+  import {fillWindow} from '../../ui/scale.svelte';
+  import {clockKeys} from '../run/keys';
   import Footer from './Footer.svelte';
   import Part from './Part.svelte';
   import Pictures from './Pictures.svelte';
   import Summary from './Summary.svelte';
 
   const {reading, library}: {reading: Reading; library: Library} = $props();
-  const {explorer, lesson, presenting, teaching} = $derived(reading);
-  const {player, focus} = $derived(explorer);
+  const {lesson, presenting, teaching} = $derived(reading);
+  onMount(fillWindow);
   const following = $derived(lessonsOf(library).then(all => all.find((_, i) => all[i - 1]?.file === reading.file)));
 
   const turn = (by: number) => () => {
@@ -24,11 +27,7 @@
     {keys: ['PageUp', 'ArrowLeft'], run: turn(-1)},
     {keys: ['p'], run: () => void (reading.presenting = !presenting)},
     {keys: ['Escape'], run: () => void (reading.presenting = false)},
-    {keys: [' ', 'k'], run: () => player.toggle()},
-    {keys: [','], run: () => void player.back()},
-    {keys: ['.'], run: () => void player.toStep(focus.step + 1)},
-    {keys: ['j'], run: () => player.toMoment(-1)},
-    {keys: ['l'], run: () => player.toMoment(1)},
+    ...clockKeys(reading.explorer),
   ];
 </script>
 
@@ -72,7 +71,7 @@
   a { text-decoration: none; }
 
   .presenting main { grid-template-columns: clamp(340px, 36%, 760px) minmax(0, 1fr); }
-  .presenting article { display: flex; flex-direction: column; padding: 20px clamp(24px, 3vw, 56px); }
+  .presenting article { display: flex; flex-direction: column; padding: 20px clamp(24px, 3 * var(--vw), 56px); }
   .presenting .idea { display: none; }
   .presenting .parts { border: 0; margin: auto 0; }
 

@@ -7,11 +7,9 @@
   import type {Reading} from '../../model/lesson.svelte';
   import type {Library} from '../../model/library';
   import {LiveRun} from '../../model/live.svelte';
-  import Actions from '../../ui/Actions.svelte';
-  import Cluster from '../../ui/cluster/Cluster.svelte';
-  import Cut from '../../ui/Cut.svelte';
+  import Board from '../../ui/board/Board.svelte';
+  import ClockBar from '../../ui/ClockBar.svelte';
   import Timeline from '../../ui/Timeline.svelte';
-  import Transport from '../../ui/Transport.svelte';
   import {timeViewsOf} from '../../views';
   import Rate from '../live/Rate.svelte';
 
@@ -21,9 +19,9 @@
   const kStateNames: {[family: string]: string} = {Raft: 'Logs', 'Multi-Paxos': 'Logs', Paxos: 'Ballots', 'Atomic commitment': 'Votes', Placement: 'Loads'};
   const narrow = new MediaQuery('max-width: 899px');
 
-  const Stage = $derived(family.stage ?? Cluster), Below = $derived(family.below);
+  const Below = $derived(family.below);
   const run = $derived(lesson.runs[reading.current.run]);
-  const isUnplayed = $derived(reading.isChallenge && focus.run!.end <= 1e6); // a playground starts at 1 ms
+  const isUnplayed = $derived(reading.isChallenge && focus.end <= 1e6); // a playground starts at 1 ms
   const views = $derived(isUnplayed ? [] : timeViewsOf(family, focus.run!, {name: 'Messages', view: Timeline})
     .sort((a, b) => (run.view === 'diagram' ? 0 : Number(a.name === 'Clients') - Number(b.name === 'Clients'))));
   const stateName = $derived(Below || explorer.live ? (kStateNames[family.name] ?? 'State') : undefined);
@@ -37,10 +35,11 @@
   });
   const View = $derived(views.find(v => v.name === tab)?.view);
   const packed = $derived(pack(run.scenario));
-  let cutting = $state(false), held = $state(-1);
+  let held = $state(-1);
 
   $effect.pre(() => explorer.logical.show(lesson.runs[reading.current.run].view)); // anew for each part
-  $effect.pre(() => void (explorer.hidden = reading.hidesFuture));
+  $effect.pre(() => void (explorer.hidesFuture = reading.hidesFuture));
+  $effect.pre(() => void (explorer.readOnly = explorer.isPlayground)); // a challenge is played on its own page
   $effect.pre(() => {
     const {limit} = reading;
     if (!limit || focus.step <= limit.step!) return;
@@ -49,12 +48,10 @@
   });
 </script>
 
-{#snippet actions()}{#if !reading.isChallenge}<Actions {explorer} cut={() => (cutting = true)} />{/if}{/snippet}
-
 <section class="run" aria-label="Simulation" aria-busy={reading.loading}>
   <div class="seen" hidden={narrow.current && !!View}>
     {#if !narrow.current || tab === 'Diagram'}
-      <div class={['stage', {own: family.stage}]}><Stage {explorer} />{#if narrow.current}{@render actions()}{/if}</div>
+      <div class={['stage', {own: family.stage}]}><Board {explorer} ownStage /></div>
     {/if}
     {#if stateName && (!narrow.current || tab === stateName)}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -64,8 +61,7 @@
       </div>
     {/if}
   </div>
-  {#if !narrow.current}{@render actions()}{/if}
-  {#if !isUnplayed}<div class="transport"><Transport {explorer} zoomers={false} /></div>{/if}
+  {#if !isUnplayed}<ClockBar {explorer} />{/if}
   <div class="tabs">
     <div role="group" aria-label="Picture">
       {#each tabs as name (name)}
@@ -88,17 +84,16 @@
     {#if held === reading.part && reading.limit?.step === focus.step}<p role="status">The run waits here until you have made the prediction.</p>{/if}
     {#if explorer.live?.result}<p role="status">{explorer.live.verdict} (live mode)</p>{/if}
     {#if explorer.live?.failed ?? experiment.failed}<p class="bad" role="alert">{(explorer.live?.failed ?? experiment.failed)!.error}</p>{/if}
-    {#if !focus.run!.opened.expected && !experiment.plan!.changes.length}
+    {#if !experiment.opened.expected && !experiment.plan!.changes.length}
       <p class="bad" role="alert">The result of this run differs from the one that the lesson expects.</p>
     {/if}
   </div>
 </section>
-{#if cutting}<Cut {explorer} close={() => (cutting = false)} />{/if}
 
 <style>
   .run {
     grid-area: run; position: relative; display: flex; flex-direction: column; min-width: 0; min-height: 0; overflow-y: auto;
-    padding: 8px var(--gap); border-left: 1px solid var(--line); --map: clamp(170px, 26vh, 262px); --tallest: 27vh;
+    padding: 8px var(--gap); border-left: 1px solid var(--line); --map: clamp(170px, 26 * var(--vh), 262px); --tallest: calc(27 * var(--vh));
   }
   .run[aria-busy='true'] > :global(*) { visibility: hidden; }
   .run[aria-busy='true']::after { content: 'Loading the run…'; position: absolute; inset: 45% 0 auto; text-align: center; color: var(--ink-2); }
@@ -106,8 +101,6 @@
   .seen[hidden] { display: none; }
   .stage { flex: 1.1 1 0; min-width: 0; display: flex; flex-direction: column; }
   .stage.own { flex-grow: 1.25; }
-  :is(.run, .stage) > :global(.under) { flex: none; min-height: 34px; gap: 2px 10px; margin: 0; padding: 0; }
-  :is(.run, .stage) > :global(.under:not(:has(*))) { min-height: 0; }
   .below { flex: 1 1 0; min-width: 0; overflow: auto; position: relative; }
   .below:has(:global(.logs)) { min-width: min(330px, 54%); }
   .below > :global(:first-child) { margin-top: 8px; }
@@ -120,11 +113,6 @@
 
   :global(.presenting) .below :global(.detail) { display: none; }
 
-  /* The play bar stays in one row below the pictures, where it covers nothing. */
-  .run .transport :global(.bar) { position: static; flex-wrap: nowrap; height: 48px; gap: 10px; padding: 0; border: 0; }
-  .run .transport :global(:is(.scrub, .clock)) { order: 0; }
-  .run .transport :global(.scrub) { flex: 1; }
-
   @media (max-width: 1120px) { .run { padding: 4px 14px; } }
   @media (max-width: 899px) {
     .run { order: -1; overflow: visible; border: 0; border-bottom: 1px solid var(--line); padding: 4px 8px 0; --map: var(--pane); --tallest: none; --pane: clamp(230px, 36vh, 400px); }
@@ -133,10 +121,6 @@
     .seen, .line { order: -1; flex: none; height: var(--pane); min-height: 0; }
     .line { overflow-y: auto; }
     .below { padding: 0 8px; }
-    .run .transport :global(.bar) { gap: 4px; }
   }
-  @media (max-width: 479px) {
-    .run .transport :global(.play button) { width: 36px; margin: 0; }
-    .run .transport :global(.speed), .live { display: none; }
-  }
+  @media (max-width: 479px) { .live { display: none; } }
 </style>

@@ -4,10 +4,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
   import {title} from '../../model/story';
-  import Actions from '../../ui/Actions.svelte';
-  import Cluster from '../../ui/cluster/Cluster.svelte';
-  import Groups from '../../ui/cluster/Groups.svelte';
-  import Cut from '../../ui/Cut.svelte';
+  import Board from '../../ui/board/Board.svelte';
   import Header from '../../ui/Header.svelte';
   import Keys from '../../ui/Keys.svelte';
   import {handle} from '../../ui/keys.svelte';
@@ -19,10 +16,11 @@
   import Verdict from './Verdict.svelte';
 
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
-  let dialog = $state<'keys' | 'cut' | null>(null);
+  let dialog = $state<'keys' | null>(null);
   const {focus} = explorer, live = $derived(explorer.live);
   const commands = $derived(runKeys(explorer, () => (dialog = 'keys')));
-  const Below = $derived(explorer.family.below), Stage = $derived(explorer.family.stage ?? Cluster);
+  const Below = $derived(explorer.family.below);
+  $effect.pre(() => void (explorer.readOnly = true)); // only the processes take faults
 </script>
 
 <svelte:window onkeydown={event => live && handle(event, commands)} />
@@ -34,11 +32,7 @@
     {#snippet tools()}<button class="tool" aria-label="Keyboard shortcuts" onclick={() => (dialog = 'keys')}>?</button>{/snippet}
   </Header>
   <main>
-    <section class="stage" aria-label="Cluster">
-      <Groups {explorer} />
-      <Stage {explorer} />
-      {#if live}<Actions {explorer} cut={() => (dialog = 'cut')} />{/if}
-    </section>
+    <div class="stage"><Board {explorer} ownStage /></div>
     <section class="story" aria-label="Current event">
       {#if live && !focus.run!.source.simulated}<Sentence {explorer} />{:else}<Begin {explorer} {library} />{/if}
       {#if Below}<div class="below"><Below {explorer} /></div>{/if}
@@ -56,7 +50,6 @@
   </div>
 {/if}
 {#if dialog === 'keys'}<Keys {commands} close={() => (dialog = null)} />{/if}
-{#if dialog === 'cut'}<Cut {explorer} close={() => (dialog = null)} />{/if}
 
 <style>
   .page {

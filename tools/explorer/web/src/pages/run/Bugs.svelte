@@ -51,7 +51,7 @@
     const on = box.checked;
     queue = queue.then(async () => {
       const names = [...planted.filter(name => name !== bug.name), ...(on ? [bug.name] : [])], armed = await arm(bug, names);
-      if (armed.needs) await explorer.plant(names, armed.needs);
+      if (armed.needs) await explorer.editor.setMutants(names, armed.needs);
       else experiment.failed = {error: armed.refused};
       box.checked = planted.includes(bug.name);
     });

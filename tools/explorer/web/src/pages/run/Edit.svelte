@@ -1,20 +1,20 @@
 <!-- The user's entries as the text of a scenario's "events". -->
 <script lang="ts">
   import {asFailed} from '../../model/experiment.svelte';
-  import {type Playground, timed} from '../../model/play/playground.svelte';
+  import type {Explorer} from '../../model/explorer.svelte';
   import {toStrictJson} from '../../model/scenario_json';
   import Dialog from '../../ui/Dialog.svelte';
   import Refusal from '../../ui/Refusal.svelte';
 
-  const {playground, close}: {playground: Playground; close: () => void} = $props();
+  const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
   const kExample = '{"at": "500ms", "crash": "n1"},';
-  let text = $state([...playground.own, ...playground.upcoming].map(line => `${JSON.stringify(timed(line))},\n`).join(''));
+  let text = $state(explorer.editor.own.map(line => `${JSON.stringify(line.entry)},\n`).join(''));
 
   async function apply() {
     try {
-      if (await playground.rewrite(JSON.parse(toStrictJson(`[${text}\n]`)))) close();
+      if (await explorer.editor.rewrite(JSON.parse(toStrictJson(`[${text}\n]`)))) close();
     } catch (error) {
-      playground.explorer.experiment.failed = asFailed(error);
+      explorer.experiment.failed = asFailed(error);
     }
   }
 </script>
@@ -23,7 +23,7 @@
   <p>Keep the entries in the order of their times, with a comma after each.</p>
   <textarea aria-label="Entries" rows="12" cols="90" spellcheck="false" autocapitalize="off" placeholder={kExample} bind:value={text}></textarea>
   <button class="act strong" onclick={apply}>Apply</button>
-  <Refusal explorer={playground.explorer} />
+  <Refusal {explorer} />
 </Dialog>
 
 <style>

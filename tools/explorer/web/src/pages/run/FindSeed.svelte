@@ -24,11 +24,11 @@
   async function find() {
     ended = '';
     try {
-      const plan = (searched = explorer.experiment.plan!), found = await search.find(plan, explorer.focus.run!.opened.seed);
+      const plan = (searched = explorer.experiment.plan!), found = await search.find(explorer.experiment.exact, explorer.focus.run!.opened.seed);
       if (plan !== explorer.experiment.plan) return;
       if (found) {
         close();
-        await explorer.sow(found.seed!);
+        await explorer.editor.setSeed(found.seed!);
       } else ended = `No violation in ${search.runs.toLocaleString('en')} seeds.${planted ? ' “Show failure” opens a scenario that exposes the mutant.' : ''}`;
     } catch (error) {
       ended = asFailed(error).error;

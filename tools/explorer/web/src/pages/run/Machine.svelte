@@ -16,7 +16,7 @@
   async function start(what: What) {
     ended = '';
     try {
-      const plan = what === 'shrink' && opened.resolved ? {scenario: opened.resolved, changes: []} : explorer.experiment.plan!;
+      const plan = what === 'shrink' && opened.resolved ? {scenario: opened.resolved, changes: []} : explorer.experiment.exact;
       const done = await errand.do(what, plan, opened.seed, seconds);
       const [found] = done.found ?? [];
       if (!found) return void (ended = said(what, done));

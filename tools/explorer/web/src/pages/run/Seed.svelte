@@ -5,11 +5,11 @@
 
   const {explorer}: {explorer: Explorer} = $props();
   const seed = $derived(explorer.focus.run!.opened.seed);
-  const shown = $derived(explorer.focus.run!.opened.seed_token ?? seed);
+  const shown = $derived(explorer.experiment.opened.seed_token ?? seed);
 
   function enter(event: Event & {currentTarget: HTMLInputElement}) {
     const asked = event.currentTarget.value.trim();
-    if (/^\d{1,20}(-\w+)?$/.test(asked)) void explorer.sow(asked);
+    if (/^\d{1,20}(-\w+)?$/.test(asked)) void explorer.editor.setSeed(asked);
     else event.currentTarget.value = shown;
   }
 </script>
@@ -18,7 +18,7 @@
   {#if explorer.focus.run!.opened.recording}<span>Recording of seed {seed}</span>
   {:else}
     <label>seed <input value={shown} size={Math.max(2, shown.length)} onchange={enter} /></label>
-    <button class="tool" title="Run the same scenario with the next random seed" onclick={() => explorer.sow(nextSeed(seed))}>Next seed</button>
+    <button class="tool" title="Run the same scenario with the next random seed" onclick={() => explorer.editor.setSeed(nextSeed(seed))}>Next seed</button>
   {/if}
 </div>
 

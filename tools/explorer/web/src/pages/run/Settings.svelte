@@ -1,13 +1,14 @@
 <!-- A playground's settings, and the bugs that it can run with. -->
 <script lang="ts">
-  import {type Playground, timed} from '../../model/play/playground.svelte';
+  import {change} from '../../model/changes';
+  import type {Explorer} from '../../model/explorer.svelte';
   import {prose, sentence, title} from '../../model/story';
   import Dialog from '../../ui/Dialog.svelte';
   import Refusal from '../../ui/Refusal.svelte';
 
-  const {playground, close}: {playground: Playground; close: () => void} = $props();
-  const {offer, now} = $derived(playground);
-  const rerun = (setting: string) => playground.rewrite([...playground.own, ...playground.upcoming].map(timed), [setting]);
+  const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
+  const {editor} = explorer, {offer, now, failed} = $derived(explorer.experiment);
+  const rerun = (setting: string) => editor.set(change(setting));
 </script>
 
 <Dialog title="Settings and bugs" {close} wide>
@@ -15,13 +16,13 @@
     <div role="group" aria-label={title(name)}>
       <span>{title(name)}<small>{choices[0].entry ? 'applies from now on' : 'starts a new story'}</small></span>
       {#each choices as {text, setting, entry}, c (text)}
-        {const chosen = $derived(now.chosen[i] === c)}
-        <button class={['act', {strong: chosen}]} aria-pressed={chosen} onclick={() => chosen || (entry ? playground.act(entry) : playground.reset([setting!]))}>{text}</button>
+        {const chosen = $derived(explorer.options.chosen[i] === c)}
+        <button class={['act', {strong: chosen}]} aria-pressed={chosen} onclick={() => chosen || (entry ? editor.act(entry) : editor.reset(change(setting!)))}>{text}</button>
       {/each}
     </div>
   {/each}
   <!-- A refused change must not leave its button selected. -->
-  {#key playground.failed}
+  {#key failed}
     <fieldset>
       <legend>Bug<small>your story runs again with it</small></legend>
       <label><input type="radio" name="bug" checked={!now.opened.mutants.length} onchange={() => rerun('/mutants=[]')} />None: the correct protocol.</label>
@@ -33,7 +34,7 @@
       {/each}
     </fieldset>
   {/key}
-  <Refusal explorer={playground.explorer} />
+  <Refusal {explorer} />
 </Dialog>
 
 <style>

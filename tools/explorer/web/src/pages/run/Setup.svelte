@@ -12,10 +12,10 @@
   import {save} from '../../ui/save';
   import {ownFamilyOf} from '../../views';
   import Bugs from './Bugs.svelte';
+  import CopyCommand from './CopyCommand.svelte';
   import FindSeed from './FindSeed.svelte';
   import Machine from './Machine.svelte';
   import Seed from './Seed.svelte';
-  import Tools from './Tools.svelte';
 
   interface Props {
     explorer: Explorer;
@@ -62,14 +62,14 @@
     {/if}
     <span>Share</span>
     <div class="chance others">
-      <Tools {explorer} {library} />
+      <CopyCommand {explorer} {library} />
       {#if savable}<button class="tool" onclick={() => savePage(explorer, library)}>Save as HTML</button>{/if}
       {#if recording && plan.scenario !== '{}'}
         <button class="tool" onclick={() => save(`${name}.json`, new Blob([plan.scenario]))}>Save scenario</button>
       {/if}
       <button class="tool" onclick={() => savePicture(explorer, 'svg')}>Export SVG</button>
       <button class="tool" onclick={() => savePicture(explorer, 'png')}>Export PNG</button>
-      <span class="digest">The command reproduces this digest: <output>{explorer.focus.run!.opened.digest}</output></span>
+      <span class="digest">The command reproduces this digest: <output>{explorer.experiment.now.opened.digest}</output></span>
       {#if !savable}<span class="digest">For one HTML file, add <code>--trace run.html</code> to the command.</span>{/if}
     </div>
     {#if !recording}

@@ -1,101 +1,121 @@
-<!-- The cluster with its controls: requests above it, and a menu on each node, link and message. -->
+<!-- The cluster and its clients, with a menu on each node, link and message. -->
 <script lang="ts">
+  import {untrack} from 'svelte';
   import type {Action, Entry} from '../../core/play_protocol';
-  import {healChoices, partition} from '../../model/faults';
-  import type {Playground} from '../../model/play/playground.svelte';
+  import type {Explorer} from '../../model/explorer.svelte';
+  import {healChoices} from '../../model/faults';
   import {labelOf} from '../../model/play/requests';
-  import {groupBy} from '../../model/scenario_list';
   import {sentence} from '../../model/story';
-  import Choices from '../../ui/Choices.svelte';
-  import Cluster from '../../ui/cluster/Cluster.svelte';
-  import Legend from '../../ui/cluster/Legend.svelte';
+  import Choices from '../Choices.svelte';
+  import ClientRows from '../cluster/ClientRows.svelte';
+  import {hasRow} from '../cluster/clients';
+  import Cluster from '../cluster/Cluster.svelte';
+  import Groups from '../cluster/Groups.svelte';
+  import Cut from '../Cut.svelte';
+  import Hand from '../Hand.svelte';
+  import InFlight from './InFlight.svelte';
   import Menu from './Menu.svelte';
   import Popover from './Popover.svelte';
   import Request from './Request.svelte';
 
   interface Props {
-    playground: Playground;
-    still: boolean; // the clock stands
-    choosing: boolean; // a menu is open
-    divide: () => void;
+    explorer: Explorer;
+    ownStage?: boolean; // the protocol's own picture replaces the cluster
   }
-  let {playground, still, choosing = $bindable(), divide}: Props = $props();
-  const {explorer} = playground, {focus} = explorer;
+  const {explorer, ownStage = false}: Props = $props();
+  const {focus, player, editor, experiment} = explorer;
 
-  let board: HTMLElement, request = $state<number | null>(null);
-  const {offer, now} = $derived(playground);
-  const selected = $derived(focus.node ?? focus.link?.join() ?? focus.message);
+  let board: HTMLElement, dividing = $state(false);
+  let request = $state.raw<{index: number; client?: string; button: HTMLElement}>();
+  const Stage = $derived((ownStage && explorer.family.stage) || Cluster);
+  const {messages, why_not: whyNot} = $derived(explorer.options);
+  const canAct = $derived(explorer.changeable && !explorer.isStopped);
+  const actions = $derived(canAct && !explorer.live ? experiment.offer.actions : []);
+  const withRows = $derived(focus.at!.requests ? explorer.clients : []);
+  const selected = $derived(focus.menu ? (focus.node ?? focus.link?.join() ?? focus.message) : null);
   const repairs = $derived([
-    ...healChoices(now.state.cuts),
-    ...(now.messages.some(message => message.held) ? [{label: 'Release all', entry: {release: 'all'}}] : []),
+    ...healChoices(focus.at!.cuts),
+    ...(messages.some(message => message.held) ? [{label: 'Release all', entry: {release: 'all'}}] : []),
   ]);
-  // The legend is made from the drawn messages, so that it names each of them.
-  const drawn = $derived(playground.flying.flatMap(({event, lost}) => (event ? {...explorer.family.message(event), lost} : [])));
-  const inFlight = $derived(groupBy(drawn, ({says, lost}) => `${lost ? 'lost ' : ''}${says.replace(/^(an?|the) /, '')}`)
-    .map(([says, all]) => ({...all[0], says: all.length > 1 ? `${says} ×${all.length}` : says})));
-  $effect(() => void (choosing = selected !== null || request !== null));
 
-  // A job has no arguments, and its statements describe it.
-  const describe = ({name, about, entry, arguments: all}: Action) => (all.length ? `${sentence(about)}.` : [entry[name]].flat().join('; '));
+  const lookKey = $derived(`${focus.step} ${focus.time < focus.end}`);
+  $effect(() => void (lookKey && untrack(() => explorer.lookAround())));
+  $effect(() => {
+    player.waiting = selected !== null || !!request;
+    return () => (player.waiting = false);
+  });
+
+  // A job's statements describe it.
+  const describe = ({name, about, entry, arguments: all}: Action) =>
+    (all.some(({type}) => type !== 'text') || !Array.isArray(entry[name]) ? `${sentence(about)}.` : entry[name].join('; '));
   function close() {
-    focus.choose();
-    request = null;
+    focus.menu = false;
+    request = undefined;
   }
   async function act(entry: Entry) {
-    if (await playground.act(entry)) close();
-  }
-  function begin(index: number) {
-    const action = offer.actions[index];
+    if (!(await editor.act(entry))) return;
+    focus.choose();
     close();
-    if (action.arguments.length || action.takes_to || now.why_not[index]) request = index;
+  }
+  function begin(index: number, client: string | undefined, button: HTMLElement) {
+    const action = actions[index];
+    close();
+    if (action.arguments.length || action.takes_to || whyNot[index]) request = {index, client, button};
     else void act(action.entry);
   }
 </script>
 
-<section aria-label="Cluster" bind:this={board}>
-  <div class="requests" role="group" aria-label="Requests">
-    {#if now.stopped}<p class="stopped">The clock has stopped at a {now.stopped.cause}. Undo or rewind to try something else.</p>
-    {:else}
-      {#each offer.actions as action, i (i)}
-        <button
-          class={['act', {strong: i === now.why_not.indexOf(null), unavailable: now.why_not[i]}]}
-          title={now.why_not[i] ?? describe(action)}
-          aria-expanded={request === i}
-          onclick={() => begin(i)}>{labelOf(action)}</button
-        >
+<section class="board" aria-label="Cluster" bind:this={board}>
+  <Groups {explorer} />
+  <Stage {explorer} />
+  {#if Stage === Cluster}<InFlight {explorer} />
+  {:else if explorer.family.nodeButtons}
+    <div class="nodes" role="group" aria-label="Select a node">
+      {#each explorer.shown as node (node)}
+        <button class="tool" aria-pressed={focus.node === node} onclick={() => focus.choose({node})}>{node}</button>
       {/each}
-      <button class="act fault" onclick={divide}>Partition…</button>
-    {/if}
+    </div>
+  {/if}
+  <ClientRows {explorer} {actions} {whyNot} request={begin} cancel={client => act({cancel: client})} />
+  <div class="actions" role="group" aria-label="Requests and faults">
+    {#if canAct}
+      {#each actions as action, i (i)}
+        {#if !hasRow(action, withRows)}
+          <button class={['act', {unavailable: whyNot[i]}]} title={whyNot[i] ?? describe(action)} onclick={event => begin(i, undefined, event.currentTarget)}
+            >{labelOf(action)}</button
+          >
+        {/if}
+      {/each}
+      {#if explorer.live}<Hand {explorer} />{/if}
+      {#if explorer.shown.length > 1}<button class="act fault" onclick={() => (dividing = true)}>Partition…</button>{/if}
+      <Choices choices={repairs} choose={act} />
+      {#if Stage === Cluster && !repairs.length}<p class="hint">Or select a server, a link or a message.</p>{/if}
+    {:else if explorer.live}<p>The processes have exited. You can still inspect their events.</p>
+    {:else if explorer.changeable}<p>The run stops at this {experiment.now.stopped!.cause}. Go back to try something else.</p>{/if}
   </div>
-  <Cluster {explorer} play={{flying: playground.flying, controls: now.controls, still, divide: (side, rest) => act(partition(side, rest))}} />
-  <p class="legend">{#if inFlight.length}In flight: <Legend entries={inFlight} />{/if}</p>
-  <div class="hint">
-    {#if repairs.length && !now.stopped}<Choices choices={repairs} choose={act} />
-    {:else}Select a server, a link or a message to act on it.{/if}
-  </div>
-  {#key selected ?? `request ${request}`}
+  {#key selected ?? request}
     {#if selected !== null}
-      <Popover anchor={() => board.querySelector('.cluster [aria-pressed=true]')} {close}><Menu {playground} {act} /></Popover>
-    {:else if request !== null}
-      <Popover anchor={() => board.querySelector('[aria-expanded=true]')} {close} below>
-        <p class="about">{describe(offer.actions[request])}</p>
-        <Request {playground} index={request} {act} />
+      <Popover anchor={() => [...board.querySelectorAll<HTMLElement>('[aria-pressed=true]')].at(-1) ?? null} {close}><Menu {explorer} {act} /></Popover>
+    {:else if request && actions[request.index]}
+      {const {index, client, button} = request}
+      <Popover anchor={() => button} {close} below>
+        <p class="about">{describe(actions[index])}</p>
+        <Request {explorer} {index} {client} {act} />
       </Popover>
     {/if}
   {/key}
 </section>
+{#if dividing}<Cut {explorer} close={() => (dividing = false)} />{/if}
 
 <style>
-  section { grid-area: board; display: flex; flex-direction: column; min-height: 0; padding: 12px 8px 6px var(--gap); }
-  .requests { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; min-height: 32px; margin-bottom: 6px; }
+  section { flex: 1; display: flex; flex-direction: column; min-width: 0; min-height: 0; }
+  .actions, .nodes { flex: none; display: flex; flex-wrap: wrap; align-items: center; font-size: 13px; }
+  .actions { gap: 4px 6px; min-height: 30px; }
+  .actions :global(.act), .nodes button { height: 26px; padding: 0 8px; }
+  .nodes { max-height: 54px; overflow-y: auto; }
   .unavailable { color: var(--ink-3); border-style: dashed; }
-  .stopped { color: var(--ink-2); }
-  .hint, .legend { display: flex; flex-wrap: wrap; justify-content: center; align-items: center; color: var(--ink-2); }
-  .hint { gap: 6px; min-height: 32px; }
-  .legend { flex: none; height: 42px; line-height: 21px; overflow: hidden; gap: 0 14px; font-size: 12px; }
-  .about { color: var(--ink-2); padding-right: 28px; }
-  @media (max-width: 1000px) {
-    section { padding-right: var(--gap); }
-    section > :global(.cluster) { flex: none; height: min(100vw, 460px); }
-  }
+  p { color: var(--ink-2); }
+  .hint { flex: 1 1 0; min-width: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
+  .about { padding-right: 28px; }
+  @media (max-width: 719px) { .actions :global(.act) { height: 32px; } }
 </style>

@@ -1,77 +1,92 @@
 <!-- The actions that apply to the selected node, link or message, and its details. -->
 <script lang="ts">
-  import type {Entry, InFlight, NodeControls} from '../../core/play_protocol';
+  import type {Entry} from '../../core/play_protocol';
   import type {NodeAt} from '../../core/protocol';
-  import {type Choice, isolateChoices, linkChoices, processChoices} from '../../model/faults';
-  import type {Playground} from '../../model/play/playground.svelte';
-  import Choices from '../../ui/Choices.svelte';
+  import type {Explorer} from '../../model/explorer.svelte';
+  import {type Choice, isolateChoices, type Link, linkChoices, messageChoices, processChoices, timerChoices} from '../../model/faults';
+  import Choices from '../Choices.svelte';
   import Request from './Request.svelte';
 
-  const {playground, act}: {playground: Playground; act: (entry: Entry) => void} = $props();
-  const {explorer} = playground, {focus} = explorer;
+  const {explorer, act}: {explorer: Explorer; act: (entry: Entry) => void} = $props();
+  const {focus} = explorer;
   const kMostMessages = 6;
 
-  const {offer, now} = $derived(playground);
-  const node = $derived(now.state.nodes.find(n => n.node === focus.node));
-  const controls = $derived(now.controls.find(c => c.node === focus.node));
+  const {offer} = $derived(explorer.experiment), {options} = $derived(explorer);
+  const canAct = $derived(explorer.changeable && !explorer.isStopped);
+  const node = $derived(focus.at!.nodes.find(n => n.node === focus.node));
+  const controls = $derived(options.controls.find(c => c.node === focus.node));
   const cancel = $derived(controls?.busy_with ? [{label: `Cancel ${controls.busy_with}`, entry: {cancel: controls.node}}] : []);
-  const message = $derived(now.messages.find(m => m.event === focus.message));
+  const sent = $derived(focus.message === null ? undefined : explorer.details.get(focus.message));
+  const message = $derived(options.messages.find(m => m.event === focus.message));
+  let delay = $state(Math.max(1, Math.round((focus.run!.flights.delay * 5) / 1e6))); // ms
 
+  const linkTo = (other: string) => explorer.shown.filter(name => name === other || name === focus.node) as Link;
+  function postpone(event: SubmitEvent) {
+    event.preventDefault();
+    act({delay: {...(message!.entries.delay!.delay as Entry), by: `${delay}ms`}});
+  }
   function serverChoices(server: NodeAt): Choice[] {
     const speed: Choice = controls?.slow
       ? {label: 'Full speed', entry: {restore: server.node}}
       : {label: 'Slow down', entry: {slow: {target: server.node, speed: '10%'}}};
     return [
-      ...processChoices(server), ...(offer.can_slow && server.up ? [speed] : []),
-      ...isolateChoices(server.node, explorer.shown, now.state.cuts),
+      ...processChoices(server, explorer.live ? 'Kill' : 'Crash'), ...(offer.can_slow && controls && server.up ? [speed] : []),
+      ...isolateChoices(server.node, explorer.shown, focus.at!.cuts),
     ];
   }
-  // Of several timers with one name, the next one is offered.
-  const timerChoices = (timers: NodeControls['timers'] = []): Choice[] => [...timers]
-    .sort((a, b) => a.due_ns - b.due_ns)
-    .filter(({timer}, i, all) => all.findIndex(other => other.timer === timer) === i)
-    .map(({timer, entry}) => ({label: `Fire ${timer.replaceAll('_', ' ')} timer`, entry}));
-  const messageChoices = ({id, held}: InFlight): Choice[] => [
-    {label: 'Drop', entry: {drop: id}, harms: true},
-    held ? {label: 'Release', entry: {release: id}} : {label: 'Hold', entry: {hold: id}},
-  ];
 </script>
 
 {#snippet row(choices: Choice[], label = '')}
-  {#if choices.length && !now.stopped}
+  {#if choices.length && canAct}
     <div class="row">{#if label}<span>{label}</span>{/if}<Choices {choices} choose={act} /></div>
   {/if}
 {/snippet}
 
 {#if node && explorer.shown.includes(node.node)}
-  <h2>{node.node} <span>{node.up ? explorer.look(node)?.role : 'Crashed'}</span></h2>
+  <h2>{node.node} <span>{node.up ? explorer.look(node)?.role : focus.run!.whyDown(node.node, focus.step)}</span></h2>
   {@render row([...serverChoices(node), ...timerChoices(controls?.timers), ...cancel])}
+  {#if canAct && explorer.shown.length > 1}
+    <div class="links" role="group" aria-label="Links">
+      Link to
+      {#each explorer.shown.filter(name => name !== node.node) as other (other)}
+        <button class="tool" aria-label="Link to {other}" onclick={() => focus.choose({link: linkTo(other)})}>{other}</button>
+      {/each}
+    </div>
+  {/if}
   {#if node.up}
     {#each offer.actions as action, index (index)}
-      {#if action.takes_to && !now.stopped && playground.receivers.includes(node.node)}<Request {playground} {index} {act} server={node.node} />{/if}
+      {#if action.takes_to && canAct && !explorer.live && explorer.receivers.includes(node.node)}<Request {explorer} {index} {act} server={node.node} />{/if}
     {/each}
     <dl>
-      {#each explorer.family.facts(node, now.state) as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}
+      {#each explorer.family.facts(node, focus.at!) as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}
     </dl>
   {/if}
 {:else if node}
   <h2>{node.node} <span>{controls?.operator ? 'Operator, who changes the cluster' : 'Client'}</span></h2>
-  <p>{cancel.length ? 'It is waiting for a response.' : 'It is idle. Send a request with the buttons above the cluster.'}</p>
   {@render row(cancel)}
+  {#each canAct && !cancel.length && !explorer.live ? offer.actions : [] as action, index (index)}
+    {#if action.performers.includes(node.node)}<Request {explorer} {index} {act} client={node.node} />{/if}
+  {/each}
 {:else if focus.link}
   <h2>Link between {focus.link.join(' and ')}</h2>
-  {@render row(linkChoices(focus.link, now.state.cuts, true))}
-  {#each now.messages.filter(m => focus.link?.includes(m.from) && focus.link.includes(m.to)).slice(0, kMostMessages) as one (one.event)}
+  {@render row(linkChoices(focus.link, focus.at!.cuts, !explorer.live))}
+  {#each options.messages.filter(m => focus.link?.includes(m.from) && focus.link.includes(m.to)).slice(0, kMostMessages) as one (one.event)}
     {@render row(messageChoices(one), `${one.type} to ${one.to}`)}
   {/each}
-{:else if message}
-  <h2>{message.type} <span>from {message.from} to {message.to}</span></h2>
-  {@render row(messageChoices(message))}
-  <p class="fields">{playground.flying.find(flight => flight.message === focus.message)?.event?.text}</p>
-{:else}
-  <h2>This message is no longer in flight</h2>
+{:else if sent}
+  <h2>{sent.type} <span>from {sent.node} to {sent.peer}</span></h2>
+  {#if message}
+    {@render row(messageChoices(message))}
+    {#if canAct && !message.held && message.entries.delay}
+      <form class="row" onsubmit={postpone}>
+        <button class="act">Delay</button>
+        by <input class="act" type="number" required min="1" max="600000" aria-label="Delay in milliseconds" bind:value={delay} /> ms
+      </form>
+    {/if}
+  {:else if canAct}<p>{focus.run!.flights.isLost(sent.event) ? 'It was dropped.' : 'It arrives by this time. Go back to act on it.'}</p>{/if}
+  <p class="fields">{sent.text}</p>
 {/if}
-{#if now.stopped}<p>The clock has stopped. Undo or rewind to act again.</p>{/if}
+{#if explorer.changeable && !canAct}<p>The run stops here. Go back to act.</p>{/if}
 
 <style>
   h2 { font-size: 15px; line-height: 20px; color: var(--ink); padding-right: 28px; }
@@ -79,7 +94,9 @@
   .row { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
   .row span { flex: 1; }
   dl { display: grid; grid-template-columns: auto auto; gap: 0 12px; padding-top: 6px; border-top: 1px solid var(--line); }
-  dt, p { color: var(--ink-2); }
+  input { width: 84px; }
+  .links button { height: 26px; padding: 0; text-decoration: underline; }
+  dt, p, .links { color: var(--ink-2); }
   dd { text-align: right; overflow-wrap: anywhere; }
   .fields { font: 12px/17px var(--mono); overflow-wrap: anywhere; }
 </style>

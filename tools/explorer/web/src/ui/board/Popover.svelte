@@ -1,7 +1,8 @@
 <!-- A menu beside an element, or at the bottom of a phone. It takes the keyboard's focus and returns it. -->
 <script lang="ts">
   import {onMount, type Snippet} from 'svelte';
-  import Icon from '../../ui/Icon.svelte';
+  import Icon from '../Icon.svelte';
+  import {scale} from '../scale.svelte';
 
   interface Props {
     anchor: () => HTMLElement | SVGElement | null;
@@ -13,7 +14,7 @@
   const kMargin = 8;
   let box: HTMLElement, opener: ReturnType<typeof anchor>;
   let wanted = $state({x: 0, y: 0}), width = $state(0), height = $state(0);
-  const within = (place: number, room: number) => `${Math.max(kMargin, Math.min(place, room - kMargin))}px`;
+  const within = (place: number, room: number) => `${Math.max(kMargin, Math.min(place / scale.factor, room - kMargin))}px`;
 
   onMount(() => {
     opener = anchor();
@@ -37,8 +38,8 @@
   bind:this={box}
   bind:offsetWidth={width}
   bind:offsetHeight={height}
-  style:--x={within(wanted.x, innerWidth - width)}
-  style:--y={within(wanted.y, innerHeight - height)}
+  style:--x={within(wanted.x, innerWidth / scale.factor - width)}
+  style:--y={within(wanted.y, innerHeight / scale.factor - height)}
 >
   {@render children()}
   <button class="tool" aria-label="Close" onclick={close}><Icon name="close" size={12} /></button>
@@ -46,7 +47,7 @@
 
 <style>
   div, div:focus-visible {
-    position: fixed; z-index: 4; left: var(--x); top: var(--y); width: 384px; max-height: calc(100vh - 16px); overflow-y: auto;
+    position: fixed; z-index: 4; left: var(--x); top: var(--y); width: 384px; max-height: calc(100 * var(--vh) - 16px); overflow-y: auto;
     display: grid; gap: 8px; padding: 12px 14px 14px; border: 1px solid var(--line-2); border-radius: 10px; outline: none;
     background: var(--surface); box-shadow: 0 8px 28px #0003; font-size: 13px;
   }

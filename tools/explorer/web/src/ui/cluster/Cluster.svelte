@@ -1,30 +1,20 @@
 <!-- The cluster at this moment: servers on a ring, messages between them. A stroke across it cuts it. -->
 <script lang="ts">
-  import type {NodeControls} from '../../core/play_protocol';
   import {kUsualSize, ring as layOut, sideOf} from '../../draw/cluster/layout';
-  import {cut, inGroup, list} from '../../model/changes';
+  import {inGroup, list} from '../../model/changes';
   import {isBlocked, sidesAt} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
-  import type {Flight} from '../../model/flights';
+  import {partition} from '../../model/faults';
   import type {MessageLook} from '../../views/family';
   import {asButton} from './button';
   import ClusterLink from './ClusterLink.svelte';
   import ClusterNode from './ClusterNode.svelte';
   import Flying from './Flying.svelte';
 
-  interface Props {
-    explorer: Explorer;
-    play?: { // in a playground, whose trace does not yet say when a message arrives
-      flying: Flight[];
-      controls: NodeControls[];
-      still: boolean;
-      divide: (side: string[], rest: string[]) => void;
-    };
-  }
-  const {explorer, play}: Props = $props();
+  const {explorer}: {explorer: Explorer} = $props();
   const {focus, player} = explorer;
   const kUnknown: MessageLook = {shape: 'dot', loud: false, says: 'a message'};
-  const kMostDrawn = 400, kMostNamed = 7; // messages; servers in the caption of a partition
+  const kMostNamed = 7; // servers in the caption of a partition
 
   let width = $state(kUsualSize.width), height = $state(kUsualSize.height);
   const run = $derived(focus.run!);
@@ -36,16 +26,9 @@
   const before = $derived(new Map(focus.before!.nodes.map(n => [n.node, n])));
   const sides = $derived(sidesAt(run, focus.at!).map(side => side.filter(name => explorer.shown.includes(name))).filter(side => side.length));
   const outline = (side: string[]) => `M${side.map(name => ring.places.get(name)!).map(({x, y}) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`;
-  const flying = $derived(play?.flying.slice(-kMostDrawn) ?? run.flights.during(focus.time, focus.step).slice(-kMostDrawn).map(flightOf));
-  const controlsOf = (name: string) => play?.controls.find(({node}) => node === name);
+  const {flying} = $derived(explorer);
+  const controlsOf = (name: string) => explorer.options.controls.find(({node}) => node === name);
 
-  function flightOf(message: number): Flight {
-    const {columns, flights} = run, sent = columns.time[message];
-    return {
-      message, sent, event: explorer.details.get(message), from: run.name(columns.node[message]), to: run.name(columns.peer[message]),
-      share: (focus.time - sent) / (flights.endOf(message) - sent), lost: flights.isLost(message),
-    };
-  }
   // How many others began the same way at the same moment: they fly one behind the other.
   function inFront(place: number): number {
     const {from, to, sent, held} = flying[place];
@@ -53,12 +36,11 @@
   }
   function patience(name: string): number | null {
     const node = nodes.get(name)!, drawn = explorer.family.timer;
-    const timer = play && !drawn ? explorer.timerOf(node) : node.timers.find(t => t.timer === drawn);
+    const timer = !drawn ? explorer.timerOf(node) : node.timers.find(t => t.timer === drawn);
     return timer ? (timer.due_ns - focus.time) / focus.longest(timer.timer) : null;
   }
   function choose(what: NonNullable<Parameters<typeof focus.choose>[0]>) {
-    void player.stop();
-    const again = what.node !== undefined && what.node === focus.node;
+    const again = focus.menu && what.node !== undefined && what.node === focus.node;
     focus.choose(again ? {} : what);
   }
 
@@ -79,7 +61,6 @@
     if (event.button || event.pointerType === 'touch' || target.closest('[role=button]')) return;
     const svg = event.currentTarget as SVGSVGElement;
     svg.setPointerCapture(event.pointerId);
-    void player.stop();
     const {x, y} = pointOf(event);
     stroke = {x0: x, y0: y, x1: x, y1: y};
   }
@@ -92,12 +73,11 @@
     const other = smaller === side ? rest : side, names = smaller, done = cuts;
     if (stroke && !done) focus.choose();
     stroke = null;
-    if (done && play) play.divide(names, other);
-    else if (done && explorer.changeable) void explorer.change(cut(names, other, focus.time));
+    if (done && explorer.changeable) void explorer.editor.act(partition(names, other));
   }
 </script>
 
-<div class={['cluster', {play}]}>
+<div class="cluster">
   {#if sides.length > 1 && explorer.shown.length <= kMostNamed}
     <p class="sides">Partition: {sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</p>
   {/if}
@@ -140,7 +120,7 @@
       {const operator = $derived(controlsOf(name)?.operator)}
       <g
         transform="translate({p.x.toFixed(1)} {p.y.toFixed(1)})"
-        {...play && asButton(`${name}, ${busy ?? (operator ? 'operator' : 'idle')}`, focus.node === name, () => choose({node: name}))}
+        {...asButton(`${name}, ${busy ?? (operator ? 'operator' : 'idle')}`, focus.node === name, () => choose({node: name}))}
       >
         <rect class={['client', {busy}]} x={-ring.client.width / 2} y={-ring.client.height / 2} {...ring.client} rx="6" />
         <text text-anchor="middle" y="4.5" font-size="13" font-weight="560" fill="var(--ink)">{name}</text>
@@ -175,7 +155,7 @@
         {held}
         place={inFront(i)}
         type={event?.type}
-        still={play?.still}
+        still={!player.moving}
         look={event ? explorer.family.message(event) : kUnknown}
         tone={sender ? (explorer.look(sender)?.tone ?? 0) : 0}
         chosen={focus.message === message}
@@ -194,8 +174,8 @@
 <style>
   .cluster { flex: 1; min-height: 0; width: 100%; position: relative; }
   svg { position: absolute; top: 14px; width: 100%; height: calc(100% - 14px); overflow: visible; display: block; touch-action: manipulation; user-select: none; }
-  .play { --link: var(--line-2); }
-  .play g { cursor: pointer; }
+  svg { --link: var(--line-2); }
+  g { cursor: pointer; }
   .client { fill: var(--bg); stroke: var(--line-2); stroke-width: 1.5; }
   .busy { stroke: var(--ink); stroke-width: 2; }
   .side { fill: var(--ink); stroke: var(--ink); stroke-linejoin: round; stroke-linecap: round; opacity: 0.06; pointer-events: none; }

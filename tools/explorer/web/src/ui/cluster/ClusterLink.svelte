@@ -22,7 +22,7 @@
 <g
   class={['link', {broken: forth || back, chosen}]}
   transform="translate({(p.x + q.x) / 2} {(p.y + q.y) / 2}) rotate({(Math.atan2(q.y - p.y, q.x - p.x) * 180) / Math.PI})"
-  {...choose && asButton(label, chosen, choose)}
+  {...choose && {...asButton(label, chosen, choose), tabindex: -1 /* a server's menu leads here */}}
 >
   {#if choose}<rect x={-reach} y="-12" width={2 * reach} height="24" />{/if}
   <path class="line" d="M{-reach} 0H{reach}" />

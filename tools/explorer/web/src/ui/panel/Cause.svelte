@@ -23,7 +23,7 @@
 
   function ask() {
     failed = '';
-    inquiry.ask(explorer.experiment.plan!).catch(error => (failed = asFailed(error).error));
+    inquiry.ask(explorer.experiment.exact).catch(error => (failed = asFailed(error).error));
   }
 </script>
 
@@ -38,7 +38,7 @@
     {const {cause} = found}
     <p class="cause">The run passes without <button onclick={() => player.toStep(cause.step)}>{cause.text}</button>.
       That event may only expose the bug or shift the schedule.</p>
-    <button class="act" onclick={() => explorer.change(change(cause.setting))}>Run without it</button>
+    <button class="act" onclick={() => explorer.editor.set(change(cause.setting))}>Run without it</button>
   {:else if found?.done}<p>Ordain found no single fault or late message without which the run passes.</p>{/if}
   {#if curve && late !== 0}
     <svg viewBox="0 0 {kWide} {kHigh}" role="img" aria-label="Share of reruns that fail, by the time at which they branch from this run">

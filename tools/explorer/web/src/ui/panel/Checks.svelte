@@ -11,7 +11,6 @@
   const catalogue = explorer.experiment.core.ask({do: 'catalogue'});
 </script>
 
-{#if opened.undecided}<p>Undecided: {opened.undecided}</p>{/if}
 {#await catalogue then {properties}}
   <ul>
     {#each only ?? [...declared, ...properties.filter(p => p.protocol === opened.protocol && !declared.some(d => d.name === p.name))] as {name, about} (name)}

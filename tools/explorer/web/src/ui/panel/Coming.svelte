@@ -1,6 +1,6 @@
 <!-- What is under way here, in the order in which it will happen. Any of it can be made to happen next. -->
 <script lang="ts">
-  import {arrive, fire} from '../../model/changes';
+  import {arrive} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
   import {soonest} from '../../model/soonest';
 
@@ -9,11 +9,11 @@
   const kMost = 10;
   interface Coming {time: number; text: string; next?: () => Promise<unknown>}
 
-  const timers = $derived(focus.at!.nodes
-    .filter(n => n.up && !n.paused && explorer.shown.includes(n.node))
+  const timers = $derived(explorer.options.controls
+    .filter(n => explorer.shown.includes(n.node))
     .flatMap(n => n.timers.map(t => ({
       time: t.due_ns, text: `${n.node}\u2019s ${t.timer.replaceAll('_', ' ')} timer fires`,
-      next: t.override ? () => explorer.change(fire(t.override!, t.set_ns, focus.time)) : undefined,
+      next: () => explorer.editor.act(t.entry),
     }))));
   const messages = $derived.by(() => {
     const {flights, columns} = focus.run!, out: Coming[] = [];
@@ -21,7 +21,7 @@
       const event = explorer.details.get(sent);
       if (!event || flights.isLost(sent) || !explorer.shown.includes(focus.run!.name(columns.peer[sent]))) continue;
       const text = `${event.peer} receives ${explorer.family.message(event).says} from ${event.node}`;
-      const next = event.kind === 'send' && event.override ? () => letArrive(sent, event.override!) : undefined;
+      const next = event.kind === 'send' && event.override && !focus.run!.growth ? () => letArrive(sent, event.override!) : undefined;
       out.push({time: flights.endOf(sent), text, next});
     }
     return out;
@@ -29,7 +29,7 @@
   // Right after what is seen, or as soon as its link allows.
   async function letArrive(sent: number, choice: string) {
     const time = await soonest(explorer.experiment.plan!, sent, choice);
-    if (!(await explorer.change(arrive(choice, focus.time + 1 - time)))) return;
+    if (!(await explorer.editor.set(arrive(choice, focus.time + 1 - time)))) return;
     const {columns} = focus.run!;
     await focus.toStep(columns.step[columns.pair[sent]]);
   }

@@ -9,8 +9,9 @@
   const {experiment, focus} = explorer;
   const changes = $derived(experiment.plan?.changes ?? []);
   const warnings = $derived(changes.length ? focus.run!.opened.warnings : []); // settings that did nothing
-  const found = $derived(experiment.before && changes.length
-    ? firstDifference(experiment.before, focus.run!.story, changes.flatMap(c => c.time ?? [])) : null);
+  const times = $derived([...changes.flatMap(c => c.time ?? []), ...experiment.story.flatMap(line => line.at_ns ?? [])]);
+  const found = $derived(experiment.before && changes.length && !focus.run!.growth
+    ? firstDifference(experiment.before, focus.run!.story, times) : null);
 </script>
 
 {#snippet row(title: string, moment: Moment | undefined)}
@@ -31,7 +32,7 @@
 {/if}
 
 <style>
-  .diff { background: var(--sunken); border-radius: 9px; padding: 11px 13px 12px; margin: -4px -4px 20px; }
+  .diff { background: var(--sunken); border-radius: 9px; padding: 8px 10px; margin-bottom: 10px; font-size: 13px; }
   dl { display: grid; grid-template-columns: 62px 1fr; gap: 8px 6px; margin-top: 7px; font-size: 13px; line-height: 18px; }
   dt { font-weight: 560; }
   dt span { display: block; font-weight: 400; color: var(--ink-2); }

@@ -47,11 +47,6 @@
   </dl>
 {/if}
 {#if focus.run!.source.simulated && !player.playing}<Coming {explorer} />{/if}
-{#if focus.run!.source.simulated && !explorer.family.stage && !explorer.experiment.plan?.changes.length}
-  <p class="hint">
-    Select a server to crash or isolate it, or a message to drop it. The simulation reruns with your change.
-  </p>
-{/if}
 
 <style>
   .step { min-height: 88px; }
@@ -68,5 +63,4 @@
   .new dd { font-weight: 600; }
   s { color: var(--ink-3); font-weight: 400; text-decoration: none; }
   s::after { content: '→'; margin: 0 6px; }
-  .hint { margin-top: 18px; font-size: 13px; line-height: 19px; color: var(--ink-2); text-wrap: pretty; }
 </style>

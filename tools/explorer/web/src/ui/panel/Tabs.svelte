@@ -37,7 +37,7 @@
 <div role="tabpanel" id="{id}-panel" aria-labelledby="{id}-{chosen}">{@render children()}</div>
 
 <style>
-  .tabs { display: flex; gap: 18px; margin: -4px 0 14px; border-bottom: 1px solid var(--line); }
+  .tabs { display: flex; gap: 14px; white-space: nowrap; margin: -4px 0 8px; border-bottom: 1px solid var(--line); }
   button { padding: 4px 0 9px; color: var(--ink-2); font-size: 13px; margin-bottom: -1px; border-bottom: 2px solid transparent; }
   button:hover { color: var(--ink); }
   [aria-selected='true'] { color: var(--ink); font-weight: 600; border-color: var(--ink); }

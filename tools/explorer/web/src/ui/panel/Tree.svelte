@@ -11,7 +11,9 @@
   let states = $state.raw<At[]>([]);
   $effect(() => {
     const {run, at, before} = focus;
-    void Promise.all([at!, before!].map(({step}) => run!.source.at(step, true))).then(both => (states = both), () => {});
+    let isCurrent = true;
+    void Promise.all([at!, before!].map(({step}) => run!.source.at(step, true))).catch(() => []).then(both => isCurrent && (states = both));
+    return () => (isCurrent = false);
   });
   const [now, was] = $derived(states.map(({nodes}) => nodes.find(n => n.node === name)));
 </script>

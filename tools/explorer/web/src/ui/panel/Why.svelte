@@ -32,18 +32,18 @@
 {#if opened.mutants.length && experiment.plan}
   <div class="rule">
     This run has {planted.length > 1 ? 'mutants (deliberate bugs)' : 'a mutant (a deliberate bug)'}: {planted.join('; ')}.
-    {#if explorer.changeable}
-      <button class="act strong" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.change(mutants([]))}>Rerun without mutants</button>
+    {#if explorer.changeable && !explorer.editor.opening}
+      <button class="act strong" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.editor.set(mutants([]))}>Rerun without mutants</button>
     {/if}
   </div>
 {/if}
-{#if experiment.plan && !opened.recording}<Cause {explorer} />{/if}
+{#if !opened.recording && !explorer.editor.opening}{#key experiment.plan}<Cause {explorer} />{/key}{/if}
 
 <style>
   ol { list-style: none; padding: 0; }
   li button {
-    display: grid; grid-template-columns: 22px 1fr; gap: 10px; text-align: left; width: 100%; padding: 7px 0;
-    color: var(--ink-2);
+    display: grid; grid-template-columns: 22px 1fr; gap: 10px; text-align: left; width: 100%; padding: 4px 0;
+    color: var(--ink-2); font-size: 13px; line-height: 18px;
   }
   li button:hover, [aria-current] { color: var(--ink); }
   .num {

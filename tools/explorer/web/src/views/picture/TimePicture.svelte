@@ -6,6 +6,7 @@
   import {kTop, Layout, type Scene} from '../../draw/timeline/scene';
   import type {Axis} from '../../model/axis';
   import type {Explorer} from '../../model/explorer.svelte';
+  import {pointIn} from '../../ui/scale.svelte';
   import {theme} from '../../ui/theme.svelte';
 
   interface Props {
@@ -47,14 +48,14 @@
   });
 
   function go(event: PointerEvent) {
-    if (event.offsetX < layout.left) return;
-    const hit = event.type === 'pointerdown' ? pick?.(layout, event.offsetX, event.offsetY) : undefined;
-    void focus.toTime(hit ?? layout.time(event.offsetX));
+    if (pointIn(event).x < layout.left) return;
+    const hit = event.type === 'pointerdown' ? pick?.(layout, pointIn(event).x, pointIn(event).y) : undefined;
+    void focus.toTime(hit ?? layout.time(pointIn(event).x));
   }
   function press(event: PointerEvent) {
     canvas.setPointerCapture(event.pointerId);
     player.stop();
-    const node = event.offsetX < layout.left ? layout.node(event.offsetY)?.split(' ')[0] : undefined;
+    const node = pointIn(event).x < layout.left ? layout.node(pointIn(event).y)?.split(' ')[0] : undefined;
     if (node && explorer.shown.includes(node)) focus.choose(focus.node === node ? {} : {node});
     go(event);
   }

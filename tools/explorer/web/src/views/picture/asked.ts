@@ -22,10 +22,13 @@ export class Asked<T> {
   }
 }
 
+// A run that has grown keeps its earlier value until the new one has arrived.
 export function oncePerRun<T>(start: (run: Run) => Asked<T>): (run: Run) => T {
-  const kept = new WeakMap<Run, Asked<T>>();
+  const kept = new WeakMap<Run, Asked<T>>(), latest = new WeakMap<Run['details'], T>();
   return run => {
     if (!kept.has(run)) kept.set(run, start(run));
-    return kept.get(run)!.value;
+    const {value} = kept.get(run)!;
+    if (value !== null) latest.set(run.details, value);
+    return latest.get(run.details) ?? value;
   };
 }

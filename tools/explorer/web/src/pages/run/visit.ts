@@ -1,0 +1,54 @@
+// Opens what an address names: a scenario, a system's playground, a lesson's challenge, or a story in the link.
+import {startCore} from '../../core/client';
+import type {Core} from '../../core/protocol';
+import {engineOf, pack, type Place, readPlace, unpack, writePlace} from '../../model/address';
+import {type Challenge, loadChallenge} from '../../model/challenge';
+import type {Plan} from '../../model/experiment.svelte';
+import type {Explorer} from '../../model/explorer.svelte';
+import type {Library} from '../../model/library';
+import {plansOfLink} from '../../model/links';
+import {playgroundFile} from '../../model/play/systems';
+
+export interface Visit {
+  explorer: Explorer;
+  lesson?: string; // the file of the challenge
+  challenge?: Challenge;
+  other?: Place; // another run that the address may mean
+}
+const kFirstScenario = 'raft/leader_crash.json', kFirstSystem = 'raft';
+
+export const addressOf = ({explorer, lesson}: Visit) => writePlace({lesson, ...explorer.place}, explorer.isPlayground ? 'play' : 'run');
+
+async function playgroundOf(system: string, library: Library, core: Core): Promise<string> {
+  const file = playgroundFile(system);
+  return library.entries.some(entry => entry.file === file) ? library.text(file) : (await core.ask({do: 'playground', protocol: system})).scenario;
+}
+// A playground's links carry its text, so that they keep their runs when its file changes.
+const planOfText = async (scenario: string): Promise<Plan> => ({scenario, packed: await pack(scenario), changes: []});
+
+// Throws what the core or the library refuses. `page` is the address's word, "run" or "play".
+export async function visit(explorer: Explorer, page: string, asked: URLSearchParams, library: Library): Promise<Visit> {
+  const {experiment, editor, focus} = explorer, place = readPlace(asked), {seed, changes, text: packed, step, lesson} = place;
+  const out: Visit = {explorer, lesson};
+  const open = async (plan: Plan) => {
+    if (!(await explorer.open(plan, step))) throw experiment.failed;
+  };
+  editor.lastingFaults = true;
+  if (lesson) {
+    out.challenge = await loadChallenge(library, lesson, experiment.core);
+    await open(await planOfText(out.challenge.scenario));
+    editor.opening = {entries: experiment.story.length, time: focus.end};
+  }
+  if (packed || place.scenario !== undefined || page !== 'play') {
+    const file = place.scenario ?? (packed ? undefined : kFirstScenario), scenario = await (packed ? unpack(packed) : library.text(file!));
+    const [meant, second] = await plansOfLink({file, packed, scenario, seed, changes}, {engine: engineOf(asked), step}, library, startCore);
+    out.other = second && {...place, scenario: second.file, changes: second.changes};
+    await open(meant);
+    if (page === 'play' && step === undefined) await focus.toTime(focus.end);
+  } else if (!lesson) {
+    await open({...await planOfText(await playgroundOf(asked.get('system') ?? kFirstSystem, library, experiment.core)), seed, changes});
+    if (!matchMedia('(prefers-reduced-motion: reduce)').matches) explorer.player.toggle();
+  }
+  await explorer.restore(place);
+  return out;
+}
