@@ -1,6 +1,8 @@
 // The messages of a run: a message is known by the event of its sending. Which are under way at a
 // time is answered without looking at the whole run, however long it is.
+import type {InFlight} from '../core/play_protocol';
 import {type Columns, kKinds, kNever, type Node, type TraceEvent} from '../core/protocol';
+import type {Growth, Run} from './run';
 
 const kSend = kKinds.indexOf('send'), kCopy = kKinds.indexOf('duplicate');
 const kDrop = kKinds.indexOf('drop');
@@ -18,11 +20,27 @@ export interface Flight {
   held?: boolean;
 }
 
+const kMostDrawn = 400;
+const kHeadStart = 0.15, kHeldAt = 0.4; // of a message's way; its tail then shows its direction from the start
+
+// `known` says which messages are held, and when the others are due unless a later fault hits them.
+export function flyingAt(run: Run, {time, step}: {time: number; step: number}, known: InFlight[]): Flight[] {
+  const {columns, flights, details} = run, byEvent = new Map(known.map(one => [one.event, one]));
+  return flights.during(time, step).slice(-kMostDrawn).map(message => {
+    const sent = columns.time[message], {held, due_ns: due = flights.endOf(message)} = byEvent.get(message) ?? {};
+    return {
+      message, sent, held, event: details.get(message), from: run.name(columns.node[message]), to: run.name(columns.peer[message]),
+      share: held ? kHeldAt : Math.min(1, kHeadStart + ((1 - kHeadStart) * (time - sent)) / Math.max(1, due - sent)),
+      lost: flights.isLost(message),
+    };
+  });
+}
+
 export class Flights {
   readonly delay: number; // a usual one between servers, in ns
   private readonly under: number[][] = []; // messages of earlier blocks under way in each block
 
-  constructor(private readonly columns: Columns, private readonly nodes: Node[], readonly end: number) {
+  constructor(private readonly columns: Columns, private readonly nodes: Node[], readonly end: number, private readonly growth?: Growth) {
     this.delay = this.median();
   }
 
@@ -32,8 +50,8 @@ export class Flights {
     for (let b = 0; b < blocks; ++b) this.under.push([]);
     for (let i = 0; i < columns.time.length; ++i) {
       if (!this.isMessage(i)) continue;
-      const first = (i / kBlock | 0) + 1, last = this.before(this.endOf(i)) / kBlock | 0;
-      for (let b = first; b <= last; ++b) this.under[b].push(i);
+      const end = this.endOf(i);
+      for (let b = (i / kBlock | 0) + 1; b < blocks && columns.time[b * kBlock] <= end; ++b) this.under[b].push(i);
     }
   }
 
@@ -52,7 +70,7 @@ export class Flights {
   // Time of arrival or loss. What is lost as it is sent is drawn for as long as others fly.
   endOf(event: number): number {
     const {time, pair} = this.columns, sent = time[event];
-    if (pair[event] === kNever) return Math.max(this.end, sent + this.delay);
+    if (pair[event] === kNever) return this.growth?.arrivals.get(event) ?? Math.max(this.end, sent + this.delay);
     const end = time[pair[event]];
     return this.isLost(event) && end === sent ? sent + this.delay * 1.1 : end;
   }
@@ -95,6 +113,6 @@ export class Flights {
       if (this.isMessage(i) && pair[i] !== kNever && time[pair[i]] > time[i])
         delays.push(time[pair[i]] - time[i]);
     delays.sort((a, b) => a - b);
-    return delays[delays.length >> 1] ?? Math.max(1, this.end / 20);
+    return delays[delays.length >> 1] ?? this.growth?.delay ?? Math.max(1, this.end / 20);
   }
 }

@@ -1,0 +1,47 @@
+<!-- Runs, steps and rewinds the clock. -->
+<script lang="ts">
+  import {seconds} from '../model/changes';
+  import type {Explorer} from '../model/explorer.svelte';
+  import {kSpeeds} from '../model/player.svelte';
+  import Icon from './Icon.svelte';
+  import Scrub from './Scrub.svelte';
+
+  const {explorer}: {explorer: Explorer} = $props();
+  const {focus, player} = explorer;
+  const verb = $derived(player.playing ? 'Pause' : 'Run'), disabled = $derived(!player.canGoOn);
+</script>
+
+<div class="bar" role="group" aria-label="Clock">
+  <div class="buttons">
+    <button class="act strong" title="Run or pause the clock (space)" aria-label="{verb} the clock" onclick={() => player.toggle()}
+      ><Icon name={player.playing ? 'pause' : 'play'} size={13} />{verb}</button
+    >
+    <button class="act" aria-label="Previous event" title="Go back to the previous event (j)" onclick={() => player.previousEvent()}><Icon name="first" size={12} /></button>
+    <button class="act" aria-label="Step back" title="Go back one step (,)" onclick={() => player.back()}>Back</button>
+    <button class="act" {disabled} title="Go to the next delivery or timer (.)" onclick={() => player.forward()}>Step</button>
+    <button class="act" {disabled} title="Go to the next event (l)" onclick={() => player.nextEvent()}>Next event</button>
+    <button class="act" {disabled} title="Skip one second (s)" onclick={() => player.skip(1e9)}>+1 s</button>
+  </div>
+  <div class="position">
+    <span class="clock">{seconds(focus.time)}</span>
+    <Scrub {explorer} />
+    <select class="act" aria-label="Speed" title="Speed" bind:value={player.speed}>
+      {#each kSpeeds as speed (speed)}<option value={speed}>{speed}×</option>{/each}
+    </select>
+  </div>
+  {#if player.idle?.at === focus.time}
+    <p role="status">Nothing new happens in the next {Math.round(player.idle.for / 1e9)} s. Send a request, or inject a fault.</p>
+  {/if}
+</div>
+
+<style>
+  .bar { position: relative; flex: none; display: flex; flex-wrap: wrap-reverse; align-items: center; gap: 0 14px; padding: 4px 0; }
+  .buttons { flex: 1 0 auto; display: flex; gap: 4px; }
+  button { flex: auto; display: inline-flex; align-items: center; justify-content: center; gap: 6px; padding: 0 9px; }
+  .strong { width: 78px; }
+  .position { flex: 999 1 230px; display: flex; align-items: center; gap: 6px; }
+  .clock { font-weight: 600; min-width: 64px; white-space: nowrap; }
+  select { padding: 0 2px; }
+  p { position: absolute; z-index: 2; bottom: 100%; padding: 6px 12px; border-radius: 7px; background: var(--ink); color: var(--bg); }
+  @media (max-width: 719px) { button { height: 38px; padding: 0 5px; } }
+</style>
