@@ -20,11 +20,17 @@ export async function loadCuts(run: Run, known: {[step: number]: At} = {}): Prom
     if (kChanges.has(kind[i]) && steps.at(-1) !== step[i]) steps.push(step[i]);
   for (const [i, s] of steps.slice(0, kMost).entries()) {
     const at = (known[s] ??= await run.source.at(s)), start = at.time_ns, sides = sidesAt(run, at);
-    const apart = sides.filter(side => 2 * side.length <= sides.flat().length);
+    const apart = sides.filter(side => !hasMajority(run, side, sides));
     const end = i + 1 < steps.length ? run.timeOf(steps[i + 1]) : run.end;
     if (apart.length && end > start) out.push({start, end, apart});
   }
   return out;
+}
+
+// Counts only the servers of the side's own groups.
+function hasMajority({opened}: Run, side: string[], sides: string[][]): boolean {
+  const groupOf = new Map(opened.nodes.map(({name, group}) => [name, group])), groups = new Set(side.map(name => groupOf.get(name)));
+  return 2 * side.length > sides.flat().filter(name => groups.has(groupOf.get(name))).length;
 }
 
 // Returns the sides without the servers that the liveness phase has stopped, which it also isolates.

@@ -129,6 +129,12 @@ it('names the sides within one group, whose servers still reach the other groups
   expect((await run.source.at(run.stepAt(15e6))).reach).toEqual({sides: [['shard1.n1'], ['shard1.n2', 'shard1.n3']], isolated: []});
 });
 
+it('counts a side’s majority within its own group', async () => {
+  const faults = ['shard1', 'shard2'].map(group => ({at: '10ms', partition: {groups: [[`${group}.n1`], [`${group}.n2`, `${group}.n3`]]}}));
+  const run = await runOf('groups/multi_raft', ['/duration=20ms', `/faults=${JSON.stringify(faults)}`]);
+  expect((await loadCuts(run))[0].apart).toEqual([['shard1.n1'], ['shard2.n1']]);
+});
+
 it('calls a value chosen before any node has learned it, and keeps the case of the user’s words', async () => {
   const events = [{at: '1ms', propose: 'red', to: 'n1'}, {at: '31ms', drop: 'n1>n3#2'}, {at: '31ms', drop: 'n1>n2#3'}];
   expect((await played('paxos', {nodes: 3, duration: '45ms', events})).below).toContain('red is chosen, not yet learned');

@@ -68,7 +68,6 @@ export interface Family {
   message(event: TraceEvent): MessageLook;
   lane(fields: Fields): LaneLook;
   timer?: string; // drawn as an arc around its node
-  legend: Legend[];
   facts(node: NodeAt, at: At): [name: string, value: string][]; // the panel's rows
   stateFields?(node: NodeAt): StateField[]; // all, the most informative first
   opensWhole?: boolean; // the timeline first shows the whole run

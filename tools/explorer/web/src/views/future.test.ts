@@ -68,15 +68,18 @@ describe.each(kRuns)('%s', name => {
     // Views change at facts and faults, so the cuts are just after these.
     const faults = facts.filter(({kind}) => kind === 'crash').slice(0, kCuts >> 1);
     const spread = Array.from({length: kCuts}, (_, n) => facts[Math.floor((facts.length * (n + 0.5)) / kCuts)]);
+    const pictures = new Set<string>();
     for (const {event} of [...faults, ...spread]) {
       const cut = await open(textOf(name), seed, event + 1), step = cut.run.columns.step[event];
       expect(cut.run.opened.events).toBeLessThanOrEqual(whole.run.stepEvent[Math.min(step + 3, whole.run.lastStep + 1)] + 1);
       const views = await viewsAt(whole, step);
       expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step));
+      pictures.add(JSON.stringify([views.stage, views.below]));
       // Numbers for transactions, story words and nanoseconds are this long.
       const text = [views.cluster, views.clients, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
       expect.soft(text.match(/.{0,30}((?<![\d.])\d{10}|undefined|NaN|Infinity)/g)).toBeNull();
     }
     choice.txn = null;
+    expect(pictures.size, 'different pictures').toBeGreaterThan(1);
   });
 });

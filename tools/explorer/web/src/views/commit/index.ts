@@ -83,10 +83,6 @@ export const commit: Family = {
   protocols: ['two_phase_commit', 'three_phase_commit', 'paxos_commit'],
   fields: ['doubts'],
   node, lane, message, facts,
-  legend: [
-    {shape: 'ask', text: '?', says: 'vote request'}, {shape: 'yes', says: 'yes vote'}, {shape: 'no', says: 'no vote'},
-    {shape: 'cell', text: 'C', says: 'decision'},
-  ],
   below: Votes,
   lanes: [{name: 'Transaction', view: Strips}],
 };

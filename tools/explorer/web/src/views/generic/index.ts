@@ -84,7 +84,6 @@ export function genericFor(run?: Run): Family {
     message: ({type = 'Message', text}) => ({...badge(type), loud: true, says: withBody(type, text)}),
     facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, whole}) => [capital(name), whole]))],
     lane, stateFields,
-    legend: types.map(badge),
     below: States,
     opensWhole: true,
   };

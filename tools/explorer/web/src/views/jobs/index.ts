@@ -32,7 +32,6 @@ export const jobs: Family = {
   fields: ['life'],
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
-  legend: [],
   stage: Parts,
   nodeButtons: true,
   below: Repeated,

@@ -84,9 +84,5 @@ export const multiPaxos: Family = {
   node, lane, message, facts,
   log: {of: logOf, number: 'ballot round', settled: 'chosen'},
   timer: 'election',
-  legend: [
-    {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', text: '1', says: 'Accept'},
-    {shape: 'ask', text: '1', says: 'Prepare'}, {shape: 'yes', says: 'Promise'},
-  ],
   below: Logs,
 };

@@ -95,9 +95,5 @@ export const paxos: Family = {
   protocols: ['paxos', 'fast_paxos', 'cas_paxos'],
   fields: ['acceptor', 'proposer', 'coordinator', 'learner', 'slots', 'changes'],
   node, lane, message, facts,
-  legend: [
-    {shape: 'ask', text: '1', says: 'Prepare'}, {shape: 'hollow dot', says: 'Promise'},
-    {shape: 'cell', text: 'A', says: 'Accept'}, {shape: 'yes', says: 'Accepted'}, {shape: 'no', says: 'Nack'},
-  ],
   below: Ballots,
 };

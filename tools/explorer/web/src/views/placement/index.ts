@@ -22,7 +22,6 @@ export const placement: Family = {
     return now && tell(now);
   },
   node,
-  legend: [],
   stage: Stage,
   below: Methods,
   lanes: [{name: 'Members', view: Members}],

@@ -36,9 +36,9 @@ export function broken({property, reason, about}: Violation): {text: string; why
 }
 
 export function programFor(run: Run): Family {
-  const {message, legend} = genericFor(run);
+  const {message} = genericFor(run);
   const program: Family = {
-    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, legend, below: Program,
+    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, below: Program,
     opensWhole: !run.opened.violations.length, idle: unusedServices(run),
     node: plain, broken,
     lane: () => ({shape: 'line', tone: 0}),

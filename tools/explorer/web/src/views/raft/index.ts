@@ -80,9 +80,5 @@ export const raft: Family = {
   node, lane, message, facts, step,
   log: {of: logOf, number: 'term', progress: true},
   timer: 'election',
-  legend: [
-    {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', says: 'AppendEntries'},
-    {shape: 'ask', says: 'RequestVote'}, {shape: 'yes', says: 'vote granted'},
-  ],
   below: Logs,
 };

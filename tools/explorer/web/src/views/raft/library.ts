@@ -8,6 +8,6 @@ import {raft} from '.';
 export const isRaftLibrary = (run: Run): boolean => run.opened.words.includes('raft_library_started');
 
 export function raftLibraryFor(run: Run): Family {
-  const {message, legend} = run.opened.protocol === 'libraft' ? raft : genericFor(run);
-  return {...raft, message, legend, step: undefined, timer: undefined};
+  const {message} = run.opened.protocol === 'libraft' ? raft : genericFor(run);
+  return {...raft, message, step: undefined, timer: undefined};
 }

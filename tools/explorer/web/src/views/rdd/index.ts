@@ -33,7 +33,6 @@ export const rdd: Family = {
   fields: ['life'],
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
-  legend: [],
   stage: Lineage,
   nodeButtons: true,
   below: Made,

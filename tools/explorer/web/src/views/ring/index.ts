@@ -52,7 +52,6 @@ export const ring: Family = {
   protocols: ['ring_store'],
   fields: ['self', 'ring'],
   node, lane, message, facts,
-  legend: [],
   stage: Ring,
   below: Loads,
 };

@@ -45,10 +45,6 @@ export const shards: Family = {
   fields: ['open'],
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
-  legend: [
-    {shape: 'hollow cell', text: '2', says: 'configuration'}, {shape: 'cell', text: 'S', says: 'Handover'},
-    {shape: 'hollow cell', text: 'S', says: 'its acknowledgement'}, {shape: 'yes', says: 'yes vote'}, {shape: 'cell', text: 'C', says: 'commit'},
-  ],
   controller: 'n1',
   below: Groups,
   lanes: [{name: 'Shard map', view: Map}, {name: 'Transaction', view: Strips}],
