@@ -49,7 +49,7 @@ async function download(): Promise<{digest: string; events: object[]}> {
 const kPlaygrounds = [...kSystems.map(({title}) => title), 'Multi-Paxos'];
 it.each(kPlaygrounds)('plays %s: a request, a fault and the link, without barriers', async title => {
   await play(title);
-  await region('Cluster').locator('button').first().click();
+  await region('Cluster').locator('button:not(.fault)').first().click();
   if (await button('Send').count()) await press('Send');
   await entries(1);
   await skip(2);

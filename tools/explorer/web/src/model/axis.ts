@@ -33,7 +33,7 @@ export class Axis {
 const kShortened = 0.13; // what is left of quiet time beyond about one message's delay
 
 // `flights`: begin and end of each message in the order of their beginnings; `delay`: a usual one.
-// No quiet stretch is longer than `most` delays.
+// In a growing run, no quiet stretch takes more than `most` delays, and the last one's length is unknown.
 export function quietAxis(flights: Iterable<readonly [number, number]>, end: number, delay: number, start = 0, most = Infinity): Axis {
   const times = [start], places = [0], gaps: Gap[] = [];
   const longest = delay * 1.1;
@@ -57,6 +57,7 @@ export function quietAxis(flights: Iterable<readonly [number, number]>, end: num
     if (until > time) knot(until, until - time);
   }
   quiet(end);
+  if (most < Infinity && gaps.at(-1)?.end === end) gaps.pop();
   if (times.length === 1) knot(start + 1, 1);
   return new Axis(Float64Array.from(times), Float64Array.from(places), gaps);
 }

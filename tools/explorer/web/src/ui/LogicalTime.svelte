@@ -51,7 +51,7 @@
     {keys: ['ArrowDown'], run: move(from => diagram.across(from, 1))},
     {keys: ['['], run: move(from => from.send)},
     {keys: [']'], run: move(from => from.receives?.find(receive => diagram.shows(receive)))},
-    ...(logical.event === undefined ? [] : [{keys: ['Escape'], run: select}]),
+    ...(logical.event === undefined ? [] : [{keys: ['Escape'], run: () => select()}]),
   ]);
 
   function scroll(pixels: number) {

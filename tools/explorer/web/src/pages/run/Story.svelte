@@ -26,7 +26,7 @@
   }
 </script>
 
-<section aria-label="Your story">
+<section aria-label="Your story" class={{used: story.length || editor.versions.earlier.length + editor.versions.later.length}}>
   <div class="top">
     <h2>Your story</h2>
     <button class="tool" disabled={!editor.versions.earlier.length} title="Ctrl+Z" onclick={() => editor.undo()}>Undo</button>
@@ -41,7 +41,7 @@
   {/if}
   <Entries {explorer} {settings} />
   {#if story.some(({at_ns = 0}) => at_ns > focus.time)}<p>Run the clock to replay the rest. A new action replaces it.</p>
-  {:else if !story.length && !settings.length}<p>Act at any moment. Your requests and faults appear here.</p>{/if}
+  {:else if !story.length && !settings.length}<p>Send a request, or select a server, a link or a message. Your actions appear here.</p>{/if}
   {#if saved && saved.plan === experiment.plan}
     <p><code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.</p>
   {/if}
@@ -56,6 +56,7 @@
 
 <style>
   section { flex: none; max-height: 48%; display: flex; flex-direction: column; gap: 4px; padding: 4px 14px 6px; border-top: 1px solid var(--line); font-size: 13px; line-height: 18px; }
+  .used { height: 34%; } /* fixed, so that Undo stays under the pointer */
   .top { display: flex; align-items: center; margin-right: -8px; }
   .top button { padding: 0 8px; color: var(--ink); }
   h2 { flex: 1; }
@@ -63,7 +64,7 @@
   summary { cursor: pointer; line-height: 24px; outline-offset: -2px; }
   p, summary { color: var(--ink-2); overflow-wrap: anywhere; }
   code, output { font: 12px var(--mono); }
-  .share { display: flex; gap: 4px; padding-top: 4px; }
+  .share { display: flex; gap: 4px; margin-top: auto; padding-top: 4px; }
   .share > :global(.act) { flex: auto; padding: 0 4px; }
-  @media (max-width: 1000px) { section { max-height: 420px; } }
+  @media (max-width: 1000px) { section, .used { height: auto; max-height: 420px; } }
 </style>

@@ -68,15 +68,13 @@
 <section class="board" aria-label="Cluster" bind:this={board}>
   <Groups {explorer} />
   <Stage {explorer} />
-  {#if Stage === Cluster}<InFlight {explorer} />
-  {:else if explorer.family.nodeButtons}
+  {#if Stage !== Cluster && explorer.family.nodeButtons}
     <div class="nodes" role="group" aria-label="Select a node">
       {#each explorer.shown as node (node)}
         <button class="tool" aria-pressed={focus.node === node} onclick={() => focus.choose({node})}>{node}</button>
       {/each}
     </div>
   {/if}
-  <ClientRows {explorer} {actions} {whyNot} request={begin} cancel={client => act({cancel: client})} />
   <div class="actions" role="group" aria-label="Requests and faults">
     {#if canAct}
       {#each actions as action, i (i)}
@@ -89,10 +87,11 @@
       {#if explorer.live}<Hand {explorer} />{/if}
       {#if explorer.shown.length > 1}<button class="act fault" onclick={() => (dividing = true)}>Partition…</button>{/if}
       <Choices choices={repairs} choose={act} />
-      {#if Stage === Cluster && !repairs.length}<p class="hint">Or select a server, a link or a message.</p>{/if}
     {:else if explorer.live}<p>The processes have exited. You can still inspect their events.</p>
     {:else if explorer.changeable}<p>The run stops at this {experiment.now.stopped!.cause}. Go back to try something else.</p>{/if}
+    {#if Stage === Cluster && !(explorer.changeable && explorer.isStopped)}<InFlight {explorer} />{/if}
   </div>
+  <ClientRows {explorer} {actions} {whyNot} request={begin} cancel={client => act({cancel: client})} />
   {#key selected ?? request}
     {#if selected !== null}
       <Popover anchor={() => [...board.querySelectorAll<HTMLElement>('[aria-pressed=true]')].at(-1) ?? null} {close}><Menu {explorer} {act} /></Popover>
@@ -115,7 +114,6 @@
   .nodes { max-height: 54px; overflow-y: auto; }
   .unavailable { color: var(--ink-3); border-style: dashed; }
   p { color: var(--ink-2); }
-  .hint { flex: 1 1 0; min-width: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
   .about { padding-right: 28px; }
   @media (max-width: 719px) { .actions :global(.act) { height: 32px; } }
 </style>

@@ -13,5 +13,9 @@
 <p class="in-flight" title={entries.map(({says}) => says).join(', ')}><Legend {entries} /></p>
 
 <style>
-  p { flex: none; display: flex; flex-wrap: wrap; justify-content: center; gap: 0 12px; height: 21px; overflow: hidden; font-size: 12px; line-height: 21px; color: var(--ink-2); }
+  p {
+    flex: 1 1 130px; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: end; gap: 0 12px; height: 34px;
+    overflow: hidden; font-size: 12px; color: var(--ink-2);
+  }
+  p > :global(span) { height: 17px; }
 </style>
