@@ -33,6 +33,7 @@
   const clip = (text: string, most: number) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
   const big = $derived(r >= 30);
 
+  const transform = $derived(`translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`);
   const {label} = $derived(place);
   const lines = $derived(label ? label.height / kLine : 0), letters = $derived(label ? Math.floor(label.width / kLetter) : 0);
   const heads = $derived(Math.min(lines, Number(!!role || !look?.fields) + Number(!!note))); // lines above the fields
@@ -54,7 +55,7 @@
 <g
   class="node"
   {...asButton([inGroup(name), look?.label, role, note].filter(Boolean).join(', '), chosen, choose)}
-  transform="translate({place.x.toFixed(1)} {place.y.toFixed(1)})"
+  {transform}
 >
   <circle class={['halo', {chosen}]} r={r + 13} />
   {#if up && !full && r > 14}
@@ -98,15 +99,14 @@
     {#if note && lines > 1}
       <text {...line(heads - 1, kLetter * note.length)} font-size="13" fill={cut || slow ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
     {/if}
-    {#each fields as field, i (field.key)}
-      {const changed = $derived(differ(field, before?.find(old => old.key === field.key)))}
-      {const text = $derived(clip(field.text, Math.floor((2 * letters) / 3)))}
-      {' '}<text class={['field', {changed}]} {...line(heads + i)}
-        >{clip(field.name, letters - text.length)} <tspan>{text}</tspan></text
-      >
-    {/each}
   {/if}
 </g>
+<!-- The fields are not part of the button's name. -->
+{#each fields as field, i (field.key)}
+  {const changed = $derived(differ(field, before?.find(old => old.key === field.key)))}
+  {const text = $derived(clip(field.text, Math.floor((2 * letters) / 3)))}
+  <text class={['field', {changed}]} {transform} {...line(heads + i)}>{clip(field.name, letters - text.length)} <tspan>{text}</tspan></text>
+{/each}
 
 <style>
   .node, .node:focus-visible { cursor: pointer; outline: none; }
