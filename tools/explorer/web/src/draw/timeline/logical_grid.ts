@@ -3,8 +3,8 @@
 import type {LogicalEvent} from '../../model/logical/clocks';
 import type {Diagram} from '../../model/logical/diagram';
 
-export const kAxis = 18, kLeastRow = 36; // pixels
-const kDigit = 0.64, kPunctuation = 0.38, kGap = 2.2, kRoomyGap = 5; // widths, in font sizes
+export const kAxis = 22, kLeastRow = 36; // pixels
+const kDigit = 0.7, kPunctuation = 0.38, kGap = 2.2, kRoomyGap = 5, kLeastPitch = 4.6; // widths, in font sizes
 
 export class Grid {
   readonly row: number; // height
@@ -18,13 +18,13 @@ export class Grid {
   constructor(readonly diagram: Diagram, readonly width: number, readonly height: number, centre: number) {
     const {rows, run} = diagram, columns = diagram.columns + 0.5; // with room for the last messages
     this.row = (height - kAxis) / rows.length;
-    this.font = Math.max(14, Math.min(22, this.row * 0.36, width / 56));
+    this.font = Math.max(14, Math.min(20, this.row * 0.33, width / (diagram.kind === 'vector' ? 64 : 40)));
     this.left = (Math.max(...rows.map(node => run.name(node).length)) * kDigit + 0.8) * this.font;
     const room = Math.max(1, width - this.left);
     // Labels only grow along a row, so the last column in sight has the widest.
     const widest = (column: number) => 2 * Math.max(...rows.map(node => this.halfWidth(diagram.upTo(node, column))));
     const label = widest(centre + room / (widest(centre) + kGap * this.font));
-    this.pitch = Math.max(label + kGap * this.font, Math.min(label + kRoomyGap * this.font, room / columns));
+    this.pitch = Math.max(kLeastPitch * this.font, label + kGap * this.font, Math.min(label + kRoomyGap * this.font, room / columns));
     this.span = room / this.pitch;
     this.first = Math.max(0, Math.min(columns - this.span, centre + 0.5 - this.span / 2));
   }
@@ -48,8 +48,9 @@ export class Grid {
   contains(column: number): boolean {
     return column >= this.first && column + 1 <= this.first + this.span;
   }
-  events(): LogicalEvent[] {
-    return this.diagram.between(this.first - 2, this.first + this.span);
+  // The events in sight, and those of so many columns before them.
+  events(before = 2): LogicalEvent[] {
+    return this.diagram.between(this.first - before, this.first + this.span);
   }
   eventAt(x: number, y: number): LogicalEvent | undefined {
     if (x < this.left) return undefined;
