@@ -29,8 +29,8 @@
   button { position: absolute; z-index: 1; height: 26px; padding: 0 3px; font-size: 12px; outline-offset: -2px; }
   .logical button { position: static; background: var(--ink); color: var(--bg); outline-color: var(--arc); }
   .logical {
-    display: grid; gap: 3px 8px; align-items: center; min-height: max(var(--map, 0px), 220px);
-    grid-template: 'switch kinds calculation totals' minmax(34px, auto) 'events events events events' 1fr / auto auto 1fr auto;
+    display: grid; gap: 3px 8px; align-items: center; min-height: max(var(--map, 0px), 240px);
+    grid-template: 'switch kinds totals' auto 'calculation calculation calculation' auto 'events events events' 1fr / auto 1fr auto;
   }
   @media (max-width: 719px) {
     .logical { grid-template: 'switch kinds' auto 'events events' 1fr 'totals totals' auto 'calculation calculation' minmax(34px, auto) / auto 1fr; }

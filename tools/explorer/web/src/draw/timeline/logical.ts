@@ -13,13 +13,13 @@ export interface LogicalScene {
   selected?: LogicalEvent;
 }
 
-const kLookBack = 40; // columns, for messages that only pass through the picture
+const kLookBack = 40; // columns, for messages that are still in flight
 const kInks = {selected: 'ink', past: 't1', future: 't3', concurrent: 'ink-2'} as const;
 const relationIn = ({selected}: LogicalScene, event: LogicalEvent): Relation => (selected ? relation(event, selected) : 'future');
 const smallType = ({font}: Grid): Type => ({size: font * 0.8, align: 'center'});
 
 export function drawLogicalTime(pen: Pen, scene: LogicalScene): void {
-  const {grid, palette} = scene, {diagram} = grid, events = grid.events(), recent = grid.events(kLookBack);
+  const {grid, palette} = scene, {diagram} = grid, events = grid.events();
   for (const node of diagram.rows) {
     const y = grid.y(node);
     pen.text(diagram.run.name(node), 2, y, {size: grid.font, weight: 620}, {fill: palette.ink});
@@ -27,20 +27,20 @@ export function drawLogicalTime(pen: Pen, scene: LogicalScene): void {
   }
   pen.within(grid.left, 0, grid.width - grid.left, grid.height, () => {
     drawTimes(pen, scene);
-    const receives = new Set(recent.flatMap(event => (event.send ? [event] : (event.receives ?? []))));
+    const receives = new Set(events.flatMap(event => (event.send ? [event] : (event.receives ?? []))));
     for (const receive of receives) if (diagram.shows(receive)) drawMessage(pen, scene, receive.send!, receive);
-    for (const event of recent) drawUndelivered(pen, scene, event);
+    for (const event of grid.events(kLookBack)) drawUndelivered(pen, scene, event);
     for (const event of events) drawCaption(pen, scene, event);
     for (const event of events) drawEvent(pen, scene, event);
   });
 }
 
-// A time stands above its first column. The bar below the times ends at the current step.
+// A time stands where its column begins. The bar below the times ends at the current step.
 function drawTimes(pen: Pen, {grid, palette, step}: LogicalScene): void {
   const {diagram} = grid, type = smallType(grid), end = Math.min(diagram.columns, grid.first + grid.span);
   for (let column = Math.ceil(grid.first), shown = ''; column < end; ++column) {
     const text = seconds(diagram.clocks.times[column]);
-    if (text !== shown) pen.text(text, grid.x(column), kAxis / 2 - 3, type, {fill: palette['ink-2']});
+    if (text !== shown) pen.text(text, grid.x(column - 0.5), kAxis / 2 - 3, {...type, align: 'left'}, {fill: palette['ink-2']});
     shown = text;
   }
   const now = Math.min(grid.width, grid.x(diagram.columnsUntil(step) - 0.5));

@@ -24,7 +24,7 @@ export interface LogicalEvent {
   kind: 'send' | 'receive' | 'timer' | 'crash' | 'restart';
   lamport: number;
   vector: number[]; // by the numbers of the nodes
-  column: number; // in the diagram: after its causes, and after all events of earlier times
+  column: number; // in the diagram: after its causes, and not before any event of an earlier time
   previous?: LogicalEvent; // at the same node
   send?: LogicalEvent; // of a receive
   messages?: number[]; // of a send: their numbers in the trace
@@ -65,9 +65,9 @@ function kindOf({kind, node, peer, step}: Columns, i: number): LogicalEvent['kin
 export class Clocks {
   readonly events: LogicalEvent[] = []; // in the order of the trace
   readonly byNode: LogicalEvent[][];
-  readonly times: number[] = []; // ns, of each column
+  readonly times: number[] = []; // ns, of each column's first event
   read = 0; // lines of the trace
-  private firstColumn = 0; // of the latest time
+  private latest = {time: 0, firstColumn: 0};
 
   constructor(nodes: number) {
     this.byNode = Array.from({length: nodes}, () => []);
@@ -92,9 +92,10 @@ export class Clocks {
     const vector = this.byNode.map((_, n) => Math.max(previous?.vector[n] ?? 0, send?.vector[n] ?? 0));
     ++vector[node];
 
-    if (columns.time[number] !== this.times.at(-1)) this.firstColumn = this.times.length;
-    const column = Math.max(this.firstColumn - 1, previous?.column ?? -1, send?.column ?? -1) + 1;
-    this.times[column] = columns.time[number];
+    const time = columns.time[number];
+    if (time > this.latest.time) this.latest = {time, firstColumn: this.times.length - 1};
+    const column = Math.max(this.latest.firstColumn - 1, previous?.column ?? -1, send?.column ?? -1) + 1;
+    this.times[column] ??= time;
 
     const messages = kind === 'send' ? [number] : undefined;
     const event: LogicalEvent = {number, step, node, kind, lamport, vector, column, previous, send, messages, receives: messages && []};
