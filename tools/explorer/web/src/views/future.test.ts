@@ -9,6 +9,7 @@ import {change} from '../model/changes';
 import {Explorer} from '../model/explorer.svelte';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
+import ClientRows from '../ui/cluster/ClientRows.svelte';
 import Cluster from '../ui/cluster/Cluster.svelte';
 import {choice} from './commit/chosen.svelte';
 import type {Fields} from './family';
@@ -19,6 +20,7 @@ const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? 3 : 1, kLongest = kThorou
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
+  'ring_store/hinted_handoff',
   ...(kThorough ? [
     'raft/swarm', 'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
     'three_phase_commit/swarm', 'three_phase_commit/partition', 'paxos_commit/swarm', 'ring_store/swarm_moves', 'ring_store/given_keys',
@@ -40,11 +42,13 @@ async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step
   explorer.experiment.plan = plan;
   await focus.enter(run, 0);
   await focus.toStep(step);
+  Object.defineProperty(explorer, 'flying', {value: []}); // a message's position depends on when it will arrive
   const {family} = explorer, at = focus.at!;
   const html = <Props extends {explorer: Explorer}>(view: Component<Props> | undefined, props: Props) =>
     view && render(view as Component<{explorer: Explorer}>, {props}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
   const draw = () => ({
-    cluster: html(Cluster, {explorer, play: {flying: [], controls: [], still: true, divide() {}}}),
+    cluster: html(Cluster, {explorer}),
+    clients: html(ClientRows, {explorer}),
     stage: html(family.stage, {explorer}),
     below: html(family.below, {explorer}),
     panel: at.nodes.filter(({node}) => explorer.shown.includes(node)).map(node => family.facts(node, at)),
@@ -64,15 +68,18 @@ describe.each(kRuns)('%s', name => {
     // Views change at facts and faults, so the cuts are just after these.
     const faults = facts.filter(({kind}) => kind === 'crash').slice(0, kCuts >> 1);
     const spread = Array.from({length: kCuts}, (_, n) => facts[Math.floor((facts.length * (n + 0.5)) / kCuts)]);
+    const pictures = new Set<string>();
     for (const {event} of [...faults, ...spread]) {
       const cut = await open(textOf(name), seed, event + 1), step = cut.run.columns.step[event];
       expect(cut.run.opened.events).toBeLessThanOrEqual(whole.run.stepEvent[Math.min(step + 3, whole.run.lastStep + 1)] + 1);
       const views = await viewsAt(whole, step);
       expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step));
+      pictures.add(JSON.stringify([views.stage, views.below]));
       // Numbers for transactions, story words and nanoseconds are this long.
-      const text = [views.cluster, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
+      const text = [views.cluster, views.clients, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
       expect.soft(text.match(/.{0,30}((?<![\d.])\d{10}|undefined|NaN|Infinity)/g)).toBeNull();
     }
     choice.txn = null;
+    expect(pictures.size, 'different pictures').toBeGreaterThan(1);
   });
 });

@@ -14,7 +14,7 @@ const kRoles = ['role', 'status', 'state', 'mode', 'phase'];
 const kEpochs = ['view', 'view_number', 'term', 'current_term', 'epoch', 'ballot', 'round', 'generation'];
 const kLeads = /^(leader|leading|primary|master|coordinator)$/i;
 const kUnsettled = /candidate|elect|change|recover/i;
-const kMostFacts = 10, kLongestBody = 60;
+const kMostFacts = 16, kLongestBody = 60;
 const kSamples = 6; // moments of the run whose states rank the fields
 
 const capital = (text: string) => text.replace(/^./, c => c.toUpperCase());
@@ -84,7 +84,6 @@ export function genericFor(run?: Run): Family {
     message: ({type = 'Message', text}) => ({...badge(type), loud: true, says: withBody(type, text)}),
     facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, whole}) => [capital(name), whole]))],
     lane, stateFields,
-    legend: types.map(badge),
     below: States,
     opensWhole: true,
   };
