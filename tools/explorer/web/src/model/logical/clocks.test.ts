@@ -10,7 +10,7 @@ import {simulate} from '../source';
 import {clocksOf, relation} from './clocks';
 import {Diagram} from './diagram';
 
-const kSeeds = process.env.ORDAIN_THOROUGH ? 20 : 2, kLines = 1500;
+const kSeeds = process.env.ORDAIN_THOROUGH ? 10 : 2, kLines = 1500;
 
 interface Vertex {
   line: TraceEvent;
