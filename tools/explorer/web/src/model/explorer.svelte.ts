@@ -211,7 +211,7 @@ export class Explorer {
     const end = run.growth ? experiment.now.opened.end_ns : run.end, hasGrown = run.details === focus.run?.details;
     const first = violation ? run.timeOf(Math.min(violation.step, run.lastStep)) : this.isPlayground || experiment.story.length ? end : run.start;
     experiment.failed = null;
-    this.player.idle = undefined;
+    this.player.idle = this.logical.event = undefined;
     if (isNew) void this.player.stop();
     await focus.enter(run, time ?? first, end);
     if (this.group === undefined || !this.groups.includes(this.group)) this.group = this.groups[0];
