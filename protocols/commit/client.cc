@@ -34,6 +34,13 @@ void LivenessCheck::begin(const kv::Client& client, const kv::ClientConfig& conf
   poll(ctx);
 }
 
+void LivenessCheck::cancel(kv::Client& client, Ctx& ctx) {
+  if (sites.empty()) return;
+  client.issued = last_try - client.incarnation * kv::kPerIncarnation;
+  ctx.cancel_timer(kv::ClientTimer::retry, kTimerKey);
+  *this = {};
+}
+
 void LivenessCheck::poll(Ctx& ctx) const {
   kv::Command command;
   command.client = ctx.self();
@@ -126,6 +133,7 @@ void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
 }
 
 void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  liveness_check.cancel(*this, ctx);
   kv::Client::Ctx inner(ctx);
   kv::Client::on_action(call, inner);
 }

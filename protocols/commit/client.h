@@ -35,6 +35,8 @@ struct LivenessCheck {
   // Starts the check, if `client` is the first one.
   void begin(const kv::Client& client, const kv::ClientConfig& config, NodeBits data_sites,
              Ctx& ctx);
+  // Ends the check, if it has begun, and returns the sequence numbers to `client`.
+  void cancel(kv::Client& client, Ctx& ctx);
   bool owns(const kv::Reply& reply) const {
     return !sites.empty() && reply.sequence >= poll_sequence;
   }

@@ -105,7 +105,8 @@ ActionSpec put_action() {
           .about = "writes a key",
           .example = R"({"put": {"x": 1}})",
           .read = read_put_entry,
-          .statuses = {"ok", "failed"}};
+          .statuses = {"ok", "failed"},
+          .interrupts = true};
 }
 
 ActionSpec get_action() {
@@ -114,7 +115,8 @@ ActionSpec get_action() {
           .example = R"({"get": "x", "expect": 1})",
           .read = read_get_entry,
           .returns = ActionReturns::values,
-          .statuses = {"ok", "failed"}};
+          .statuses = {"ok", "failed"},
+          .interrupts = true};
 }
 
 ActionList register_actions() {
@@ -125,7 +127,8 @@ ActionList register_actions() {
                    .about = "writes the second value if the key has the first",
                    .example = R"({"cas": {"x": [1, 2]}, "expect": "ok"})",
                    .read = read_cas_entry,
-                   .statuses = {"ok", "failed"}});
+                   .statuses = {"ok", "failed"},
+                   .interrupts = true});
   return out;
 }
 
@@ -139,7 +142,8 @@ ActionList transaction_actions() {
                   R"("expect": "committed"})",
        .read = read_transaction_entry,
        .returns = ActionReturns::named,
-       .statuses = {"committed", "aborted"}});
+       .statuses = {"committed", "aborted"},
+       .interrupts = true});
   return out;
 }
 

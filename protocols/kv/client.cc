@@ -239,6 +239,13 @@ void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& c
   think(lane, ctx);
 }
 
+// Frees the first lane for a story's action.
+void Client::interrupt(Ctx& ctx) {
+  const Lane ended = std::exchange(lanes.front(), {});
+  ctx.cancel_timer(Timer::think, 0);
+  if (ended.command.sequence != 0) ctx.operation(event_of(ended.command, OpPhase::indeterminate));
+}
+
 // The lowest sequence number that may still be asked for: all below it are over.
 uint64_t Client::floor() const {
   uint64_t lowest = incarnation * kPerIncarnation + issued;

@@ -123,6 +123,7 @@ struct Client {
   void think(uint64_t lane, Ctx& ctx, Duration first = {});  // and wait before that
   void invoke(uint64_t lane, Ctx& ctx);
   void issue(uint64_t lane, Ctx& ctx);
+  void interrupt(Ctx& ctx);
   void give_up(uint64_t lane, Ctx& ctx);
   void answer(uint64_t lane, const Reply& reply, NodeId from, Ctx& ctx);
   void try_again(uint64_t lane, Ctx& ctx);

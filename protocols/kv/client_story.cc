@@ -7,6 +7,7 @@ namespace ordain::kv {
 void Client::on_action(const ActionCall& call, Ctx& ctx) {
   const Config& config = ctx.config();
   const auto& operation = call.as<StoryOperation>();
+  interrupt(ctx);
   Lane& lane = lanes.front();
   lane.action = operation.function;
   lane.addressee = call.to;

@@ -53,7 +53,8 @@ void add_submit_action(Protocol& protocol, const std::vector<std::string>& jobs)
               .options = {text_option(), {"argument", "the job's parameter, such as grep's text"}},
               .timeout = kSubmitTimeout,
               .is_prepared = true,
-              .defaults = short_text_defaults});
+              .defaults = short_text_defaults,
+              .input = "text"});
   protocol.config_for_story = config_with_submission;
 }
 

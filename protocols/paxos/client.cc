@@ -74,6 +74,9 @@ void Client::propose(Ctx& ctx) {
 }
 
 void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  fresh = kv::Fresh::none;
+  if (proposed != kNoValue) end(OpPhase::indeterminate, ctx);
+  ctx.cancel_timer(Timer::think);
   ++issued;
   proposed = call.as<Value>();
   attempts = 0;
@@ -118,8 +121,9 @@ void Client::try_again(Ctx& ctx) {
   server = NodeId((server.value + 1) % config.asked);
   const bool gives_up =
       attempts >= config.attempts && !kv::is_issued(fresh) && !config.is_story_client(self);
-  if (gives_up) return end(OpPhase::indeterminate, ctx);
-  ask(ctx);
+  if (!gives_up) return ask(ctx);
+  finish_action(ctx, {kNoResponse});
+  end(OpPhase::indeterminate, ctx);
 }
 
 void Client::end(OpPhase phase, Ctx& ctx) {
@@ -130,7 +134,7 @@ void Client::end(OpPhase phase, Ctx& ctx) {
 void Client::rest(Ctx& ctx) {
   proposed = kNoValue;
   ctx.cancel_timer(Timer::retry);
-  if (ctx.config().is_story_client(self)) ctx.cancel_timer(Timer::resend);
+  ctx.cancel_timer(Timer::resend);
   think(ctx);
 }
 

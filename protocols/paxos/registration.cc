@@ -40,7 +40,9 @@ void add_propose_action(Protocol& protocol) {
                                 .about = "proposes a value, and returns the chosen one",
                                 .example = R"({"propose": "red", "to": "n1", "expect": "red"})",
                                 .read = read,
-                                .returns = ActionReturns::values});
+                                .returns = ActionReturns::values,
+                                .interrupts = true,
+                                .needs_new_value = true});
 }
 
 ClientConfig client_config(const ClusterPlan& plan) {

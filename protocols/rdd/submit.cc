@@ -58,7 +58,8 @@ void add_submit_action(Protocol& protocol) {
        .options = {mapreduce::text_option()},
        .timeout = mapreduce::kSubmitTimeout,
        .is_prepared = true,
-       .defaults = short_text_defaults});
+       .defaults = short_text_defaults,
+       .input = "text"});
   protocol.config_for_story = config_with_statements;
 }
 

@@ -16,12 +16,18 @@ std::optional<int64_t> value_named(const ActionResult& result, const std::string
 
 }  // namespace
 
+std::string StorySpec::pointer(size_t index) const {
+  return index < written() ? "/events/" + std::to_string(index)
+                           : "/continuation/events/" + std::to_string(index - written());
+}
+
 bool StorySpec::has_checks() const {
   return std::any_of(entries.begin(), entries.end(),
                      [](const StoryEntry& entry) { return entry.is_check(); });
 }
 
 bool StorySpec::only_waits() const {
+  if (first_added == 0U) return false;
   return std::all_of(entries.begin(), entries.end(),
                      [](const StoryEntry& entry) { return entry.kind == StoryEntry::Kind::wait; });
 }

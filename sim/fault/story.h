@@ -82,6 +82,9 @@ struct StoryEntry {
   ActionReturns returns = ActionReturns::nothing;
   std::optional<ActionResult> expected{};
   bool expects_data = false;  // and not only a status
+  bool interrupts = false;    // see ActionSpec
+
+  bool is_added = false;  // by a continuation; `client` then counts all clients
 
   bool has_pattern() const { return kind == Kind::expect || kind == Kind::never; }
   bool has_state() const { return pattern.example && pattern.example->state; }
@@ -107,7 +110,7 @@ struct StorySpec {
 
   // A playground's cluster is built for the actions that it offers, and not for its entries. An
   // entry with "at" follows all other events of its instant. No entry can therefore change the
-  // run before it, and a running story may grow (sim/scenario/playground.h).
+  // run before it, and a running story may grow (sim/scenario/growing_story.h).
   struct Timed {
     Time at;
     uint32_t rule = 0;  // its position in `rules`
@@ -117,6 +120,14 @@ struct StorySpec {
   uint64_t offered_keys = 0;
   std::vector<Timed> timed{};  // in their order
 
+  // A continuation adds timed entries to any scenario. The world learns of each only at its time.
+  std::optional<uint32_t> first_added{};  // none without a continuation
+  std::optional<Time> until{};            // none: the run ends as the scenario would
+
+  bool may_grow() const { return is_playground || first_added.has_value(); }
+  size_t written() const { return first_added.value_or(entries.size()); }
+  // Returns "/events/2" or "/continuation/events/0".
+  std::string pointer(size_t index) const;
   bool has_checks() const;
   bool only_waits() const;
 };

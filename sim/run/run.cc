@@ -21,39 +21,17 @@
 #include "sim/run/signature.h"
 #include "sim/run/work_watcher.h"
 #include "sim/world/driver_node.h"
-#include "sim/world/story_progress.h"
+#include "sim/world/story_director.h"
 
 namespace ordain {
 namespace {
 
 constexpr uint64_t kStepsPerFaultCheck = 1024;
 
-std::string too_much_waits(const World& world, uint64_t limit) {
-  std::string out = "the run was given up: more than " + std::to_string(limit) +
-                    " events wait at once (/limits/waiting)";
-  const std::map<std::string_view, uint64_t> messages = world.messages_waiting();
-  const auto most = std::max_element(messages.begin(), messages.end(),
-                                     [](auto& a, auto& b) { return a.second < b.second; });
-  if (most == messages.end()) return out;
-  return out + ", " + std::to_string(most->second) + " of them messages " +
-         std::string(most->first);
-}
-
 uint64_t default_message_limit(uint64_t nodes) {
   constexpr uint64_t kPerLink = 2'000;
   constexpr uint64_t kLeastMessageLimit = 100'000;
   return std::max(kLeastMessageLimit, kPerLink * nodes * nodes);
-}
-
-// Returns the three most frequent types of the messages in flight: "9000 Ping, 12 Pong".
-std::string frequent_messages(const World& world) {
-  std::multimap<uint64_t, std::string_view, std::greater<>> by_count;
-  for (const auto& [name, times] : world.messages_waiting()) by_count.emplace(times, name);
-  std::vector<std::string> out;
-  for (const auto& [times, name] : by_count) {
-    if (out.size() < 3) out.push_back(std::to_string(times) + " " + std::string(name));
-  }
-  return join(out, ", ");
 }
 
 // Requires that the history has no response.
@@ -72,6 +50,7 @@ bool has_only_requests(const RunResult& result, const Report& report) {
 }
 
 bool has_had_faults(const World& world, const SwarmDraw& swarm) {
+  if (world.story() != nullptr && world.story()->is_continued()) return true;
   return !world.struck().empty() || !world.fault_counts().empty() || !swarm.on.empty() ||
          world.messages().dropped + world.messages().duplicated > 0;
 }
@@ -102,6 +81,16 @@ bool has_had_faults(const World& world, const SwarmDraw& swarm) {
     }
   }
   return healing == TimedProperty::Healing::now;
+}
+
+// Returns whether a continuation goes on after the end of its scenario. A violation or a limit
+// ends it too.
+[[gnu::noinline]] bool outlasts_scenario(const Run& run, const RunResult& result, Time deadline,
+                                         Time until) {
+  const StoryProgress* story = run.world().story();
+  if (story == nullptr || !story->spec->first_added || deadline == Time::max()) return false;
+  if (!run.report().violations().empty() || result.undecided_cause.gave_up()) return false;
+  return story->next_stop(until, false) != Time::max();
 }
 
 void start_nodes(World& world) {
@@ -161,6 +150,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   if (spec.group().subject == TestSubject::cluster && !engine_.has(quirk::stuck_clusters_undecided))
     cluster_ = std::make_shared<const RunSpec>(spec);
   needs_response_ = !spec.rules().has(quirk::liveness_without_requests);
+  if (spec.story && spec.story->first_added) story_end_ = spec.story->until.value_or(Time::max());
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);
   world_.choices().set_recording(options_.choices);
@@ -205,7 +195,11 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
 }
 
 bool Run::step() {
-  if (phase_ == Phase::ended) return false;
+  if (phase_ == Phase::ended) {
+    if (!outlasts_scenario(*this, result_, deadline_, story_end_)) return false;
+    phase_ = Phase::safety;
+    deadline_ = Time::max();
+  }
   if (step_hook != nullptr)
     step_hook({world_.now(), world_.trace().count(), result_.operations.invoked});
   try {
@@ -213,13 +207,17 @@ bool Run::step() {
   } catch (const std::bad_alloc& error) {
     abandon(error);
   }
-  return phase_ != Phase::ended;
+  return phase_ != Phase::ended || outlasts_scenario(*this, result_, deadline_, story_end_);
 }
 
 [[gnu::always_inline]] inline void Run::take_step() {
   const Time previous_step = world_.now();
+  Time stop = deadline_;
+  if (const StoryProgress* story = world_.story();
+      story != nullptr && (story->spec->first_added || phase_ == Phase::safety))
+    stop = std::min(stop, story->next_stop(story_end_, deadline_ == Time::max()));
   try {
-    if (!world_.step(deadline_)) return end_phase();
+    if (!world_.step(stop)) return end_phase();
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const RunAborted&) {
@@ -243,7 +241,8 @@ bool Run::step() {
   if (phase_ == Phase::liveness) call_work_watchers(monitor_, world_, previous_step);
   if (world_.story() != nullptr) follow_story();
   if (runs_programs_) {
-    if (advance_timed_properties(monitor_, world_) && phase_ == Phase::safety) {
+    if (advance_timed_properties(monitor_, world_) && phase_ == Phase::safety &&
+        deadline_ != Time::max()) {
       deadline_ = world_.now();
       end_phase();
     }
@@ -261,14 +260,12 @@ bool Run::step() {
 
 // These two end a phase or the run. Apart, they cost a step no registers.
 [[gnu::noinline]] void Run::end_phase() {
+  if (world_.story() != nullptr && continue_story()) return;
   if (runs_programs_) {
     advance_timed_properties(monitor_, world_);
     if (options_.stop_at_violation && !report().violations().empty()) return end();
   }
-  if (phase_ == Phase::safety && world_.story() != nullptr) {
-    if (continue_story()) return;
-    end_story();
-  }
+  if (phase_ == Phase::safety && world_.story() != nullptr) end_story();
   if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
   if (phase_ == Phase::liveness && !suspended_deadline_) return reach_deadline();
   suspended_deadline_.reset();
@@ -356,6 +353,11 @@ bool Run::ends_alike_after_grace(const Report& at_bound) const {
   ahead.world_.choices().set_recording(nullptr);
   ahead.limits_.events = std::max(limits_.events, world_.trace().count() * kMoreEvents);
   ahead.damaged_quorum_.clear();
+  if (world_.story() != nullptr) {  // a continuation must not decide what precedes it
+    StoryDirector(ahead.world_).skip_timed();
+    ahead.story_end_ = Time::max();
+    ahead.waits_at_end_ = false;
+  }
   ahead.extend_deadline();
   for (bool more = true; more;) {
     more = ahead.step();
@@ -368,43 +370,6 @@ bool Run::ends_alike_after_grace(const Report& at_bound) const {
                       return a.fingerprint == b.fingerprint && a.group == b.group &&
                              has_same_conditions(a.pending, b.pending);
                     });
-}
-
-[[gnu::noinline]] void Run::check_messages() {
-  if (phase_ == Phase::ended || world_.most_waiting() <= limits_.messages) return;
-  const MessageCounts& all = world_.messages();
-  if (all.sent + all.duplicated <= all.delivered + all.dropped + limits_.messages) return;
-  result_.set_undecided(
-      {UndecidedKind::message_limit,
-       "the run was given up: a message storm put more than " + std::to_string(limits_.messages) +
-           " messages in flight (/limits/messages): " + frequent_messages(world_)});
-  end();
-}
-
-[[gnu::noinline]] void Run::give_up(bool overflows) {
-  if (overflows) {
-    result_.set_undecided({UndecidedKind::waiting_limit, too_much_waits(world_, limits_.waiting)});
-  } else {
-    result_.set_undecided(
-        {UndecidedKind::event_limit, "the run was given up at its limit of events"});
-  }
-  end();
-}
-
-[[gnu::noinline]] void Run::check_faults() {
-  if (phase_ == Phase::ended || world_.struck().size() <= limits_.faults) return;
-  result_.set_undecided({UndecidedKind::fault_limit,
-                         "the run was given up: more than " + std::to_string(limits_.faults) +
-                             " faults were injected (/limits/faults); a fault may trigger itself"});
-  end();
-}
-
-[[gnu::noinline]] void Run::abandon(const std::bad_alloc& error) {
-  const bool has_limit = dynamic_cast<const OverBudget*>(&error) != nullptr;
-  result_.set_undecided({has_limit ? UndecidedKind::size_limit : UndecidedKind::out_of_memory,
-                         "the run was given up: " + reason_of(error)});
-  abandoned_ = true;
-  end();
 }
 
 inline void Run::observe() {

@@ -1,4 +1,5 @@
-// Turns a story's progress into the run's deadline and verdict.
+// Turns a story's progress into the run's deadline and verdict. Once a continuation has outlasted
+// its scenario, the run stays in the safety phase, with the deadline Time::max().
 #include "sim/base/quirks/stories.h"
 #include "sim/run/run.h"
 #include "sim/world/story_director.h"
@@ -7,16 +8,9 @@ namespace ordain {
 
 void Run::follow_story() {
   const StoryProgress& story = *world_.story();
-  if (phase_ == Phase::safety && story.spec->earliest_end) {
+  if (phase_ == Phase::safety && story.spec->earliest_end && deadline_ != Time::max()) {
     deadline_ = std::max({*story.spec->earliest_end, story.end(), world_.now()});
-  }
-  if (phase_ == Phase::safety && story.spec->is_playground) {
-    const Time next = story.next_time();
-    if (!story.spec->earliest_end) {
-      deadline_ = std::min(story_end_, next);
-    } else if (next != Time::max()) {
-      deadline_ = next;
-    }
+    if (story.spec->is_playground) deadline_ = story.next_written_time().value_or(deadline_);
   }
   if (!story.mismatch) return;
   const auto& [reason, signature, at, is_wrong_value] = *story.mismatch;
@@ -32,20 +26,45 @@ void Run::follow_story() {
 
 void Run::set_end(Time time) {
   story_end_ = time;
-  if (phase_ == Phase::safety) follow_story();
+  if (!world_.story()->spec->first_added) deadline_ = time;
 }
 
 bool Run::step_before_end() {
-  if (phase_ == Phase::ended) return false;
+  const bool had_ended = phase_ == Phase::ended;
+  const Time deadline = deadline_;
   waits_at_end_ = true;
   step();
-  return std::exchange(waits_at_end_, false);
+  const bool stays_ended = had_ended && deadline_ == deadline;
+  return std::exchange(waits_at_end_, false) && !stays_ended;
 }
 
-// Returns whether the run goes on, although no event is due before the deadline.
+// Acts for the story when no event is due. Returns false if the phase ends instead. At one instant,
+// a playground's entries precede that, and those of a continuation follow it.
 bool Run::continue_story() {
-  if (world_.story()->next_time() > world_.now()) return std::exchange(waits_at_end_, false);
-  StoryDirector(world_).begin_timed();
+  const StoryProgress& story = *world_.story();
+  const Time now = world_.now();
+  if (phase_ == Phase::safety && story.next_written_time() == now) {
+    StoryDirector(world_).begin_timed();
+    return true;
+  }
+  if (!story.spec->first_added) return std::exchange(waits_at_end_, false);
+  if (now >= deadline_) return false;
+  const bool has_entry = story.next_time() <= now;
+  if (!has_entry && std::exchange(waits_at_end_, false)) return true;
+  if (phase_ == Phase::liveness || !has_entry) {  // the liveness check would be unfair
+    if (suspended_deadline_) result_.liveness = {};
+    suspended_deadline_.reset();
+    liveness_.on = false;
+    cluster_.reset();
+    phase_ = Phase::safety;
+    deadline_ = Time::max();
+  }
+  if (has_entry) {
+    StoryDirector(world_).begin_timed();
+    return true;
+  }
+  if (story.is_continued()) end_story();
+  end();
   return true;
 }
 

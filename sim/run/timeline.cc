@@ -43,6 +43,7 @@ void Timeline::extend(Time end, const See& see) {
     for (const TraceEvent& event : run.world().trace().events())
       needs_verdict |= event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
     run.world().trace().forget_events();
+    if (run.phase() == Run::Phase::ended) break;
     if (steps_ % spacing_ == 0) {
       keep_copy(run, steps_);
     } else if (steps_ % kRecentSpacing == 0 && end - run.world().now() < seconds(1)) {
@@ -52,14 +53,16 @@ void Timeline::extend(Time end, const See& see) {
       recent_.pop_front();
     }
   }
-  if (!needs_verdict && run.phase() != Run::Phase::ended) {
+  const bool has_ended = run.phase() == Run::Phase::ended;
+  if (!has_ended) run.set_end(end_ = run.world().now());
+  if (!needs_verdict && !has_ended) {
     result_.digest = run.world().final_digest();
     result_.virtual_time = run.world().now();
     result_.events = run.world().trace().count();
     return;
   }
   Run last = run;
-  last.step();
+  if (!has_ended) last.step();
   result_ = last.finish();
 }
 

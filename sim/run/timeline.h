@@ -16,12 +16,13 @@ class Timeline {
   // Sees the world after each step; its trace holds the events of that step alone.
   using See = std::function<void(const World& world, uint32_t step)>;
 
-  // Runs to the end. A timeline that grows, which requires a playground, only starts its run.
+  // Runs to the end. A timeline that grows, which requires a GrowingStory, only starts its run.
   Timeline(const RunSpec& spec, uint64_t seed, const See& see, bool grows = false);
 
   // These two require a timeline that grows. Its result is that of a run that ends at `end`. The
   // checks of the whole history are costly, so all but its digest, time and events are renewed only
-  // after a response or a violation, and each virtual second.
+  // after a response or a violation, and each virtual second. It stops early, once, where a
+  // continued scenario ends.
   void extend(Time end, const See& see);
   Run& head() { return *head_; }
 

@@ -60,6 +60,12 @@ struct ActionSpec {
   bool is_prepared = false;
   // Returns an object with the settings that the plan's story gets unless "config" has them.
   Value (*defaults)(const ClusterPlan&) = nullptr;
+  // A continuation may also give it to a client with a workload. That client's on_action() must end
+  // its operation in progress as indeterminate, and postpone its next one.
+  bool interrupts = false;
+  bool needs_new_value = false;  // in a continuation, because the checkers identify a write by it
+  std::string
+      input{};  // the option with a prepared action's text, which a playground's user may edit
 };
 
 // The list is a protocol's, or a workload's if the action needs that workload.

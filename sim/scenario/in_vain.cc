@@ -137,7 +137,7 @@ void check_story(const Scenario& scenario, const RunResult& result, const Heeded
   const Value* events = scenario.tree.find("events");
   if (!scenario.story || events == nullptr) return;
   if (!result.violations.empty() && scenario.expect.verdict == Verdict::violation) {
-    for (uint32_t i = 0; i < scenario.story->entries.size(); ++i) {
+    for (uint32_t i = 0; i < scenario.story->written(); ++i) {
       if (!scenario.story->entries[i].is_check() || heeded.has_result(*scenario.story, i)) continue;
       reading.problem(At{*events, nullptr, "/events"}.element(i),
                       "this expectation was not checked, because a violation ended the run");
@@ -152,7 +152,7 @@ void check_story(const Scenario& scenario, const RunResult& result, const Heeded
       reading.problem(list.element(note.entry), note.text);
   }
   for (const FaultRule& rule : scenario.story->rules) {
-    if (!injected.contains(rule.id)) continue;
+    if (!injected.contains(rule.id) || entry_of_rule(rule.id) >= events->items.size()) continue;
     check_fault(list.element(entry_of_rule(rule.id)), rule, rule.id, result, heeded, true, reading);
   }
 }

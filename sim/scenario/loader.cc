@@ -11,9 +11,9 @@
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/fault_vocabulary.h"
 #include "sim/scenario/group_list_reader.h"
 #include "sim/scenario/max_down.h"
-#include "sim/scenario/message_pattern.h"
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
@@ -225,22 +225,9 @@ void Loader::read_configs() {
 }
 
 void Loader::read_faults_and_swarm(bool sound_groups) {
-  std::vector<const FactType*> facts;
-  bool has_leader = false, programs = false;
-  for (const Protocol* protocol : protocols_) {
-    has_leader = has_leader || protocol->has_leader();
-    programs = programs || protocol->runs_programs;
-    facts.insert(facts.end(), protocol->facts.begin(), protocol->facts.end());
-  }
-  for (const ScenarioGroup& group : out_.groups) {
-    for (const FactType* fact : additions_of(group).facts) facts.push_back(fact);
-  }
-  const bool is_alone = protocols_.size() == 1 && out_.groups.size() == 1;
-  const MaintenanceCatalog* maintenance = is_alone ? protocols_[0]->maintenance.get() : nullptr;
-  MessageCatalog messages(out_, registry_);
-  const FaultContext context{
-      facts,      out_.network, out_.disk,   out_.fault_semantics,
-      has_leader, programs,     maintenance, sound_groups ? &messages : nullptr};
+  FaultVocabulary vocabulary(out_, registry_);
+  FaultContext context = vocabulary.context();
+  if (!sound_groups) context.messages = nullptr;
   if (top_.disk.value != nullptr) check_disk_keys(top_.disk.at(), context, reading_);
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);

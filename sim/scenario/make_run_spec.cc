@@ -7,6 +7,7 @@
 #include "sim/check/healing_adviser.h"
 #include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
@@ -163,6 +164,7 @@ void require_one_group(const Scenario& scenario, const std::string& what) {
 }
 
 void refuse_story(const Scenario& scenario, const std::string& what) {
+  refuse_continuation(scenario, what);
   if (!scenario.story) return;
   throw InputError(scenario.source, Problem{"/events", what + " does not support stories", "",
                                             R"(use `run` or `fuzz`, or "clients" and "faults")"});
@@ -199,6 +201,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.faults = scenario.faults;
   out.story = scenario.story;
   if (out.story) {
+    if (out.story->first_added) out.groups.back().naming.words = {out.story, &out.story->words};
     out.group().properties.push_back([is_workload = out.story->is_workload] {
       return std::make_unique<StoryTimeouts>(is_workload);
     });
@@ -223,6 +226,7 @@ PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint
   out.scenario.seed = seed;
   decide_disturbance(out.scenario, scenario, registry);
   prepare_groups(out.scenario, registry);
+  add_continuation(out.scenario, registry);
   out.spec = make_run_spec(out.scenario, registry);
   return out;
 }

@@ -1,8 +1,9 @@
 #include "sim/scenario/playground.h"
 
-#include "sim/base/strings.h"
+#include <algorithm>
+
 #include "sim/scenario/group_reader.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/story_reader.h"
 
 namespace ordain {
@@ -29,6 +30,9 @@ std::shared_ptr<const AnyTable> playground_table() {
                  "an example entry for each button; the cluster is built as for a story of these, "
                  "in which `last` is the last server")
           .with_schema(type("array"), "list of actions")
+          .field("spare", &Text::spare,
+                 "if this is the last server, `last` is the one before it; in `actions`, `spare` "
+                 "is always the last")
           .field("keys", &Text::keys, "the first keys, in their order")
           .objects("settings", &Text::settings, setting, "the settings that the explorer offers")
           .field("bugs", &Text::bugs, "the mutants that the explorer offers")
@@ -44,9 +48,12 @@ PlaygroundText read_playground(const Value& playground, const Protocol& protocol
   PlaygroundText out;
   playground_table()->read({playground, nullptr, "/playground"}, &out, reading);
   if (out.actions.value != nullptr) out.offered = *out.actions.value;
+  const std::string last = "n" + std::to_string(servers);
+  const std::string last_member = last == out.spare ? "n" + std::to_string(servers - 1) : last;
   for (Value& entry : out.offered.items) {
     for (Value& argument : entry.items) {
-      if (argument.text == "last") argument.text = "n" + std::to_string(servers);
+      if (argument.text == "last") argument.text = last_member;
+      if (argument.text == "spare" && !out.spare.empty()) argument.text = last;
     }
   }
   for (const PlaygroundText::Setting& setting : out.settings) {
@@ -62,79 +69,93 @@ PlaygroundText read_playground(const Value& playground, const Protocol& protocol
   return out;
 }
 
-GrowingStory::GrowingStory(Scenario scenario, const Registry& registry)
-    : registry_(registry), start_(scenario), scenario_(std::move(scenario)) {
-  if (!is_playground(scenario_.group().plan)) {
-    throw InputError(scenario_.source, Problem{"/playground", "this scenario is not a playground",
-                                               "", R"(add "playground": {"actions": [...]})"});
-  }
-  if (scenario_.liveness.on) {
-    throw InputError(scenario_.source, Problem{"/liveness", "the explorer never heals a playground",
-                                               "", "remove this key"});
-  }
-  story_ = std::make_shared<StorySpec>(*scenario_.story);
-  story_->earliest_end.reset();
-  scenario_.story = scenario_.group().plan.story = story_;
-  // Sentences take their words from the groups, which must see those of later entries too.
-  std::vector<Group> groups(scenario_.nodes.begin(), scenario_.nodes.end());
-  groups.back().naming.words = {story_, &story_->words};
-  Groups renamed(std::move(groups), scenario_.nodes.hosts());
-  renamed.set_regions(scenario_.nodes.regions());
-  scenario_.nodes = std::move(renamed);
-  nodes_ = named_nodes(scenario_, registry);
-}
-
-void GrowingStory::append(const Value& entry, Time time, const Check& check) {
-  Value timed = Value::object().with("at", Codec<Time>::write(time));
-  for (size_t i = 0; i < entry.keys.size(); ++i) {
-    const std::string& key = entry.keys[i].name;
-    // Earlier entries arm the rules of these, so they would change the past.
-    if (is_listed(key, {"when", "every", "expect", "never"})) {
-      throw InputError(
-          scenario_.source,
-          Problem{"", "an entry with \"" + key + "\" cannot be added to a running story", "",
-                  "edit the story"});
+std::vector<Value> example_entries(const Protocol& protocol) {
+  std::vector<Value> out;
+  for (const auto& action : all_actions(protocol)) {
+    try {
+      Value entry = read_json(action->example, action->name);
+      if (entry.find(action->name) == nullptr) continue;
+      entry.erase("expect");
+      if (action->performer == Performer::client) entry.erase("to");
+      out.push_back(std::move(entry));
+    } catch (const InputError&) {  // an example may be prose
     }
-    if (key != "at") timed.set(key, entry.items[i]);
   }
-  std::vector<Value>& list = scenario_.tree.find("events")->items;
-  const size_t rules = story_->rules.size(), times = story_->timed.size();
-  StoryWords words = story_->words;
-  list.push_back(std::move(timed));
-  std::vector<Problem> problems = read_last(check);
-  if (problems.empty()) return;
-  list.pop_back();
-  story_->entries.resize(list.size());
-  story_->rules.resize(rules);
-  story_->timed.resize(times);
-  story_->words = std::move(words);
-  throw InputError(scenario_.source, std::move(problems));
+  return out;
 }
 
-std::vector<Problem> GrowingStory::read_last(const Check& check) {
-  const Value& tree = scenario_.tree;
-  const ClusterPlan& plan = scenario_.group().plan;
-  const Protocol& protocol = *registry_.find(scenario_.group().protocol);
-  const At events{*tree.find("events"), nullptr, "/events"};
-  Reading reading;
-  reading.set_nodes(scenario_.nodes);
-  read_last_entry({events, &protocol, tree.find("clients"), {}, tree.find("playground")}, plan,
-                  *story_, reading);
-  MessageCatalog messages(scenario_, registry_);
-  const FaultContext context{protocol.facts,
-                             scenario_.network,
-                             scenario_.disk,
-                             scenario_.fault_semantics,
-                             protocol.has_leader(),
-                             false,
-                             nullptr,
-                             &messages};
-  if (reading.clean())
-    read_last_rule(events, {context, start_, registry_, nodes_}, *story_, reading);
-  if (!reading.clean()) return reading.problems();
-  const std::string reason = check(story_->entries.back());
-  if (!reason.empty()) return {{"", reason, "", ""}};
-  return protocol.check_config ? protocol.check_config(plan) : std::vector<Problem>{};
+Value default_playground(const std::string& protocol, const Registry& registry) {
+  Value out = read_json(R"({"name": "", "about": "", "protocol": "", "nodes": 3,
+      "network": {"delay": "10ms", "loss": "0%"}, "expect": {"blocked": true},
+      "playground": {"actions": [], "bugs": [], "settings": [
+        {"name": "Loss", "set": "/network/loss",
+         "choices": {"none": "0%", "10%": "10%", "30%": "30%"}}]}})",
+                        protocol);
+  out.set("name", Value::string(protocol));
+  out.set("protocol", Value::string(protocol));
+  out.set("fault_semantics", Value::string(std::string(EngineRules().name())));
+  if (const Protocol* known = registry.find(protocol))
+    out.set("nodes", Value::number(std::clamp(3U, known->min_servers, known->max_servers)));
+  const Protocol& found = *registry.find(read_scenario(out, protocol, registry).protocol);
+  out.set("about", Value::string(found.about));
+  const auto accepts = [&](const std::string& setting) {
+    try {
+      read_scenario(out, protocol, registry, {setting});
+      return true;
+    } catch (const InputError&) {
+      return false;
+    }
+  };
+  Value& controls = *out.find("playground");
+  for (Value& entry : example_entries(found)) {
+    if (accepts("/playground/actions/-=" + write_value_inline(entry)))
+      controls.find("actions")->items.push_back(std::move(entry));
+  }
+  for (const MutantEntry& mutant : found.mutants) {
+    if (accepts("/mutants/-=" + mutant.name))
+      controls.find("bugs")->items.push_back(Value::string(mutant.name));
+  }
+  const std::string clients = R"({"count": 2, "operations": 20})";
+  if (controls.find("actions")->items.empty() && accepts("/clients=" + clients))
+    out.set("clients", read_json(clients, protocol));
+  return out;
+}
+
+void adopt_entered_input(Value& tree, const Protocol& protocol) {
+  Value* offered = tree.find("playground")->find("actions");
+  const Value* events = tree.find("events");
+  if (offered == nullptr || events == nullptr) return;
+  for (const auto& action : all_actions(protocol)) {
+    const auto has_input = [&](const Value& entry) {
+      return entry.find(action->name) != nullptr && entry.find(action->input) != nullptr;
+    };
+    const auto from = std::find_if(events->items.begin(), events->items.end(), has_input);
+    const auto to = std::find_if(offered->items.begin(), offered->items.end(), has_input);
+    if (from != events->items.end() && to != offered->items.end())
+      to->set(action->input, *from->find(action->input));
+  }
+}
+
+Value without_spare(Value tree) {
+  const Value* spare = tree.at_pointer("/playground/spare");
+  if (spare == nullptr || spare->text.empty()) return tree;
+  const std::string size = spare->text.substr(1);
+  if (Value& nodes = *tree.find("nodes"); nodes.text == size)
+    nodes.text = std::to_string(parse_u64(size).value_or(1) - 1);
+  Value& controls = *tree.find("playground");
+  controls.erase("spare");
+  for (Value& list : controls.items) {
+    for (Value& control : list.items) {
+      for (Value& member : control.items) {
+        if (member.text == "spare") member.text = "last";
+      }
+      Value* choices = control.find("choices");
+      for (size_t i = 0; choices != nullptr && i < choices->keys.size(); ++i) {
+        if (choices->items[i].text == size) choices->erase(std::string(choices->keys[i].name));
+      }
+    }
+  }
+  return tree;
 }
 
 }  // namespace ordain

@@ -2,7 +2,8 @@
 // key "playground" lists the explorer's controls.
 #pragma once
 
-#include "sim/scenario/story_intervention.h"
+#include "sim/scenario/actions.h"
+#include "sim/scenario/scenario.h"
 
 namespace ordain {
 
@@ -16,8 +17,9 @@ struct PlaygroundText {
   Raw actions, bugs;
   std::vector<Setting> settings;
   Duration speed = milliseconds(20);
+  std::string spare;
 
-  Value offered = Value::array();           // `actions`, with the last server's name for "last"
+  Value offered = Value::array();           // `actions`, with servers for "last" and "spare"
   std::vector<const MutantEntry*> mutants;  // those of `bugs`
 };
 
@@ -26,26 +28,14 @@ std::shared_ptr<const AnyTable> playground_table();
 PlaygroundText read_playground(const Value& playground, const Protocol& protocol, uint32_t servers,
                                Reading& reading);
 
-// Appends entries to a playground. All runs of scenario() see them, even those that have started.
-class GrowingStory {
- public:
-  // Returns why the entry must not be appended, or "".
-  using Check = std::function<std::string(const StoryEntry&)>;
+// Returns the example of each action, without its expectation and its receiver.
+std::vector<Value> example_entries(const Protocol& protocol);
+// Returns a playground that offers those examples. Throws InputError.
+Value default_playground(const std::string& protocol, const Registry& registry);
 
-  // Throws InputError unless the scenario is a playground.
-  GrowingStory(Scenario scenario, const Registry& registry);
-
-  const Scenario& scenario() const { return scenario_; }
-  // Requires that no run has passed `time`. If it throws InputError, nothing has changed.
-  void append(const Value& entry, Time time, const Check& check);
-
- private:
-  std::vector<Problem> read_last(const Check& check);
-
-  const Registry& registry_;
-  Scenario start_, scenario_;
-  std::shared_ptr<StorySpec> story_;
-  std::vector<NamedNode> nodes_;
-};
+// Copies the input text of an entry to the offered action, for which the cluster is built.
+void adopt_entered_input(Value& tree, const Protocol& protocol);
+// Returns the playground as it would be written without the key "spare" and that server.
+Value without_spare(Value tree);
 
 }  // namespace ordain

@@ -2,6 +2,7 @@
 
 #include "sim/base/typed_number.h"
 #include "sim/scenario/config_tables.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/max_down.h"
 #include "sim/scenario/playground.h"
@@ -209,6 +210,8 @@ void add_world(Table<Top>& table) {
       .later("playground", &Top::playground, NestedAs::object, playground_table(),
              "makes the cluster independent of `events`, so that the explorer can add entries as "
              "it runs")
+      .later("continuation", &Top::continuation, NestedAs::object, continuation_table(),
+             "adds requests and faults to the run, and leaves its earlier events unchanged")
       .later(
           "swarm", &Top::swarm, NestedAs::object, swarm_table(),
           "swarm testing: ranges from which each seed samples its faults, with each kind on or off")

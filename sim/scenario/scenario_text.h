@@ -75,7 +75,7 @@ struct Top {
   Raw expect;
   Raw repro;
   Ratio buggify{};
-  Raw events{}, playground{};
+  Raw events{}, playground{}, continuation{};
   bool disturbed = false;
   Raw keep_faults{};
 };

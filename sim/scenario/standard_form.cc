@@ -9,6 +9,7 @@
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/playground.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/story_intervention.h"
 #include "sim/scenario/story_reader.h"
@@ -347,6 +348,11 @@ void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambi
     if (has(tree, "playground") && !has(tree, "events"))
       add(tree, "events", Value::array(), tree.place);
     if (has(tree, "events")) rewrite_events(tree, *protocol, ambiguities);
+    if (has(tree, "playground")) adopt_entered_input(tree, *protocol);
+    if (Value* added = tree.find("continuation")) {
+      rewrite_faults(member(*added, "events", Kind::array), "/continuation/events/", ambiguities,
+                     all_actions(*protocol));
+    }
     if (has_unknown_key(tree, *scenario_text::top_table())) rewrite_top_keys(tree, *protocol);
     if (Value* clients = tree.find("clients")) rename_operations(*clients, *protocol);
     Value* config = tree.find("config");

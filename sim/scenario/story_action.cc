@@ -21,10 +21,10 @@ class StoryActionReader final : public ActionReader {
         index_(story.entries.size() - 1),
         entry_(story.entries.back()),
         words_(story.words),
-        is_playground_(story.is_playground),
+        story_(story),
         numbered_keys_(numbered_keys),
         reading_(problems),
-        at_(source.events.element(index_)),
+        at_(entry_at(source.events, story, index_)),
         argument_{*at_.value.find(action.name), &at_, pointer_step(action.name)} {}
 
   void read() {
@@ -35,6 +35,7 @@ class StoryActionReader final : public ActionReader {
     }
     entry_.call.name = action_.name;
     entry_.performer = action_.performer;
+    entry_.interrupts = action_.interrupts;
     entry_.returns = action_.returns;
     entry_.success = action_.statuses.front();
     if (action_.read) entry_.call.argument = action_.read(*this);
@@ -133,12 +134,15 @@ class StoryActionReader final : public ActionReader {
   }
 
  private:
+  static constexpr uint64_t kMostKeys = 1'000'000;
+
   // Of several texts that spell a number, "k7" gets it, or else the first. The others are words.
   std::optional<uint64_t> spelled_number(const std::string& text) {
-    constexpr uint64_t kMostKeys = 1'000'000;
     const std::optional<uint64_t> number = parse_u64(text.substr(text.starts_with('k') ? 1 : 0));
     // In a playground, an earlier word may have that number.
-    if (!number || *number >= kMostKeys || is_playground_) return std::nullopt;
+    if (!number || *number >= kMostKeys || story_.is_playground) return std::nullopt;
+    if (entry_.is_added)
+      return words_.keys.contains(*number) ? std::nullopt : plain_key_number(text);
     std::vector<std::string>& texts = numbered_keys_[*number];
     if (!is_listed(text, texts)) texts.push_back(text);
     if (source_.rules.has(quirk::keys_compared_as_numbers)) return number;
@@ -154,7 +158,12 @@ class StoryActionReader final : public ActionReader {
     while (last != words_.keys.rend() && numbered_keys_.contains(last->first)) ++last;
     uint64_t out = last == words_.keys.rend() ? 0 : last->first + 1;
     while (numbered_keys_.contains(out)) ++out;
-    return out;
+    if (!entry_.is_added) return out;
+    // The word must not rename a key of the run so far.
+    for (const StoryEntry& entry : story_.entries) {
+      if (!entry.keys.empty()) out = std::max(out, *entry.keys.rbegin() + 1);
+    }
+    return plan_.clients > plan_.story_clients ? std::max(out, kMostKeys) : out;
   }
 
   static bool is_word(const Value& word) {
@@ -233,7 +242,7 @@ class StoryActionReader final : public ActionReader {
   size_t index_;
   StoryEntry& entry_;
   StoryWords& words_;
-  bool is_playground_;
+  const StorySpec& story_;
   NumberedKeys& numbered_keys_;
   Reading& reading_;
   At at_, argument_;

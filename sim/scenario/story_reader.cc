@@ -56,7 +56,8 @@ class EntryListReader {
         reading_(reading),
         story_(story) {
     if (source.protocol != nullptr) actions_ = all_actions(*source.protocol);
-    if (source.clients != nullptr && source.clients->find("operations") != nullptr) {
+    if (!story.first_added && source.clients != nullptr &&
+        source.clients->find("operations") != nullptr) {
       background_ = plan.clients - plan.story_clients;
     }
   }
@@ -71,21 +72,22 @@ class EntryListReader {
       return;
     }
     for (size_t i = story_.entries.size(); i < list.value.items.size(); ++i)
-      read_entry(list.element(i));
+      read_entry(entry_at(list, story_, i));
     if (has_cluster()) return;
     story_.first_client = plan_.servers + background_;
     story_.clients = count_clients();
   }
 
  private:
-  // Returns whether a playground's actions have already decided which nodes exist.
-  bool has_cluster() const { return source_.playground != nullptr; }
+  // Returns whether it is already decided which nodes exist.
+  bool has_cluster() const { return source_.playground != nullptr || story_.first_added; }
 
   void read_entry(const At& at) {
     StoryEntry& entry = story_.entries.emplace_back();
     const uint32_t line = at.value.place.line;
     entry.place = line > 0 ? "line " + std::to_string(line) : at.pointer();
     if (const Value* when = at.value.find("when")) entry.cause = "when " + condition_text(*when);
+    entry.is_added = story_.first_added.has_value();
     entry.follows = !has_trigger(at.value);
     if (const ActionSpec* action = action_in(at.value, actions_)) {
       return read_action(at, *action, entry);
@@ -144,7 +146,24 @@ class EntryListReader {
     if (!has_cluster()) return;
     entry.times_out =
         at.value.find("at") == nullptr || at.value.find("timeout") != nullptr || entry.is_check();
-    if (reading_.clean()) check_offered(at, action, entry);
+    if (!reading_.clean()) return;
+    entry.is_added ? check_added(at, action, entry) : check_offered(at, action, entry);
+  }
+
+  // A further node would change the run from its start.
+  void check_added(const At& at, const ActionSpec& action, const StoryEntry& entry) {
+    const std::vector<ActionCall> built_for = story_calls(plan_);
+    if (action.is_prepared || (action.performer == Performer::last_node &&
+                               !is_listed(action.name, names_of(built_for)))) {
+      return reading_.problem(at, "this cluster is not built for a further " + action.name, "",
+                              R"(add the entry to "events", or use a playground)");
+    }
+    if (action.performer != Performer::client) return;
+    const uint32_t first = action.interrupts ? 0 : plan_.clients - plan_.story_clients;
+    const uint32_t client = entry.client.value_or(first);
+    if (client >= first && client < plan_.clients) return;
+    reading_.problem(at, "this run has no such client for " + action.name, "",
+                     R"(add the entry to "events", or use a playground)");
   }
 
   void check_offered(const At& at, const ActionSpec& action, StoryEntry& entry) {
@@ -370,6 +389,11 @@ const ActionSpec* action_in(const Value& entry, const ActionList& actions) {
     }
   }
   return nullptr;
+}
+
+At entry_at(const At& events, const StorySpec& story, size_t index) {
+  if (!story.first_added) return events.element(index);
+  return {events.value.items[index], nullptr, story.pointer(index)};
 }
 
 bool has_trigger(const Value& entry) {

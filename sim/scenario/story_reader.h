@@ -22,6 +22,9 @@ bool has_fault(const Value& entry);
 // Returns the index of the latest entry before `before` that has this "name".
 std::optional<uint32_t> entry_named(const Value& events, size_t before, const std::string& name);
 
+// Returns an entry with its place in the file. A continuation's entries follow those of `events`.
+At entry_at(const At& events, const StorySpec& story, size_t index);
+
 struct StorySource {
   const At& events;
   const Protocol* protocol = nullptr;  // null for independent groups, which take no actions
@@ -45,7 +48,7 @@ void read_story_entries(const StorySource& source, ClusterPlan& plan, Reading& r
 void read_story_rules(const At& events, const FaultContext& context, const Registry& registry,
                       Scenario& scenario, Reading& reading);
 
-// The same passes for a playground's last entry, which has "at" and which `story` lacks so far.
+// The same passes for the last entry of a story that grows. It has "at", and `story` lacks it.
 void read_last_entry(const StorySource& source, const ClusterPlan& plan, StorySpec& story,
                      Reading& reading);
 void read_last_rule(const At& events, const StoryContext& context, StorySpec& story,

@@ -65,14 +65,14 @@ class StoryRuleReader {
   void read_from(uint32_t first) {
     std::optional<uint32_t> last_entry, last_cause;  // of those without "when"
     for (uint32_t i = first; i < story_.entries.size(); ++i) {
-      const At at = events_.element(i);
+      const At at = entry_at(events_, story_, i);
       if (!at.value.is(Value::Kind::object)) continue;
       StoryEntry& entry = story_.entries[i];
       warn_of_hidden_name(at);
       FaultRule rule = read_rule(at, i);
       rule.id = story_rule(i);
       rule.trigger.needs_arming = entry.follows && i > 0;
-      if (story_.is_playground && at.value.find("at") != nullptr) note_timed(at, rule);
+      if (story_.may_grow() && at.value.find("at") != nullptr) note_timed(at, rule);
       if (entry.kind == Kind::intervention) add_intervention(at, i);
       if (entry.has_pattern()) entry.window = window_of(i, rule.trigger);
       const bool reacts = rule.trigger.kind == TriggerKind::fact;
@@ -107,7 +107,7 @@ class StoryRuleReader {
       if (reading_.count() > before) text.erase("when");
     }
     if (!has_trigger(text)) tree_edits::add(text, "at", Value::string("0s"), text.place);
-    const At rule{text, &events_, at.step};
+    const At rule{text, at.parent, at.step};
     if (entry.kind != Kind::fault) return read_fault(rule, context_.faults, reading_);
     entry.fault = read_late<FaultRule>(
         rule, index, [](const At& part, const StoryContext& context, Reading& reading) {
@@ -163,7 +163,7 @@ class StoryRuleReader {
           Intervention{.kind = Intervention::Kind::end, .entry = ended});
     } else if (!context_.nodes.empty()) {
       out = read_late<Intervention>(
-          {with_split_message_name(at.value), &events_, at.step}, index,
+          {with_split_message_name(at.value), at.parent, at.step}, index,
           [key](const At& part, const StoryContext& context, Reading& reading) {
             return read_intervention(part, key, context.nodes, reading);
           });
@@ -183,12 +183,18 @@ class StoryRuleReader {
   }
 
   void note_timed(const At& at, FaultRule& rule) {
-    if (!story_.timed.empty() && rule.trigger.at < story_.timed.back().at) {
-      reading_.problem(at, "a playground's entries must be in the order of their times",
-                       format_duration({story_.timed.back().at.ns}) + " or later");
+    const auto is_later = [](Time time, const StorySpec::Timed& one) { return time < one.at; };
+    const auto place =
+        std::upper_bound(story_.timed.begin(), story_.timed.end(), rule.trigger.at, is_later);
+    for (auto later = story_.timed.end(); later != place;) {
+      if (entry_of_rule(story_.rules[(--later)->rule].id) < story_.first_added.value_or(0))
+        continue;
+      reading_.problem(at, "these entries must be in the order of their times",
+                       format_duration({later->at.ns}) + " or later");
+      break;
     }
     rule.trigger.needs_arming = true;
-    story_.timed.push_back({rule.trigger.at, static_cast<uint32_t>(story_.rules.size())});
+    story_.timed.insert(place, {rule.trigger.at, static_cast<uint32_t>(story_.rules.size())});
   }
 
   void add(FaultRule rule, std::optional<uint32_t> armed_by) {

@@ -70,7 +70,7 @@ bool is_undisturbed_seed(uint64_t seed) { return seed % 4 == 2; }
 }  // namespace
 
 bool can_be_workload(const Scenario& scenario) {
-  return scenario.story && scenario.story->is_exact &&
+  return scenario.story && scenario.story->is_exact && scenario.story->first_added != 0U &&
          !scenario.rules().has(quirk::expectations_judge_swarms);
 }
 

@@ -43,7 +43,7 @@ bool prolongs(const StruckFault& fault, const StruckFault& earlier) {
 
 void MessageFaults::install(World& world) {
   const std::vector<FaultRule>& rules = world.faults_.rules();
-  const bool may_grow = world.story_ && world.story_->spec->is_playground;
+  const bool may_grow = world.story_ && world.story_->spec->may_grow();
   if (!may_grow && std::none_of(rules.begin(), rules.end(), involves_messages)) return;
   world.network_.watch_sends();
   world.message_faults_ = std::make_shared<MessageFaultState>();

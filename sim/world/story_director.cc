@@ -19,8 +19,8 @@ StoryProgress& own_progress(std::shared_ptr<StoryProgress>& progress) {
 
 void StoryDirector::install(World& world, std::shared_ptr<const StorySpec> spec) {
   world.story_ = std::make_shared<StoryProgress>();
-  world.story_->entries.resize(spec->entries.size());
-  world.story_->unfinished = spec->entries.size();
+  world.story_->entries.resize(spec->written());
+  world.story_->unfinished = spec->written();
   world.story_->spec = std::move(spec);
 }
 
@@ -45,7 +45,24 @@ void StoryDirector::note_scheduled(const Strike& strike) {
   progress_.busy_until = std::max(progress_.busy_until, strike.at + entry.length);
 }
 
+// Healing has stopped all rules. Only those that are added from now on may fire.
+void StoryDirector::resume_faults() {
+  std::vector<FaultRule> rules = world_.faults_.rules();
+  for (FaultRule& rule : rules) rule.trigger.needs_arming = true;
+  world_.faults_.reset(std::move(rules));
+  world_.crash_points_ = {};
+  for (uint32_t slot = 0; slot < world_.pool_.size(); ++slot) {
+    const Pending& event = world_.pool_[slot];
+    const bool ends_fault = event.kind == PendingKind::undo && event.flags != kMaintenanceOrder;
+    if (ends_fault || event.kind == PendingKind::strike) world_.pool_.release(slot);
+  }
+  std::erase_if(progress_.firings, [&](const Firing& firing) {
+    return !firing.has_begun || !story_.entries[firing.index()].is_added;
+  });
+}
+
 void StoryDirector::begin_timed() {
+  if (world_.has_healed()) resume_faults();
   const FaultRule& rule = story_.rules[story_.timed[progress_.next_timed++].rule];
   if (entry_of_rule(rule.id) == progress_.entries.size()) {
     progress_.entries.emplace_back();
@@ -142,7 +159,7 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
 StoryDirector::Obstacle StoryDirector::begin(Firing& firing) {
   const uint32_t index = firing.index();
   const StoryEntry& entry = story_.entries[index];
-  if (story_.is_workload && !story_.is_tolerated(entry))
+  if (story_.is_workload && !entry.is_added && !story_.is_tolerated(entry))
     return {"the protocol does not declare that it tolerates this fault", true};
   if (entry.kind == StoryEntry::Kind::fault) return begin_fault(firing);
   if (entry.kind == StoryEntry::Kind::action) return begin_action(firing);
@@ -189,6 +206,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
     return {world_.groups().name(node) + " has no on_action(const ActionCall&, Ctx&)"};
   }
   firing.performer = node;
+  progress_.requests[node] = {.since = world_.now(), .entry = index, .to = call.to};
   firing.incarnation = world_.population_.status(node).incarnation;
   if (story_.is_exact && !call.subjects.empty()) note_servers(index, call.subjects);
   if (const NodeId server = call.subject.valid() ? call.subject : call.to; server.valid()) {
@@ -219,7 +237,21 @@ void StoryDirector::note_begin(Firing& firing) {
   if (entry.times_out) set_alarm(firing.deadline);
 }
 
-void StoryDirector::take_invocation(NodeId node, uint16_t channel, const OpEvent& operation) {
+void StoryDirector::note_operation(NodeId node, const OpEvent& operation) {
+  StoryProgress::Request& latest = progress_.requests[node];
+  // A client may record further operations in the step that ends its action.
+  if (latest.entry && (action_of(node) != nullptr || latest.end == world_.now())) return;
+  if (operation.phase == OpPhase::invoke) {
+    latest = {.since = world_.now(), .invoked = operation};
+  } else if (!latest.entry && latest.invoked.number == operation.number) {
+    latest.end = world_.now();
+    latest.completed = operation;
+  }
+}
+
+void StoryDirector::take_operation(NodeId node, uint16_t channel, const OpEvent& operation) {
+  if (story_.may_grow()) note_operation(node, operation);
+  if (operation.phase != OpPhase::invoke) return;
   if (channel != group_ || world_.engine_rules_.has(quirk::expectations_judge_swarms)) return;
   for (Firing& firing : progress_.firings) {
     if (firing.performer == node) firing.operation = operation;
@@ -230,8 +262,9 @@ void StoryDirector::take_invocation(NodeId node, uint16_t channel, const OpEvent
 }
 
 void StoryDirector::take_result(NodeId node, const ActionResult& result) {
-  for (size_t i = 0; i < progress_.firings.size() && !world_.faults_.stopped(); ++i) {
+  for (size_t i = 0; i < progress_.firings.size(); ++i) {
     const Firing& firing = progress_.firings[i];
+    if (world_.faults_.stopped() && !story_.entries[firing.index()].is_added) continue;
     if (firing.performer == node && !has_lost_performer(firing)) return end_action(take(i), result);
   }
 }
@@ -249,6 +282,8 @@ void StoryDirector::end_action(const Firing& firing, const ActionResult& result)
     note_servers(index, {world_.groups()[group_].outside(result.server)});
   }
   narrate(index, firing.performer, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
+  progress_.requests[firing.performer].end = world_.now();
+  progress_.requests[firing.performer].result = result;
   progress_.has_unsuccessful_action |= result.status != entry.success;
   if (is_met) progress_.note(index, StoryNote::Kind::held);
   if (entry.expected && !is_met) {
@@ -297,6 +332,21 @@ StoryDirector::Firing StoryDirector::take(size_t position) {
   return out;
 }
 
+std::vector<NodeId> StoryDirector::performers(const StoryEntry& entry) const {
+  if (entry.performer == Performer::last_node) return {NodeId(world_.size() - 1)};
+  if (entry.performer == Performer::subject) return world_.groups().servers();
+  const Group& group = world_.groups()[group_];
+  const uint32_t first = entry.is_added ? group.servers : story_.first_client;
+  std::vector<NodeId> out;
+  for (uint32_t i = 0; i < (entry.is_added ? group.clients : story_.clients); ++i) {
+    const NodeId node = group.outside(NodeId(first + i));
+    if (node.value >= world_.size()) break;  // the protocol builds no clients
+    const bool has_workload = first + i - story_.first_client >= story_.clients;
+    if (entry.client.value_or(i) == i && (!has_workload || entry.interrupts)) out.push_back(node);
+  }
+  return out;
+}
+
 NodeId StoryDirector::idle_performer(const StoryEntry& entry, const ActionCall& call) const {
   const Group& group = world_.groups()[group_];
   const auto if_idle = [&](NodeId node) {
@@ -308,12 +358,14 @@ NodeId StoryDirector::idle_performer(const StoryEntry& entry, const ActionCall& 
   if (entry.performer == Performer::subject) {
     return call.subject.valid() ? if_idle(group.outside(call.subject)) : kNoNode;
   }
-  for (uint32_t i = 0; i < story_.clients; ++i) {
-    const NodeId node = group.outside(NodeId(story_.first_client + i));
-    if (node.value >= world_.size()) break;  // the protocol builds no clients
-    if (entry.client.value_or(i) == i && if_idle(node).valid()) return node;
+  NodeId interrupted = kNoNode;
+  for (const NodeId node : performers(entry)) {
+    if (!if_idle(node).valid()) continue;
+    const auto latest = progress_.requests.find(node);
+    if (!entry.is_added || latest == progress_.requests.end() || latest->second.end) return node;
+    if (entry.interrupts && !interrupted.valid()) interrupted = node;
   }
-  return kNoNode;
+  return interrupted;
 }
 
 // An entry without a node of its own is recorded at the last node, which is usually a client.
@@ -328,7 +380,7 @@ void StoryDirector::narrate(uint32_t index, NodeId node, const std::string& text
 
 // An expectation accuses the protocol only if the story has happened as written so far.
 void StoryDirector::fail(uint32_t index, StoryProgress::Mismatch mismatch) {
-  if (story_.is_workload)
+  if (story_.is_workload || progress_.is_continued())
     return progress_.note(index, StoryNote::Kind::excused, ": " + mismatch.reason);
   for (uint32_t i = 0; i < index && story_.is_exact; ++i) {
     const StoryProgress::Entry& above = progress_.entries[i];
@@ -347,11 +399,10 @@ void StoryDirector::fail(uint32_t index, StoryProgress::Mismatch mismatch) {
   progress_.mismatch = std::move(mismatch);
 }
 
-std::string StoryDirector::name(NodeId server) const {
-  const Groups& groups = world_.groups();
-  if (server.value < groups[group_].parties)
-    return groups[static_cast<uint16_t>(server.value)].name;
-  return groups.name(groups[group_].outside(server));
+std::string story_server_name(const Groups& groups, NodeId server) {
+  const Group& last = groups[groups.size() - 1];
+  if (server.value < last.parties) return groups[static_cast<uint16_t>(server.value)].name;
+  return groups.name(last.outside(server));
 }
 
 void World::act(NodeId node, const ActionCall* call) {

@@ -14,7 +14,13 @@ struct MessageInFlight {
   Payload payload;
   Time due;
   bool is_held = false;
+  uint64_t order = 0;                // in which a fault counts the messages that are not held
+  bool is_held_by_number = false;    // as in "n1>n2#17"
+  std::optional<uint32_t> holder{};  // the entry whose fault has selected and holds it
 };
+
+// Names a server in the numbers of the last group, whose servers may be groups.
+std::string story_server_name(const Groups& groups, NodeId server);
 
 class StoryDirector {
  public:
@@ -28,10 +34,11 @@ class StoryDirector {
   void advance();
   // Follows each event. Returns whether that event lets an entry begin or end, which is a step.
   bool wake();
-  void take_invocation(NodeId node, uint16_t channel, const OpEvent& operation);
+  void take_operation(NodeId node, uint16_t channel, const OpEvent& operation);
   void take_result(NodeId node, const ActionResult& result);
   // Lets the entry of StoryProgress::next_time() fire now. It may be newer than the world.
   void begin_timed();
+  void skip_timed() { progress_.next_timed = story_.timed.size(); }
   void finish() { progress_.note_unfinished(); }
 
   // story_expectations.cc. A story's rule knows only the type of the event that it waits for. The
@@ -51,6 +58,8 @@ class StoryDirector {
   std::vector<MessageInFlight> messages() const;
   bool is_slow(NodeId node) const;
   const StoryEntry* action_of(NodeId node) const;  // null if the node is idle
+  // Returns the nodes that could carry out such an action, if they were idle.
+  std::vector<NodeId> performers(const StoryEntry& entry) const;
 
   // A strike with this id only calls advance().
   static constexpr uint32_t kAlarmRule = kByPlace - 2;
@@ -81,7 +90,9 @@ class StoryDirector {
   void narrate(uint32_t index, NodeId node, const std::string& text);
   void fail(uint32_t index, StoryProgress::Mismatch mismatch);
   Match here(NodeId node) const { return {world_.now(), world_.trace_.count() - 1, node}; }
-  std::string name(NodeId server) const;
+  void note_operation(NodeId node, const OpEvent& operation);
+  void resume_faults();
+  std::string name(NodeId server) const { return story_server_name(world_.groups(), server); }
 
   // story_faults.cc
   Obstacle begin_fault(Firing& firing);

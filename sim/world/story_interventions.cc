@@ -31,11 +31,20 @@ std::vector<MessageInFlight> StoryDirector::messages() const {
   for (const uint32_t slot : world_.messages_where([](const Pending&) { return true; })) {
     const Pending& one = world_.pool_[slot];
     if ((one.flags & kArrived) != 0 || one.from == one.node) continue;
-    out.push_back({one.from, one.node, one.number, one.payload, one.time});
+    out.push_back({one.from, one.node, one.number, one.payload, one.time, false, one.order});
   }
   for (const World::HeldMessage& held : world_.held_messages_) {
     const Time due = held.due.ns >= 0 ? held.due : world_.now() + held.delay;
     out.push_back({held.from, held.to, held.number, held.payload, due, true});
+    out.back().is_held_by_number = (held.flags & kHeldByName) != 0;
+    if (!world_.message_faults_) continue;
+    for (const MessageFaultState::Selection& selection : world_.message_faults_->selections) {
+      const StruckFault& fault = world_.struck_[selection.strike];
+      const bool holds = fault.action.as<faults::Hold>() != nullptr &&
+                         selection.affected.contains(
+                             {{held.from, held.to, held.number}, (held.flags & kCopy) != 0});
+      if (holds && is_story_rule(fault.id.rule)) out.back().holder = entry_of_rule(fault.id.rule);
+    }
   }
   return out;
 }
@@ -59,8 +68,10 @@ std::string StoryDirector::obstacle(const StoryEntry& entry) const {
   }
   if (entry.kind != StoryEntry::Kind::action || idle_performer(entry, entry.call).valid())
     return "";
-  if (entry.performer == Performer::client)
-    return "every client is busy; run the clock, or cancel a request";
+  if (entry.performer == Performer::client) {
+    return std::string(entry.client ? "that" : "every") +
+           " client is busy; run the clock, or cancel a request";
+  }
   NodeId node(world_.size() - 1);
   if (entry.performer == Performer::subject) {
     if (!entry.call.subject.valid()) return "";

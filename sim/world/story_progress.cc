@@ -14,6 +14,21 @@ Time StoryProgress::next_time() const {
   return next_timed < spec->timed.size() ? spec->timed[next_timed].at : Time::max();
 }
 
+std::optional<Time> StoryProgress::next_written_time() const {
+  for (size_t i = next_timed; spec->is_playground && i < spec->timed.size(); ++i) {
+    if (entry_of_rule(spec->rules[spec->timed[i].rule].id) < spec->written())
+      return spec->timed[i].at;
+  }
+  return std::nullopt;
+}
+
+Time StoryProgress::next_stop(Time until, bool has_outlasted) const {
+  if (!spec->first_added) return next_time();
+  if (until == Time::max() && has_outlasted && !spec->timed.empty())
+    until = spec->timed.back().at + kStoryTimeout;
+  return std::min(until, next_time());
+}
+
 void StoryProgress::note(uint32_t entry, StoryNote::Kind kind, const std::string& text) {
   const auto is_same = [&](const StoryNote& one) { return one.entry == entry && one.kind == kind; };
   if (std::any_of(notes.begin(), notes.end(), is_same)) return;
@@ -30,6 +45,7 @@ const StoryNote* StoryProgress::first_missed() const {
 void StoryProgress::note_unfinished() {
   for (uint32_t i = 0; i < entries.size(); ++i) {
     const StoryEntry& entry = spec->entries[i];
+    if (is_continued() && !entry.is_added) continue;
     const bool is_done = entry.is_check()
                              ? entries[i].ended >= entry.repeats
                              : entries[i].begun >= (spec->is_exact ? entry.repeats : 1);

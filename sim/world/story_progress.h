@@ -54,6 +54,16 @@ struct StoryProgress {
     bool is_wrong_value = false;  // see quirk::expectations_judge_swarms
   };
 
+  // A node's latest action or, in a story that may grow, its workload's latest operation.
+  struct Request {
+    Time since{};
+    std::optional<Time> end{};
+    std::optional<uint32_t> entry{};
+    NodeId to{};  // in the group's numbers
+    ActionResult result{};
+    OpEvent invoked{}, completed{};  // without an entry
+  };
+
   std::shared_ptr<const StorySpec> spec{};
   std::vector<Entry> entries{};
   std::vector<Firing> firings{};
@@ -74,11 +84,18 @@ struct StoryProgress {
   std::optional<Mismatch> mismatch{};  // the first
   std::vector<StoryNote> notes{};
   BackgroundWrites background{};
+  std::map<NodeId, Request> requests{};
 
+  // Returns whether an entry of the continuation has fired.
+  bool is_continued() const { return entries.size() > spec->written(); }
   // Returns when the run should end, unless a further entry fires.
   Time end() const;
-  // Returns the time of a playground's next entry with "at", or Time::max().
+  // Returns the time of the next entry of StorySpec::timed, or Time::max().
   Time next_time() const;
+  std::optional<Time> next_written_time() const;  // the same without a continuation's entries
+  // Returns next_time(), or a continuation's end if that is earlier. If `until` is Time::max(),
+  // only a continuation that has outlasted its scenario has an end of its own.
+  Time next_stop(Time until, bool has_outlasted) const;
   void note(uint32_t entry, StoryNote::Kind kind, const std::string& text = "");
   const StoryNote* first_missed() const;  // or null
   // Notes each entry that has not fired or has not been checked, because the story is over.

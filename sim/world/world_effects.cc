@@ -169,8 +169,7 @@ void World::Leader::take(NodeId reporter, const Fact& reported) {
 [[gnu::always_inline]] inline void World::record(NodeId node, uint16_t channel, const OpEvent& op) {
   const uint64_t number = trace_.count();
   trace_.operation(now_, node, op);
-  if (story_ && op.phase == OpPhase::invoke)
-    StoryDirector(*this).take_invocation(node, channel, op);
+  if (story_) StoryDirector(*this).take_operation(node, channel, op);
   observations_.operations.push_back({op, (*groups_)[channel].inside(node), now_, number, channel});
 }
 

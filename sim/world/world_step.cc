@@ -32,7 +32,9 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
   network_.reset(nodes, std::move(spec.network));
   connect_machines();
   if (spec.story) {
-    spec.faults.insert(spec.faults.end(), spec.story->rules.begin(), spec.story->rules.end());
+    for (const FaultRule& rule : spec.story->rules) {
+      if (entry_of_rule(rule.id) < spec.story->written()) spec.faults.push_back(rule);
+    }
     StoryDirector::install(*this, spec.story);
   }
   faults_.reset(std::move(spec.faults));

@@ -174,7 +174,7 @@ test::DefinitionCase two_leaders() {
 
 test::DefinitionCase commit_after_the_election() {
   return {"playgrounds/raft",
-          {R"(/mutants=["rx.direct_switch"])", "/config/election_timeout=10m",
+          {"/nodes=5", R"(/mutants=["rx.direct_switch"])", "/config/election_timeout=10m",
            R"(/config/membership={"rule": "joint"})",
            R"(/playground/actions=[{"join": ["n4", "n5"]}])", "/duration=1s", R"(/events=[
       {"at": "1ms", "fire": "election", "node": "n1"},

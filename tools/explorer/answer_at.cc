@@ -1,3 +1,5 @@
+#include <span>
+
 #include "sim/core/group_names.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/cuts_in_force.h"
@@ -25,6 +27,27 @@ void write_timers(const World& world, NodeId node, const Names& names, JsonWrite
   out.end_array();
 }
 
+void write_disk(const Durable& disk, JsonWriter& out) {
+  constexpr size_t kLatest = 12;
+  const auto write = [&](const Record& record) {
+    if (!record.value || record.rotten) return;
+    out.begin_object();
+    out.field("type", record.value.name());
+    out.key("fields");
+    record.write_json(out);
+    out.end_object();
+  };
+  out.key("disk");
+  out.begin_array();
+  for (size_t i = 0; i < disk.area_count(); ++i) {
+    const DurableArea& area = disk.area(static_cast<uint8_t>(i));
+    write(area.single);
+    for (const Record& record : std::span(area.log).last(std::min(kLatest, area.log.size())))
+      write(record);
+  }
+  out.end_array();
+}
+
 }  // namespace
 
 void write_node(const World& world, NodeId node, const Names& names, std::string& text,
@@ -38,6 +61,9 @@ void write_node(const World& world, NodeId node, const Names& names, std::string
   write_timers(world, node, names, out);
   out.key("state");
   world.table(node).write_json(world.slot(node), out);
+  if (!world.is_up(node) && world.groups().subject() == TestSubject::protocol) {
+    if (const Durable* disk = world.disk_contents(node)) write_disk(*disk, out);
+  }
   out.end_object();
 }
 
@@ -58,6 +84,7 @@ void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& te
   write_cuts(world.network(), world.size(), out);
   out.key("reach");
   write_reach(world.network(), names.groups(), out);
+  write_requests(world, out);
   out.key("nodes");
   text += '[';
   for (NodeId node(0); node.value < world.size(); ++node.value) {

@@ -9,6 +9,7 @@
 #include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "tools/explorer/answers.h"
+#include "tools/explorer/play_offer.h"
 
 namespace ordain::explorer {
 namespace {
@@ -170,6 +171,8 @@ void write_opened(OpenedRun& run, const std::string& seed_token, std::string& te
   write_nodes(run, out);
   out.field("words", run.columns().words());
   write_key_names(run, out);
+  if (const auto lines = input_lines(scenario.tree, run.protocol(0)); !lines.empty())
+    out.field("input", lines);
   write_mutants(run, out);
   write_violations(run, out);
   write_declared_facts(run, out);

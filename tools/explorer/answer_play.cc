@@ -4,7 +4,9 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/fault/message_fault.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/story_action.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/world/story_director.h"
 #include "tools/explorer/answers.h"
@@ -21,32 +23,55 @@ std::string link_key(const Setting& setting) {
   return steps.size() == 2 && steps[0] == "network" ? steps[1] : "";
 }
 
-void replace_argument(Value& value, const std::string& text, const std::string& mark) {
-  if (value.text == text) value = Value::string(mark);
-  for (Key& key : value.keys) {
-    if (key.name == text) key.name = mark;
+// Returns "drop Vote from n3 to n2" for a fault on one message, and otherwise the entry's own text.
+std::string listed_text(const Value& entry, const StoryEntry& read) {
+  const char* verb = "drop";
+  for (const char* other : {"hold", "duplicate", "delay"}) {
+    if (entry.find(other) != nullptr) verb = other;
   }
-  for (Value& item : value.items) replace_argument(item, text, mark);
+  const Value* selector = entry.find(verb);
+  if (selector == nullptr || selector->find("message") == nullptr ||
+      selector->find("nth") == nullptr)
+    return read.text;
+  const std::string& nth = selector->find("nth")->text;
+  std::string out = verb + (" " + selector->find("message")->text);
+  size_t used = 2;
+  for (const std::string end : {"from", "to", "by"}) {
+    const Value* node = selector->find(end);
+    if (node == nullptr) continue;
+    out += " " + end + " " + plain_json(*node);
+    ++used;
+  }
+  if (used < selector->keys.size()) return read.text;
+  return nth == "1" ? out : out + " (number " + nth + " in flight)";
 }
 
 class Writer {
  public:
-  explicit Writer(Play& play)
+  // `world` is that of the run at any moment.
+  Writer(Play& play, World& world)
       : play_(play),
-        world_(play.world()),
-        director_(play.world()),
+        world_(world),
+        director_(world),
         story_(*play.scenario().story),
-        events_(play.scenario().tree.find("events")->items),
+        events_(play.story().entries()),
+        first_(play.story().written().size()),
         names_(play.run().names()),
-        actions_(all_actions(play.run().protocol(0))) {}
+        offered_(play.offer().actions) {}
+
+  Value situation() const {
+    return Value::object()
+        .with("controls", controls())
+        .with("messages", play_.messages().list(world_, play_.run(), play_.story()))
+        .with("why_not", obstacles())
+        .with("chosen", chosen());
+  }
 
   Value state(size_t first_entry) const {
-    Value out = Value::object()
-                    .with("entries", entries(first_entry))
-                    .with("controls", controls())
-                    .with("messages", messages())
-                    .with("why_not", obstacles())
-                    .with("chosen", chosen());
+    Value out = situation()
+                    .with("entries", lines(events_.subspan(first_entry), first_ + first_entry))
+                    .with("not_acted", not_acted());
+    if (play_.is_at_end()) out.set("at_end", Value::boolean(true));
     if (const auto& others = play_.others()) out.set("other_violations", violations(*others));
     if (play_.why_stopped().empty()) return out;
     const char* cause = play_.run().result().violations.empty() ? "limit" : "violation";
@@ -58,17 +83,16 @@ class Writer {
 
   void add_offer(Value& out) const {
     Value actions = Value::array(), settings = Value::array(), bugs = Value::array();
-    bool has_jobs = false;
-    for (size_t i = 0; i < story_.offered.size(); ++i) {
-      actions.items.push_back(action(i));
-      has_jobs = has_jobs || spec_of(i).is_prepared;
-    }
-    for (const Setting& setting : play_.controls().settings) {
+    for (const OfferedAction& offered : offered_) actions.items.push_back(action(offered));
+    const ActionList all = all_actions(play_.run().protocol(0));
+    const bool has_jobs =
+        std::any_of(all.begin(), all.end(), [](const auto& one) { return one->is_prepared; });
+    for (const Setting& setting : play_.offer().controls.settings) {
       settings.items.push_back(Value::object()
                                    .with("name", Value::string(setting.name))
                                    .with("choices", choices(setting)));
     }
-    for (const MutantEntry* mutant : play_.controls().mutants) {
+    for (const MutantEntry* mutant : play_.offer().controls.mutants) {
       bugs.items.push_back(
           Value::object()
               .with("name", Value::string(mutant->name))
@@ -76,8 +100,10 @@ class Writer {
               .with("violates", Value::string(mutant->violates))
               .with("setting", Value::string("/mutants=[\"" + mutant->name + "\"]")));
     }
+    out.set("is_playground", Value::boolean(!story_.first_added));
+    out.set("written", lines(play_.story().written(), 0));
     out.set("properties", properties());
-    out.set("speed", Value::number(play_.controls().speed.ns));
+    out.set("speed", Value::number(play_.offer().controls.speed.ns));
     out.set("can_slow", Value::boolean(has_jobs));
     out.set("actions", std::move(actions));
     out.set("settings", std::move(settings));
@@ -85,13 +111,15 @@ class Writer {
   }
 
  private:
-  const ActionSpec& spec_of(size_t offered) const {
-    return *action_in(play_.controls().offered.items[offered], actions_);
+  bool is_offered(Performer performer) const {
+    return std::any_of(offered_.begin(), offered_.end(),
+                       [&](const OfferedAction& one) { return one.read.performer == performer; });
   }
 
-  bool is_offered(Performer performer) const {
-    return std::any_of(story_.offered.begin(), story_.offered.end(),
-                       [&](const StoryEntry& entry) { return entry.performer == performer; });
+  // `index` counts the user's entries.
+  bool has_begun(size_t index) const {
+    const std::vector<StoryProgress::Entry>& progress = world_.story()->entries;
+    return first_ + index < progress.size() && progress[first_ + index].begun > 0;
   }
 
   static Value violations(const OtherProperties& others) {
@@ -105,36 +133,50 @@ class Writer {
   }
 
   Value properties() const {
-    const ScenarioGroup& group = play_.scenario().group();
     Value out = Value::array();
-    for (const PropertyEntry& one : all_properties(play_.run().protocol(0), group.plan)) {
-      if (one.kind != PropertyKind::always || !is_listed(one.name, group.properties)) continue;
-      out.items.push_back(Value::object()
-                              .with("name", Value::string(one.name))
-                              .with("about", Value::string(one.about)));
+    std::set<std::string> seen;
+    for (const ScenarioGroup& group : play_.scenario().groups) {
+      const Protocol& protocol = *play_.run().registry().find(group.protocol);
+      for (const PropertyEntry& one : all_properties(protocol, group.plan)) {
+        if (one.kind != PropertyKind::always || !is_listed(one.name, group.properties)) continue;
+        if (!seen.insert(one.name).second) continue;
+        out.items.push_back(Value::object()
+                                .with("name", Value::string(one.name))
+                                .with("about", Value::string(one.about)));
+      }
     }
     return out;
   }
 
-  Value action(size_t index) const {
-    const ActionSpec& spec = spec_of(index);
-    Value entry = play_.controls().offered.items[index], arguments = Value::array();
-    if (spec.is_prepared) entry = Value::object().with(spec.name, *entry.find(spec.name));
+  Value action(const OfferedAction& offered) const {
+    const ActionSpec& spec = *offered.spec;
+    Value entry = offered.entry, arguments = Value::array(), performers = Value::array();
     std::vector<std::string> seen;
-    for (const auto& [type, text] : story_.offered[index].arguments) {
-      if (spec.is_prepared || is_listed(text, seen)) continue;
-      for (Value& item : entry.items)
-        replace_argument(item, text, "$" + std::to_string(seen.size()));
-      seen.push_back(text);
+    const auto add_argument = [&](std::string_view type, const std::string& example) {
+      seen.push_back(example);
       arguments.items.push_back(Value::object()
                                     .with("type", Value::string(std::string(type)))
-                                    .with("example", Value::string(text)));
+                                    .with("example", Value::string(example)));
+      return "$" + std::to_string(seen.size() - 1);
+    };
+    if (spec.is_prepared) entry = Value::object().with(spec.name, *entry.find(spec.name));
+    for (const auto& [type, text] : offered.read.arguments) {
+      if (!spec.is_prepared && !is_listed(text, seen))
+        replace_argument(entry, text, add_argument(type, text));
     }
+    if (offered.entry.find(spec.input) != nullptr) {
+      const std::string text =
+          join(input_lines(play_.scenario().tree, play_.run().protocol(0)), "\n");
+      entry.set(spec.input, Value::string(add_argument("text", text)));
+    }
+    for (const NodeId node : director_.performers(offered.read))
+      performers.items.push_back(Value::string(names_.node(node)));
     return Value::object()
         .with("name", Value::string(spec.name))
-        .with("text", Value::string(story_.offered[index].text))
+        .with("text", Value::string(offered.read.text))
         .with("about", Value::string(spec.about))
         .with("takes_to", Value::boolean(spec.performer == Performer::client))
+        .with("performers", std::move(performers))
         .with("entry", std::move(entry))
         .with("arguments", std::move(arguments));
   }
@@ -157,12 +199,13 @@ class Writer {
 
   Value chosen() const {
     Value out = Value::array();
-    for (const Setting& setting : play_.controls().settings) {
+    for (const Setting& setting : play_.offer().controls.settings) {
       const Value* current = play_.scenario().tree.at_pointer(setting.pointer);
       const std::string key = link_key(setting);
       for (size_t i = 0; !key.empty() && i < events_.size(); ++i) {
         const Value* link = events_[i].find("link");
-        if (link != nullptr && link->find(key) != nullptr) current = link->find(key);
+        if (link != nullptr && link->find(key) != nullptr && has_begun(i))
+          current = link->find(key);
       }
       const std::vector<Value>& all = setting.choices.value->items;
       const std::string text = current != nullptr ? write_value_inline(*current) : "";
@@ -174,15 +217,37 @@ class Writer {
     return out;
   }
 
-  Value entries(size_t first) const {
+  Value lines(std::span<const Value> entries, size_t index) const {
     Value out = Value::array();
-    for (size_t i = first; i < events_.size(); ++i) {
+    for (const Value& entry : entries) {
       Value& one = out.items.emplace_back(Value::object());
-      const Value* at = events_[i].find("at");
-      if (at != nullptr)
+      if (const Value* at = entry.find("at"))
         one.set("at_ns", Value::number(parse_duration(at->text).value_or(Duration{}).ns));
-      one.set("text", Value::string(story_.entries[i].text));
-      one.set("entry", events_[i]);
+      one.set("text", Value::string(listed_text(entry, story_.entries[index++])));
+      one.set("entry", entry);
+    }
+    return out;
+  }
+
+  Value not_acted() const {
+    std::map<uint32_t, bool> has_changed;  // by rule
+    for (const StruckFault& fault : world_.struck()) has_changed[fault.id.rule] |= fault.changed;
+    const std::vector<StoryProgress::Entry>& progress = world_.story()->entries;
+    Value out = Value::array();
+    for (uint32_t i = 0; i < events_.size(); ++i) {
+      const auto index = static_cast<uint32_t>(first_ + i);
+      const auto injected = has_changed.find(story_rule(index));
+      std::string reason;
+      if (!has_begun(i)) {
+        if (index < progress.size()) reason = progress[index].obstacle;
+        if (reason.empty()) reason = "the run has not reached it";
+      } else if (injected != has_changed.end() && !injected->second) {
+        const bool selects = message_fault(story_.entries[index].fault.example->action) != nullptr;
+        reason = selects ? "no message has matched it" : "it changed nothing";
+      }
+      if (reason.empty()) continue;
+      out.items.push_back(
+          Value::object().with("index", Value::number(i)).with("reason", Value::string(reason)));
     }
     return out;
   }
@@ -219,70 +284,62 @@ class Writer {
     return out;
   }
 
-  Value messages() const {
-    Value out = Value::array();
-    for (const MessageInFlight& message : director_.messages()) {
-      const auto found = play_.flights().find({message.from, message.to, message.number});
-      if (found == play_.flights().end()) continue;  // a copy of it has arrived
-      const Play::Flight& flight = found->second;
-      const std::string from = names_.node(message.from), to = names_.node(message.to);
-      Value& one = out.items.emplace_back(Value::object());
-      one.set("id", Value::string(from + ">" + to + "#" + std::to_string(message.number)));
-      one.set("type", Value::string(std::string(message.payload.name())));
-      one.set("from", Value::string(from));
-      one.set("to", Value::string(to));
-      one.set("event", Value::number(std::to_string(flight.event)));
-      one.set("sent_ns", Value::number(flight.sent.ns));
-      one.set("due_ns", Value::number(message.due.ns));
-      one.set("held", Value::boolean(message.is_held));
-      if (flight.held) one.set("held_ns", Value::number(flight.held->ns));
-    }
-    return out;
-  }
-
   Value obstacles() const {
     Value out = Value::array();
     std::map<std::string, size_t> positions;
-    for (size_t i = 0; i < story_.offered.size(); ++i) {
-      const ActionSpec& spec = spec_of(i);
+    for (const OfferedAction& offered : offered_) {
+      const ActionSpec& spec = *offered.spec;
       const bool is_chosen_later = spec.performer == Performer::subject && !spec.is_prepared;
-      std::string reason = is_chosen_later ? "" : director_.obstacle(story_.offered[i]);
+      std::string reason = is_chosen_later ? "" : director_.obstacle(offered.read);
       if (spec.is_prepared) {
-        const size_t done = count_actions(story_.entries, spec.name);
+        size_t done = 0;
+        for (size_t i = 0; i < events_.size(); ++i)
+          done += has_begun(i) && story_.entries[first_ + i].call.name == spec.name ? 1 : 0;
         const size_t position = positions[spec.name]++;
         if (position < done) reason = "it can be submitted only once";
         if (position > done) reason = "submit the one before it first";
       }
-      if (!play_.why_stopped().empty()) reason = play_.why_stopped();
+      if (&world_ == &play_.world() && !play_.why_stopped().empty()) reason = play_.why_stopped();
       out.items.push_back(reason.empty() ? Value() : Value::string(reason));
     }
     return out;
   }
 
   Play& play_;
-  const World& world_;
+  World& world_;
   StoryDirector director_;
   const StorySpec& story_;
-  const std::vector<Value>& events_;
+  std::span<const Value> events_;  // the user's
+  size_t first_;                   // of those, among the story's entries
   const Names& names_;
-  ActionList actions_;
+  const std::vector<OfferedAction>& offered_;
 };
 
 }  // namespace
 }  // namespace answer_play
 
-void write_played(Play& play, bool with_offer, std::string& out) {
+void write_played(Play& play, const PlayedParts& parts, std::string& out) {
   const Play::News news = play.take_news();
   OpenedRun& run = play.run();
-  write_opened(run, out += "{\"opened\":");
+  write_opened(run, parts.seed_token, out += "{\"opened\":");
   write_at(run, play.world(), run.timeline().steps(), out += ",\"state\":", &news.nodes);
   JsonWriter members(out += ',');
   members.field("first_event", uint64_t{news.first_event});
   write_moments(run.names(), {news.moments.begin(), news.moments.end()}, members);
-  const answer_play::Writer writer(play);
+  const answer_play::Writer writer(play, play.world());
   Value rest = writer.state(news.first_entry);
-  if (with_offer) writer.add_offer(rest);
+  if (parts.has_offer) writer.add_offer(rest);
+  if (parts.is_idle) rest.set("idle_ns", Value::number(Play::kLongestWait.ns));
   out += "," + write_value_inline(rest).substr(1);
+}
+
+void write_situation(Play& play, Time time, std::string& out) {
+  std::optional<Play::Past> past;
+  if (time < play.now()) past = play.at(time);
+  World& world = past ? past->run.world() : play.world();
+  write_at(play.run(), world, past ? past->step : play.run().timeline().steps(),
+           out += "{\"state\":", nullptr);
+  out += "," + write_value_inline(answer_play::Writer(play, world).situation()).substr(1);
 }
 
 void write_saved(Play& play, std::string& out) {
@@ -290,8 +347,14 @@ void write_saved(Play& play, std::string& out) {
   JsonWriter writer(out);
   writer.begin_object();
   writer.field("scenario", write_scenario(tree));
-  writer.field("settings", std::vector{"/events=" + write_value_inline(*tree.find("events")),
-                                       "/duration=" + tree.find("duration")->text});
+  std::vector<std::string> settings;
+  if (const Value* added = tree.find("continuation")) {
+    settings = {"/continuation=" + write_value_inline(*added)};
+  } else if (grows_in_place(play.scenario())) {
+    settings = {"/events=" + write_value_inline(*tree.find("events")),
+                "/duration=" + tree.find("duration")->text};
+  }
+  writer.field("settings", settings);
   writer.field("digest", play.run().result().digest.hex());
   writer.end_object();
 }

@@ -39,6 +39,8 @@ void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& ou
 // Appends one item of write_at's "nodes".
 void write_node(const World& world, NodeId node, const Names& names, std::string& out,
                 JsonUse use = JsonUse::data);
+// Writes write_at's member "requests", if the world has a story.
+void write_requests(const World& world, JsonWriter& out);
 // Leaves out the operations that completed before `first_event`.
 void write_history(const OpenedRun& run, std::string& out, uint64_t first_event = 0);
 // Goes on for a moment with the search, which is about this run, and says how far it is.

@@ -2,6 +2,21 @@
 
 namespace ordain::explorer {
 
+std::string fold_key(const TraceEvent& event) {
+  std::string out = std::to_string(event.node.value) + ' ';
+  if (event.kind == EventKind::send) return out += event.payload.name();
+  if (event.kind != EventKind::fact) return "";
+  const FactType& type = *event.fact.type;
+  out += type.name;
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    const FieldKind kind = type.formats[i] != nullptr ? type.formats[i]->kind : FieldKind::text;
+    const bool counts = kind == FieldKind::number || kind == FieldKind::signed_number ||
+                        kind == FieldKind::time || kind == FieldKind::other;
+    if (!counts) out += ' ' + std::to_string(event.fact.words[i]);
+  }
+  return out;
+}
+
 Moment moment_of(const KeyEvent& event) {
   const int weight = event.kind == EventKind::log ? 1 : 2;
   return {event.at.event,
@@ -41,6 +56,7 @@ void write_moments(const Names& names, const std::vector<Moment>& moments, JsonW
     if (!moment.fact.empty()) out.field("fact", moment.fact);
     out.field("text", moment.text);
     if (!moment.why.empty()) out.field("why", moment.why);
+    if (!moment.fold.empty()) out.field("fold", moment.fold);
     out.field("weight", moment.weight);
     out.end_object();
   }

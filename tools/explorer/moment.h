@@ -20,9 +20,14 @@ struct Moment {
   std::string_view kind;
   std::string fact;  // its name, or empty
   std::string text;
-  std::string why;  // or empty
-  int weight = 2;   // 3: a turn of the story; 1: one of many alike
+  std::string why;     // or empty
+  int weight = 2;      // 3: a turn of the story; 1: one of many alike
+  std::string fold{};  // see fold_key()
 };
+
+// Returns a text that is equal for a node's facts that differ only in numbers and times, and for
+// its messages of one type. It is empty for other events, which never fold.
+std::string fold_key(const TraceEvent& event);
 
 // Converts the notable entries of the timeline to moments.
 class Narrator {

@@ -40,13 +40,16 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
           },
           grows) {
   nodes_ = timeline_.at(timeline_.steps()).world().size();
-  if (!grows) warnings_ = in_vain(scenario_, result(), heeded_);
+  if (!grows) find_warnings();
 }
 
 void OpenedRun::extend(Time end, const Timeline::See& see) {
-  scenario_.duration = spec_.duration = {end.ns};
+  if (!spec_.story->first_added) scenario_.duration = spec_.duration = {end.ns};
   timeline_.extend(end, [&](const World& world, uint32_t step) {
-    for (const TraceEvent& event : world.trace().events()) columns_.take(event, step);
+    for (const TraceEvent& event : world.trace().events()) {
+      columns_.take(event, step);
+      if (spec_.story->first_added) heeded_.take(event);
+    }
     truth_.take_step(spec_, world, step);
     see(world, step);
   });

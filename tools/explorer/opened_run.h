@@ -20,7 +20,7 @@ inline constexpr uint64_t kMostEvents = 10'000'000;
 
 class OpenedRun {
  public:
-  // Runs it to its end, unless it is a playground that grows. Throws InputError.
+  // Runs it to its end, unless it grows. Throws InputError.
   OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
             uint64_t most_events = kMostEvents, bool grows = false);
   OpenedRun(const OpenedRun&) = delete;
@@ -28,6 +28,7 @@ class OpenedRun {
 
   // Continues a run that grows.
   void extend(Time end, const Timeline::See& see);
+  void find_warnings() { warnings_ = in_vain(scenario_, result(), heeded_); }
   void set_tree(Value tree) { scenario_.tree = std::move(tree); }
 
   const Registry& registry() const { return registry_; }

@@ -48,6 +48,31 @@ Scenario load_token_run(const Question& question, const Registry& registry) {
   return read_scenario(std::move(tree), kScenario, registry, changes);
 }
 
+Scenario load_run(const Question& question, const Registry& registry) {
+  if (!seed_token_in(question).empty()) return load_token_run(question, registry);
+  Scenario out =
+      load_scenario(question.text("scenario"), kScenario, registry, question.texts("settings"));
+  if (question.has("seed")) out.seed = question.number("seed");
+  return out;
+}
+
+Time time_in(const Question& question, const char* member) {
+  return Time{static_cast<int64_t>(question.number(member, kForever.ns))};
+}
+
+std::unique_ptr<Play> start_play(const Question& question, const Registry& registry) {
+  Scenario scenario = load_run(question, registry);
+  if (question.has("entries")) {
+    const Value& entries = question.need("entries");
+    if (!entries.is(Value::Kind::array))
+      throw InputError("question", Problem{"/entries", "expected a list", "", ""});
+    scenario = with_entries(scenario, entries.items, registry);
+  }
+  std::optional<Time> until;
+  if (question.has("until_ns")) until = time_in(question, "until_ns");
+  return std::make_unique<Play>(scenario, registry, question.yes("challenge"), until);
+}
+
 }  // namespace
 
 std::string Session::answer(std::string_view question) {
@@ -76,7 +101,14 @@ void Session::reply(const Question& question, std::string& out) {
       {"advance", play},
       {"act", play},
       {"undo", play},
+      {"next_event", play},
+      {"look", play},
       {"saved", play},
+      {"playground",
+       [](Session& s, const Question& q, std::string& o) {
+         o = "{\"scenario\":" +
+             to_json(write_scenario(default_playground(q.text("protocol"), s.registry_))) + "}";
+       }},
       {"story", [](Session& s, const Question&, std::string& o) { write_story(s.run(), o); }},
       {"events",
        [](Session& s, const Question& q, std::string& o) {
@@ -127,47 +159,39 @@ void Session::open(const Question& question) {
   why_.reset();
   play_.reset();
   run_.reset();  // first: there may not be room for both
-  const bool has_token = !seed_token_in(question).empty();
-  const Scenario scenario = has_token ? load_token_run(question, registry_)
-                                      : load_scenario(question.text("scenario"), kScenario,
-                                                      registry_, question.texts("settings"));
-  const uint64_t seed =
-      question.has("seed") && !has_token ? question.number("seed") : scenario.seed;
-  run_ =
-      std::make_unique<OpenedRun>(prepare_run(scenario, registry_, seed).scenario, seed, registry_);
+  const Scenario scenario = load_run(question, registry_);
+  run_ = std::make_unique<OpenedRun>(prepare_run(scenario, registry_).scenario, scenario.seed,
+                                     registry_);
 }
 
 void Session::play(Session& session, const Question& question, std::string& out) {
   const std::string what = question.text("do");
   std::unique_ptr<Play>& current = session.play_;
   if (what == "play") {
-    current = std::make_unique<Play>(load_scenario(question.text("scenario"), kScenario,
-                                                   session.registry_, question.texts("settings")),
-                                     session.registry_, question.yes("challenge"));
+    current = start_play(question, session.registry_);
     session.run_.reset();
   } else if (!current) {
     throw InputError("question",
-                     Problem{"/do", "no playground is open", R"(first {"do": "play", ...})", ""});
+                     Problem{"/do", "no run is being played", R"(first {"do": "play", ...})", ""});
   }
   if (what == "saved") return write_saved(*current, out);
+  if (what == "look") return write_situation(*current, time_in(question, "time_ns"), out);
   session.why_.reset();
-  const auto time = [&](const char* member) {
-    return Time{static_cast<int64_t>(question.number(member, kForever.ns))};
-  };
+  PlayedParts parts{.has_offer = what == "play", .seed_token = seed_token_in(question)};
   if (what == "undo") {
     current = current->undone();
   } else if (what == "advance") {
-    current->advance(
-        std::min(time("until_ns"), question.yes("one_step") ? current->next_event() : Time::max()));
+    current->advance(std::min(time_in(question, "until_ns"),
+                              question.yes("one_step") ? current->next_step() : Time::max()));
+  } else if (what == "next_event") {
+    const std::optional<Time> next = current->next_moment();
+    if (next) current->advance(*next);
+    parts.is_idle = !next;
   } else if (what == "act") {
-    const Time at = question.has("at_ns") ? time("at_ns") : current->now();
-    std::unique_ptr<Play> rewound = current->rewound(at);
-    Play& acting = rewound ? *rewound : *current;
-    acting.advance(at);
-    acting.act(question.need("entry"));
-    if (rewound) current = std::move(rewound);
+    const Time at = question.has("at_ns") ? time_in(question, "at_ns") : current->now();
+    if (auto other = current->act_at(at, question.need("entry"))) current = std::move(other);
   }
-  write_played(*current, what == "play", out);
+  write_played(*current, parts, out);
 }
 
 WhySearch& Session::why(const Question& question) {

@@ -21,7 +21,9 @@ std::shared_ptr<const void> config_for_story(const ClusterPlan& plan) {
 }  // namespace
 
 void add_actions(Protocol& protocol) {
-  add_action(protocol.actions, kv::put_action());
+  ActionSpec put = kv::put_action();
+  put.needs_new_value = true;
+  add_action(protocol.actions, std::move(put));
   ActionSpec get = kv::get_action();
   get.about = "reads a key, and returns its value, null, or a list of siblings";
   add_action(protocol.actions, std::move(get));

@@ -88,6 +88,9 @@ void Client::invoke(Ctx& ctx) {
 void Client::on_action(const ActionCall& call, Ctx& ctx) {
   const Config& config = ctx.config();
   const auto& wanted = call.as<kv::StoryOperation>();
+  fresh = kv::Fresh::none;
+  if (operation != 0) end(event(OpPhase::indeterminate), ctx);
+  ctx.cancel_timer(Timer::think);
   ++issued;
   operation = sequence() * config.clients - (self.value - config.servers);
   function = wanted.function;

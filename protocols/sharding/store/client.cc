@@ -51,6 +51,7 @@ void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
 }
 
 void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  liveness_check.cancel(user, ctx);
   const auto begin = [&](auto& inner) { user.on_action(call, inner); };
   step(ctx, begin, call.to);
 }

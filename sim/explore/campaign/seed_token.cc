@@ -11,6 +11,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/playground.h"
 #include "sim/scenario/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
 
@@ -147,6 +148,8 @@ std::optional<Value> tree_of_token(const SeedToken& token, const Scenario& scena
   const bool may_differ = scenario.rules() == token.rules || tree.find("playground") != nullptr;
   if (!may_differ) return std::nullopt;
   tree.erase("fault_semantics");
+  if (matches()) return tree;
+  tree = without_spare(std::move(tree));  // Raft's playground was released without one
   if (matches()) return tree;
   if (!token.rules.are_old()) return std::nullopt;
   tree.set("fault_semantics", Value::string(std::string(token.rules.name())));

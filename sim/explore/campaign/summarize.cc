@@ -45,7 +45,7 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
     const uint32_t index = entry_of_rule(rule.id);
     if (scenario.story->entries[index].kind != StoryEntry::Kind::fault) continue;
     const std::string name(rule.action.text().name);
-    out.faults["/events/" + std::to_string(index) + " (" + name + ")"] = effective.count(rule.id);
+    out.faults[scenario.story->pointer(index) + " (" + name + ")"] = effective.count(rule.id);
   }
 }
 

@@ -20,6 +20,7 @@
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/explore/steps/quiet_scenario.h"
 #include "sim/run/undecided_label.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 
@@ -355,7 +356,7 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   if (has_programs(failing, registry)) {
     out.minimal = run_program_passes(failing, registry, wanted, stage, search, loss);
     stepped = remove_steps_of_programs(stage, search);
-  } else if (failing.story) {
+  } else if (failing.story || has_continuation(failing.tree)) {
     out.minimal = run_story_passes(search);
   } else if (is_late_storm(failing, registry, search)) {
     out.minimal = run_storm_passes(search);

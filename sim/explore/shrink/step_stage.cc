@@ -4,6 +4,7 @@
 
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/steps/shrink_steps.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/teller.h"
 
 namespace ordain::shrinking {
@@ -29,7 +30,7 @@ StepStage::StepStage(const Scenario& original, const Registry& registry, const W
 // A goal that is merely late is about time as well.
 bool StepStage::applies() const {
   return budget_ > 0 && !wanted_.is_late && !wanted_.is_undecided && !original_.story &&
-         wanted_.kept_faults.empty() &&
+         !has_continuation(original_.tree) && wanted_.kept_faults.empty() &&
          stepwise::may_shrink_steps(original_, registry_, wanted_.property);
 }
 

@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/variations/placement_finder.h"
 #include "sim/scenario/common_tolerance.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/time_scales.h"
 #include "sim/world/story_progress.h"
@@ -22,6 +23,7 @@ void require_variable(const Scenario& story, const Registry& registry) {
   const auto refuse = [&](const char* place, const char* message, const std::string& advice) {
     throw InputError(story.source, Problem{place, message, "", advice});
   };
+  refuse_continuation(story, "exploration");
   if (!story.story) refuse("/events", "the scenario has no story", "add an action to \"events\"");
   for (const ScenarioGroup& group : story.groups) {
     if (registry.find(group.protocol)->runs_programs)

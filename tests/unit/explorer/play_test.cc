@@ -2,8 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
+#include "protocols/runs_library.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/world/story_progress.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tools/explorer/session.h"
@@ -57,8 +59,8 @@ std::string example_entry(const Value& action) {
   const std::vector<Value>& arguments = action.find("arguments")->items;
   for (size_t i = 0; i < arguments.size(); ++i) {
     const bool is_value = arguments[i].find("type")->text == "value";
-    out = replace_all(out, "$" + std::to_string(i),
-                      (is_value ? "word" : "") + arguments[i].find("example")->text);
+    out = replace_all(out, to_json("$" + std::to_string(i)),
+                      to_json((is_value ? "word" : "") + arguments[i].find("example")->text));
   }
   return out;
 }
@@ -134,7 +136,7 @@ TEST(PlaygroundSession, ARefusedEntryChangesNothing) {
   }
   for (int client = 0; client < 3; ++client) EXPECT_EQ(play.act(R"({"put": {"b": "kept"}})"), "");
   EXPECT_TRUE(play.at("/state/nodes/0").is(Value::Kind::null));  // it is unchanged
-  EXPECT_EQ(play.at("/state/nodes/7/node").text, "c3");
+  EXPECT_EQ(play.at("/state/nodes/8/node").text, "c3");
   EXPECT_NE(play.at("/why_not/0").text, "");
   EXPECT_NE(play.act(R"({"get": "c"})"), "");
   EXPECT_EQ(play.act(R"({"cancel": "c2"})"), "");
@@ -154,6 +156,93 @@ TEST(PlaygroundSession, AViolationStopsTheClockUntilAnEarlierAction) {
   EXPECT_EQ(play.act(R"({"crash": "n1"}, "at_ns": 2000000)"), "");
   EXPECT_EQ(play.at("/entries").items.size(), 1U);
   EXPECT_EQ(play.at("/stopped/cause").text, "");
+}
+
+TEST(PlaygroundSession, AnEntryAffectsTheChosenOneOfEqualMessages) {
+  for (const std::string position : {"0", "1", "2"}) {
+    PlayedSession play("paxos", {R"(/network/delay={"uniform": ["5ms", "50ms"]})",
+                                 "/clients/timeout=1ms", "/clients/count=1"});
+    play.wait(milliseconds(50));
+    play.act(R"({"propose": "red", "to": "n1"})");
+    play.wait(milliseconds(2));
+    ASSERT_EQ(play.at("/messages").items.size(), 3U);
+    const Value chosen = play.at("/messages/" + position);
+    const auto apply = [&](const Value& message, const std::string& what) {
+      EXPECT_EQ(play.act(write_value_inline(*message.at_pointer("/entries/" + what))), "");
+      for (const Value all = play.at("/messages"); const Value& each : all.items) {
+        if (each.find("id")->text == chosen.find("id")->text) return each;
+      }
+      return Value();
+    };
+    const Value held = apply(chosen, "hold");
+    ASSERT_TRUE(held.find("held")->flag);
+    EXPECT_TRUE(apply(apply(held, "release"), "drop").is(Value::Kind::null));
+    EXPECT_TRUE(play.at("/entries/0/text").text.starts_with("drop Propose from c1 to n1"));
+    EXPECT_EQ(play.at("/messages").items.size(), 2U);
+    EXPECT_TRUE(play.at("/not_acted").items.empty());
+    play.expect_as_saved();
+  }
+}
+
+TEST(PlaygroundSession, MarksEntriesUntilTheyAct) {
+  PlayedSession play("paxos", {R"(/events=[{"at": "2ms", "drop": {"message": "Propose", "nth": 1}},
+                                           {"at": "3ms", "restart": "n1"}])"});
+  EXPECT_EQ(play.at("/not_acted/0/reason").text, "no message has matched it");
+  play.act(R"({"propose": "red"})");
+  play.wait(seconds(1));
+  EXPECT_EQ(write_value_inline(play.at("/not_acted")),
+            R"([{"index": 1, "reason": "n1 is not down; crash it first"}])");
+}
+
+TEST(PlaygroundSession, NextEventStopsAtEachMomentAndStaysWhenIdle) {
+  PlayedSession whole("raft"), stepped("raft");
+  whole.wait(seconds(3));
+  std::set<std::string> expected, stops;
+  for (const Value all = whole.at("/moments"); const Value& moment : all.items)
+    expected.insert(moment.find("time_ns")->text);
+  for (size_t i = 0; i <= expected.size(); ++i) {
+    stepped.play(R"("next_event")");
+    stops.insert(stepped.at("/opened/end_ns").text);
+    EXPECT_EQ(stepped.at("/idle_ns").text.empty(), i < expected.size());
+  }
+  EXPECT_EQ(stops, expected);
+}
+
+TEST(PlaygroundSession, AJobTakesTheUsersText) {
+  PlayedSession play("mapreduce");
+  EXPECT_EQ(play.act(R"({"submit": "word_count", "text": "a b\na"})"), "");
+  play.wait(seconds(3));
+  EXPECT_EQ(write_value_inline(play.at("/opened/input")), R"(["a b", "a"])");
+  EXPECT_EQ(write_value_inline(play.at("/state/requests/0/items")), R"(["a = 2", "b = 1"])");
+  play.expect_as_saved();
+}
+
+TEST(PlaygroundSession, RaftsSpareServerJoins) {
+  PlayedSession play("raft");
+  const std::string join = example_entry(play.at("/actions/4"));
+  const auto has_entries = [&] {
+    return write_value_inline(play.at("/moments")).find(R"("node": "n6")") != std::string::npos;
+  };
+  play.wait(seconds(1));
+  EXPECT_FALSE(has_entries());
+  play.act(join);
+  play.wait(seconds(1));
+  EXPECT_TRUE(has_entries());
+}
+
+TEST(DefaultPlayground, EveryProtocolWithActionsOffersThem) {
+  for (const Protocol& protocol : builtin_registry().protocols()) {
+    if (all_actions(protocol).empty() || protocol.runs_programs || runs_library(protocol)) continue;
+    SCOPED_TRACE(protocol.name);
+    const Value tree = default_playground(protocol.name, builtin_registry());
+    Play play(read_scenario(tree, "", builtin_registry()), builtin_registry());
+    ASSERT_FALSE(play.offer().actions.empty());
+    play.advance(Time{seconds(1).ns});
+    play.act(play.offer().actions.front().entry);
+    play.advance(Time{seconds(4).ns});
+    EXPECT_TRUE(play.world().story()->requests.begin()->second.end);
+    EXPECT_EQ(play.why_stopped(), "");
+  }
 }
 
 TEST(PlaygroundSession, StopsAfterAnHour) {

@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/playground.h"
 #include "sim/scenario/systems.h"
 #include "tools/explorer/server/public_files.h"
 #include "tools/explorer/server/shelf.h"
@@ -82,6 +83,12 @@ ServeTarget serve_target(const Registry& registry, const std::string& word) {
   const std::string bundled = bundled_folder(), lesson = lesson_called(registry, word);
   if (!bundled.empty() && !lesson.empty()) {
     return {bundled, "#/lesson?file=lessons/" + lesson + ".md"};
+  }
+  if (const Protocol* protocol = registry.find(protocol_called(registry, word));
+      protocol != nullptr && !all_actions(*protocol).empty()) {
+    const Scenario playground =
+        read_scenario(default_playground(protocol->name, registry), word, registry);
+    return {keep_piped_scenario(playground), "#/play?system=" + protocol->name};
   }
   const NamedScenario named = find_named_scenario(registry, word);
   if (named.files.empty())

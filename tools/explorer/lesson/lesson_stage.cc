@@ -6,6 +6,8 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/story_reader.h"
 
 namespace ordain::explorer {
 namespace {
@@ -13,6 +15,16 @@ namespace {
 // "/faults/-" of "/faults/-={...}".
 std::string_view pointer_of(std::string_view setting) {
   return setting.substr(0, std::min(setting.find('='), setting.size()));
+}
+
+// A fault that continues the run counts as one of "faults".
+std::string_view graded_pointer(std::string_view setting) {
+  constexpr std::string_view kAdded = "/continuation/events/-=";
+  if (!setting.starts_with(kAdded)) return pointer_of(setting);
+  const Value entry = read_json(setting.substr(kAdded.size()), "--set");
+  const bool is_fault = has_fault(entry) || entry.find("cut") != nullptr ||
+                        entry.find("restore") != nullptr || entry.find("end") != nullptr;
+  return is_fault ? "/faults/-" : pointer_of(setting);
 }
 
 bool allows(const std::string& pointer, std::string_view changed) {
@@ -137,9 +149,10 @@ void LessonStage::check_changes(const LessonQuestion& question,
                              std::to_string(question.most) + " at most", ""});
   }
   for (const std::string& setting : settings) {
-    const bool allowed = std::any_of(
-        question.may.begin(), question.may.end(),
-        [&](const std::string& pointer) { return allows(pointer, pointer_of(setting)); });
+    const bool allowed =
+        std::any_of(question.may.begin(), question.may.end(), [&](const std::string& pointer) {
+          return allows(pointer, pointer_of(setting)) || allows(pointer, graded_pointer(setting));
+        });
     if (allowed) continue;
     throw InputError(lesson_.source, Problem{std::string(pointer_of(setting)),
                                              "this setting may not be changed in this exercise",

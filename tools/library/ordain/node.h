@@ -117,6 +117,7 @@
 // IWYU pragma: begin_exports
 #include <ordain/state.h>
 
+#include "sim/core/action_call.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 // IWYU pragma: end_exports

@@ -48,6 +48,12 @@
 //     finish_action(ctx);   // or in a later handler, with a result
 //   }
 //
+// `read` returns the argument, which on_action() gets as call.as<T>(). in.argument() is the JSON
+// under the action's name, and in.option(KEY) that of a key in `options`. in.key(), in.value() and
+// in.server() read one as a uint64_t, an int64_t or a NodeId. With `.returns =
+// ActionReturns::values`, finish_action(ctx, {.values = {7}}) meets "expect": 7. Each example is a
+// button of the playground.
+//
 // By default, a client carries out an action. The last ClusterPlan::story_clients clients belong to
 // the story, and must issue no operations of their own.
 //

@@ -71,7 +71,7 @@ export interface InFlight {
   due_ns: number;
   held: boolean;
   held_ns?: number;
-  entries: {drop?: Entry; hold?: Entry; release?: Entry}; // each affects this very message
+  entries: {drop?: Entry; hold?: Entry; release?: Entry; duplicate?: Entry; delay?: Entry}; // each affects this very message
 }
 
 export interface Offer {

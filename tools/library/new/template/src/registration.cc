@@ -42,6 +42,15 @@ void register_protocol(ordain::Registry& registry) {
                      {.about = "a restarted server forgets what it has promised and accepted",
                       .violates = "committed_once"});
 
+  // Stories can ask for it, beside the clients' put, get and cas. The playground gets a button.
+  ordain::add_action(protocol.actions,
+                     {.name = "refresh",
+                      .about = "makes a server commit the store again, and returns the new version",
+                      .example = R"({"refresh": "n2", "expect": 1})",
+                      .read = [](ordain::ActionReader& in) { return in.subject(in.argument()); },
+                      .returns = ordain::ActionReturns::values,
+                      .performer = ordain::Performer::subject});
+
   // "swarm": "default" injects these faults in addition to the usual ones.
   protocol.tolerates.clock_skew = true;
   protocol.tolerates.max_down = ordain::MaxDown::kUnlimited;

@@ -16,6 +16,8 @@ TEST(Protocol, AnswersEveryOperationWithoutFaults) {
   EXPECT_EQ(run.result.operations.indeterminate, 0U);
 }
 
+TEST(Protocol, AWriteSurvivesItsServer) { EXPECT_TRUE(load("story.json").run(1).passed()); }
+
 TEST(Protocol, PassesUnderTheDefaultSwarm) {
   EXPECT_TRUE(load("swarm.json").run_seeds(1, 200).passed());
 }

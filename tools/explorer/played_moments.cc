@@ -1,0 +1,42 @@
+#include "tools/explorer/played_moments.h"
+
+#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/narrator.h"
+
+namespace ordain::explorer {
+namespace {
+
+// Returns a sentence for an event that timelines omit as too frequent, but that the user of an idle
+// cluster waits for; otherwise "". Of progress, timelines already have the first report.
+std::string played_detail(const TraceEvent& event, const OpenedRun& run) {
+  const Names& names = run.names();
+  const bool seeks_leader = event.kind == EventKind::send &&
+                            !names.groups().is_server(event.node) &&
+                            run.protocol(event.channel).has_leader();
+  if (seeks_leader) return event_sentence(event, names);
+  if (event.kind != EventKind::fact || event.fact.type->meaning.kind != FactKind::ordinary)
+    return "";
+  const std::string predicate = detail_predicate(event, names);
+  return predicate.empty() ? "" : names.node(event.node) + " " + predicate;
+}
+
+}  // namespace
+
+std::optional<Moment> PlayedMoments::take(const TraceEvent& event, uint32_t step) {
+  std::optional<Moment> out = run_.narrator().moment(event, step);
+  if (!out) {
+    std::string text = played_detail(event, run_);
+    if (text.empty()) return std::nullopt;
+    out = Moment{event.number,    step, event.time, event.node, enum_name(event.kind), "",
+                 std::move(text), "",   1};
+  }
+  // A blocked protocol reports the same fact at each retransmission.
+  const Fact before = std::exchange(latest_[event.node], event.fact);
+  if (event.kind == EventKind::fact && before.type == event.fact.type &&
+      before.words == event.fact.words)
+    return std::nullopt;
+  out->fold = fold_key(event);
+  return out;
+}
+
+}  // namespace ordain::explorer

@@ -1,0 +1,21 @@
+// Selects the events that a played run lists, and at which "Next event" stops.
+#pragma once
+
+#include "tools/explorer/opened_run.h"
+
+namespace ordain::explorer {
+
+class PlayedMoments {
+ public:
+  explicit PlayedMoments(const OpenedRun& run) : run_(run) {}
+
+  // Call it for all events, in their order.
+  std::optional<Moment> take(const TraceEvent& event, uint32_t step);
+
+ private:
+  const OpenedRun& run_;
+  std::map<NodeId, Fact>
+      latest_;  // of each node's latest moment; without a type if that is no fact
+};
+
+}  // namespace ordain::explorer
