@@ -23,7 +23,7 @@ it.skipIf(!existsSync(visits))('plays a recorded failure, and says why it cannot
   const page = await reader.open('', {url: pathToFileURL(file).href});
   await page.locator('.when .bad').getByText('Violated: Counted once').waitFor();
   await page.getByRole('note').getByText('This file is a recording').waitFor();
-  expect(await page.locator('.node .changed').allTextContents()).toEqual(['counts [0, 1, 0]']);
+  expect(await page.locator('.cluster .changed').allTextContents()).toEqual(['counts [0, 1, 0]']);
   expect(await page.getByRole('button', {name: /Next seed|Rerun|single faults/}).count()).toBe(0);
 
   await page.getByText('n2 crashes.').click();
