@@ -9,7 +9,7 @@ import {decode, encode} from '../explorer/web/src/core/base85.js';
 const [page, core, out] = process.argv.slice(2);
 
 function lzma(bytes) {
-  const packed = execFileSync('xz', ['--format=lzma', '-9e', '--stdout'], {input: bytes, maxBuffer: 1 << 28});
+  const packed = execFileSync('xz', ['--format=lzma', '--lzma1=preset=9e,pb=0', '--stdout'], {input: bytes, maxBuffer: 1 << 28});
   packed.writeBigUInt64LE(BigInt(bytes.length), 5); // xz does not say; unlzma.ts wants to know
   return packed;
 }
@@ -26,5 +26,9 @@ await import(URL.createObjectURL(script));
 
 const html = readFileSync(page, 'utf8');
 const [whole, script] = html.match(/<script type="module"[^>]*>([^]*?)<\/script>/);
-const inside = element('ordain-core', lzma(readFileSync(core))) + element('ordain-page', gzipSync(script, {level: 9}));
-writeFileSync(out, html.replace(whole, () => inside + start));
+// The styles are packed with the script, but for those of the message that shows if it cannot run.
+const [styles, css] = html.replace(whole, '').match(/<style[^>]*>([^]*?)<\/style>/);
+const unstarted = css.match(/[^{}]*#unstarted\{[^}]*\}|@keyframes unstarted\{.*?\}\}/g).join('');
+const styled = `(document.adoptedStyleSheets = [new CSSStyleSheet()])[0].replaceSync(${JSON.stringify(css)});\n${script}`;
+const inside = element('ordain-core', lzma(readFileSync(core))) + element('ordain-page', gzipSync(styled, {level: 9}));
+writeFileSync(out, html.replace(styles, () => `<style>${unstarted}</style>`).replace(whole, () => inside + start));

@@ -125,12 +125,13 @@ it('stays in the editor after a typo, keeps its text, and copies a command that 
   await editor.getByText('mine').waitFor();
 });
 
-it('shows the lost entry of Figure 8, with its whole timeline in view', async () => {
+it('shows the lost entry of Figure 8, with its buttons and its whole timeline in view', async () => {
   await visit(kCrash);
   await press('Search seeds');
   await press('Stop');
   await page.getByRole('listitem').filter({hasText: 'violates commit_own_term'}).getByRole('link').click();
   await page.getByText('Violated: Leader completeness').waitFor();
+  expect(await isInView('Try without single faults')).toBe(true);
   await page.setViewportSize({width: 1366, height: 650});
   await expect.poll(() => isInView(/^Timeline/, 'application'), soon).toBe(true);
 });

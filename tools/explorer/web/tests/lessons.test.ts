@@ -67,7 +67,7 @@ it.each(kLessons)('%s: on a projector, its questions come out as it says, and Ne
     const title = (await here().locator('h2').textContent())!.trim(), {option, set} = right.get(title) ?? {};
     if (option) {
       await here().getByRole('radio').nth(option - 1).check();
-      await button('Run').click();
+      await button('Check').click();
       await told(/^Correct\./);
     } else if (title.startsWith('Fix it')) {
       for (const setting of set!) await fillIn(setting);
@@ -103,6 +103,7 @@ it.each(process.env.ORDAIN_THOROUGH ? kLessons : ['figure_8', 'lineage'])('%s: P
 it.each([
   'sharding.md&part=5&set5=/overrides/n2>n3%2313 drop=1&answer5=1', 'hashing.md&part=2&answer2=2',
   'paxos.md&part=7&set7=/config/back_off="30ms"&answer7=1',
+  'figure_8.md&part=10&set10=/faults/-={"at":"400ms","crash":"n4"}&set10=/config/requests/-={"at":"500ms","to":"n5","value":1001}&answer10=1',
 ])('still accepts the answer in a link of release 0.10: %s', async rest => {
   await go(`#/lesson?file=lessons/${rest}`);
   await told(/^Correct\./);
@@ -120,8 +121,8 @@ it('keeps every picture on a phone, and the play bar covers no question in Prese
   for (const viewport of [kPhone, kProjector]) {
     await page.setViewportSize(viewport);
     await page.getByRole('radio').first().check();
-    await button('Run').scrollIntoViewIfNeeded();
-    expect([await inSight(button('Run')), await inSight(button('Run the clock'))]).toEqual([true, true]);
+    await button('Check').scrollIntoViewIfNeeded();
+    expect([await inSight(button('Check')), await inSight(button('Run the clock'))]).toEqual([true, true]);
   }
 });
 
@@ -132,7 +133,7 @@ it('does not play past an open prediction, says why an answer is wrong, and asks
   await page.getByText('The run waits here').waitFor();
   await button('Next').click();
   await page.getByRole('radio').first().check();
-  await button('Run').click();
+  await button('Check').click();
   await told('Incorrect.');
   await page.getByText(/^The history is not linearizable/).waitFor();
   await button('Try again').click();
@@ -278,7 +279,7 @@ it('opens a teacher’s course from disk without a network, and a lesson that is
   await disk.getByRole('link', {name: /^<\/script> Week 1/}).click();
   for (let i = 0; i < 2; ++i) await disk.getByRole('button', {name: 'Next', exact: true}).click();
   await disk.getByRole('radio').nth(1).check();
-  await disk.getByRole('button', {name: 'Run', exact: true}).click();
+  await disk.getByRole('button', {name: 'Check', exact: true}).click();
   await told(/^Correct\./, disk);
   const [download] = await Promise.all([disk.waitForEvent('download'), disk.getByRole('button', {name: 'Save as one file'}).click()]);
   await download.saveAs(join(folder, 'saved.html'));

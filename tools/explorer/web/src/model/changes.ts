@@ -33,14 +33,21 @@ const override = (choice: string, what: string) =>
 // The message takes so much longer than the shortest time that its link allows.
 export const arrive = (choice: string, beyond: number) => override(choice, `delay="${Math.max(0, Math.round(beyond))}ns"`);
 
+// Adds a client to a Raft scenario that has none. It sends `node` a value that no `earlier` change writes.
+const kRequest = '/config/requests/-', kFirstValue = 1001;
+export function request(node: string, time: number, earlier: Change[]): Change {
+  const values = earlier.map(c => Number(c.setting.startsWith(kRequest) && /"value":(\d+)/.exec(c.setting)?.[1]) || 0);
+  const value = Math.max(kFirstValue - 1, ...values) + 1;
+  return change(`${kRequest}=${JSON.stringify({at: `${Math.round(time) + 1}ns`, to: node, value})}`);
+}
+
 export const mutants = (names: string[]) => change(`/mutants=${JSON.stringify(names)}`);
 export function needed(setting: string): Change {
   return {setting, text: `For the mutant: ${setting.replace(/^\/(config\/)?/, '').replace('=', ' = ')}`, needed: true};
 }
 export const isMutants = ({setting}: Change) => setting.startsWith('/mutants=');
 
-// ---- and back: what a setting does, in words. Faults and requests come from live runs and older links ----
-const kRequest = '/config/requests/-';
+// ---- and back: what a setting does, in words. Faults come from live runs and older links ----
 export function change(setting: string): Change {
   const split = setting.indexOf('='), place = setting.slice(0, split), value = setting.slice(split + 1);
   const said = place === '/faults/-' ? faultWords(value) : place === kRequest ? requestWords(value) : undefined;

@@ -7,7 +7,7 @@ import {familyOf} from '../views';
 import {broken} from '../views/program';
 import {logOf} from '../views/raft/log';
 import {readAddress, readPlace, writePlace} from './address';
-import {change, mutants, needed} from './changes';
+import {change, mutants, needed, request} from './changes';
 import {loadCuts} from './cuts';
 import {Experiment} from './experiment.svelte';
 import {Focus} from './focus.svelte';
@@ -53,8 +53,8 @@ it('ends a partition’s band when the liveness phase heals the network', async 
   expect(await loadCuts(run)).toEqual([{start: 5e8, end: 1e9, apart: [['n1']]}]);
 });
 
-it('describes the client requests of older links, which Raft commits', async () => {
-  const [first, second] = [1, 2].map(n => change(`/config/requests/-={"at":"${5 + n}00000001ns","to":"n${n}","value":100${n}}`));
+it('gives each client request a new value, which Raft commits', async () => {
+  const first = request('n1', 6e8, []), second = request('n2', 7e8, [first]);
   const run = await runOf('raft/happy_path', ['/duration=1s', first.setting, second.setting]);
   const {operations} = await run.source.history();
   expect(second.text).toBe('Request to n2: write 1002 at 0.700 s');

@@ -8,6 +8,7 @@ import type {Layout, Scene} from './scene';
 
 const kNear = 44; // pixels that a usual message takes when shapes fit in
 const kApart = 22; // pixels between the shapes of messages that arrive together
+const kRoomyRow = 30; // pixels; in lower rows, a line keeps less distance from its nodes
 const kMostDetailed = 8000; // events in sight, beyond which payloads are not asked for
 
 export interface Flight {
@@ -46,7 +47,7 @@ export function drawMessages(pen: Pen, scene: Scene, at: Layout): void {
     const event = detailed ? scene.details.get(flight.message) : undefined;
     const look = event && scene.family.message(event);
     const tone = scene.palette[toneName(look?.tone ?? toneAt(scene, flight.message))];
-    const inside = drawLine(pen, scene, flight, tone, look?.loud ?? false);
+    const inside = drawLine(pen, scene, flight, tone, look?.loud ?? false, at.row);
     const shown = at.reach > kNear && look?.loud && inside && !scene.run.flights.isLost(flight.message);
     if (shown) marks.push([flight, look, tone]);
   }
@@ -69,12 +70,12 @@ function toneAt({run, lanes}: Scene, message: number): number {
   return spans[low]?.look?.tone ?? 0;
 }
 
-function drawLine(pen: Pen, scene: Scene, flight: Flight, tone: string, loud: boolean): boolean {
+function drawLine(pen: Pen, scene: Scene, flight: Flight, tone: string, loud: boolean, row: number): boolean {
   const {run, near, palette} = scene, {message, x0, x1} = flight, {step, pair} = run.columns;
   const chosen = scene.chosen === message, lost = run.flights.isLost(message);
   const inside = !near || near.all.has(step[message]);
   const main = !!near && near.chain.has(step[message]) && near.chain.has(step[pair[message]]);
-  const away = flight.y1 > flight.y0 ? 1 : -1, y0 = flight.y0 + away * 8, y1 = flight.y1 - away * (lost ? 9 : 6);
+  const away = Math.sign(flight.y1 - flight.y0) * Math.min(1, (row / kRoomyRow) ** 2), y0 = flight.y0 + away * 8, y1 = flight.y1 - away * (lost ? 9 : 6);
   const strong = chosen || main;
   const alpha = strong ? 1 : !inside ? 0.06 : near ? 0.5 : lost ? 0.3 : loud ? 0.85 : 0.25;
   pen.lines([x0, y0, x1, y1], {stroke: chosen ? palette.ink : tone, width: strong ? 2.4 : loud ? 1.5 : 1, alpha});

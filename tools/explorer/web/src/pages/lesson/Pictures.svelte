@@ -101,6 +101,7 @@
   .seen[hidden] { display: none; }
   .stage { flex: 1.1 1 0; min-width: 0; display: flex; flex-direction: column; }
   .stage.own { flex-grow: 1.25; }
+  .own :global(.clients) { display: none; }
   .below { flex: 1 1 0; min-width: 0; overflow: auto; position: relative; }
   .below:has(:global(.logs)) { min-width: min(330px, 54%); }
   .below > :global(:first-child) { margin-top: 8px; }
@@ -116,6 +117,7 @@
   @media (max-width: 1120px) { .run { padding: 4px 14px; } }
   @media (max-width: 899px) {
     .run { order: -1; overflow: visible; border: 0; border-bottom: 1px solid var(--line); padding: 4px 8px 0; --map: var(--pane); --tallest: none; --pane: clamp(230px, 36vh, 400px); }
+    .stage :global(.clients) { display: none; } /* each client's menu has its requests */
     .tabs { order: -2; }
     .tabs .tool { padding: 0 6px; }
     .seen, .line { order: -1; flex: none; height: var(--pane); min-height: 0; }

@@ -21,7 +21,7 @@
   {/each}
 </fieldset>
 {#if !grade}
-  <button class="act strong" {@attach button => void (chosen && button.scrollIntoView({block: 'nearest'}))} disabled={!chosen || reading.busy} onclick={() => reading.predict(chosen)}>Run</button>
+  <button class="act strong" {@attach button => void (chosen && button.scrollIntoView({block: 'nearest'}))} disabled={!chosen || reading.busy} onclick={() => reading.predict(chosen)}>Check</button>
 {/if}
 
 <style>

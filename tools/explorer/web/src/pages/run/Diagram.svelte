@@ -41,13 +41,13 @@
 </section>
 
 <style>
-  section { grid-area: time; min-width: 0; padding: 2px 16px 0; border-top: 1px solid var(--line); --map: 156px; }
+  section { grid-area: time; min-width: 0; padding: 1px 16px 0; border-top: 1px solid var(--line); --map: clamp(156px, 50 * var(--vh) - 210px, 220px); --tallest: 190px; }
   .top, .top div { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 2px; font-size: 13px; }
-  .tool { height: 26px; }
+  .tool { height: 24px; margin-bottom: 3px; }
   .line { min-height: var(--map); max-height: 220px; overflow-y: auto; }
   .tall { max-height: 300px; }
   @media (max-width: 1000px) {
-    section { --map: 200px; padding-block: 8px; }
+    section { --map: 200px; --tallest: none; padding-block: 8px; }
     .line { max-height: none; }
   }
 </style>

@@ -128,8 +128,8 @@
   .side { grid-area: side; display: flex; flex-direction: column; min-height: 0; border-left: 1px solid var(--line); }
   aside { flex: 1; min-height: 0; padding: 8px 14px; overflow: auto; }
   aside > :global(p[role=note]) { margin-bottom: 8px; padding: 8px 10px; border-radius: 7px; background: var(--sunken); font-size: 12.5px; line-height: 17px; color: var(--ink-2); }
-  /* A tall diagram takes the room of the clients' rows. Each client's menu has its requests too. */
-  @media (min-width: 1001px) { .page:has(:global(.tall)) .stage :global(.clients) { display: none; } }
+  /* A tall diagram leaves room for two of the clients' rows; the others scroll. */
+  @media (min-width: 1001px) { .page:has(:global(.tall)) .stage :global(.clients) { max-height: 53px; } }
   @media (max-width: 1000px) {
     .page { display: flex; flex-direction: column; height: auto; padding-bottom: 90px; }
     .page > :global(header) { order: -2; }

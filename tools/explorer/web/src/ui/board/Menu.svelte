@@ -2,6 +2,7 @@
 <script lang="ts">
   import type {Entry} from '../../core/play_protocol';
   import type {NodeAt} from '../../core/protocol';
+  import {request} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
   import {type Choice, isolateChoices, type Link, linkChoices, messageChoices, processChoices, timerChoices} from '../../model/faults';
   import Choices from '../Choices.svelte';
@@ -21,6 +22,10 @@
   let delay = $state(Math.max(1, Math.round((focus.run!.flights.delay * 5) / 1e6))); // ms
 
   const linkTo = (other: string) => explorer.shown.filter(name => name === other || name === focus.node) as Link;
+  const lacksClient = $derived(focus.run!.opened.protocol === 'raft' && !explorer.groups.length && !offer.actions.some(action => action.takes_to));
+  async function addClient(server: string) {
+    if (await explorer.editor.set(request(server, focus.time, explorer.experiment.settings))) focus.choose();
+  }
   function postpone(event: SubmitEvent) {
     event.preventDefault();
     act({delay: {...(message!.entries.delay!.delay as Entry), by: `${delay}ms`}});
@@ -57,6 +62,9 @@
     {#each offer.actions as action, index (index)}
       {#if action.takes_to && canAct && !explorer.live && explorer.receivers.includes(node.node)}<Request {explorer} {index} {act} server={node.node} />{/if}
     {/each}
+    {#if lacksClient && canAct && !explorer.live && !offer.is_playground}
+      <button class="act" title="Add a client that sends {node.node} a write" onclick={() => addClient(node.node)}>Client request</button>
+    {/if}
     <dl>
       {#each explorer.family.facts(node, focus.at!) as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}
     </dl>

@@ -54,8 +54,8 @@
 </section>
 
 <style>
-  section { margin-top: 12px; padding-top: 14px; border-top: 1px solid var(--line); font-size: 13.5px; color: var(--ink-2); }
-  p { margin: 6px 0; text-wrap: pretty; }
+  section { font-size: 13px; line-height: 18px; color: var(--ink-2); }
+  p:not(:empty) { margin: 6px 0; text-wrap: pretty; }
   p button { color: var(--ink); text-decoration: underline; text-underline-offset: 3px; text-align: left; }
   svg { display: block; width: 100%; margin-top: 10px; }
 </style>

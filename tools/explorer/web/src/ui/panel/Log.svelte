@@ -26,7 +26,7 @@
       {@render row(line)}
       {#if line.repeats.length}
         <button class="count" aria-expanded={isOpen} title="Show the similar events before it" onclick={() => (unfolded = isOpen ? undefined : line.moment.fold)}
-          >×{line.repeats.length + 1}</button
+          >+{line.repeats.length} similar</button
         >
       {/if}
     </div>
@@ -43,6 +43,6 @@
   .key, .event:hover { color: var(--ink); }
   div:first-child .key { font-weight: 600; }
   span { flex: none; font-size: 12px; font-weight: 400; color: var(--ink-3); }
-  .count { min-height: 24px; padding: 0 6px; border-radius: 12px; background: var(--sunken); font-size: 12px; }
+  .count { flex: none; min-height: 24px; padding: 0 6px; border-radius: 12px; background: var(--sunken); font-size: 12px; }
   .repeat { padding-left: 8px; border-left: 2px solid var(--line); }
 </style>

@@ -27,7 +27,7 @@
   {#if !violation}
     {#if headline}<p>{prose(sentence(headline.reason))}</p>{/if}
     {#if undecided}<p>{prose(sentence(undecided))}</p>{/if}
-    {#each opened.mutants as {name, about} (name)}<p><b>Bug:</b> {prose(about)}</p>{/each}
+    {#each explorer.editor.opening ? [] : opened.mutants as {name, about} (name)}<p><b>Bug:</b> {prose(about)}</p>{/each}
   {/if}
 </div>
 

@@ -32,12 +32,16 @@
 {#if opened.mutants.length && experiment.plan}
   <div class="rule">
     This run has {planted.length > 1 ? 'mutants (deliberate bugs)' : 'a mutant (a deliberate bug)'}: {planted.join('; ')}.
-    {#if explorer.changeable && !explorer.editor.opening}
-      <button class="act strong" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.editor.set(mutants([]))}>Rerun without mutants</button>
-    {/if}
   </div>
 {/if}
-{#if !opened.recording && !explorer.editor.opening}{#key experiment.plan}<Cause {explorer} />{/key}{/if}
+{#if explorer.changeable && !explorer.editor.opening}
+  <div class="reruns">
+    {#if opened.mutants.length}
+      <button class="act" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.editor.set(mutants([]))}>Rerun without mutants</button>
+    {/if}
+    {#key experiment.plan}<Cause {explorer} />{/key}
+  </div>
+{/if}
 
 <style>
   ol { list-style: none; padding: 0; }
@@ -53,5 +57,6 @@
   [aria-current] .num { background: var(--ink); border-color: var(--ink); color: var(--bg); }
   .note { margin-top: 6px; font-size: 13px; line-height: 18px; color: var(--ink-2); text-wrap: pretty; }
   .rule { margin-top: 12px; padding-top: 14px; border-top: 1px solid var(--line); font-size: 13.5px; color: var(--ink-2); }
-  .rule .act { margin-top: 10px; width: 100%; height: 38px; font-size: 14px; }
+  .reruns { position: sticky; bottom: -8px; padding-bottom: 6px; background: var(--bg); }
+  .reruns :global(.act) { width: 100%; height: 28px; margin-top: 4px; }
 </style>
