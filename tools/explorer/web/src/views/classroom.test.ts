@@ -37,14 +37,17 @@ it('shows each client’s request, and its result only once it has arrived', asy
   expect((await at(400)).clients).toMatch(/c1 get x → red .*c2 put x = red → ok/);
 });
 
-it('shows a job’s input and whole result, and each output word once after a backup task', async () => {
-  const at = await play('mapreduce', '9s', [{at: '5ms', submit: 'word_count'}, {at: '5ms', slow: {target: 'n2', speed: '40%'}}]);
+it('shows a job’s input and whole result, and each output word once although two attempts wrote it', async () => {
+  const at = await play('mapreduce', '9s', [{at: '5ms', submit: 'word_count'}, {at: '400ms', cut: 'n2>n1'}]);
   const {stage, clients, nodes} = await at(9000), words = 'to be or not to be that is the question to sleep to dream'.split(' ');
   expect(stage).toContain(words.join(' '));
   const counts = [...new Set(words)].map(word => `${word} ${words.filter(other => other === word).length}`).sort();
   for (const count of counts) expect(clients).toContain(count.replace(' ', ' = '));
-  const worker = nodes.find(({state}) => pairsOf<Fields, string>((state as Fields).blocks).length > counts.length)!;
-  expect(workerHoldings(worker, nodes)!.filter(({label}) => label!.startsWith('output')).flatMap(({items}) => items).sort()).toEqual(counts);
+  const repeats = (lines: string[]) => new Set(lines).size < lines.length;
+  const stored = nodes.map(({state}) => pairsOf<Fields, string>((state as Fields).blocks).map(([, text]) => text));
+  const shown = nodes.map(node => (workerHoldings(node, nodes) ?? []).filter(({label}) => label!.startsWith('output')).flatMap(({items}) => items));
+  expect([stored.some(repeats), shown.some(repeats)]).toEqual([true, false]);
+  expect([...new Set(shown.flat())].sort()).toEqual(counts);
 });
 
 it('shows the log of a crashed site', async () => {

@@ -19,8 +19,11 @@ const kArc = 12; // around a server, for its timer
 const kRadii = [34, 30, 27, 24], kLeastRadius = 9;
 const kFlattest = 1.9, kTallest = 1.15; // ratios of the ring's axes
 const kMostLabelled = 12, kClientGap = 8;
-const kRoleLabels: Size[] = [{width: 112, height: 2 * kLine}, {width: 84, height: 2 * kLine}, {width: 70, height: kLine}];
-const kFieldLabels: Size[] = [4, 3, 2].map(lines => ({width: 168, height: lines * kLine}));
+const kAmpleLink = 200; // beyond this length, a margin is worth more
+// The sizes of labels, in tiers. A later tier is used only if no earlier one fits around the smallest servers.
+const tier = (lines: number, ...widths: number[]): Size[] => widths.map(width => ({width, height: lines * kLine}));
+const kRoleLabels = [tier(2, 112, 96), tier(2, 84), tier(1, 70)];
+const kFieldLabels = [4, 3, 2].map(lines => tier(lines, 168));
 
 // Spreads points clockwise from the top over an ellipse, which keeps these margins in the area.
 function ellipse(count: number, area: Box, marginX: number, marginY: number): Point[] {
@@ -35,18 +38,18 @@ function ellipse(count: number, area: Box, marginX: number, marginY: number): Po
   }));
 }
 
-const shortestLink = (points: Point[]) =>
-  (points.length < 2 ? Number.MAX_VALUE : Math.min(...points.map(({x, y}, i) => Math.hypot(x - points.at(i - 1)!.x, y - points.at(i - 1)!.y))));
+const shortestLink = (points: Point[]) => Math.round(Math.min(kAmpleLink,
+  ...points.slice(1).map(({x, y}, i) => Math.hypot(x - points[i].x, y - points[i].y))));
 
 // Prefers much text, then large servers, then long links. Every link keeps room for a message.
-function placeServers(count: number, area: Box, labelSizes: Size[]): {radius: number; points: Point[]; labels?: Label[]} {
-  for (const size of count > kMostLabelled ? [] : labelSizes) {
-    for (const radius of kRadii) {
+function placeServers(count: number, area: Box, tiers: Size[][]): {radius: number; points: Point[]; labels?: Label[]} {
+  for (const sizes of count > kMostLabelled ? [] : tiers) {
+    for (const {radius, size} of kRadii.flatMap(radius => sizes.map(size => ({radius, size})))) {
       const reach = radius + kArc;
-      const rings = [1.05, 0.7, 0.45, 0.3, 0.15, 0]
+      const rings = [1.05, 0.7, 0.5, 0.4, 0.3, 0.15, 0]
         .flatMap(share => [size.height, 0].map(text => ellipse(count, area, reach + share * size.width, reach + text)))
         .filter(points => shortestLink(points) >= 2 * reach + 3 * (radius - 18))
-        .sort((a, b) => Math.round(shortestLink(b)) - Math.round(shortestLink(a)));
+        .sort((a, b) => shortestLink(b) - shortestLink(a));
       for (const points of rings) {
         const labels = placeLabels(points, reach, size, area);
         if (labels) return {radius, points, labels};

@@ -19,6 +19,8 @@
   // A server that submits jobs, such as Spark's driver, has a row too.
   const names = $derived([...explorer.clients, ...explorer.shown.filter(name => requests.has(name))]);
   const offers = (action: Action, name: string) => explorer.clients.includes(name) && action.performers.includes(name);
+  // A generated request cannot be cancelled.
+  const canCancel = (name: string) => explorer.options.controls.some(({node, busy_with}) => node === name && busy_with);
 </script>
 
 {#if requests.size || actions.some(action => hasRow(action, explorer.clients))}
@@ -32,7 +34,7 @@
         <p>
           {#if latest}
             {const text = $derived(latest.to ? `${latest.text} via ${latest.to}` : latest.text)}
-            <span class="request" title={text}>{text}</span>
+            <span title={text}>{text}</span>
             {#if waits}<span class="quiet">waiting…</span>
             {:else}
               {const result = $derived(latest.items?.map(item => item.replaceAll(' ', '\u00a0')).join(', ') || latest.result)}
@@ -44,7 +46,7 @@
         </p>
         {#if request && actions.some(action => offers(action, name))}
           <div role="group" aria-label="Requests of {name}">
-            {#if waits && cancel}<button class="act" onclick={() => cancel(name)}>Cancel</button>
+            {#if cancel && canCancel(name)}<button class="act" onclick={() => cancel(name)}>Cancel</button>
             {:else}
               {#each actions as action, index (index)}
                 {#if offers(action, name)}
@@ -68,10 +70,8 @@
   li { display: flex; align-items: center; gap: 0 8px; min-height: 26px; }
   b { flex: none; padding: 0 6px; border: 1.5px solid var(--line-2); border-radius: 6px; font-size: 13px; font-weight: 560; }
   .waits { border-color: var(--ink); }
-  p { flex: 1; min-width: 0; display: flex; gap: 5px; white-space: nowrap; }
-  span { flex: none; overflow: hidden; text-overflow: ellipsis; }
-  .request { flex: 0 1 auto; }
-  .result { max-width: 75%; }
+  p { flex: 1; min-width: 0; display: flex; flex-wrap: wrap; gap: 0 5px; font-size: 13px; line-height: 13px; white-space: nowrap; }
+  span { min-width: 0; overflow-x: clip; text-overflow: ellipsis; }
   .quiet, .result { color: var(--ink-2); }
   strong { color: var(--good); font-weight: 620; }
   .failed strong { color: var(--fault); }
@@ -81,10 +81,10 @@
 
   /* A single client, such as a job's, has room for its whole result. */
   li:only-child { flex-wrap: wrap; }
-  li:only-child p { flex-basis: 45%; display: block; white-space: normal; overflow-wrap: anywhere; }
+  li:only-child p { flex-basis: 45%; display: block; line-height: 17px; white-space: normal; overflow-wrap: anywhere; }
   @container (max-width: 420px) {
     li { flex-wrap: wrap; padding: 3px 0; border-top: 1px solid var(--line); }
-    p { flex-basis: 40%; display: block; white-space: normal; overflow-wrap: anywhere; }
+    p { flex-basis: 40%; display: block; line-height: 17px; white-space: normal; overflow-wrap: anywhere; }
     div { margin-left: auto; }
     .act { height: 30px; }
   }

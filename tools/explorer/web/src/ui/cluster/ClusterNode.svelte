@@ -39,15 +39,16 @@
   const heads = $derived(Math.min(lines, Number(!!role || !look?.fields) + Number(!!note))); // lines above the fields
   const fields = $derived((up && look?.fields?.slice(0, lines - heads)) || []);
 
-  // Returns the attributes of a line of the label. The text keeps to the side that faces the server, and is
-  // condensed if its estimated `length` exceeds the label's width.
+  const condensed = (length: number, room: number) =>
+    (length > room ? {textLength: Math.max(room, 0.72 * length), lengthAdjust: 'spacingAndGlyphs'} : {});
+  // Returns the attributes of a line of the label, which keeps to the side that faces the server.
   function line(index: number, length = 0) {
     const {x, y, width, height, side} = label!, spare = height - kLine * (heads + fields.length);
     return {
       'text-anchor': {left: 'end', right: 'start', above: 'middle', below: 'middle'}[side],
       x: x - place.x + width * {left: 1, right: 0, above: 0.5, below: 0.5}[side],
       y: y - place.y + spare * {left: 0.5, right: 0.5, above: 1, below: 0}[side] + kLine * index + 12.5,
-      ...(length > width && {textLength: Math.max(width, 0.72 * length), lengthAdjust: 'spacingAndGlyphs'}),
+      ...condensed(length, width),
     };
   }
 </script>
@@ -90,6 +91,7 @@
         text-anchor="middle"
         y={big ? 15 : 12}
         font-size={big ? 13 : 12}
+        {...condensed(kLetter * look.label.length, 1.55 * r)}
         fill={full && !paused ? 'var(--on-tone)' : 'var(--ink-2)'}>{look.label}</text
       >{' '}
     {/if}

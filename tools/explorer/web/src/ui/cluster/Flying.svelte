@@ -42,20 +42,22 @@
     stroke-width="1.5"
     opacity={gone ? 0.25 : look.loud ? 0.6 : 0.35}
   />
-  <!-- It may have moved on before a mouse button is released. -->
-  <g
-    class="message"
-    data-message
-    transform="translate({at.x.toFixed(1)} {at.y.toFixed(1)})"
-    {...asButton(`${type} from ${from} to ${to}${look.text?.match(/\w/) ? `, marked ${look.text}` : ''}${held ? ', held' : lost ? ', lost' : ''}`, chosen, choose)}
-    role="button"
-    tabindex={still ? 0 : -1}
-    onpointerdown={event => event.pointerType === 'mouse' && choose()}
-  >
+  <g>
     <title>{type}: {look.says}</title>
-    {#if held}<circle class="held" r="17" /><text y="-21">held</text>{/if}
-    <circle r="15" fill={chosen ? 'var(--sunken)' : 'transparent'} stroke={chosen ? 'var(--ink)' : 'none'} stroke-width="1.5" />
-    <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 24 ? 0.85 : 1} />
+    <!-- It may have moved on before a mouse button is released. -->
+    <g
+      class="message"
+      data-message
+      transform="translate({at.x.toFixed(1)} {at.y.toFixed(1)})"
+      {...asButton(`${type} from ${from} to ${to}${look.text?.match(/\w/) ? `, marked ${look.text}` : ''}${held ? ', held' : lost ? ', lost' : ''}`, chosen, choose)}
+      role="button"
+      tabindex={still ? 0 : -1}
+      onpointerdown={event => event.pointerType === 'mouse' && choose()}
+    >
+      {#if held}<circle class="held" r="17" /><text y="-21">held</text>{/if}
+      <circle r="15" fill={chosen ? 'var(--sunken)' : 'transparent'} stroke={chosen ? 'var(--ink)' : 'none'} stroke-width="1.5" />
+      <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 24 ? 0.85 : 1} />
+    </g>
   </g>
 {/if}
 
