@@ -38,7 +38,7 @@ it('shows each client’s request, and its result only once it has arrived', asy
 });
 
 it('shows a job’s input and whole result, and each output word once although two attempts wrote it', async () => {
-  const at = await play('mapreduce', '9s', [{at: '5ms', submit: 'word_count'}, {at: '400ms', cut: 'n2>n1'}]);
+  const at = await play('mapreduce', '9s', [{at: '5ms', submit: 'word_count'}, {at: '400ms', cut: {from: 'n2', to: 'n1'}}]);
   const {stage, clients, nodes} = await at(9000), words = 'to be or not to be that is the question to sleep to dream'.split(' ');
   expect(stage).toContain(words.join(' '));
   const counts = [...new Set(words)].map(word => `${word} ${words.filter(other => other === word).length}`).sort();
