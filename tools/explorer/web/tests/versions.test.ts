@@ -21,7 +21,8 @@ const kRounds = process.env.ORDAIN_THOROUGH ? 5 : 1; // each has all moves, in a
 const kSeed = Number(process.env.ORDAIN_SEED ?? 1);
 const kAddresses = [
   ...[...kSystems.map(({system}) => system), 'multi_paxos'].map(system => `#/play?system=${system}`),
-  '#/run?scenario=raft/stale_leader.json', '#/run?scenario=raft/swarm.json&seed=3&set=/duration=1s',
+  '#/run?scenario=raft/stale_leader.json',
+  ...(process.env.ORDAIN_THOROUGH ? ['#/run?scenario=raft/swarm.json&seed=3&set=/duration=1s', '#/run?scenario=mutants/raft/figure_8.json&step=40'] : []),
 ];
 
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));

@@ -124,7 +124,7 @@
   .stage { grid-area: stage; display: flex; min-height: 0; padding: 4px 8px 2px var(--gap); }
   .controls { grid-area: clock; padding: 0 var(--gap); border-top: 1px solid var(--line); background: var(--bg); }
   .state { grid-area: state; position: relative; display: flex; flex-direction: column; padding: 8px 12px 4px 8px; overflow: auto; outline-offset: -2px; }
-  .picture { flex: 1 0 270px; display: flex; flex-direction: column; }
+  .picture { flex: 1 0 auto; display: flex; flex-direction: column; }
   .side { grid-area: side; display: flex; flex-direction: column; min-height: 0; border-left: 1px solid var(--line); }
   aside { flex: 1; min-height: 0; padding: 8px 14px; overflow: auto; }
   aside > :global(p[role=note]) { margin-bottom: 8px; padding: 8px 10px; border-radius: 7px; background: var(--sunken); font-size: 12.5px; line-height: 17px; color: var(--ink-2); }
