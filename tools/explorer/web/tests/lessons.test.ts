@@ -165,7 +165,7 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await button('Copy link').click();
   const handedIn = new URL(await page.getByRole('textbox', {name: 'The link'}).inputValue()).hash;
   await go('#/');
-  expect(await link(/^Ping/).textContent()).not.toMatch(/done/);
+  expect(await link(/^Ping:/).textContent()).not.toMatch(/done/);
   await go(handedIn);
   await button('Next').click();
   await page.getByText('1 of 4 answers correct').waitFor();

@@ -100,7 +100,7 @@ export class Explorer {
     return this.focus.run!.details;
   }
   get groups(): string[] {
-    const names = this.focus.run?.opened.nodes.flatMap(n => n.group ?? []) ?? [];
+    const names = this.focus.run?.opened.nodes.flatMap(n => n.group || []) ?? [];
     return [...new Set(names)];
   }
   toggleHonest(): void {

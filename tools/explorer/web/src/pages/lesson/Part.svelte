@@ -49,7 +49,7 @@
   .answer { margin-top: 12px; padding: 10px 14px; background: var(--sunken); border-radius: 8px; font-size: 14px; line-height: 20px; color: var(--ink); }
   code { font: 12.5px var(--mono); overflow-wrap: anywhere; }
   :global(.presenting) section:not(.here) { display: none; }
-  :global(.presenting .act.strong) { height: 40px; padding: 0 18px; font-size: 15px; }
+  :global(.presenting :is(article, nav) .act.strong) { height: 40px; padding: 0 18px; font-size: 15px; }
   :global(.presenting) .here { border: 0; padding: 0; font-size: clamp(16px, 1.36 * var(--vw), 26px); line-height: 1.45; }
   :global(.presenting) h2 { font-size: clamp(21px, 2.05 * var(--vw), 40px); line-height: 1.22; letter-spacing: -0.02em; margin-bottom: 0.4em; }
 </style>

@@ -70,6 +70,7 @@
   <Stage {explorer} />
   {#if Stage !== Cluster && explorer.family.nodeButtons}
     <div class="nodes" role="group" aria-label="Select a node">
+      <p>Select a node:</p>
       {#each explorer.shown as node (node)}
         <button class="tool" aria-pressed={focus.node === node} onclick={() => focus.choose({node})}>{node}</button>
       {/each}
