@@ -18,6 +18,7 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/sampled_rules.h"
 #include "sim/run/grace_period.h"
+#include "sim/run/no_deadline.h"
 #include "sim/run/signature.h"
 #include "sim/run/work_watcher.h"
 #include "sim/world/driver_node.h"
@@ -88,7 +89,7 @@ bool has_had_faults(const World& world, const SwarmDraw& swarm) {
 [[gnu::noinline]] bool outlasts_scenario(const Run& run, const RunResult& result, Time deadline,
                                          Time until) {
   const StoryProgress* story = run.world().story();
-  if (story == nullptr || !story->spec->first_added || deadline == Time::max()) return false;
+  if (story == nullptr || !story->spec->first_added || deadline == kNoDeadline) return false;
   if (!run.report().violations().empty() || result.undecided_cause.gave_up()) return false;
   return story->next_stop(until, false) != Time::max();
 }
@@ -198,7 +199,7 @@ bool Run::step() {
   if (phase_ == Phase::ended) {
     if (!outlasts_scenario(*this, result_, deadline_, story_end_)) return false;
     phase_ = Phase::safety;
-    deadline_ = Time::max();
+    deadline_ = kNoDeadline;
   }
   if (step_hook != nullptr)
     step_hook({world_.now(), world_.trace().count(), result_.operations.invoked});
@@ -215,7 +216,7 @@ bool Run::step() {
   Time stop = deadline_;
   if (const StoryProgress* story = world_.story();
       story != nullptr && (story->spec->first_added || phase_ == Phase::safety))
-    stop = std::min(stop, story->next_stop(story_end_, deadline_ == Time::max()));
+    stop = std::min(stop, story->next_stop(story_end_, deadline_ == kNoDeadline));
   try {
     if (!world_.step(stop)) return end_phase();
   } catch (const std::bad_alloc&) {
@@ -242,7 +243,7 @@ bool Run::step() {
   if (world_.story() != nullptr) follow_story();
   if (runs_programs_) {
     if (advance_timed_properties(monitor_, world_) && phase_ == Phase::safety &&
-        deadline_ != Time::max()) {
+        deadline_ != kNoDeadline) {
       deadline_ = world_.now();
       end_phase();
     }

@@ -1,6 +1,6 @@
-// Turns a story's progress into the run's deadline and verdict. Once a continuation has outlasted
-// its scenario, the run stays in the safety phase, with the deadline Time::max().
+// Turns a story's progress into the run's deadline and verdict.
 #include "sim/base/quirks/stories.h"
+#include "sim/run/no_deadline.h"
 #include "sim/run/run.h"
 #include "sim/world/story_director.h"
 
@@ -8,7 +8,7 @@ namespace ordain {
 
 void Run::follow_story() {
   const StoryProgress& story = *world_.story();
-  if (phase_ == Phase::safety && story.spec->earliest_end && deadline_ != Time::max()) {
+  if (phase_ == Phase::safety && story.spec->earliest_end && deadline_ != kNoDeadline) {
     deadline_ = std::max({*story.spec->earliest_end, story.end(), world_.now()});
     if (story.spec->is_playground) deadline_ = story.next_written_time().value_or(deadline_);
   }
@@ -57,7 +57,7 @@ bool Run::continue_story() {
     liveness_.on = false;
     cluster_.reset();
     phase_ = Phase::safety;
-    deadline_ = Time::max();
+    deadline_ = kNoDeadline;
   }
   if (has_entry) {
     StoryDirector(world_).begin_timed();

@@ -38,6 +38,7 @@ GrowingStory::GrowingStory(Scenario scenario, const Registry& registry)
     group.plan.story = story_;
   } else if (!story_->first_added) {
     story_->first_added = static_cast<uint32_t>(story_->entries.size());
+    story_->first_client = group.plan.servers + group.plan.clients - story_->clients;
   } else if (const Value* added = scenario_.tree.at_pointer("/continuation/events")) {
     list_.items.insert(list_.items.end(), added->items.begin(), added->items.end());
   }

@@ -338,10 +338,10 @@ std::vector<NodeId> StoryDirector::performers(const StoryEntry& entry) const {
   const Group& group = world_.groups()[group_];
   const uint32_t first = entry.is_added ? group.servers : story_.first_client;
   std::vector<NodeId> out;
-  for (uint32_t i = 0; i < (entry.is_added ? group.clients : story_.clients); ++i) {
+  for (uint32_t i = 0; first + i < story_.first_client + story_.clients; ++i) {
     const NodeId node = group.outside(NodeId(first + i));
     if (node.value >= world_.size()) break;  // the protocol builds no clients
-    const bool has_workload = first + i - story_.first_client >= story_.clients;
+    const bool has_workload = first + i < story_.first_client;
     if (entry.client.value_or(i) == i && (!has_workload || entry.interrupts)) out.push_back(node);
   }
   return out;

@@ -12,6 +12,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepare_groups.h"
+#include "tools/api/continued_campaign.h"
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
@@ -119,6 +120,7 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
     if (campaign.report.empty()) early.save(scenarios, scenario, failure);
   };
   campaign.verifies_programs = false;  // save_failures() does
+  for (const CampaignScenario& each : scenarios) warn_of_continuation(each.scenario);
   keep_saved_swarms(scenarios, registry, campaign);
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);

@@ -116,7 +116,7 @@ std::string safety_text(const RunReport& report) {
   if (const size_t more = names.size() - parts.size(); more > 0)
     parts.push_back("and " + count(more, "more invariant"));
   if (report.scenario.story && report.scenario.story->has_checks() &&
-      !report.scenario.story->is_workload)
+      !report.scenario.story->is_workload && !report.scenario.story->first_added)
     parts.insert(parts.begin(), "the story's expectations");
   const bool is_partial = report.result.verdict == Verdict::undecided && !parts.empty();
   return (is_partial ? "only in part: " : "") + join(parts, ", ");
@@ -125,6 +125,8 @@ std::string safety_text(const RunReport& report) {
 std::string liveness_text(const RunReport& report) {
   const Scenario& scenario = report.scenario;
   const LivenessResult& liveness = report.result.liveness;
+  const bool is_continued = scenario.story && scenario.story->first_added;
+  if (is_continued && liveness.outcome == LivenessOutcome::unchecked) return "not checked";
   if (scenario.story && !scenario.liveness.on)
     return R"(not checked: a story needs "liveness": true for that)";
   if (report.result.core.empty()) return report.is_brief ? "not checked" : "";

@@ -16,7 +16,7 @@ namespace {
 bool is_changeable(std::string_view key) {
   return is_listed(key, {"protocol", "nodes", "config", "mutants", "clients", "groups", "network",
                          "disk", "machines", "clocks", "faults", "duration", "liveness", "seed",
-                         "overrides", "buggify", "events"});
+                         "overrides", "buggify", "events", "continuation"});
 }
 
 // Any other key may restrict faults or say something about single servers.

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "protocols/builtin.h"
+#include "sim/explore/shrink/shrink.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
@@ -118,6 +119,25 @@ TEST(Continuation, ExcusesTheExpectationsOfTheStory) {
   EXPECT_EQ(run.result.verdict, Verdict::pass);
   ASSERT_EQ(run.result.story_notes.size(), 1U);
   EXPECT_TRUE(run.result.story_notes[0].text.find("but got 2") != std::string::npos);
+}
+
+TEST(Continuation, ARequestInterruptsABusyClientAndSparesTheOperator) {
+  const OrdinaryRun run(
+      R"({"protocol": "raft", "nodes": 3, "clients": {"count": 1, "operations": 5, "think": "0s"},
+      "config": {"admin": [{"ask": "transfer", "after": "1s"}]},
+      "continuation": {"events": [{"at": "100ms", "get": "k0"}], "until": "2s"}})");
+  EXPECT_EQ(run.result.verdict, Verdict::pass);
+  EXPECT_EQ(run.result.operations.indeterminate, 1U);
+}
+
+TEST(Continuation, ShrinksLikeAStory) {
+  const std::string text = R"({"protocol": "raft", "nodes": 3, "mutants": ["rf.revote"],
+      "continuation": {"until": "50ms", "events": [{"at": "1ms", "heal": "all"},
+        {"at": "5ms", "fire": "election", "node": "n1"},
+        {"at": "5ms", "fire": "election", "node": "n2"}]}})";
+  const Value shrunk =
+      shrink(load_scenario(text, "", builtin_registry()), builtin_registry(), {}).scenario;
+  EXPECT_EQ(shrunk.at_pointer("/continuation/events")->items.size(), 2U);
 }
 
 TEST(Continuation, RefusesWhatWouldChangeThePast) {

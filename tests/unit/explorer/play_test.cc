@@ -1,6 +1,8 @@
 // A playground's incremental run must equal the ordinary run of its saved story.
 #include <gtest/gtest.h>
 
+#include <sstream>
+
 #include "protocols/builtin.h"
 #include "protocols/runs_library.h"
 #include "sim/base/strings.h"
@@ -228,6 +230,18 @@ TEST(PlaygroundSession, RaftsSpareServerJoins) {
   play.act(join);
   play.wait(seconds(1));
   EXPECT_TRUE(has_entries());
+}
+
+TEST(PlaygroundSession, TheStoriesOfReleasedLinksKeepTheirDigests) {
+  const std::string folder = test::source_dir() + "/tests/released/0.11/more/playground/";
+  std::istringstream links(test::read_text(folder + "links.txt"));
+  int checked = 0;
+  for (std::string file, digest, link; links >> file >> digest >> link; ++checked) {
+    Play play(load_scenario(test::read_text(folder + file), file, builtin_registry()),
+              builtin_registry());
+    EXPECT_EQ(play.run().result().digest.hex(), digest) << file;
+  }
+  EXPECT_EQ(checked, 8);
 }
 
 TEST(DefaultPlayground, EveryProtocolWithActionsOffersThem) {

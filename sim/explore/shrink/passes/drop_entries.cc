@@ -19,19 +19,26 @@ void drop_expected_results(Search& search) {
   search.attempt(std::move(tree));
 }
 
+void drop_from_list(Search& search, bool of_continuation) {
+  const Value base = search.best();
+  const Value* entries = base.at_pointer(of_continuation ? "/continuation/events" : "/events");
+  if (entries == nullptr) return;
+  ddmin(search, entries->items.size(), [&](const std::vector<size_t>& kept) {
+    Value tree = base;
+    Value& left =
+        (of_continuation ? *tree.find("continuation") : tree).set("events", Value::array());
+    for (const size_t i : kept) left.items.push_back(entries->items[i]);
+    return tree;
+  });
+}
+
 }  // namespace
 
 void drop_entries(Search& search) {
+  drop_from_list(search, /*of_continuation=*/true);
   if (search.best().find("events") == nullptr) return;
   if (search.trial().violation.property != kStoryProperty) drop_expected_results(search);
-  const Value base = search.best();
-  const std::vector<Value>& entries = base.find("events")->items;
-  ddmin(search, entries.size(), [&](const std::vector<size_t>& kept) {
-    Value tree = base;
-    Value& left = tree.set("events", Value::array());
-    for (const size_t i : kept) left.items.push_back(entries[i]);
-    return tree;
-  });
+  drop_from_list(search, /*of_continuation=*/false);
 }
 
 }  // namespace ordain::shrinking
