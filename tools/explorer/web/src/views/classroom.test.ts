@@ -13,6 +13,7 @@ import {factsOf} from './picture/facts';
 import {pairsOf, workerHoldings} from './picture/holdings';
 import {hintsAt, replicaHoldings} from './ring/replicas';
 import {Rings} from './ring/ring';
+import {mapsAt} from './shards/maps';
 
 afterAll(() => useStoryWords());
 
@@ -64,6 +65,12 @@ it('marks a client’s shard map as stale until it uses the moved shard', async 
   expect((await at(1)).below).not.toContain('stale');
   expect((await at(400)).below).toMatch(/Controller config \d n3 .*Served by n3 .*c1, c2, c3 config \d n2 stale/);
   expect((await at(900)).below).toMatch(/c1 config \d n3 .*c2, c3 config \d n2 stale/);
+});
+
+it('names the groups in a replicated controller’s map as the clients do', async () => {
+  const {controller, clients} = mapsAt(await (await runOf('sharded_store/groups', ['/limits/events=1500'])).source.at(200));
+  expect(controller!.shards).toEqual(clients[0].shards);
+  expect(controller!.shards.map(({owner}) => owner)).toEqual(['shard1', 'shard2', 'shard3']);
 });
 
 it('shows the last ten entries of a log, and offers the earlier ones', async () => {

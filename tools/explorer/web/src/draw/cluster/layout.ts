@@ -16,7 +16,9 @@ export interface Ring extends Size {
 export const kLine = 16; // the height of a line of text
 export const kUsualSize: Size = {width: 480, height: 330}; // a larger picture is magnified
 const kArc = 12; // around a server, for its timer
-const kRadii = [34, 30, 27, 24], kLeastRadius = 9;
+// The sizes of a server, each with the length of link that it must leave free for messages.
+const kServers = [{radius: 34, free: 64}, {radius: 30, free: 36}, {radius: 27, free: 27}, {radius: 24, free: 18}];
+const kLeastRadius = 9;
 const kFlattest = 1.9, kTallest = 1.15; // ratios of the ring's axes
 const kMostLabelled = 12, kClientGap = 8;
 const kAmpleLink = 200; // beyond this length, a margin is worth more
@@ -41,14 +43,14 @@ function ellipse(count: number, area: Box, marginX: number, marginY: number): Po
 const shortestLink = (points: Point[]) => Math.round(Math.min(kAmpleLink,
   ...points.slice(1).map(({x, y}, i) => Math.hypot(x - points[i].x, y - points[i].y))));
 
-// Prefers much text, then large servers, then long links. Every link keeps room for a message.
+// Prefers much text, then large servers, then long links.
 function placeServers(count: number, area: Box, tiers: Size[][]): {radius: number; points: Point[]; labels?: Label[]} {
   for (const sizes of count > kMostLabelled ? [] : tiers) {
-    for (const {radius, size} of kRadii.flatMap(radius => sizes.map(size => ({radius, size})))) {
+    for (const {radius, free, size} of kServers.flatMap(server => sizes.map(size => ({...server, size})))) {
       const reach = radius + kArc;
       const rings = [1.05, 0.7, 0.5, 0.4, 0.3, 0.15, 0]
         .flatMap(share => [size.height, 0].map(text => ellipse(count, area, reach + share * size.width, reach + text)))
-        .filter(points => shortestLink(points) >= 2 * reach + 3 * (radius - 18))
+        .filter(points => shortestLink(points) >= 2 * reach + free)
         .sort((a, b) => shortestLink(b) - shortestLink(a));
       for (const points of rings) {
         const labels = placeLabels(points, reach, size, area);
@@ -56,7 +58,7 @@ function placeServers(count: number, area: Box, tiers: Size[][]): {radius: numbe
       }
     }
   }
-  for (let radius = kRadii[0]; ; --radius) {
+  for (let radius = kServers[0].radius; ; --radius) {
     const points = ellipse(count, area, radius + kArc, radius + kArc);
     if (radius === kLeastRadius || shortestLink(points) >= 2.5 * radius + 2 * kArc) return {radius, points};
   }

@@ -73,7 +73,7 @@
   p { flex: 1; min-width: 0; display: flex; flex-wrap: wrap; gap: 0 5px; font-size: 13px; line-height: 13px; white-space: nowrap; }
   span { min-width: 0; overflow-x: clip; text-overflow: ellipsis; }
   .quiet, .result { color: var(--ink-2); }
-  strong { color: var(--good); font-weight: 620; }
+  strong { color: var(--ink); font-weight: 620; }
   .failed strong { color: var(--fault); }
   div { display: flex; flex-wrap: wrap; gap: 2px 4px; }
   .act { height: 24px; padding: 0 7px; outline-offset: -2px; }

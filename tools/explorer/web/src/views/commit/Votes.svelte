@@ -65,7 +65,7 @@
           <tr>
             <th scope="row">{part.site}</th>
             <td>{part.vote ? votes[part.vote] : part.site === txn.coordinator ? '\u2013' : 'not yet'}</td>
-            {#if down}<td colspan={isStory ? 2 : 1}><span class="down">down</span>{down.disk ? `; ${logText(down)}` : ''}</td>
+            {#if down}<td colspan={isStory ? 2 : 1}><span class="down">down</span>{logText(down) ? `; ${logText(down)}` : ''}</td>
             {:else}
               <td style:color={look && look.tone !== 't0' ? `var(--${look.tone})` : undefined}
                 >{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collecting votes' : phase ? 'executing' : 'no record'}</td

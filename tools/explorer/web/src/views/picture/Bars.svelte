@@ -6,7 +6,7 @@
     tone: number;
     up: boolean;
     without?: string; // why it is not counted: "not on the ring"
-    more?: string; // beside its name: what it serves
+    more?: string; // beside its name
   }
 </script>
 
@@ -46,7 +46,7 @@
   .head { margin-top: 20px; display: flex; justify-content: space-between; align-items: baseline; gap: 12px; margin-bottom: 6px; }
   .head span { white-space: nowrap; font-size: 12px; color: var(--ink-2); }
   ul { list-style: none; padding: 0; }
-  li { display: grid; grid-template-columns: var(--name, 44px) minmax(0, 1fr) 118px; align-items: center; gap: 8px; height: 27px; }
+  li { display: grid; grid-template-columns: var(--name, 56px) minmax(0, 1fr) 118px; align-items: center; gap: 8px; height: 27px; }
   .wide li { grid-template-columns: 52px minmax(0, 1fr) minmax(0, 1fr) 90px; }
   b { font-weight: 620; }
   li > span { font-size: 13px; color: var(--ink-2); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }

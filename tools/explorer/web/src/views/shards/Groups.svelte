@@ -25,5 +25,5 @@
 </script>
 
 <Maps {explorer} />
-<Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} onDisk={explorer.groups.length ? undefined : logText} />
+<Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} onDisk={logText} />
 <Bars title="Writes in the last 500 ms" {bars} />

@@ -16,17 +16,25 @@ export interface Column {
   title: string;
 }
 
-function mapOf(holder: string, {number, shards}: Fields): ShardMap {
-  const all = (listOf(shards).items as Fields[]).map(({first, site}) => ({first: Number(first), owner: ownerOf(String(site))}));
+// The state of a replicated controller names a group like the node of its own group that has the same index.
+function groupAt(site: string, {nodes}: At): string {
+  const [, role, number] = /\.([nc])(\d+)$/.exec(site) ?? [], groups = nodes.map(({node}) => ownerOf(node));
+  if (!role) return site;
+  const servers = groups.filter(group => group === ownerOf(site)).length;
+  return [...new Set(groups)][Number(number) - 1 + (role === 'c' ? servers : 0)];
+}
+
+function mapOf(holder: string, {number, shards}: Fields, groupOf = ownerOf): ShardMap {
+  const all = (listOf(shards).items as Fields[]).map(({first, site}) => ({first: Number(first), owner: groupOf(String(site))}));
   return {holders: [holder], number: Number(number), shards: all};
 }
 
 // Clients with the same configuration share a map. The newest map of a replicated controller counts.
-export function mapsAt({nodes}: At): {controller?: ShardMap; clients: ShardMap[]} {
+export function mapsAt(at: At): {controller?: ShardMap; clients: ShardMap[]} {
   const controllers: ShardMap[] = [], clients: ShardMap[] = [];
-  for (const {node, state} of nodes) {
+  for (const {node, state} of at.nodes) {
     const {configuration, map} = (innerOf(state).own ?? {}) as {configuration?: Fields; map?: Fields};
-    if (configuration) controllers.push(mapOf(node, configuration.placement as Fields));
+    if (configuration) controllers.push(mapOf(node, configuration.placement as Fields, site => groupAt(site, at)));
     if (!map) continue;
     const same = clients.find(({number}) => number === map.number);
     if (same) same.holders.push(node);
