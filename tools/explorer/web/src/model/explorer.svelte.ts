@@ -91,7 +91,7 @@ export class Explorer {
   }
   readonly flying: Flight[] = $derived.by(() => flyingAt(this.focus.run!, this.focus, this.options.messages));
   lookAround = async () => {};
-  private looked = $state.raw<Options>();
+  private looked = $state.raw<Options & {step: number}>();
   private get isAtEnd(): boolean {
     return this.focus.time >= this.focus.end;
   }
@@ -222,7 +222,7 @@ export class Explorer {
   }
   async grow(request: Advance): Promise<PlayAnswers['next_event']> {
     const {experiment, focus} = this, before = focus.run!;
-    if (this.isAtEnd) this.looked = experiment.now;
+    if (this.isAtEnd) this.looked = {...experiment.now, step: focus.step};
     const played = await experiment.advance(request);
     focus.extend(experiment.run!, played.opened.end_ns);
     if (focus.run !== before) {
@@ -239,9 +239,9 @@ export class Explorer {
     const isShown = () => focus.run!.details === details;
     this.looked = undefined;
     this.lookAround = coalesced(async () => {
-      if (!isShown() || this.isAtEnd) return;
-      const looked = await focus.run!.source.look?.(Math.floor(focus.time));
-      if (isShown()) this.looked = looked;
+      if (!isShown() || this.isAtEnd || this.looked?.step === focus.step) return;
+      const {step} = focus, looked = await focus.run!.source.look?.(Math.floor(focus.time));
+      if (isShown()) this.looked = looked && {...looked, step};
     });
     this.readRest = coalesced(async () => {
       if (!isShown()) return;

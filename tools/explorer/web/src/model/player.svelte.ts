@@ -138,8 +138,8 @@ export class Player {
     return this.explorer.attempt(async () => {
       await this.land();
       const {focus, explorer} = this, to = Math.round(focus.target.time) + ns;
-      if (to > focus.end && this.playsOn) await explorer.grow({do: 'advance', until_ns: to});
-      await focus.toTime(to);
+      if (to > focus.end && this.playsOn) focus.present((await explorer.grow({do: 'advance', until_ns: to})).state);
+      else await focus.toTime(to);
     });
   }
   previousEvent(): Promise<void> {

@@ -53,7 +53,7 @@
   th, td { text-align: left; vertical-align: top; padding: 2px 0; border-top: 1px solid var(--line); }
   th { font-weight: 620; padding-right: 8px; }
   td:not(.more) { width: 100%; max-width: 0; overflow-wrap: anywhere; }
-  p { display: inline-block; vertical-align: top; max-width: 100%; margin-right: 12px; }
+  p { display: inline-block; vertical-align: top; max-width: calc(100% - 12px); margin-right: 12px; }
   p:not(:only-child) { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .temporary { padding: 0 5px; border-radius: 5px; outline: 1.5px dashed var(--ink-2); }
   span, .more { color: var(--ink-2); }
