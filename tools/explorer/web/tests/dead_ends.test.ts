@@ -95,7 +95,7 @@ it('applies the settings that a mutant needs, and disables one that excludes it'
 
 it('reports a refused change and goes on, and offers a way out of a bad link', async () => {
   await visit(kCrash);
-  await page.locator('input[type=file]').setInputFiles({name: 'bad.json', mimeType: 'application/json', buffer: Buffer.from('{"protocol": "rapht"}')});
+  await page.locator('input[type=file]').setInputFiles({name: 'bad.json', mimeType: 'application/json', buffer: Buffer.from('{"protocol": "rapht", "nodes": 3}')});
   await page.getByRole('alert').getByText(/Not applied: .*rapht/).waitFor();
   await page.keyboard.press('l');
   await page.locator('.say').getByText('becomes a candidate').waitFor();

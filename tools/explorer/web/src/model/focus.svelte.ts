@@ -20,6 +20,7 @@ export class Focus {
   honest = $state(false); // true time, instead of quiet time shortened
   shared = $state.raw<Axis | null>(null); // while another run is shown beside this one
   menu = $state(false); // of what is chosen: whether it is open
+  choices = 0; // counts the calls of `choose`
   end = $state(0); // ns up to which the run has been played
 
   private states = new Map<number, At>();
@@ -67,6 +68,7 @@ export class Focus {
     return this.show(run.stepAt(to), to);
   }
   choose(what: {node?: string; message?: number; link?: Link} = {}): void {
+    ++this.choices;
     this.link = what.link ?? null;
     this.node = what.node ?? null;
     this.message = what.message ?? null;

@@ -41,6 +41,7 @@
   const lookKey = $derived(`${focus.step} ${focus.time < focus.end}`);
   $effect(() => void (lookKey && untrack(() => explorer.lookAround())));
   $effect(() => {
+    if (focus.menu) request = undefined;
     player.waiting = selected !== null || !!request;
     return () => (player.waiting = false);
   });
@@ -52,8 +53,15 @@
     focus.menu = false;
     request = undefined;
   }
+  // A double click acts once. The menu stays after a refusal, and so does one that was opened meanwhile.
+  let sending: string | undefined;
   async function act(entry: Entry) {
-    if (!(await editor.act(entry))) return;
+    const {choices} = focus, form = request;
+    if (sending === JSON.stringify(entry)) return;
+    sending = JSON.stringify(entry);
+    const hasActed = await editor.act(entry);
+    sending = undefined;
+    if (!hasActed || choices !== focus.choices || form !== request) return;
     focus.choose();
     close();
   }
