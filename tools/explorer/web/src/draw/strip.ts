@@ -11,7 +11,7 @@ export interface Strip {
   lanes: Lanes;
   rows: string[];
   time: number;
-  hidden: boolean; // what has not happened yet
+  until: number; // ns; what comes later is not drawn
   window: {from: number; to: number} | null; // of the time line
   width: number;
   height: number;
@@ -23,9 +23,9 @@ const kFaults = new Set(['crash', 'partition', 'pause']);
 const kMostTicks = 400;
 
 export function drawStrip(pen: Pen, strip: Strip): void {
-  const {axis, width, height, palette, edge, window, time} = strip, middle = height / 2;
+  const {axis, width, height, palette, edge, window, time, until} = strip, middle = height / 2;
   const at = (place: number) => edge + (place / axis.length) * (width - 2 * edge);
-  const x = (t: number) => at(axis.place(t)), until = strip.hidden ? time : Infinity;
+  const x = (t: number) => at(axis.place(t));
   pen.box(edge - 4, middle - 3, width - 2 * edge + 8, 6, 3, {fill: palette.line});
   for (const name of strip.rows)
     for (const {look, start, end} of strip.lanes.get(name) ?? [])

@@ -30,7 +30,7 @@
     </select>
   </div>
   {#if player.idle?.at === focus.time}
-    <p role="status">Nothing new happens in the next {Math.round(player.idle.for / 1e9)} s. Try a request or a fault.</p>
+    {#key player.idle}<p role="status">Nothing new happens in the next {Math.round(player.idle.for / 1e9)} s. Try a request or a fault.</p>{/key}
   {/if}
 </div>
 
@@ -42,7 +42,11 @@
   .position { flex: 999 1 230px; display: flex; align-items: center; gap: 6px; }
   .clock { font-weight: 600; min-width: 64px; white-space: nowrap; }
   select { padding: 0 2px; }
-  p { position: absolute; z-index: 2; right: 0; bottom: 6px; pointer-events: none; font-size: 13px; padding: 6px 12px; border-radius: 7px; background: var(--ink); color: var(--bg); }
+  p {
+    position: absolute; z-index: 2; right: 0; bottom: 6px; padding: 6px 12px; border-radius: 7px; pointer-events: none;
+    font-size: 13px; background: var(--ink); color: var(--bg); animation: leave 5s step-end forwards;
+  }
+  @keyframes leave { to { opacity: 0; } }
   @media (max-width: 719px) {
     button { height: 38px; padding: 0 5px; }
     p { bottom: 100%; }

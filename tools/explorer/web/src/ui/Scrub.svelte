@@ -16,10 +16,10 @@
 
   $effect(() => {
     if (!width) return;
-    const {axis, time, run} = focus, {lanes, hidesFuture: hidden, shown} = explorer, {palette} = theme;
+    const {axis, time, run} = focus, {lanes, shown} = explorer, {palette} = theme, until = explorer.hidesFuture ? time : focus.end;
     const pen = new CanvasPen(surface(canvas, width, height), palette.font);
     const window = zoom.whole ? null : {from: zoom.from, to: zoom.to};
-    drawStrip(pen, {run: run!, axis, lanes, rows: shown, time, hidden, window, width, height, palette, edge: kEdge});
+    drawStrip(pen, {run: run!, axis, lanes, rows: shown, time, until, window, width, height, palette, edge: kEdge});
   });
 
   function drag(event: PointerEvent) {

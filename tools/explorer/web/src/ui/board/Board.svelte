@@ -47,8 +47,10 @@
   });
 
   // A job's statements describe it.
-  const describe = ({name, about, entry, arguments: all}: Action) =>
-    (all.some(({type}) => type !== 'text') || !Array.isArray(entry[name]) ? `${sentence(about)}.` : entry[name].join('; '));
+  function describe({name, about, entry, arguments: all}: Action): string {
+    if (Array.isArray(entry[name]) && all.every(({type}) => type === 'text')) return entry[name].join('; ');
+    return all[0]?.type === 'text' ? 'Runs the job on your text.' : `${sentence(about)}.`;
+  }
   function close() {
     focus.menu = false;
     request = undefined;
