@@ -17,14 +17,22 @@ std::string_view pointer_of(std::string_view setting) {
   return setting.substr(0, std::min(setting.find('='), setting.size()));
 }
 
-// A fault that continues the run counts as one of "faults".
-std::string_view graded_pointer(std::string_view setting) {
+// Returns the setting's pointer and, for an entry of a continuation, those under which a scenario
+// can make the same change.
+std::vector<std::string_view> graded_pointers(std::string_view setting) {
   constexpr std::string_view kAdded = "/continuation/events/-=";
-  if (!setting.starts_with(kAdded)) return pointer_of(setting);
+  std::vector<std::string_view> out{pointer_of(setting)};
+  if (!setting.starts_with(kAdded)) return out;
   const Value entry = read_json(setting.substr(kAdded.size()), "--set");
-  const bool is_fault = has_fault(entry) || entry.find("cut") != nullptr ||
-                        entry.find("restore") != nullptr || entry.find("end") != nullptr;
-  return is_fault ? "/faults/-" : pointer_of(setting);
+  const auto has_any = [&](std::initializer_list<const char*> keys) {
+    return std::any_of(keys.begin(), keys.end(),
+                       [&](const char* key) { return entry.find(key) != nullptr; });
+  };
+  if (has_fault(entry) || has_any({"cut", "restore", "end"})) out.emplace_back("/faults/-");
+  if (has_any({"drop", "delay", "duplicate", "hold", "release", "end", "fire"}))
+    out.emplace_back("/overrides");
+  if (has_any({"put"})) out.emplace_back("/config/requests/-");
+  return out;
 }
 
 bool allows(const std::string& pointer, std::string_view changed) {
@@ -149,10 +157,10 @@ void LessonStage::check_changes(const LessonQuestion& question,
                              std::to_string(question.most) + " at most", ""});
   }
   for (const std::string& setting : settings) {
+    const std::vector<std::string_view> changed = graded_pointers(setting);
     const bool allowed =
-        std::any_of(question.may.begin(), question.may.end(), [&](const std::string& pointer) {
-          return allows(pointer, pointer_of(setting)) || allows(pointer, graded_pointer(setting));
-        });
+        std::find_first_of(question.may.begin(), question.may.end(), changed.begin(), changed.end(),
+                           allows) != question.may.end();
     if (allowed) continue;
     throw InputError(lesson_.source, Problem{std::string(pointer_of(setting)),
                                              "this setting may not be changed in this exercise",
