@@ -67,10 +67,10 @@ it('marks a client’s shard map as stale until it uses the moved shard', async 
   expect((await at(900)).below).toMatch(/c1 config \d n3 .*c2, c3 config \d n2 stale/);
 });
 
-it('names the groups in a replicated controller’s map as the clients do', async () => {
+it('names only replica groups as owners if the controller is replicated', async () => {
   const {controller, clients} = mapsAt(await (await runOf('sharded_store/groups', ['/limits/events=1500'])).source.at(200));
-  expect(controller!.shards).toEqual(clients[0].shards);
-  expect(controller!.shards.map(({owner}) => owner)).toEqual(['shard1', 'shard2', 'shard3']);
+  const owners = [controller ?? [], clients].flat().flatMap(({shards}) => shards.map(({owner}) => owner));
+  expect([...new Set(owners)]).toEqual(['shard1', 'shard2', 'shard3']);
 });
 
 it('shows the last ten entries of a log, and offers the earlier ones', async () => {

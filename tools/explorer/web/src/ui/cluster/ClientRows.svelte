@@ -66,7 +66,7 @@
 {/if}
 
 <style>
-  ul { flex: none; list-style: none; padding: 0; max-height: 117px; overflow-y: auto; container-type: inline-size; }
+  ul { flex: none; list-style: none; padding: 0; max-height: 117px; overflow-y: auto; }
   li { display: flex; align-items: center; gap: 0 8px; min-height: 26px; }
   b { flex: none; padding: 0 6px; border: 1.5px solid var(--line-2); border-radius: 6px; font-size: 13px; font-weight: 560; }
   .waits { border-color: var(--ink); }
@@ -82,11 +82,11 @@
   /* A single client, such as a job's, has room for its whole result. */
   li:only-child { flex-wrap: wrap; }
   li:only-child p { flex-basis: 45%; display: block; line-height: 17px; white-space: normal; overflow-wrap: anywhere; }
-  @container (max-width: 420px) {
+  @media (max-width: 719px) {
+    ul { max-height: 260px; }
     li { flex-wrap: wrap; padding: 3px 0; border-top: 1px solid var(--line); }
     p { flex-basis: 40%; display: block; line-height: 17px; white-space: normal; overflow-wrap: anywhere; }
     div { margin-left: auto; }
     .act { height: 30px; }
   }
-  @media (max-width: 719px) { ul { max-height: 260px; } }
 </style>

@@ -86,7 +86,7 @@
     {/each}
     {#each labels.filter(({hint}) => !hint) as {key, side, x, y} (key.key)}
       <path d="M{point(key.at, tip(key) + 2)}L{x} {y}" stroke="var(--line-2)" />
-      <text x={x + side * 3} y={y + 5} text-anchor={side > 0 ? 'start' : 'end'} font-size="15" font-weight={key.before ? 700 : 400} fill={colourOf(key.owner)}
+      <text x={x + side * 3} y={y + 5} text-anchor={side > 0 ? 'start' : 'end'} font-size="14" font-weight={key.before ? 700 : 400} fill={colourOf(key.owner)}
         ><title>{nameOf!(key.key)}: {key.before ? `moved from ${key.before} to ${key.owner}` : `on ${key.owner}`}</title>{short(nameOf!(key.key))}</text
       >
     {/each}

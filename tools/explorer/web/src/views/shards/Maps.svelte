@@ -9,7 +9,7 @@
   const {explorer}: {explorer: Explorer} = $props();
   const at = $derived(explorer.focus.at!);
   const {controller, clients} = $derived(mapsAt(at));
-  const columns = $derived(columnsOf(controller ? [controller, ...clients] : clients, namedKeys()));
+  const columns = $derived(columnsOf(at, controller ? [controller, ...clients] : clients, namedKeys()));
 </script>
 
 {#snippet cell(owner: string | undefined, look: 'served' | 'mapped' | 'stale')}
@@ -42,7 +42,8 @@
           <tr>
             <th scope="row">{map.holders.join(', ')} <small>config {map.number}</small></th>
             {#each columns as {key} (key)}
-              {const isStale = $derived(controller && map.number < controller.number && ownerIn(map, key) !== ownerIn(controller, key))}
+              {const owner = $derived(controller ? ownerIn(controller, key) : serversOf(at, key)[0])}
+              {const isStale = $derived(owner && ownerIn(map, key) !== owner && map.number < (controller?.number ?? Infinity))}
               {@render cell(ownerIn(map, key), isStale ? 'stale' : 'mapped')}
             {/each}
           </tr>
