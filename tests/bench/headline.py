@@ -52,7 +52,8 @@ def workers():
 
 def shrinking():
     fuzz = ["fuzz", SWARM, '--set=/mutants=["rf.no_uptodate"]', "--until-failure", "--jobs=1"]
-    return ("Find and shrink the bug of [Getting started](getting-started.md)",
+    return ("Find and shrink the bug of "
+            "[Getting started](getting-started.md#fuzz-without-a-story)",
             seconds(median_cost(fuzz, 1).seconds),
             f"{seconds(median_cost([*fuzz, '--no-shrink'], 1).seconds)} without shrinking")
 
