@@ -44,7 +44,7 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
               {"aborted", "a transaction aborted after the vote", &kFactType<Decided>, aborted},
               {"gave_way", "a transaction was aborted to prevent or break a deadlock",
                &kFactType<RolledBack>, way_given},
-              {"in_doubt", "a participant was blocked in doubt", &kFactType<InDoubt>},
+              {"in_doubt", "a participant was in doubt", &kFactType<InDoubt>},
               {"recovered_prepared", "a site restarted with a transaction in doubt",
                &kFactType<Recovered>, prepared}},
              out);

@@ -23,7 +23,8 @@ std::string Outage::longer_than(Duration most, Time now) const {
   if (healed || !since) return "";
   const Duration waited = before + (now - *since);
   if (waited <= most) return "";
-  return "no operation completed for " + format_duration(waited) +
+  const Duration rounded_up = milliseconds((waited.ns - 1) / milliseconds(1).ns + 1);
+  return "no operation completed for " + format_duration(rounded_up) +
          ", but the scenario allows at most " + format_duration(most);
 }
 

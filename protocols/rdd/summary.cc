@@ -33,6 +33,7 @@ void ProgramSummary::on_fact(const FactEvent& event) {
     stages_.clear();
     shuffles_.clear();
     holders_.clear();
+    forgotten_ = started_;
   } else if (fact.is<ProgramGenerated>()) {
     random_program_ = fact.as<ProgramGenerated>().seed;
   } else if (fact.is<DatasetDefined>()) {
@@ -41,7 +42,10 @@ void ProgramSummary::on_fact(const FactEvent& event) {
     stages_.push_back(fact.as<StageDefined>());
     shuffles_.emplace(stages_.back().dataset, stages_.back().reader);
   } else if (fact.is<TaskStarted>()) {
-    const auto started = fact.as<TaskStarted>();
+    auto started = fact.as<TaskStarted>();
+    if (started.reason == Reason::first && forgotten_.contains({started.stage, started.partition}))
+      started.reason = Reason::again;
+    started_.emplace(started.stage, started.partition);
     end(started.stage, started.partition, started.executor, true);
     open_[{started.stage, started.partition, started.executor}] = timeline_.begin(
         started.executor, letter_of(started.stage, started.reason), now_,

@@ -50,6 +50,8 @@ class ProgramSummary : public Summary {
   std::set<std::tuple<uint64_t, uint32_t, uint32_t>> hits_;  // attempt, dataset and partition
   uint64_t random_program_ = 0;
   Time now_;
+  // Stages and partitions: of all tasks, and of those before the driver's last restart.
+  std::set<std::pair<uint32_t, uint32_t>> started_, forgotten_;
 };
 
 }  // namespace ordain::rdd

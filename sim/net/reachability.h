@@ -10,7 +10,9 @@ namespace ordain {
 
 // Returns the servers that reach no majority of their group, or none of the whole cluster. A server
 // reaches itself, and each server to which no partition cuts either direction of the link. Holds
-// and crashes do not count. The servers are in ascending order.
-std::vector<NodeId> partitioned_servers(const Cuts& cuts, const Groups& groups);
+// do not count. The servers that are `down` are unreachable, unless no majority is up. The result
+// is in ascending order.
+std::vector<NodeId> partitioned_servers(const Cuts& cuts, const Groups& groups,
+                                        const NodeSet& down);
 
 }  // namespace ordain

@@ -119,8 +119,8 @@ TEST(Run, ShowsTheVotesThatSplit) {
 
 TEST(Run, TellsWhatKeepsACoreFromItsGoal) {
   const Finished run = ordain({"run", "scenarios/mutants/raft/nack_overwrites.json"});
-  EXPECT_TRUE(has(run.out, "most frequent messages of the liveness phase")) << run.out;
-  EXPECT_TRUE(has(run.out, "  AppendEntriesReply, ")) << run.out;
+  EXPECT_TRUE(has(run.out, "\nrepeats    from ")) << run.out;
+  EXPECT_TRUE(has(run.out, " AppendEntriesReply")) << run.out;
 }
 
 TEST(Run, TheCommandThatReplaysItQuotesWhatAShellWouldChange) {

@@ -74,8 +74,8 @@ def compare_faults(text, report, trace, is_brief):
     for kind in REPAIRS + ('lost_write',) * is_brief:
         del wanted[kind]
     counts, details = stated_faults(text)
-    if is_brief and 'other_fault' in counts:
-        wanted['other_fault'] = sum(wanted.pop(kind) for kind in wanted.keys() - counts.keys())
+    if is_brief and 'other_kind' in counts:
+        wanted['other_kind'] = len([wanted.pop(kind) for kind in wanted.keys() - counts.keys()])
     yield 'faults', counts, wanted
     yield 'details of faults', details, {kind: trace.detail(kind) for kind in details}
 

@@ -2,7 +2,8 @@
 
 A fault counts once if the trace has an event of it, however many nodes it hits. Losses, drops,
 delays and duplicates count messages. A server is partitioned while it can exchange messages with
-at most half of its group's servers, or of all servers; it always reaches itself.
+at most half of its group's servers, or of all servers; it always reaches itself. A crash counts
+as a cut, unless the crashes alone leave no majority.
 """
 import collections
 import itertools
@@ -109,6 +110,14 @@ class Recount:
         out['data-local'] = sum(task['local'] and task.get('kind') != 'reduce' for task in started)
         out.update({'re-executed': reasons['again'], 'backup': reasons['backup'],
                     'speculative': reasons['speculative']})
+        earlier, current = set(), set()  # the tasks of an RDD driver's incarnations
+        for event in self.kinds['fact']:
+            if event['fact'] == 'program_started':
+                earlier |= current
+            elif event['fact'] == 'task_started' and 'stage' in event['fields']:
+                task = event['fields']['stage'], event['fields']['partition']
+                out['re-executed'] += task in earlier and event['fields']['reason'] == 'first'
+                current.add(task)
         return out
 
     def cache(self):
@@ -143,10 +152,16 @@ class Recount:
             return None
 
         def lacks_majority(node, cut):
-            return any(2 * sum({node, other} not in cut for other in peers) <= len(peers)
-                       for peers in (servers, [n for n in servers if group[n] == group[node]]))
+            for peers in (set(servers), {n for n in servers if group[n] == group[node]}):
+                lost = {other for other in peers if {node, other} in cut}
+                crashed = peers & down - {node}
+                if 2 * len(crashed) < len(peers):
+                    lost |= crashed
+                if 2 * len(lost) >= len(peers):
+                    return True
+            return False
 
-        out, cuts = [(-1, set())], {}
+        out, cuts, down = [(-1, set())], {}, set()
         for event in self.events:
             if event['kind'] == 'partition':
                 if 'sides' in event or 'to' in event:
@@ -162,6 +177,10 @@ class Recount:
             elif event['kind'] in ('heal', 'phase'):
                 cuts = {strike: links for strike, links in cuts.items()
                         if strike != event.get('strike', strike)}
+            elif event['kind'] == 'crash':
+                down.add(event['node'])
+            elif event['kind'] == 'start':
+                down.discard(event['node'])
             else:
                 continue
             cut = set().union(*cuts.values())

@@ -40,10 +40,12 @@ void add_settings(Value& rows, const AnyTable& table, const std::string& prefix 
 }
 
 std::string reporter_of(const Protocol& protocol, const FactType* fact) {
-  constexpr std::array<const char*, 4> kByReporter{"a server", "the first server",
-                                                   "a server other than the first", "a client"};
+  const std::vector<std::string>& leading = protocol.leading_roles;
+  const std::string first = "the " + (leading.size() == 1 ? leading.front() : "first server");
+  const std::array<std::string, 4> by_reporter{"a server", first, "a server other than " + first,
+                                               "a client"};
   for (const auto& [type, nodes] : protocol.reporters) {
-    if (type == fact) return kByReporter.at(static_cast<size_t>(nodes));
+    if (type == fact) return by_reporter.at(static_cast<size_t>(nodes));
   }
   return "a node";
 }

@@ -24,6 +24,10 @@ class StepPrinter {
     if (!steps.steps.empty()) {
       label_width_ = std::max(label_width_, format_seconds(steps.steps.back().time.ns).size() + 1);
     }
+    for (const NumberedStep& step : steps.steps) {
+      if (step.has_mutant_effect)  // a space follows its mark
+        label_width_ = std::max(label_width_, format_seconds(step.time.ns).size() + 2);
+    }
   }
 
   std::string print() {
@@ -227,6 +231,9 @@ class StepPrinter {
 // Reduces a step to what it means, and to the writes and losses that later steps may depend on.
 void abridge(NumberedStep& step) {
   if (!step.gist.empty()) step.summary = step.gist;
+  for (StepReport& report : step.key_reports) {
+    if (report.kind == "late" && !step.gist.empty()) report.text.insert(0, step.message + ", ");
+  }
   const bool is_key_restart = step.kind == EventKind::start && step.relevance >= Relevance::recent;
   std::erase_if(step.key_reports, [&](const StepReport& report) {
     return report.kind == "fact" || (report.kind == "state" && !is_key_restart) ||

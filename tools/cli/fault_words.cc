@@ -108,11 +108,9 @@ std::string faults_text(const RunResult& result, bool is_brief) {
   const uint64_t data_losses = std::exchange(counts["lost_write"], 0);  // follow from other faults
   for (const char* kind : kRepairKinds) counts.erase(kind);
   std::vector<std::string> parts;
-  uint64_t others = 0;
   const auto add = [&](const std::string& kind, const std::string& noun) {
     const uint64_t times = std::exchange(counts[kind], 0);
     if (times == 0 || is_disk_effect(kind)) return;
-    if (parts.size() >= kMostKinds) others += times;
     parts.push_back(counted_faults(times, noun) + fault_detail(result, kind, times));
   };
   for (const auto& [kind, noun] : kFaultNouns) add(kind, noun);
@@ -121,8 +119,9 @@ std::string faults_text(const RunResult& result, bool is_brief) {
     add("stall", "disk stall");
   for (const auto& [kind, times] : counts) add(kind, words(kind));
   if (is_brief && parts.size() > kMostKinds + 1) {
+    const size_t others = parts.size() - kMostKinds;
     parts.resize(kMostKinds);
-    parts.push_back(count(others, "other fault"));
+    parts.push_back(count(others, "other kind"));
   }
   if (is_brief || data_losses == 0) return join(parts, ", ");
   return join(parts, ", ") + "; " + counted_faults(data_losses, "crash") + " lost synced writes";

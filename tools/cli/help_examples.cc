@@ -10,6 +10,7 @@ struct HelpExamples {
 
 constexpr HelpExamples kHelpExamples[] = {
     {"ordain", R"(
+  ordain run raft/put_crash_get             follow a short story of one crash
   ordain run raft --seed 7                  replay one run under random faults
   ordain fuzz 2pc                           search for failures
   ordain fuzz raft --mutant rf.no_uptodate  find and shrink a known bug
@@ -18,8 +19,8 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain test -w echo --bin ./node          test your own program
 )"},
     {"run", R"(
+  ordain run raft/put_crash_get --nodes 5      a bundled story, changed
   ordain run raft --seed 7                     a system under random faults
-  ordain run raft/leader_crash --nodes 3       a bundled scenario, changed
   ordain run my_scenario.json --seeds 1..100   your own file, with many seeds
   ordain run rdd/crash mapreduce/lost_worker   several scenarios, a line each
   ordain run mutants/raft/fig8 --why           the steps that explain a failure

@@ -1,6 +1,7 @@
 #include "tools/cli/shared_options.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include "sim/base/error.h"
@@ -10,6 +11,7 @@
 #include "sim/scenario/named_faults.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
+#include "tools/files/scenario_files.h"
 #include "tools/files/warnings.h"
 
 namespace ordain::cli {
@@ -23,6 +25,15 @@ CLI::Option* add_list_option(CLI::App& verb, const char* name,
     return true;
   };
   return verb.add_option(name, append, about)->take_all();
+}
+
+std::string own_scenario_hint(const MutantEntry& mutant) {
+  namespace fs = std::filesystem;
+  const fs::path folder = bundled_folder(), file = folder.parent_path() / mutant.scenario;
+  std::error_code none;
+  if (folder.empty() || !fs::is_regular_file(file, none)) return "";
+  return "; the scenario " + file.lexically_relative(folder).replace_extension().string() +
+         " shows it";
 }
 
 }  // namespace
@@ -103,7 +114,8 @@ void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& r
       const std::string more =
           passed.tree.find("swarm") == nullptr ? "--nemesis auto" : "more runs";
       const std::string advice = "try " + (remedy.empty() ? "`fuzz` with " + more : remedy);
-      report_warning(text + "; " + (obstacle.empty() ? advice : obstacle));
+      text += "; " + (obstacle.empty() ? advice : obstacle);
+      report_warning(text + own_scenario_hint(mutant));
     }
   }
 }

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/teller.h"
 #include "tools/cli/counterexample_text.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_overview.h"
 #include "tools/cli/run_report.h"
@@ -13,10 +14,15 @@
 namespace ordain::cli {
 namespace {
 
-// A goal that was missed is nobody's event: it stands behind the last one.
-bool missed_a_goal(const RunResult& result) {
-  return std::any_of(result.violations.begin(), result.violations.end(),
-                     [&](const Violation& v) { return v.event >= result.events; });
+std::string standstill_rows(const Standstill& standstill, const RunResult& result,
+                            const Palette& palette) {
+  for (const Violation& violation : result.violations) {
+    std::string out;
+    for (const StepReport& report : standstill.reports(violation))
+      out += labelled(palette, report.kind, report.text);
+    if (!out.empty()) return "\n" + out;
+  }
+  return "";
 }
 
 }  // namespace
@@ -55,7 +61,7 @@ api::RunOptions RunPrinter::run_options() {
   out.on_start = [this](const Names& names) {
     names_.emplace(names);
     story_.emplace(*names_, phrases_.predicate, palette_, phrases_.shows_messages);
-    talk_.emplace(*names_);
+    standstill_.emplace(*names_);
     if (prints_) write_to(options_.output.people(), header_);
   };
   if (prints_ || options_.verbose || files_.wants_events()) {
@@ -70,7 +76,8 @@ void RunPrinter::take(const TraceEvent& event) {
   if (prints_) summaries_.take(event, names_->groups());
   if (!options_.verbose) {
     if (!is_brief_) story_->take(event);
-    return talk_->take(event);
+    if (!phrases_.hides_packets) standstill_->take(event);
+    return;
   }
   if (const std::optional<TraceEvent> timer = std::exchange(timer_, std::nullopt)) {
     if (is_effect_of_timer(*timer, event)) {
@@ -141,10 +148,10 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
   } else if (!run.steps.empty() || (run.cause && !options_.timeline)) {
     timeline.clear();  // the report has the steps instead
   } else if (prints_ && is_brief_) {
-    timeline = overview(run) + (missed_a_goal(run.result) ? talk_->text(palette_) : "");
+    timeline = overview(run) + standstill_rows(*standstill_, run.result, palette_);
   } else if (prints_) {
-    timeline = story_->text(run.violation()) +
-               (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
+    timeline = story_->text(run.violation()) + standstill_rows(*standstill_, run.result, palette_) +
+               timeline;
   }
   files_.write_data(run.scenario, run.result, run.names);
   files_.write_folders(run.folders);

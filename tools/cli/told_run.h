@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "sim/explore/counterexample/standstill.h"
 #include "sim/run/export/names.h"
 #include "sim/run/run.h"
 #include "sim/scenario/in_vain.h"
@@ -14,7 +15,6 @@
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/story.h"
 #include "tools/cli/summaries.h"
-#include "tools/cli/talk.h"
 #include "tools/programs/runner/file_call_watch.h"
 
 namespace ordain::cli {
@@ -78,7 +78,7 @@ class RunPrinter {
   Summaries summaries_;
   std::optional<Names> names_;
   std::optional<Story> story_;
-  std::optional<Talk> talk_;
+  std::optional<Standstill> standstill_;
   std::optional<TraceEvent> timer_;  // of a program; it is printed only if it has an effect
   uint64_t idle_timers_ = 0;
   std::map<std::string, std::vector<runner::FileCall>> file_calls_;  // of each node's last step

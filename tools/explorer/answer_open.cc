@@ -97,9 +97,11 @@ std::vector<Moment> moments_of(OpenedRun& run, const Violation& violation) {
   run.timeline().replay(first, last, [&](const World& world, uint32_t step) {
     collector.take_call(world.trace().events(), {step, step == last});
   });
+  std::vector<TracedStep> steps = collector.finish(violation.time);
+  if (options.correct)
+    describe_mutant_effects(run.spec(), *options.correct, run.seed(), options.phrases, {}, steps);
   std::vector<Moment> out;
-  for (const KeyCause& cause :
-       key_causes(collector.finish(violation.time), violation, run.names(), options.phrases)) {
+  for (const KeyCause& cause : key_causes(steps, violation, run.names(), options.phrases)) {
     out.push_back({cause.event, run.step_of(cause.event), cause.time, cause.node,
                    enum_name(cause.kind), cause.fact,
                    cause.text + (cause.has_mutant_effect ? " (the mutant takes effect here)" : ""),

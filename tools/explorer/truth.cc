@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/narrator.h"
 
 namespace ordain::explorer {
 namespace {
@@ -167,7 +168,9 @@ void Truth::write_statement(const Statement& statement, std::string& text) const
     shown.kind = EventKind::fact;
     shown.channel = statement.group;
     shown.fact = statement.shown;
-    out.field("text", event_text(shown, names_));
+    std::string words = detail_predicate(shown, names_);
+    if (words.empty()) words = event_text(shown, names_);
+    out.field("text", statement.fact.is<statement::Blocked>() ? words + " (blocked)" : words);
     out.field("fields", statement.fact);
   }
   out.end_object();

@@ -18,12 +18,14 @@ namespace ordain {
 namespace {
 
 constexpr size_t kLongestEffectValue = 40, kMostEffectFields = 3;
+constexpr size_t kBriefEffects = 2 * kSummaryWidth - 10, kFullEffects = 320;  // bytes
 
 // Something that a step does: "sends Vote" to a node with a message's fields, or a sentence.
 struct StepAction {
   std::string text;
   NodeId to{};
   std::string fields{};  // JSON
+  bool awaits_disk = false;
   friend bool operator==(const StepAction&, const StepAction&) = default;
 };
 
@@ -31,7 +33,6 @@ struct StepAction {
 struct StepVersion {
   std::vector<StepAction> actions;
   std::string state;
-  bool awaits_disk = false;  // a write of this step is not yet durable
 };
 
 void add_timers(const World& world, NodeId node, const Names& names, StepVersion& out) {
@@ -42,6 +43,28 @@ void add_timers(const World& world, NodeId node, const Names& names, StepVersion
   }
 }
 
+// Returns the node's events of this step, and then the sends and facts that wait for its disk.
+std::vector<std::pair<TraceEvent, bool>> done_and_waiting(const World& world, NodeId node) {
+  std::vector<std::pair<TraceEvent, bool>> out;
+  for (const TraceEvent& event : world.trace().events()) {
+    if (event.node == node) out.emplace_back(event, false);
+  }
+  const Barrier* barrier = world.barrier(node);
+  if (barrier == nullptr) return out;
+  for (const Effect& effect : barrier->held.effects) {
+    if (effect.kind != EffectKind::send && effect.kind != EffectKind::fact) continue;
+    TraceEvent event;
+    event.kind = effect.kind == EffectKind::send ? EventKind::send : EventKind::fact;
+    event.node = node;
+    event.peer = effect.to;
+    event.channel = effect.channel;
+    event.payload = effect.payload;
+    if (effect.kind == EffectKind::fact) event.fact = barrier->held.facts[effect.number];
+    out.emplace_back(std::move(event), true);
+  }
+  return out;
+}
+
 StepVersion version_of(const World& world, NodeId node, const std::vector<Effect>& writes,
                        const Names& names, const Narrator& narrator) {
   const auto fields_of = [&](const Payload& payload, uint16_t channel) {
@@ -49,17 +72,14 @@ StepVersion version_of(const World& world, NodeId node, const std::vector<Effect
     return to_json(payload, &inside);
   };
   StepVersion out{{}, state_of(world, node)};
-  for (const TraceEvent& event : world.trace().events()) {
-    if (event.node != node) continue;
-    if (event.kind == EventKind::write || event.kind == EventKind::durable)
-      out.awaits_disk = event.kind == EventKind::write;
+  for (const auto& [event, waits] : done_and_waiting(world, node)) {
     if (event.kind == EventKind::send && event.payload) {
       out.actions.push_back({"sends " + std::string(event.payload.name()), event.peer,
-                             fields_of(event.payload, event.channel)});
+                             fields_of(event.payload, event.channel), waits});
     } else if (event.kind == EventKind::operation) {
       out.actions.push_back({event_sentence(event, names)});
     } else if (event.kind == EventKind::fact && !event.fact.is_bookkeeping()) {
-      out.actions.push_back({fact_sentence(event, names, narrator)});
+      out.actions.push_back({fact_sentence(event, names, narrator), kNoNode, "", waits});
     }
   }
   for (const Effect& write : writes) {
@@ -93,8 +113,9 @@ std::vector<std::string> differing_fields(const std::string& own, const std::str
                          change->after == field.after && change->before != "none";
     const bool stays = !before.empty() && change == changes.end();
     const char* verb = field.before.empty() ? " has " : stays ? " stays " : "=";
-    out.push_back(is_same ? change->text()
-                          : (field.path.empty() ? "value" : field.path) + verb + field.after);
+    const std::string path = field.path.empty() ? "value" : with_short_numbers(field.path);
+    out.push_back(is_same ? FieldChange{path, change->before, change->after}.text()
+                          : path + verb + field.after);
   }
   return out;
 }
@@ -111,6 +132,7 @@ std::vector<std::string> own_actions(const StepVersion& own, std::vector<StepAct
     const auto similar = std::find_if(others.begin(), others.end(), [&](const StepAction& other) {
       return other.text == action.text && other.to == action.to;
     });
+    action.awaits_disk = action.awaits_disk && similar != others.end() && !similar->awaits_disk;
     action.fields =
         similar == others.end() ? "" : join(differing_fields(action.fields, similar->fields), ", ");
   }
@@ -119,7 +141,8 @@ std::vector<std::string> own_actions(const StepVersion& own, std::vector<StepAct
     const StepAction first = left.front();
     std::vector<NodeId> receivers;
     std::erase_if(left, [&](const StepAction& action) {
-      const bool is_alike = action.text == first.text && action.fields == first.fields;
+      const bool is_alike = action.text == first.text && action.fields == first.fields &&
+                            action.awaits_disk == first.awaits_disk;
       if (is_alike && action.to.valid() &&
           std::find(receivers.begin(), receivers.end(), action.to) == receivers.end())
         receivers.push_back(action.to);
@@ -127,15 +150,15 @@ std::vector<std::string> own_actions(const StepVersion& own, std::vector<StepAct
     });
     out.push_back(first.text +
                   (receivers.empty() ? "" : " to " + node_list(receivers, names, ", ")) +
-                  (first.fields.empty() ? "" : " with " + first.fields));
+                  (first.fields.empty() ? "" : " with " + first.fields) +
+                  (first.awaits_disk ? " only once its write is durable" : ""));
   }
   return out;
 }
 
 // Actions come before the last of the fields. A phrase that does not fit is left out.
 std::string differences(const StepVersion& own, const StepVersion& other, const std::string& before,
-                        const Names& names) {
-  constexpr size_t kRoom = 2 * kSummaryWidth - 10;
+                        size_t room, const Names& names) {
   std::vector<std::string> parts = differing_fields(own.state, other.state, before);
   const std::vector<std::string> actions = own_actions(own, other.actions, names);
   parts.insert(parts.end() - (parts.size() == kMostEffectFields ? 1 : 0), actions.begin(),
@@ -143,8 +166,8 @@ std::string differences(const StepVersion& own, const StepVersion& other, const 
   std::string out;
   bool is_cut = false;
   for (const std::string& part : parts) {
-    const bool fits = out.empty() || out.size() + part.size() <= kRoom;
-    if (fits) out += (out.empty() ? "" : "; ") + shortened(single_line(part), kRoom);
+    const bool fits = out.empty() || out.size() + part.size() <= room;
+    if (fits) out += (out.empty() ? "" : "; ") + shortened(single_line(part), room);
     is_cut = is_cut || !fits;
   }
   return is_cut ? out + "; ..." : out;
@@ -152,16 +175,13 @@ std::string differences(const StepVersion& own, const StepVersion& other, const 
 
 // Returns nothing if no difference is visible.
 std::vector<StepReport> compare_versions(const StepVersion& mutant, const StepVersion& correct,
-                                         const std::string& before, const Names& names) {
-  const std::string wrong = differences(mutant, correct, before, names);
-  std::string right = differences(correct, mutant, before, names);
+                                         const std::string& before, size_t room,
+                                         const Names& names) {
+  const std::string wrong = differences(mutant, correct, before, room, names);
+  const std::string right = differences(correct, mutant, before, room, names);
   if (wrong == right) return {};
-  if (right.empty()) {
-    right = correct.awaits_disk ? "waits until its disk write is durable"
-                                : "does none of that in this step";
-  }
   return {{"mutant", wrong.empty() ? "omits what correct code does here" : wrong},
-          {"correct", right}};
+          {"correct", right.empty() ? "does none of that in this step" : right}};
 }
 
 // A step needs no explanation that repeats an earlier one. One without a visible difference shows
@@ -175,11 +195,12 @@ void drop_idle_explanations(std::vector<TracedStep>& steps) {
     std::vector<StepReport>& reports = step.mutant_reports;
     if (!step.explains_mutant) continue;
     if (reports.empty() && (!has_difference || step.trigger.kind == EventKind::start))
-      reports = {{"mutant", "takes effect here"}};
+      step.mutant_details = reports = {{"mutant", "takes effect here"}};
     step.explains_mutant =
         !reports.empty() && texts.insert(reports.front().text + reports.back().text).second;
     if (step.explains_mutant) continue;
     reports.clear();
+    step.mutant_details.clear();
     if (!step.is_witness && &step != &steps.back()) step.relevance = Relevance::cause;
   }
 }
@@ -242,9 +263,10 @@ void describe_mutant_effects(const RunSpec& spec, const RunSpec& correct, uint64
       if (world.has_healed() && !without.has_healed()) without.heal(run.core());
     }
     if (!node.valid()) continue;
-    wanted.mapped()->mutant_reports =
-        compare_versions(version_of(world, node, writes, names, narrator),
-                         version_of(without, node, correct_writes, names, narrator), before, names);
+    const StepVersion wrong = version_of(world, node, writes, names, narrator);
+    const StepVersion right = version_of(without, node, correct_writes, names, narrator);
+    wanted.mapped()->mutant_reports = compare_versions(wrong, right, before, kBriefEffects, names);
+    wanted.mapped()->mutant_details = compare_versions(wrong, right, before, kFullEffects, names);
   }
   drop_idle_explanations(steps);
 }

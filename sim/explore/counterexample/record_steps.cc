@@ -209,16 +209,15 @@ std::string ending_of(const Violation& violation, const FactPhrases& phrases) {
   return phrases.shows_messages ? sentence.substr(0, end) : sentence;
 }
 
-// The long form of a step keeps its numbers.
-void shorten_numbers(NumberedSteps& out) {
-  const auto shorten = [](std::string& text) { text = with_short_numbers(std::move(text)); };
+// The long form of a step keeps its keys.
+void shorten_keys(NumberedSteps& out) {
+  const auto shorten = [](std::string& text) { text = with_short_keys(std::move(text)); };
   for (NumberedStep& step : out.steps) {
     shorten(step.summary);
     shorten(step.gist);
     for (StepReport& report : step.key_reports) shorten(report.text);
   }
   for (KeyCause& cause : out.causes) shorten(cause.text);
-  for (StepReport& report : out.standstill) shorten(report.text);
 }
 
 // `core` has the nodes that the liveness phase keeps.
@@ -265,13 +264,13 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   LateTimers timers(spec);
   StepFolder folder(violation, names.groups(), collector);
   Headline headline(spec.groups[violation.group].leader);
-  Standstill standstill(violation, names);
+  Standstill standstill(names);
   const uint64_t calls = collect_steps(run, violation, options, timers, collector, folder,
                                        [&](const TraceEvent& event) {
                                          headline.take(event);
                                          if (!phrases.hides_packets) standstill.take(event);
                                        });
-  out.standstill = standstill.reports();
+  out.standstill = standstill.reports(violation);
   out.headline = headline.text(violation, names);
   out.violation = violation;
   if (violation.node.valid()) out.violating_node = names.node(violation.node);
@@ -299,7 +298,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
     add_states(spec, seed, names.groups(), calls, options, out);
   }
   summarise_steps(traced, violation, names, phrases, out.steps);
-  if (!out.of_programs) shorten_numbers(out);
+  if (!out.of_programs) shorten_keys(out);
   folder.add_entries(out.steps);
   if (options.events != nullptr) *options.events = events_of(traced);
   out.ending = single_line(out.liveness ? liveness_ending(violation, spec, run)

@@ -10,16 +10,14 @@ namespace ordain {
 
 void Standstill::take(const TraceEvent& event) {
   constexpr uint64_t kLivenessPhase = 1;
-  if (violation_.kind != ViolationKind::liveness) return;
-  if (event.kind == EventKind::phase && event.a == kLivenessPhase)
-    settled_ = event.time + (violation_.time - event.time) / 2;
+  if (event.kind == EventKind::phase && event.a == kLivenessPhase) healed_ = event.time;
   if (event.kind == EventKind::crash) down_.emplace(event.node, event);
   if (event.kind == EventKind::start) down_.erase(event.node);
   if (event.kind == EventKind::operation) take_operation(event);
-  if (event.time < settled_) return;
-  if (event.kind == EventKind::timer) count_step(event, names_.timer(event.node, event.detail));
+  if (!healed_) return;
+  if (event.kind == EventKind::timer) take_input(event, names_.timer(event.node, event.detail));
   if (event.kind == EventKind::deliver && event.payload && event.peer != event.node)
-    count_step(event, single_line(event.payload.name()));
+    take_input(event, single_line(event.payload.name()));
 }
 
 void Standstill::take_operation(const TraceEvent& event) {
@@ -35,18 +33,17 @@ void Standstill::take_operation(const TraceEvent& event) {
   }
 }
 
-void Standstill::count_step(const TraceEvent& event, const std::string& name) {
-  constexpr size_t kMostKinds = 64;  // a program may invent a type for each message
-  auto known = std::find_if(recurring_.begin(), recurring_.end(), [&](const Recurring& one) {
+void Standstill::take_input(const TraceEvent& event, const std::string& name) {
+  constexpr size_t kMostTypes = 256;  // a program may invent a type for each message
+  auto known = std::find_if(types_.begin(), types_.end(), [&](const Recurring& one) {
     return one.kind == event.kind && one.name == name;
   });
-  if (known == recurring_.end()) {
-    if (recurring_.size() == kMostKinds) return;
-    known = recurring_.insert(known, {event.kind, name});
+  if (known == types_.end()) {
+    if (types_.size() == kMostTypes) return;
+    known = types_.insert(known, {event.kind, name});
   }
-  if (event.kind == EventKind::deliver) known->senders.insert(event.peer);
-  known->nodes.insert(event.node);
-  ++known->times;
+  inputs_.push_back(
+      {event.time, event.node, event.peer, static_cast<uint32_t>(known - types_.begin())});
 }
 
 std::string Standstill::down_text() const {
@@ -65,12 +62,12 @@ std::string Standstill::down_text() const {
 }
 
 // A client is stuck if it has tried throughout the second half of the phase without a success.
-std::string Standstill::stuck_text() const {
+std::string Standstill::stuck_text(Time middle) const {
   constexpr size_t kMostNamed = 2, kLongestRequest = 60;
   std::map<uint64_t, const Waiting*> stuck;  // by event
   for (const auto& [node, client] : waiting_) {
-    if (!down_.contains(node) && client.first.time < settled_ &&
-        (client.open > 0 || client.latest >= settled_))
+    if (!down_.contains(node) && client.first.time < middle &&
+        (client.open > 0 || client.latest >= middle))
       stuck[client.first.number] = &client;
   }
   std::vector<std::string> parts;
@@ -80,7 +77,9 @@ std::string Standstill::stuck_text() const {
       break;
     }
     const TraceEvent& first = client->first;
-    const std::string request = with_story_words(operation_text(first.op), names_.groups());
+    const std::string request =
+        first.op.fresh ? std::string(enum_name(first.op.function)) + " for the liveness check"
+                       : with_story_words(operation_text(first.op), names_.groups());
     parts.push_back(
         names_.node(first.node) + "'s " + shortened(single_line(request), kLongestRequest) +
         " since " + format_seconds(first.time.ns) +
@@ -89,46 +88,55 @@ std::string Standstill::stuck_text() const {
   return join(parts, "; ");
 }
 
-// Timers are named only if no message recurs. Of many types, the frequent ones lose their nodes.
-std::string Standstill::repeats_text() const {
+// The most frequent types come first, and only they have their nodes.
+std::string Standstill::recurring_text(EventKind kind, Time middle) const {
   constexpr size_t kMostNamed = 4, kLongestList = 120;
+  std::vector<Recurring> types = types_;
+  for (const Input& input : inputs_) {
+    Recurring& type = types[input.type];
+    if (input.time < middle || type.kind != kind) continue;
+    type.senders.insert(input.sender);
+    type.nodes.insert(input.node);
+    ++type.times;
+  }
+  std::multimap<uint64_t, const Recurring*, std::greater<>> by_times;
+  for (const Recurring& type : types) {
+    if (type.times > 1) by_times.emplace(type.times, &type);
+  }
   const auto list = [&](const std::set<NodeId>& nodes) {
     return node_list({nodes.begin(), nodes.end()}, names_, ", ");
   };
-  const auto text_of = [&](EventKind kind) {
-    std::vector<Recurring> shown = recurring_;
-    std::erase_if(shown, [&](const Recurring& one) { return one.kind != kind || one.times < 2; });
-    std::vector<std::string> frequent;
-    while (shown.size() > kMostNamed) {
-      const auto most =
-          std::max_element(shown.begin(), shown.end(),
-                           [](const auto& a, const auto& b) { return a.times < b.times; });
-      frequent.push_back(most->name + " (" + std::to_string(most->times) + ")");
-      shown.erase(most);
+  std::vector<std::string> parts, others;
+  for (const auto& [times, type] : by_times) {
+    if (parts.size() == kMostNamed) {
+      others.push_back(type->name + " (" + std::to_string(times) + ")");
+      continue;
     }
-    std::vector<std::string> parts;
-    parts.reserve(shown.size() + 1);
-    for (const Recurring& one : shown) {
-      parts.push_back((kind == EventKind::timer
-                           ? "the " + one.name + " timer of "
-                           : one.name + " from " + list(one.senders) + " to ") +
-                      list(one.nodes) + " (" + count(one.times, "time") + ")");
-    }
-    if (!frequent.empty()) parts.push_back("also " + shortened(join(frequent, ", "), kLongestList));
-    return join(parts, "; ");
-  };
-  const std::string since = "from " + format_seconds(settled_.ns) + " on: ";
-  if (const std::string messages = text_of(EventKind::deliver); !messages.empty())
-    return since + messages;
-  const std::string timers = text_of(EventKind::timer);
+    const std::string head = kind == EventKind::timer
+                                 ? "the " + type->name + " timer of "
+                                 : type->name + " from " + list(type->senders) + " to ";
+    parts.push_back(head + list(type->nodes) + " (" + count(times, "time") + ")");
+  }
+  if (!others.empty()) parts.push_back("also " + shortened(join(others, ", "), kLongestList));
+  return join(parts, "; ");
+}
+
+// Timers are named only if no message recurs.
+std::string Standstill::repeats_text(Time middle) const {
+  const std::string since = "from " + format_seconds(middle.ns) + " on: ";
+  const std::string messages = recurring_text(EventKind::deliver, middle);
+  if (!messages.empty()) return since + messages;
+  const std::string timers = recurring_text(EventKind::timer, middle);
   return since + (timers.empty() ? "no message and no timer" : "no message, only " + timers);
 }
 
-std::vector<StepReport> Standstill::reports() const {
-  if (settled_ == Time::max()) return {};
+std::vector<StepReport> Standstill::reports(const Violation& violation) const {
+  if (!healed_ || violation.kind != ViolationKind::liveness) return {};
+  const Time middle = *healed_ + (violation.time - *healed_) / 2;
   std::vector<StepReport> out{{"down", down_text()}};
-  if (std::string stuck = stuck_text(); !stuck.empty()) out.push_back({"stuck", std::move(stuck)});
-  out.push_back({"repeats", repeats_text()});
+  if (std::string stuck = stuck_text(middle); !stuck.empty())
+    out.push_back({"stuck", std::move(stuck)});
+  out.push_back({"repeats", repeats_text(middle)});
   return out;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,14 +15,13 @@ namespace ordain {
 
 class Standstill {
  public:
-  // The arguments must outlive this object.
-  Standstill(const Violation& violation, const Names& names)
-      : violation_(violation), names_(names) {}
+  explicit Standstill(const Names& names) : names_(names) {}  // `names` must outlive this object
 
   // Requires the run's events in order, up to the violation.
   void take(const TraceEvent& event);
-  // Returns reports of the kinds "down", "stuck" and "repeats", or none if the run has not healed.
-  std::vector<StepReport> reports() const;
+  // Returns reports of the kinds "down", "stuck" and "repeats", or none unless liveness is
+  // violated.
+  std::vector<StepReport> reports(const Violation& violation) const;
 
  private:
   // The operations of a client since its last successful one.
@@ -37,19 +37,26 @@ class Standstill {
     std::set<NodeId> senders{}, nodes{};
     uint64_t times = 0;
   };
+  // A delivery or an expiry in the liveness phase.
+  struct Input {
+    Time time;
+    NodeId node, sender;
+    uint32_t type = 0;  // an index into types_
+  };
 
   void take_operation(const TraceEvent& event);
-  void count_step(const TraceEvent& event, const std::string& name);
+  void take_input(const TraceEvent& event, const std::string& name);
   std::string down_text() const;
-  std::string stuck_text() const;
-  std::string repeats_text() const;
+  std::string stuck_text(Time middle) const;
+  std::string recurring_text(EventKind kind, Time middle) const;
+  std::string repeats_text(Time middle) const;
 
-  const Violation& violation_;
   const Names& names_;
-  Time settled_ = Time::max();         // the middle of the liveness phase
+  std::optional<Time> healed_;
   std::map<NodeId, TraceEvent> down_;  // each node's crash
   std::map<NodeId, Waiting> waiting_;
-  std::vector<Recurring> recurring_;  // in the order of their first occurrence
+  std::vector<Recurring> types_;  // with only their kinds and names
+  std::vector<Input> inputs_;
 };
 
 }  // namespace ordain

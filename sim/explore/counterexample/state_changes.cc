@@ -191,26 +191,29 @@ std::string time_with_unit(std::string_view key, int64_t value) {
   return "";
 }
 
+// Returns the text unchanged if different numbers would look equal.
 std::string with_short_numbers(std::string text) {
   constexpr size_t kHashDigits = 16, kKeyDigits = 13, kShownDigits = 4, kDecimals = 3;
-  std::map<std::string, std::string> meanings;  // different numbers must not look equal
-  for (size_t at = 0; (at = text.find_first_of("0123456789", at)) != text.npos;) {
-    const size_t end = std::min(text.find_first_not_of("0123456789", at), text.size());
-    const std::string_view before(text.data(), at), after = std::string_view(text).substr(end);
-    std::string digits = text.substr(at, end - at);
+  std::map<std::string, std::string> meanings;
+  std::string out = text;
+  for (size_t at = 0; (at = out.find_first_of("0123456789", at)) != out.npos;) {
+    const size_t end = std::min(out.find_first_not_of("0123456789", at), out.size());
+    const std::string_view before(out.data(), at), after = std::string_view(out).substr(end);
+    std::string digits = out.substr(at, end - at);
     const bool is_key = before.ends_with('k') || before.ends_with("key=") || before.ends_with('[');
     if (before.ends_with('.')) {
-      if (after.starts_with('s') || after.starts_with("ms"))
+      if ((after.starts_with('s') || after.starts_with("ms")) && !digits.starts_with("000"))
         digits.resize(std::min(digits.size(), kDecimals));
     } else if (digits.size() >= (is_key ? kKeyDigits : kHashDigits)) {
       const size_t first = digits.size() >= kHashDigits ? 0 : digits.size() - kShownDigits;
       const std::string brief = "#" + digits.substr(first, kShownDigits);
-      if (meanings.try_emplace(brief, digits).first->second == digits) digits = brief;
+      if (meanings.try_emplace(brief, digits).first->second != digits) return text;
+      digits = brief;
     }
-    text.replace(at, end - at, digits);
+    out.replace(at, end - at, digits);
     at += digits.size();
   }
-  return text;
+  return out;
 }
 
 std::string with_readable_numbers(std::string_view fields) {

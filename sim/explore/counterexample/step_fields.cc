@@ -106,7 +106,7 @@ std::string entry_change_text(const FieldChange& change) {
     return "";
   }
   return change.path.substr(0, open) + (change.after == "none" ? " loses " : " gains ") +
-         change.path.substr(open + 1, change.path.size() - open - 2);
+         with_short_numbers(change.path.substr(open + 1, change.path.size() - open - 2));
 }
 
 // Shallow fields say more than deep ones, and names such as roles more than times.
@@ -124,20 +124,36 @@ int score_of_change(const FieldChange& change) {
                        : 5);
 }
 
+// Abbreviates values that a reader compares, unless different ones would then look equal.
+std::vector<std::string> short_values(std::vector<std::string> values) {
+  std::map<std::string, std::string> meanings;
+  std::vector<std::string> out;
+  out.reserve(values.size());
+  for (const std::string& value : values) {
+    out.push_back(with_short_numbers(value));
+    if (meanings.try_emplace(out.back(), value).first->second != value) return values;
+  }
+  return out;
+}
+
 // A field of the states of several nodes of one kind.
 struct StateRow {
   std::string path;
   std::vector<std::string_view> values;  // JSON; empty for a node that lacks the field
   bool has_changed = false;
-  bool is_own_name = true;  // of every node
+  bool is_own_name = true;           // of every node
+  std::vector<std::string> shown{};  // the values as text
 
-  std::string value(size_t column) const {
+  void word_values() {
     constexpr size_t kLongestField = 40;
-    if (values[column] == "null") return "none";
-    const std::string text = with_readable_numbers(leaf_text(values[column], kLongestField));
-    return with_short_numbers(single_line(text));
+    for (const std::string_view value : values) {
+      const bool is_absent = value.empty() || value == "null";
+      shown.push_back(
+          is_absent ? "none" : single_line(with_readable_numbers(leaf_text(value, kLongestField))));
+    }
+    shown = short_values(std::move(shown));
   }
-  std::string text(size_t column) const { return path + "=" + value(column); }
+  std::string text(size_t column) const { return path + "=" + shown[column]; }
 };
 
 std::vector<JsonLeaf> leaves_of_state(std::string_view json) {
@@ -176,7 +192,10 @@ std::vector<std::string> choose_state_rows(const std::vector<StateRow>& rows, si
     size_t longest = 0;
     for (size_t i = 0; i < row.values.size(); ++i)
       longest = row.values[i].size() > row.values[longest].size() ? i : longest;
-    parts.push_back({row.text(longest), score_of_change({row.path, "", row.value(longest)})});
+    // The members of a part, such as Paxos's acceptor, matter almost as much as the server's own.
+    const int of_part = row.path.find('.') != std::string::npos ? 1 : 0;
+    parts.push_back(
+        {row.text(longest), score_of_change({row.path, "", row.shown[longest]}) + of_part});
     size += parts.back().text.size() + 1;
   }
   if (size <= whole + 1) return choose_best(parts, " ", whole);
@@ -321,9 +340,10 @@ std::string key_changes(const std::vector<FieldChange>& changes, size_t room) {
       continue;
     }
     const int score = score_of_change(change);
-    for (std::string* value : {&change.before, &change.after}) {
-      *value = shortened(with_short_numbers(*value), kShortValue);
-    }
+    const std::vector<std::string> values = short_values({change.before, change.after});
+    change.before = shortened(values[0], kShortValue);
+    change.after = shortened(values[1], kShortValue);
+    change.path = with_short_numbers(change.path);
     parts.push_back({change.text(), score});
   }
   std::vector<std::string> chosen = choose_best(parts, "; ", room), others;
@@ -348,10 +368,18 @@ std::vector<FieldChange> simplest_changes(const std::vector<FieldChange>& change
   std::vector<FieldChange> out;
   for (size_t i = 0; i < changes.size(); ++i) {
     if (chosen[i].empty()) continue;
-    out.push_back({changes[i].path, with_short_numbers(changes[i].before),
-                   with_short_numbers(changes[i].after)});
+    const std::vector<std::string> values = short_values({changes[i].before, changes[i].after});
+    out.push_back({changes[i].path, values[0], values[1]});
   }
   return out;
+}
+
+std::string with_short_keys(std::string sentence) {
+  for (size_t at = 0; (at = sentence.find('k', at)) != sentence.npos; ++at) {
+    const size_t length = sentence.find_first_not_of("0123456789", at + 1) - at;
+    sentence.replace(at, length, with_short_numbers(sentence.substr(at, length)));
+  }
+  return sentence;
 }
 
 std::string state_of(const World& world, NodeId node) {
@@ -376,6 +404,7 @@ std::vector<std::string> state_excerpts(const std::vector<NodeSnapshot>& nodes, 
     for (size_t column = 0; column < members.size(); ++column)
       add_state_column(nodes[members[column]], column, members.size(), rows);
     std::erase_if(rows, [](const StateRow& row) { return row.is_own_name && !row.has_changed; });
+    for (StateRow& row : rows) row.word_values();
     const std::vector<std::string> chosen = choose_state_rows(rows, whole, room);
     for (size_t column = 0; column < members.size(); ++column) {
       std::vector<std::string> parts;

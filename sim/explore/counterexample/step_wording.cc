@@ -68,7 +68,7 @@ class StepWording {
     for (const TraceEvent& effect : step_.effects) add_effect(effect);
     cut_reports();
     add_drops();
-    const std::vector<StepReport>& mutant = step_.mutant_reports;
+    const std::vector<StepReport>& mutant = step_.mutant_details;
     out_.reports.insert(out_.reports.end(), mutant.begin(), mutant.end());
     return std::move(out_);
   }

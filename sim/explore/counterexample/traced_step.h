@@ -50,7 +50,8 @@ struct TracedStep {
   std::optional<uint64_t> prerequisite;   // the index of the step that must be shown with this one
   bool explains_mutant = false;  // it is one of the few that stand for all steps with `mutant`
 
-  std::vector<StepReport> mutant_reports;  // with `explains_mutant`: see mutant_effects.h
+  // With `explains_mutant` (mutant_effects.h): for the short and the long form of the step.
+  std::vector<StepReport> mutant_reports, mutant_details;
 
   void raise_to(Relevance least) { relevance = std::max(relevance, least); }
   HandledInput kind() const {

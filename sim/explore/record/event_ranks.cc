@@ -73,7 +73,7 @@ RatedEvent* sequel_of(size_t index, std::vector<RatedEvent>& all) {
   const RatedEvent& aside = all[index];
   for (size_t i = index + 1; aside.is_aside && i < all.size(); ++i) {
     if (all[i].event.node == aside.event.node && have_one_subject(all[i], aside) &&
-        all[i].fact.type != aside.fact.type)
+        all[i].fact.type != aside.fact.type && all[i].points > 0)
       return &all[i];
   }
   return nullptr;

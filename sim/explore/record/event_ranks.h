@@ -16,7 +16,7 @@ struct RatedEvent {
   int points = 0;
   bool is_election = false;
   bool is_aside = false;       // a milestone that is not one of the protocol's key facts
-  bool follows_start = false;  // the first fact that its node has reported since it started
+  bool follows_start = false;  // in the step of its node's first fact since it started
   Fact fact{};                 // without a type for any other event
   uint16_t group = 0;          // of a fact
   NodeId peer{};               // a fact's peer in the world, or the leader before an election

@@ -92,6 +92,7 @@ void FaultSpans::take(const TraceEvent& event, const Names& names) {
   }
   // A story can restore a single link, which only its log line reports.
   may_have_new_cuts_ |= event.kind == EventKind::partition || event.kind == EventKind::heal ||
+                        event.kind == EventKind::crash || event.kind == EventKind::start ||
                         event.kind == EventKind::phase || is_story_event(event);
   if (!is_notable(event)) return;
   const NodeId node = event.node;
@@ -140,8 +141,12 @@ void FaultSpans::take(const TraceEvent& event, const Names& names) {
 void FaultSpans::end_step(const World& world) {
   if (!std::exchange(may_have_new_cuts_, false)) return;
   std::map<NodeId, size_t> earlier = std::exchange(open_partitioned_, {});
-  if (!world.has_healed()) {
-    for (const NodeId node : partitioned_servers(world.network().cuts(), world.groups())) {
+  if (!world.has_healed() && world.network().cuts().any()) {
+    NodeSet down(world.size());
+    for (const NodeId node : world.groups().servers()) {
+      if (!world.is_up(node)) down.insert(node);
+    }
+    for (const NodeId node : partitioned_servers(world.network().cuts(), world.groups(), down)) {
       if (auto lasting = earlier.extract(node)) {
         open_partitioned_.insert(std::move(lasting));
       } else {

@@ -103,11 +103,17 @@ void merge_facts(const Names& names, std::vector<RatedEvent>& all) {
 
 // Finds the facts with which a node returns to progress that it had reported before a crash, such
 // as a doubt about a transaction that it had decided, or a job that it completes again.
-void find_relapses(std::vector<RatedEvent>& all) {
+// Without a crash, such a doubt only means that two roles of the node have yet to exchange a
+// message, and so does a result that it repeats at once. Neither is a key event.
+void find_relapses(const std::vector<const Protocol*>& protocols, std::vector<RatedEvent>& all) {
+  struct Progress {
+    size_t crashes = 0;  // before it
+    const RatedEvent* report = nullptr;
+    bool hides_doubt = false;
+  };
   struct Memory {
     std::vector<uint64_t> crashes;
-    // By subject: how many crashes came before the last progress on it.
-    std::map<std::pair<std::string_view, uint64_t>, size_t> settled;
+    std::map<std::pair<std::string_view, uint64_t>, Progress> settled;  // the latest, by subject
   };
   std::map<NodeId, Memory> nodes;
   for (RatedEvent& item : all) {
@@ -117,9 +123,22 @@ void find_relapses(std::vector<RatedEvent>& all) {
     const FactSubject subject = item.fact.subject().value_or(FactSubject{item.fact.type->name});
     const std::pair key(subject.name, subject.value);
     const auto found = node.settled.find(key);
-    if (found != node.settled.end() && found->second < node.crashes.size())
-      item.after_crash = node.crashes[found->second];
-    if (item.fact.is_progress()) node.settled[key] = node.crashes.size();
+    if (found != node.settled.end() && found->second.crashes < node.crashes.size()) {
+      item.after_crash = node.crashes[found->second.crashes];
+      found->second.hides_doubt = false;
+    } else if (found != node.settled.end() && item.points < kPinnedPoints) {
+      Progress& last = found->second;
+      const BlockedFacts& blocked = protocols[item.group]->blocked;
+      const bool begins = item.fact.type->tag == blocked.begin.tag;
+      const bool ends = item.fact.type->tag == blocked.end.tag && last.hides_doubt;
+      const bool repeats = item.statement == last.report->statement &&
+                           item.event.at.time == last.report->event.at.time;
+      last.hides_doubt |= begins;
+      if (begins || ends || repeats) item.points = 0;
+    }
+    if (!item.fact.is_progress()) continue;
+    node.settled[key].crashes = node.crashes.size();
+    node.settled[key].report = &item;
   }
 }
 
@@ -201,8 +220,9 @@ int KeyEvents::points_of(const TraceEvent& event, const KeyEvent& described) con
 
 const KeyEvent* KeyEvents::take(const TraceEvent& event, uint32_t step) {
   if (event.kind == EventKind::deliver) return nullptr;
-  if (event.kind == EventKind::start) started_.insert(event.node);
-  const bool follows_start = event.kind == EventKind::fact && started_.erase(event.node) > 0;
+  if (event.kind == EventKind::start) first_reports_[event.node].reset();
+  if (event.kind == EventKind::fact && !first_reports_[event.node])
+    first_reports_[event.node] = step;
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::notable);
   if (!entry) return nullptr;
   Item item{key_event_of(std::move(*entry), step)};
@@ -213,7 +233,7 @@ const KeyEvent* KeyEvents::take(const TraceEvent& event, uint32_t step) {
     const NodeId peer = event.fact.peer();
     item.fact = event.fact;
     item.group = event.channel;
-    item.follows_start = follows_start;
+    item.follows_start = first_reports_[event.node] == step;
     item.is_election = event.fact.type->tag == protocols_[event.channel]->leader.tag;
     if (peer.value < group.servers && group.outside(peer) != event.node)
       item.peer = group.outside(peer);
@@ -335,7 +355,7 @@ std::vector<KeyEvent> KeyEvents::ranked(const RunRecord& record) const {
     item.is_aside = item.fact.type != nullptr && item.event.is_major && !key_facts.empty() &&
                     std::count(key_facts.begin(), key_facts.end(), item.fact.type) == 0;
   }
-  find_relapses(all);
+  find_relapses(protocols_, all);
   merge_facts(names_, all);
   rate_repetitions(key_facts, all);
   rate_elections(record, all);

@@ -3,7 +3,7 @@
 
 #include <deque>
 #include <map>
-#include <set>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -42,7 +42,8 @@ class KeyEvents {
   const Names& names_;
   Narrator narrator_;
   std::vector<const Protocol*> protocols_;  // by group
-  std::set<NodeId> started_;                // and have reported no fact since
+  // The step of each node's first fact since its start; none until then.
+  std::map<NodeId, std::optional<uint32_t>> first_reports_;
   std::map<std::pair<EventKind, std::string>, Topic> topics_;
 };
 

@@ -6,7 +6,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
 #include "sim/core/frame.h"
-#include "sim/explore/counterexample/state_changes.h"
+#include "sim/explore/counterexample/step_fields.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
@@ -21,6 +21,13 @@ constexpr size_t kLatestResponses = 256;  // of a server to a client
 // Does not copy all of a long line.
 std::string head_of_line(const std::string& line) {
   return shortened(line.substr(0, kLongestEntry + 1), kLongestEntry);
+}
+
+// Only a message is a list of fields, which may be hashes.
+void shorten_entry(RecordEntry& entry) {
+  if (entry.kind == EntryKind::log) return;
+  entry.text = entry.kind == EntryKind::message ? with_short_numbers(entry.text)
+                                                : with_short_keys(entry.text);
 }
 
 }  // namespace
@@ -38,7 +45,7 @@ RunRecorder::RunRecorder(const Registry& registry, const PreparedRun& prepared, 
       events_(registry, scenario_, names_) {}
 
 void RunRecorder::add(RecordEntry entry) {
-  if (!phrases_.shows_messages) entry.text = with_short_numbers(std::move(entry.text));
+  if (!phrases_.shows_messages) shorten_entry(entry);
   Entries& stream = entries_[static_cast<size_t>(entry.kind)];
   if (entry.kind != EntryKind::operation && entry.kind != EntryKind::message) ++entry_count_;
   (stream.first.size() < kFirstEntries ? stream.first : stream.latest).push_back(std::move(entry));
@@ -182,7 +189,7 @@ RunRecord RunRecorder::finish(const RunResult& result) {
     }
   }
   for (auto& [id, entry] : open_) {
-    if (!phrases_.shows_messages) entry.text = with_short_numbers(std::move(entry.text));
+    if (!phrases_.shows_messages) shorten_entry(entry);
     out.entries.push_back(std::move(entry));
   }
   std::sort(out.entries.begin(), out.entries.end(),

@@ -64,7 +64,21 @@ bool rename(Value& value, const Renaming& renaming) {
                      [&](Value& item) { return rename(item, renaming); });
 }
 
+// A fault's description would be false if a node that it mentions has another name, or is gone.
+void drop_outdated_name(Value& fault, const Renaming& renaming) {
+  const Value* name = fault.find("name");
+  if (name == nullptr) return;
+  std::string text = name->text;
+  std::replace_if(
+      text.begin(), text.end(), [](char c) { return c < '0' || c == ':' || c == ';'; }, ' ');
+  bool gone = false;
+  if (renamed_words(text, renaming, gone) != text) fault.erase("name");
+}
+
 Value renamed(Value tree, const Renaming& renaming) {
+  if (Value* faults = tree.find("faults")) {
+    for (Value& fault : faults->items) drop_outdated_name(fault, renaming);
+  }
   for (const char* key : kNamers) {
     Value* inner = tree.find(key);
     if (inner != nullptr && !rename(*inner, renaming)) tree.erase(key);

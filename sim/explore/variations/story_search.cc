@@ -119,7 +119,7 @@ class StorySearch {
     const bool passes = copied.verdict == Verdict::pass;
     if (passes && number % kSampleEach != kFirstSample) return copied;
     RunSummary whole = story_.run(variation).summary;
-    if (passes && (whole.verdict != Verdict::pass || whole.digest != copied.digest)) {
+    if (passes != (whole.verdict == Verdict::pass) || (passes && whole.digest != copied.digest)) {
       whole.divergence =
           "a copy of the run continued differently; a node or property may share mutable state "
           "with its copies";

@@ -59,9 +59,13 @@ std::string heal_sentence(const TraceEvent& event, const Names& names) {
   if (note != nullptr && !note->from.empty()) {
     return "the one-way partition " + direction_phrase(*note, names) + " heals";
   }
-  if (note == nullptr || note->sides.empty()) return "the partition heals";
+  if (note == nullptr || note->sides.empty()) return "a partition heals";
   if (note->sides.size() == 2 && note->sides.front().size() == 1) {
-    return "the partition around " + names.node(note->sides.front().front()) + " heals";
+    const std::string first = names.node(note->sides.front().front());
+    const std::vector<NodeId>& others = note->sides.back();
+    if (others.size() + 1 >= names.groups().servers().size())
+      return "the partition around " + first + " heals";
+    return "the partition between " + first + " and " + node_list(others, names, ", ") + " heals";
   }
   std::vector<std::string> sides;
   sides.reserve(note->sides.size());

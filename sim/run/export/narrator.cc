@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
+#include "sim/fault/fault_spec.h"
 #include "sim/fault/maintenance.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_sentence.h"
@@ -53,6 +54,25 @@ std::string field_words(std::string_view json) {
   return items.empty() ? "none" : join(items, ", ");
 }
 
+// Returns the story's word for the field's number, or null.
+const std::string* story_word_of(const Fact& fact, std::string_view field, bool is_key,
+                                 const GroupNames& names) {
+  for (uint32_t i = 0; i < fact.type->fields; ++i) {
+    if (fact.type->field_names[i] != field) continue;
+    return is_key ? names.key_word(fact.words[i])
+                  : names.value_word(static_cast<int64_t>(fact.words[i]));
+  }
+  return nullptr;
+}
+
+// The triggers of swarms and of endless rules would fill a timeline. A story prints its own, and a
+// named fault has its author's words.
+bool shows_trigger(const TraceEvent& event) {
+  const FaultNote* note = event.note.get();
+  return note != nullptr && note->trigger && note->trigger->times != 0 && note->name.empty() &&
+         (note->strike >> 32) <= kFirstSwarmRule;
+}
+
 }  // namespace
 
 std::string TimelineEntry::text_with_fields(size_t limit) const {
@@ -62,7 +82,9 @@ std::string TimelineEntry::text_with_fields(size_t limit) const {
 
 std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance least) {
   if (event.kind == EventKind::phase && event.a == 1) liveness_from_ = event.number;
-  return entry(event, least);
+  std::optional<TimelineEntry> out = entry(event, least);
+  if (out && shows_trigger(event)) out->text += trigger_phrase(event);
+  return out;
 }
 
 std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance least) const {
@@ -129,7 +151,11 @@ std::string declared_predicate(const Fact& fact, const GroupNames& names,
   for (std::string_view rest = fact.type->meaning.sentence;;) {
     const size_t open = rest.find('{'), close = rest.find('}', open);
     if (close == rest.npos) return single_line(out.append(rest));
-    out.append(rest.substr(0, open)).append(text_of(rest.substr(open + 1, close - open - 1)));
+    const std::string_view field = rest.substr(open + 1, close - open - 1);
+    const bool is_key = out.append(rest.substr(0, open)).ends_with(" k");
+    const std::string* word = story_word_of(fact, field, is_key, names);
+    if (word != nullptr && is_key) out.pop_back();  // the word replaces all of "k{key}"
+    out += word != nullptr ? *word : text_of(field);
     rest.remove_prefix(close + 1);
   }
 }

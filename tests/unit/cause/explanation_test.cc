@@ -63,8 +63,20 @@ TEST(ShortNumbers, AbbreviateHashesLongKeysAndDurations) {
             "values[k#7780] after 2.005s: hash=#1234");
   const std::string plain = "k12 = 1099511627780 in ballot 1.n2 at 0.25s, ratio 0.12345";
   EXPECT_EQ(with_short_numbers(plain), plain);
-  EXPECT_EQ(with_short_numbers("1700000000000000001, 1700000000000000002, 0.3333333333333333"),
-            "#1700, 1700000000000000002, 0.3333333333333333");
+  for (const std::string whole :
+       {"1700000000000000001, 1700000000000000002", "0.3333333333333333", "0.0005s"})
+    EXPECT_EQ(with_short_numbers(whole), whole);
+}
+
+TEST(ShortNumbers, KeepWhatASentenceStatesAndWhatAReaderCompares) {
+  const std::string a = "1700000000000000001", b = "1700000000000000002";
+  EXPECT_EQ(with_short_keys("lock " + a + " took 2.0014s on k1099511627780"),
+            "lock " + a + " took 2.0014s on k#7780");
+  EXPECT_EQ(key_changes({{"stamp", a, b}}, 100), "stamp: " + a + " -> " + b);
+  const std::vector<NodeSnapshot> nodes{{"n1", "{\"stamp\":" + a + "}", "{}"},
+                                        {"n2", "{\"stamp\":" + b + "}", "{}"}};
+  EXPECT_EQ(state_excerpts(nodes, 100, 100),
+            (std::vector<std::string>{"stamp=" + a, "stamp=" + b}));
 }
 
 TEST(MutantSteps, ShowTheWrongValueAndTheCorrectOne) {

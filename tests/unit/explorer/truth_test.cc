@@ -17,6 +17,7 @@ namespace {
 struct Knows {
   NodeId peer;
   BOOST_DESCRIBE_CLASS(Knows, (), (peer), (), ())
+  static constexpr FactMeaning kMeaning{.sentence = "knows {peer}"};
 };
 
 // A server is blocked on a peer from its ping to the reply. It then knows the peer until it
@@ -68,10 +69,10 @@ TEST_F(CustomStatements, HoldFromTheirFactUntilTheirEndInAnyOrderOfRequests) {
   const uint32_t last = run.timeline().steps();
   uint32_t crash = 0;
   while (run.timeline().at(crash).world().is_up(NodeId(1))) ++crash;
-  EXPECT_EQ(at(last), Texts{"n1 knows peer=n2"});
+  EXPECT_EQ(at(last), Texts{"n1 knows n2"});
   EXPECT_EQ(at(0), (Texts{"n1 blocked", "n2 blocked"}));
-  EXPECT_EQ(at(crash), Texts{"n1 knows peer=n2"});
-  EXPECT_EQ(at(crash - 1), (Texts{"n1 knows peer=n2", "n2 knows peer=n1"}));
+  EXPECT_EQ(at(crash), Texts{"n1 knows n2"});
+  EXPECT_EQ(at(crash - 1), (Texts{"n1 knows n2", "n2 knows n1"}));
 }
 
 TEST_F(CustomStatements, ReachALiveFeedWhenTheyChange) {

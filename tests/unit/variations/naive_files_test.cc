@@ -25,7 +25,7 @@ BOOST_DESCRIBE_STRUCT(Receipt, (), ())
 BOOST_DESCRIBE_STRUCT(Reminder, (), ())
 
 struct TraderConfig {
-  bool exits = false, shares = false;
+  bool exits = false, shares = false, counts = false;
 };
 
 struct SharedCount {
@@ -62,6 +62,7 @@ struct Trader {
     ctx.send(NodeId(1), Offer{});
     ctx.send(NodeId(0), Reminder{});
     if (ctx.config().shares && ++*timeouts.value > 1) ctx.send(NodeId(1), Reminder{});
+    if (ctx.config().counts && ++*timeouts.value > 1) throw std::runtime_error("a second timeout");
   }
   void on(const Offer&, NodeId from, Ctx& ctx) {
     if (had_offer && ctx.config().exits) _exit(7);
@@ -84,6 +85,7 @@ const Registry& traders() {
     protocol.config = Table<TraderConfig>("trade")
                           .field("exits", &TraderConfig::exits, "how it fails")
                           .field("shares", &TraderConfig::shares, "whether its copies interfere")
+                          .field("counts", &TraderConfig::counts, "whether its copies fail")
                           .share();
     protocol.build = [](const ClusterPlan& plan) {
       std::vector<std::unique_ptr<NodeTable>> out;
@@ -261,10 +263,10 @@ TEST(StorySearch, VisitsThePlacementsOfNaiveFiles) { expect_naive_placements("")
 TEST(StorySearch, DoesSoWithDiskLatency) { expect_naive_placements(kSlowDisk); }
 
 TEST(StorySearch, NoticesStateThatCopiesShare) {
-  for (const std::string shares : {"false", "true"}) {
-    const VariedStory story(trade_story(R"("config": {"shares": )" + shares + "},"), traders());
+  for (const std::string config : {"{}", R"({"shares": true})", R"({"counts": true})"}) {
+    const VariedStory story(trade_story(R"("config": )" + config + ","), traders());
     const StorySearchResult found = search_story(story, {.budget = {.faults = 1}});
-    EXPECT_EQ(found.outcome.nondeterministic.empty(), shares == "false");
+    EXPECT_EQ(found.outcome.nondeterministic.empty(), config == "{}") << config;
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/step_fields.h"
 #include "sim/run/export/event_text.h"
 #include "tools/report/html_page.h"
 
@@ -33,11 +34,13 @@ std::string step_item(const NumberedStep& step, bool verbatim) {
   for (const StepReport& report : step.key_reports) brief += step_line(report.kind, report.text);
   if (step.has_mutant_effect && !step.explains_mutant)
     brief += step_line("mutant", "takes effect here too");
-  std::string full = element("p class=what", html(shortened(step.headline(), kLongestStepLine))) +
-                     step_line("late", step.late) +
-                     step_line("state", changes_line(step.changes, step.omitted_changes));
+  const std::string fields = verbatim ? step.fields : with_short_numbers(step.fields);
+  const std::string headline = fields.empty() ? step.text : step.text + ": " + fields;
+  const std::string changes = changes_line(step.changes, step.omitted_changes);
+  std::string full = element("p class=what", html(shortened(headline, kLongestStepLine))) +
+                     step_line("late", step.late) + step_line("state", with_short_numbers(changes));
   for (const StepReport& report : step.reports) full += step_line(report.kind, report.text);
-  if (!verbatim) full = with_short_numbers(std::move(full));
+  if (!verbatim) full = with_short_keys(std::move(full));
   const std::string rank = step.is_witness                       ? "witness"
                            : step.relevance >= Relevance::recent ? "major"
                            : step.relevance == Relevance::idle   ? "idle"
@@ -71,7 +74,7 @@ std::string all_step_items(const NumberedSteps& steps) {
                    "The servers' states after healing:" + element("div class=brief", brief) +
                        element("div class=full", full));
   }
-  const std::string ending = steps.of_programs ? steps.ending : with_short_numbers(steps.ending);
+  const std::string ending = steps.of_programs ? steps.ending : with_short_keys(steps.ending);
   return out + element("li class=\"gap bad\"", html(shortened(ending, kLongestStepLine)));
 }
 
@@ -119,10 +122,10 @@ std::string moment_item(TracePoint at, const std::string& attributes, const std:
 
 std::string mutant_lines(const NumberedStep& step) {
   std::string out;
-  for (const StepReport& report : step.key_reports) {
+  for (const StepReport& report : step.reports) {
     if (is_listed(report.kind, {"mutant", "correct"})) out += step_line(report.kind, report.text);
   }
-  return out;
+  return with_short_keys(out);
 }
 
 std::string standstill_lines(const NumberedSteps& steps) {

@@ -190,9 +190,11 @@ const add = (parent, tag, properties) => parent.appendChild(Object.assign(docume
 
 /** @type {(body: Element, row: Row, ups: boolean[], showsAll: boolean) => void} */
 function drawRow(body, row, ups, showsAll) {
+  const numbers = new Set(row.cells.flatMap(({now, before}) => `${now} ${before}`.match(/\d{16,}/g) ?? []));
+  const wouldLookEqual = new Set([...numbers].map(withShortNumbers)).size < numbers.size;
   /** @type {(text: string) => string} */
   const fitted = whole => {
-    const text = showsAll ? whole : withShortNumbers(whole);
+    const text = showsAll || wouldLookEqual ? whole : withShortNumbers(whole);
     return text.length > LONGEST && !showsAll ? `${text.slice(0, LONGEST)}…` : text || '–';
   };
   const line = add(body, 'tr', {className: row.named ? 'named' : ''});
