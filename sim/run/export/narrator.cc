@@ -152,9 +152,10 @@ std::string declared_predicate(const Fact& fact, const GroupNames& names,
     const size_t open = rest.find('{'), close = rest.find('}', open);
     if (close == rest.npos) return single_line(out.append(rest));
     const std::string_view field = rest.substr(open + 1, close - open - 1);
-    const bool is_key = out.append(rest.substr(0, open)).ends_with(" k");
+    // The placeholder "k{field}" declares a key, and a story's word replaces all of it.
+    const bool is_key = open > 1 && rest[open - 1] == 'k' && rest[open - 2] == ' ';
     const std::string* word = story_word_of(fact, field, is_key, names);
-    if (word != nullptr && is_key) out.pop_back();  // the word replaces all of "k{key}"
+    out += rest.substr(0, word != nullptr && is_key ? open - 1 : open);
     out += word != nullptr ? *word : text_of(field);
     rest.remove_prefix(close + 1);
   }
