@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/interrupted.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/step_fields.h"
 #include "sim/explore/counterexample/step_summary.h"
@@ -33,6 +34,8 @@ struct StepAction {
 struct StepVersion {
   std::vector<StepAction> actions;
   std::string state;
+  std::vector<std::string>
+      disk_order{};  // the texts of its actions on the disk, without repetitions
 };
 
 void add_timers(const World& world, NodeId node, const Names& names, StepVersion& out) {
@@ -82,6 +85,7 @@ StepVersion version_of(const World& world, NodeId node, const std::vector<Effect
       out.actions.push_back({fact_sentence(event, names, narrator), kNoNode, "", waits});
     }
   }
+  const size_t first_write = out.actions.size();
   for (const Effect& write : writes) {
     if (write.to != node) continue;
     if (!write.payload) {
@@ -91,6 +95,10 @@ StepVersion version_of(const World& world, NodeId node, const std::vector<Effect
     const char* verb = write.urgent ? "does not wait for its write of " : "writes ";
     out.actions.push_back({verb + std::string(write.payload.name()), kNoNode,
                            fields_of(write.payload, write.channel)});
+  }
+  for (size_t i = first_write; i < out.actions.size(); ++i) {
+    const std::string& text = out.actions[i].text;
+    if (out.disk_order.empty() || out.disk_order.back() != text) out.disk_order.push_back(text);
   }
   add_timers(world, node, names, out);
   return out;
@@ -102,9 +110,11 @@ std::vector<std::string> differing_fields(const std::string& own, const std::str
                                           const std::string& before = "") {
   const std::vector<FieldChange> changes =
       before.empty() ? std::vector<FieldChange>() : state_changes(before, own, kLongestEffectValue);
-  std::vector<std::string> out;
+  std::vector<std::string> out, lacking;
   for (const FieldChange& field :
        simplest_changes(state_changes(other, own, kLongestEffectValue), kMostEffectFields)) {
+    if (field.after.empty())
+      lacking.push_back(with_short_numbers(field.path) + " lacks " + field.before);
     if (field.after.empty() || field.after == field.before) continue;
     const auto change = std::find_if(changes.begin(), changes.end(), [&](const FieldChange& one) {
       return one.path.starts_with(field.path) || field.path.starts_with(one.path);
@@ -117,7 +127,7 @@ std::vector<std::string> differing_fields(const std::string& own, const std::str
     out.push_back(is_same ? FieldChange{path, change->before, change->after}.text()
                           : path + verb + field.after);
   }
-  return out;
+  return out.empty() ? lacking : out;
 }
 
 // Describes what only `own` does. Messages that differ only in their receivers share a phrase.
@@ -163,6 +173,11 @@ std::string differences(const StepVersion& own, const StepVersion& other, const 
   const std::vector<std::string> actions = own_actions(own, other.actions, names);
   parts.insert(parts.end() - (parts.size() == kMostEffectFields ? 1 : 0), actions.begin(),
                actions.end());
+  if (own.disk_order.size() > 1 && other.disk_order.size() > 1 &&
+      own.disk_order != other.disk_order) {
+    std::erase_if(parts, [&](const std::string& part) { return is_listed(part, own.disk_order); });
+    parts.push_back(join(own.disk_order, ", then "));
+  }
   std::string out;
   bool is_cut = false;
   for (const std::string& part : parts) {

@@ -35,7 +35,8 @@ std::string page_heading(const RunPage& page) {
   const std::string headline = shortened(page.headline, 2 * kLongestHeadline);
   const std::string title = short_headline(headline);
   std::string out = element("p class=labels", labels) + "\n" + element("h1", html(title)) + "\n";
-  if (title != headline) out += element("p class=why", html(headline));
+  if (title != headline)
+    out += element("p class=why", html(headline.substr(headline.find(' ', title.size()) + 1)));
   if (page.steps.needs)
     out += element("p id=needs", "Needs " + element("b", html(page.steps.needs->text()))) + "\n";
   if (!page.steps.original_loss.empty())
@@ -214,17 +215,18 @@ class RunPageWriter {
   }
 
   // Shrinking by steps turns partitions and pauses into late and lost messages.
-  void add_message_faults(CardItems& items) const {
+  void add_message_faults(std::vector<StepReport> NumberedStep::*reports, CardItems& items) const {
     for (const size_t i : by_relevance(page_.steps.ratings())) {
       const NumberedStep& step = page_.steps.steps[i];
       const bool is_healed = record_.liveness && step.event > record_.liveness->event;
-      for (const StepReport& report : step.key_reports) {
+      for (const StepReport& report : step.*reports) {
         if (items.size() >= kMostCardItems) return;
         if ((report.kind != "late" || is_healed) && report.kind != "lost") continue;
         const std::string line =
             report.kind == "late"
                 ? card_line(step.text + " late", report.text)
-                : card_line("lost: " + (step.node.empty() ? "" : step.node + "'s ") + report.text);
+                : card_line("lost: " + (step.node.empty() ? "" : step.node + "'s ") + report.text,
+                            "sent at this time");
         items.emplace(step.event, moment_item({step.event, step.time}, "", line));
       }
     }
@@ -309,7 +311,8 @@ class RunPageWriter {
       }
       items.emplace(fault->to.event, moment_item(fault->to, "", fault_line(*fault)));
     }
-    add_message_faults(items);
+    add_message_faults(&NumberedStep::key_reports, items);
+    if (items.empty()) add_message_faults(&NumberedStep::reports, items);
     if (const std::vector<std::string>& late = page_.steps.overdue_nodes; !late.empty()) {
       note += "Timers of " + shortened(join(late, ", "), kLongestCardLine) + " are delayed. ";
     }

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/scenario/scenario_text.h"
 
 namespace ordain::report {
@@ -10,6 +11,13 @@ namespace {
 
 std::string setting_text(const Value& value) {
   return replace_all(write_value_inline(value), "\"", "");
+}
+
+// A duration or a ratio has several spellings.
+bool are_equal_settings(const std::string& a, const std::string& b) {
+  if (a == b || (parse_duration(a) && parse_duration(a) == parse_duration(b))) return true;
+  const auto left = parse_ratio(a), right = parse_ratio(b);
+  return left && right && uint64_t{left->num} * right->den == uint64_t{right->num} * left->den;
 }
 
 void add_setting(const std::string& name, const Value& value, const Field* field,
@@ -23,7 +31,7 @@ void add_setting(const std::string& name, const Value& value, const Field* field
     return;
   }
   const std::string text = setting_text(value), fallback = setting_text(field->fallback);
-  if (text == fallback) return;
+  if (are_equal_settings(text, fallback)) return;
   const bool has_default =
       !field->fallback.is(Value::Kind::null) && !fallback.empty() && name != "nodes";
   constexpr size_t kLongestAbout = 200;  // of a longer description, the first sentence is enough

@@ -242,7 +242,7 @@ function draw() {
   const previous = samples[index - 1]?.next === at[0] ? index - 1 : index;
   const step = selection.steps.findLast(({to}) => to[0] >= at[0] && to[0] < next);
   caption.textContent = `at ${(Math.floor(at[1] / 1e6) / 1e3).toFixed(3)}s, after ` +
-    (step ? `“${step.text.split(':')[0]}”` : `event ${next - 1}`) +
+    (step ? `“${step.text.split(':')[0]}”` : `trace event ${next - 1}`) +
     (selectedEvent >= next && index < samples.length - 1 ? '; the page has no state for the selected moment' : '');
   const servers = nodes.map((name, node) => {
     const states = [index, previous, 0].map(i => parse(snapshots[i][node].text));
