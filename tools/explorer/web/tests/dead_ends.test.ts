@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {kProgram, kRoot, Reader} from './browser';
+import {kProgram, kRoot, Reader, settled} from './browser';
 
 const kCrash = '#/run?scenario=raft/leader_crash.json', kWide = {width: 1440, height: 900}, soon = {timeout: 120_000};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -27,7 +27,10 @@ afterAll(async () => {
 afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
-const chips = (count: number) => expect.poll(() => page.locator('.entries li', {hasNotText: 'No automatic healing'}).count(), soon).toBe(count);
+async function chips(count: number) {
+  await expect.poll(() => page.locator('.entries li', {hasNotText: 'No automatic healing'}).count(), soon).toBe(count);
+  await settled(page); // only then does the address follow
+}
 async function visit(hash: string, viewport = kWide) {
   await page.setViewportSize(viewport);
   await page.goto(`${home}#/read`);
