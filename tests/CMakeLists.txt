@@ -202,23 +202,24 @@ ordain_area(compat ordain tests/compat/all)
 ordain_area(fuzz fuzz_targets)
 ordain_area(consumer tests/consumer/all)
 
-# One test for each case in cases/*/cases.json. The runner limits address space, which sanitizers need.
-file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.json)
+# One test for each case in cases/*/cases.sh. The runner limits address space, which sanitizers need.
+file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.sh)
 if(ORDAIN_SANITIZE)
   set(areas "")
 endif()
 foreach(area ${areas})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${area})
-  file(READ ${area} cases)
-  string(REGEX REPLACE ".*/([^/]+)/cases.json" "\\1" area ${area})
-  string(JSON count LENGTH "${cases}")
-  math(EXPR last "${count} - 1")
-  foreach(i RANGE ${last})
-    string(JSON name GET "${cases}" ${i} name)
+  file(STRINGS ${area} headings ENCODING UTF-8 REGEX "^case_")
+  string(REGEX REPLACE ".*/([^/]+)/cases.sh" "\\1" area ${area})
+  foreach(heading ${headings})
+    string(REGEX REPLACE "^case_([A-Za-z0-9_]+).*" "\\1" name "${heading}")
     add_test(NAME cases.${area}.${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cases/run $<TARGET_FILE:ordain> --slowdown 10 --only ${area}/${name})
     set_tests_properties(cases.${area}.${name} PROPERTIES LABELS "cases;${area}" TIMEOUT 600
       SKIP_REGULAR_EXPRESSION "explorer has not been built|programs cannot run here|libraft is not installed|cannot be mounted here|Gradescope needs an Ordain")
+    if(heading MATCHES "# slow")
+      set_property(TEST cases.${area}.${name} APPEND PROPERTY LABELS slow)
+    endif()
   endforeach()
 endforeach()
 

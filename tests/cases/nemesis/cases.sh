@@ -1,0 +1,84 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+# The table in runner.md has exactly the faults that --nemesis accepts.
+case_documented() {
+  echo '{"servers": {"db": {"command": ["true"]}}, "clients": {"command": ["true"]}}' >idle.json
+  "$ORDAIN" test --cluster idle.json --nemesis '?' 2>error || true
+  tr -d ' \n' <error | sed 's/.*oneof://' | tr , '\n' | sort >accepted
+  sed -n '/^## Faults/,/^## /p' "$SCENARIOS/../tools/docs/runner.md" | cut -sd'|' -f2 >cells
+  grep -o '`[a-z][a-z-]*`' cells | tr -d '`' | sort | diff - accepted
+}
+
+# A reset reaches a client, is shrunk and replays.
+case_reset() { # slow
+  source setup.sh
+  shrinks_to reset reset 'a connection is reset, and data from .* is lost'
+}
+
+# TCP data is late despite retransmissions, and datagrams are overtaken and duplicated.
+case_delay() { # slow
+  source setup.sh
+  shrinks_to delay late 'TCP data from .* is delayed by'
+  shrinks_to delay overtaken 'a datagram from .* is delayed by'
+  shrinks_to delay duplicated 'a datagram from .* is duplicated' duplicate
+}
+
+# Healing ends a delay, and the wait of a fault for its message.
+case_healing() {
+  source setup.sh
+  probe 0 --var symptom=late --set '/faults=[{"at": "2.9s", "delay": {"single": true, "by": "1h"}}]'
+  grep -q 'is delayed by' stdout
+  probe 0 --var symptom=reset --set '/faults=[{"at": "2.9s", "reset": {"nth": 8}}]'
+}
+
+# A power loss tears the one small append in 41 that crosses a page.
+case_torn_append() { # slow
+  source setup.sh
+  probe 1 --nemesis power-loss --var symptom=torn --time-limit 6 --test-count 10 --out found
+  grep -q tearable found/*[0-9a-f].json
+}
+
+# auto restarts a server only if its file does, and a pass names the faults that no run had.
+case_auto() { # slow
+  source setup.sh
+  probe 0 --nemesis auto --runs 4 --format json
+  holds 'set(r["untried_faults"]) & {"pause", "delay", "reset", "stall", "partition",
+    "process-kill", "power-loss"} == {"process-kill", "power-loss"}'
+  probe 0 --nemesis delay
+  grep -qE '^not tried +process-kill' stdout
+  sed -i 's/"startup"/"nemesis": ["power-loss"], &/' cluster.json
+  probe 0 --nemesis auto --runs 4 --format json
+  holds '"power-loss" not in r["untried_faults"]'
+}
+
+# A seed has all or none of the sampled rules of one kind.
+case_share_of_runs() {
+  rule='{"at": "10ms", "pause": "n1", "for": "1ms", "share_of_runs": "50%"}'
+  for seed in {1..8}; do
+    exits 0 "$ORDAIN" run raft --nemesis none --seed "$seed" --set /duration=1s \
+      --set "/faults=[$rule, ${rule/10ms/20ms}]" --format json
+    value 'r["faults"].get("pause", 0)'
+  done | sort -u | xargs | grep -x '0 2'
+}
+
+# Single message faults are refused where they cannot apply.
+case_refusals() {
+  exits 2 "$ORDAIN" test -w echo --bin /bin/cat --nemesis reset
+  grep -q 'use delay' stderr
+  exits 2 "$ORDAIN" run raft --set '/faults=[{"reset": {}}]'
+  grep -q 'only to programs' stderr
+  exits 2 "$ORDAIN" run raft --set '/faults=[{"delay": {"by": ["1s", "2s"], "single": true}}]'
+  grep -q 'only to programs' stderr
+}
+
+# `list faults` shows each meaning of a word of --nemesis under its action.
+case_listed_words() {
+  exits 0 "$ORDAIN" list faults --long
+  tr '\n' '~' <stdout | sed 's/~  */ /g' | tr '~' '\n' >rows
+  grep -q '^crash .*kill for protocols and --bin, .*bitflip for protocols' rows
+  grep -q '^kill .*kill for --cluster, .*bitflip for --bin and --cluster' rows
+  grep -q '^drop .*--nemesis loss' rows
+  grep -q '^duplicate .*--nemesis duplicate' rows
+  grep -q '^link .*--nemesis .*corrupt' rows
+}

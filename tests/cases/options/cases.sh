@@ -1,0 +1,224 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+# The printed command carries both options, and --jobs does not change the result.
+case_mutant_and_nemesis() {
+  seeds() {
+    exits 1 "$ORDAIN" run plain.json --mutant no_uptodate --nemesis partition --seeds 1..8 "$@"
+  }
+  for jobs in 1 3; do
+    seeds --format json -j $jobs
+    sed 's/"wall_ms".*//' stdout >$jobs.json
+  done
+  cmp 1.json 3.json
+  seeds -j 2 --until-failure
+  grep -q ' 1 failed' stdout
+  again=$(sed -n 's/^reproduce  ordain //p' stdout)
+  exits 1 "$ORDAIN" $again -q
+  grep -q "$(grep -oE '[0-9a-f]{32}' stdout)" 1.json
+  exits 1 "$ORDAIN" $again --state n1
+  exits 0 "$ORDAIN" validate plain.json --nemesis partition --mutant rf.revote \
+    --mutant no_uptodate --print
+  grep -q '"partition"' stdout
+  grep -q '"rf.revote", "rf.no_uptodate"' stdout
+  [[ $(grep -cE 'crash|pause|loss|fifo' stdout) == 0 ]]
+  exits 0 "$ORDAIN" validate plain.json --nemesis auto --print
+  grep -q crash stdout
+  exits 0 "$ORDAIN" validate "$SCENARIOS/groups/swarm.json" --mutant revote --print
+  grep -q rf.revote stdout
+}
+
+# An option that has no effect gives an error or a warning.
+case_no_silent_option() {
+  says() {
+    exits $1 "$ORDAIN" run plain.json --seed 1 -q "${@:3}"
+    tr -s ' \n' ' ' <stderr | grep -q -- "$2"
+  }
+  says 2 'mean "no_uptodate"' --mutant no_uptodat
+  says 2 no_op --mutant fig8
+  says 0 'not detected' --mutant amnesia_restart
+  says 2 'mean "partition"' --nemesis partiton
+  says 2 'does not tolerate' --set /protocol=three_phase_commit --nemesis partition
+  says 0 'ignored without --trace' --trace-clocks
+  says 0 'ignored with --state' --why --state n1
+  exits 0 "$ORDAIN" run plain.json --seed 1 --time 1h --runs 2 -j 2 --until-failure -q
+  [[ ! -s stderr ]]
+  exits 0 "$ORDAIN" run plain.json --seed 1 --time 1ns
+  grep -q ' 1 passed' stdout
+}
+
+# A campaign with an HTML report saves its failures and exits with 1, and their folder replays.
+case_fuzz_report_is_a_page() {
+  campaign() {
+    "$ORDAIN" fuzz plain.json --nemesis auto --seeds 1..30 --until-failure --no-shrink "$@"
+  }
+  exits 1 campaign --mutant no_uptodate --report page.html
+  grep -q 'class=bad>FAILED' page.html
+  grep -q 'ordain replay ordain-failures' page.html
+  exits 0 campaign --mutant amnesia_restart --report shard.bin
+  exits 1 "$ORDAIN" merge shard.bin --no-shrink --report merged.html
+  grep -q 'class=bad>FAILED' merged.html
+  exits 0 "$ORDAIN" replay ordain-failures
+  (($(grep -c ^REPRODUCED stdout) >= 2))
+  exits 1 "$ORDAIN" replay ordain-failures --expect-pass
+  exits 2 "$ORDAIN" replay ordain-failures --state n1
+  sed -i 's/"rf.no_uptodate"//' ordain-failures/*
+  exits 1 "$ORDAIN" replay ordain-failures
+  mkdir empty
+  exits 2 "$ORDAIN" replay empty --expect-pass
+}
+
+# The results folder of a failed test replays.
+case_replay_results_folder() {
+  python=$(python3 -c "import sys; print(sys.executable)")
+  exits 1 "$ORDAIN" test -w echo --node-count 1 --time-limit 2 --time 1h --until-failure \
+    --no-shrink --bin "$python" wrong_echo.py
+  exits 0 "$ORDAIN" replay store --bin "$python" wrong_echo.py
+  grep -q '^REPRODUCED.*echo_matches' stdout
+  rm -r store/latest/*echo_matches*
+  exits 2 "$ORDAIN" replay store/latest
+  grep -q 'no repro' stderr
+}
+
+# An override of a choice that the run never makes leaves the run unchanged, at any time scale.
+case_unused_override() {
+  exits 0 "$ORDAIN" run slow.json --seed 3 --format json
+  digest=$(value 'r["digest"]')
+  exits 0 "$ORDAIN" run slow.json --seed 3 --format json --set '/overrides/n1>n2#999999 drop=0'
+  holds "r['digest'] == '$digest'"
+}
+
+# The override from the manual applies to a seed of `raft` that has both of its nodes.
+case_override_in_a_swarm() {
+  exits 0 "$ORDAIN" run raft/leader_crash --seed 2 --set '/overrides/n1>n2#17 drop=1'
+  exits 0 "$ORDAIN" run raft --seed 2 --set '/overrides/n1>n2#17 drop=1'
+}
+
+# `--nemesis process-kill` loses no unsynced write of a C++ protocol, as the action `kill` loses
+# none.
+case_process_kill_keeps_writes() {
+  exits 1 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --nemesis power-loss --runs 100 \
+    --jobs 1 --no-shrink
+  exits 0 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --nemesis process-kill --runs 100 \
+    --jobs 1 --no-shrink
+}
+
+# `--nemesis none` removes the faults of a scenario under any accepted spelling.
+case_nemesis_none() {
+  exits 0 "$ORDAIN" run events.json --format json
+  holds 'r["faults"]'
+  exits 0 "$ORDAIN" run events.json --nemesis none --format json
+  holds 'not r["faults"]'
+}
+
+# An error names the option that gave the value, and --set carries no other option.
+case_options_are_values() {
+  exits 2 "$ORDAIN" run plain.json --set=--mutant=no_uptodate
+  exits 2 "$ORDAIN" run plain.json --set /nodes=3 --sweep /duration=soon
+  grep -q -- "--sweep /duration=soon:" stderr
+  exits 2 "$ORDAIN" run plain.json --nemesis disk-full
+  grep -q /disk/capacity stderr
+  exits 1 "$ORDAIN" test -w echo --nemesis loss --no-shrink --save-scenario s.json --bin /bin/false
+  grep -q 'loss.: .5%' s.json
+}
+
+# --nodes, --loss, --delay and named keys hold for every seed of a swarm, and the printed command
+# has them.
+case_option_for_nodes() {
+  for seed in 1 2 3; do
+    for swarm in raft raft/default_swarm; do
+      exits 0,4 "$ORDAIN" run $swarm --seed $seed --nodes 2 --loss 3% --delay 7ms --duration 200ms \
+        --set heartbeat=21ms --set liveness=false --save-repro r.json
+      grep -q -- 'reproduce' stdout
+      mv r.json stdout
+      holds "(r['nodes'], r['duration'], r['config']['heartbeat']) == (2, '200ms', '21ms')"
+      holds "r['network'] == {'loss': '3%', 'delay': '7ms'}
+        and not {'loss', 'delay'} & set(r.get('swarm', {}))"
+    done
+  done
+  exits 0 "$ORDAIN" run plain.json --seed 1 --nodes 2 --set heartbeat=21ms --duration 1s
+  grep -q -- '--set heartbeat=21ms --nodes 2 --duration 1s' stdout
+  exits 2 "$ORDAIN" run raft --nodes many
+  grep -q -- '--nodes many' stderr
+  exits 0 "$ORDAIN" validate raft --print --set /nodes=7
+  holds "'/nodes' in r['swarm']['config']"
+  grep -q nodes=VALUE stderr
+}
+
+# A system's name works with a size that its swarm does not allow for, and a ring uses all servers.
+case_any_size_of_a_system() {
+  exits 0 "$ORDAIN" validate paxos --nodes 3 --print
+  holds "r['nodes'] == 3"
+  exits 0 "$ORDAIN" validate hashing --nodes 7 --print
+  holds "r['nodes'] == 7 and 'members' not in r.get('config', {})"
+}
+
+# --set finds a key by its name, and refuses an unknown or ambiguous one.
+case_keys_by_name() {
+  exits 0 "$ORDAIN" validate plain.json --print --set keys=2 --set clients=4 \
+    --set snapshot.every=9 --set latency=3ms --set clients.reads=90% --set torn=5%
+  holds "r['clients'] == {'count': 4, 'keys': 2, 'reads': '90%'}
+    and r['config'] == {'snapshot': {'every': 9}}"
+  holds "r['network'] == {'delay': '3ms'} and r['disk'] == {'torn': '5%'}"
+  exits 0 "$ORDAIN" validate plain.json --print --set q2=3 --set protocol=paxos
+  holds "r['config'] == {'q2': 3}"
+  exits 2 "$ORDAIN" validate plain.json --set hartbeat=1ms
+  grep -q '"heartbeat"' stderr
+  exits 2 "$ORDAIN" validate plain.json --set reads=90%
+  grep -q clients.reads stderr
+  exits 2 "$ORDAIN" validate plain.json --set '/swarm/config={"nodes": [3, 4]}'
+  exits 0 "$ORDAIN" run plain.json --seed 1 --duration 1s --sweep nodes=1,2 --format json
+  holds "len({p['first_digest'] for p in r['points']}) == 2"
+}
+
+# An unknown option, subcommand or key gets one form that works, and no long list.
+case_one_right_form() {
+  says() {
+    local form=$1
+    shift
+    exits 2 "$ORDAIN" "$@"
+    tr -s ' \n' ' ' <stderr | grep -qF -- "$form" && (($(wc -c <stderr) < 300)) ||
+      fail "$*: $(cat stderr)"
+  }
+  says '--set heartbeat=20ms' run plain.json --heartbeat 20ms
+  says '--set pre_vote=true' run --pre-vote plain.json
+  says '--nodes 7' run plain.json --servers=7
+  says '--set shards=8' fuzz sharding --shards 8
+  says 'not of raft' run plain.json --shards 8
+  says '--nemesis partition' run plain.json --partition
+  says '"crash":"reporter"' run 2pc/coordinator_crash --crash coordinator
+  says '{"isolate":"leader"}' run plain.json --partition leader
+  exits 0 "$ORDAIN" run plain.json --seed 1 --set "$(grep -o 'faults.*}' stderr)"
+  grep -q '1 partition' stdout
+  says 'run --help' run plain.json --zzz
+  says 'list mutants' mutants
+  says '{"isolate": "leader"}' run plain.json \
+    --set 'faults.-={"at":"1s","type":"partition","target":"leader"}'
+  says REFERENCE.md run plain.json --set /zzzzzz=1
+}
+
+# A job system counts the words of a file, and prints the most frequent ones.
+case_word_count_of_my_file() {
+  echo 'to be or not to be to' >book.txt
+  for command in 'mapreduce --input book.txt' 'mapreduce --input text=book.txt --nemesis none' \
+    'spark --input book.txt --nodes 3'; do
+    exits 0 "$ORDAIN" run $command
+    test "$(grep -A4 '^results' stdout | tail -n 4 | xargs)" = 'to 3 be 2 not 1 or 1'
+  done
+  exits 0 "$ORDAIN" run mapreduce/word_count --set 'inputs.novel={"text": "a"}' --input book.txt
+  grep -q ' to 3$' stdout
+  exits 2 "$ORDAIN" run plain.json --input book.txt
+  grep -q mapreduce stderr
+}
+
+# The reference, the schema and the list of settings have nested keys, each once.
+case_nested_keys_in_reference() {
+  exits 0 "$ORDAIN" list raft settings
+  for key in snapshot.chunk membership.catch_up; do
+    grep -q "^$key" stdout
+    grep -q "^| .${key#*.}. |" "$SCENARIOS/REFERENCE.md"
+  done
+  grep -q partition.one_way.from "$SCENARIOS/REFERENCE.md"
+  test -z "$(grep '^| `' "$SCENARIOS/REFERENCE.md" | sort | uniq -d)"
+  test "$(grep -c '"catch_up": {' "$SCENARIOS/scenario.schema.json")" = 1
+}

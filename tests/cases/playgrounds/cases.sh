@@ -1,0 +1,89 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_split_vote() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/raft.json" --set "/events=$(cat split_vote.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_stale_leader() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/raft.json" \
+    --set "/events=$(cat stale_leader.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_duelling_proposers() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/paxos.json" \
+    --set "/events=$(cat duelling_proposers.events)" --set /config/back_off=0s
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_minority_chooses_nothing() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/paxos.json" \
+    --set "/events=$(cat minority_chooses_nothing.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_blocked_2pc() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/two_phase_commit.json" \
+    --set "/events=$(cat blocked_2pc.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_inconsistent_3pc() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/three_phase_commit.json" \
+    --set "/events=$(cat inconsistent_3pc.events)" --set /expect/violates=ac1_agreement
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_join_moves_some_keys() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/ring_store.json" \
+    --set "/events=$(cat join_moves_some_keys.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_shard_moves_during_write() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/sharded_store.json" \
+    --set "/events=$(cat shard_moves_during_write.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_backup_task() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/mapreduce.json" \
+    --set "/events=$(cat backup_task.events)"
+}
+
+# The entries with "at" stage this in the playground, and the others check it.
+case_recomputed_partition() {
+  exits 0 "$ORDAIN" run "$SCENARIOS/playgrounds/rdd.json" \
+    --set "/events=$(cat recomputed_partition.events)"
+}
+
+# A run and a campaign say that a continuation cancels checks.
+case_cancelled_checks() {
+  cut=(raft/stale_leader --seed 1 --set /liveness=true --set /continuation/until=1s)
+  exits 0 "$ORDAIN" run "${cut[@]}"
+  grep -q 'does not cover expectations or liveness' stdout
+  exits 0 "$ORDAIN" run "${cut[@]}" --format json
+  holds "r['cancelled_checks'] == ['expectations', 'liveness']"
+  exits 0 "$ORDAIN" fuzz raft/leader_crash --runs 2 --seed 1 --set /continuation/until=3s
+  tr -s ' \n' ' ' <stderr | grep -q 'can cancel the liveness check'
+}
+
+# An entry for which the cluster was not built is refused.
+case_bad_entries() {
+  exits 2 "$ORDAIN" run "$SCENARIOS/playgrounds/raft.json" \
+    --set '/events=[{"at": "9ms", "crash": "n1"}, {"at": "5ms", "crash": "n2"}]'
+  tr -s ' \n' ' ' <stderr | grep -q 'order of their times'
+  exits 2 "$ORDAIN" run "$SCENARIOS/playgrounds/raft.json" --set '/events=[{"learner": "n1"}]'
+  tr -s ' \n' ' ' <stderr | grep -q 'offers no learner'
+  exits 2 "$ORDAIN" run "$SCENARIOS/playgrounds/raft.json" \
+    --set '/events=[{"get": "x", "client": "c4"}]'
+  tr -s ' \n' ' ' <stderr | grep -q 'no such client'
+  exits 2 "$ORDAIN" run "$SCENARIOS/playgrounds/mapreduce.json" --set '/events=[{"submit": "grep"}]'
+  tr -s ' \n' ' ' <stderr | grep -q 'another one'
+  exits 2 "$ORDAIN" run "$SCENARIOS/playgrounds/mapreduce.json" \
+    --set '/events=[{"submit": "word_count"}, {"submit": "word_count"}]'
+  tr -s ' \n' ' ' <stderr | grep -q 'no further submit'
+}

@@ -1,0 +1,8 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+# Behind a proxy only the token's holder can save, saving keeps the mode, and private files stay
+# private.
+case_owner_and_files() {
+  python3 serve.py "$ORDAIN"
+}

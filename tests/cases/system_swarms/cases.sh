@@ -1,0 +1,145 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+# A system's name covers its declared swarms, unless an option pins one.
+case_all_unless_pinned() { # slow
+  . ./setup.sh
+  fuzz 0
+  ran 'raft=1000 raft_all=300'
+  fuzz 0 --runs 3
+  ran raft=3
+  fuzz 0 --seed 1
+  ran raft=1000
+}
+
+# A further swarm that misses a required probe is undecided, and is named.
+case_required_probes() { # slow
+  . ./setup.sh
+  swarm swarm_all '"nodes": 1, "duration": "410ms", "reach": ["leader_deposed"]'
+  exits 4 "$ORDAIN" fuzz raft
+  grep -q '^reach *raft_all: .*leader_deposed' stdout
+}
+
+# Jobs, shards and a resume file stop at the same violation, whose token replays.
+case_one_result() { # slow
+  . ./setup.sh
+  add_crashes
+  search=(--mutant no_uptodate --until-failure --strategy random)
+  fuzz 1 "${search[@]}" -j 1 --resume saved
+  ran 'raft=128 raft_all=128 raft_joint=[0-9]+'
+  whole=$(runs) token=$(value "r['failures'][0]['seed_token']") \
+    reason=$(value "r['failures'][0]['reason']")
+  truncate -s $(($(wc -c <saved) / 3)) saved
+  fuzz 1 "${search[@]}" -j 2 --resume saved
+  ran "$whole"
+  holds "0 < r['resumed_runs'] < 128"
+  for k in 0 1 2; do fuzz 0 "${search[@]}" --shard $k/3 --report reports/; done
+  exits 1 "$ORDAIN" merge reports --no-shrink --format json
+  ran "$whole"
+  exits 1 "$ORDAIN" run raft --mutant no_uptodate --seed "$token" --format json
+  holds "r['violations'][0]['reason'] == '$reason'"
+}
+
+# A failure of several swarms is saved once, and each of them has failed.
+case_saved_once() { # slow
+  . ./setup.sh
+  add_crashes
+  fuzz 1 --mutant no_uptodate
+  holds "[s['as_expected'] for s in r['scenarios']] == [True, True, False, False]"
+  holds "len({f['fingerprint'] for f in r['failures']}) == len(r['failures'])
+    < sum(s['failures'] for s in r['scenarios'])"
+  holds "len(r['failures']) == $(ls ordain-failures/*.json | wc -l)"
+}
+
+# A resume file keeps its swarms when --runs is added or removed.
+case_saved_campaigns() { # slow
+  . ./setup.sh
+  fuzz 0 --runs 5 --resume one
+  fuzz 0 --resume one
+  ran raft=1000
+  fuzz 0 --resume all
+  add_crashes
+  fuzz 0 --runs 1010 --resume all
+  ran 'raft=1010 raft_all=303'
+}
+
+# A mutant that no swarm exposes is found in its own scenario, and the report says so.
+case_mutant_scenario() { # slow
+  bug=(raft --mutant rx.stale_refusal)
+  exits 0 "$ORDAIN" fuzz "${bug[@]}" --runs 2
+  exits 0 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --until-failure --nodes 5
+  exits 1 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --until-failure --no-shrink
+  grep -q "mutant's own scenario" stdout
+  exits 1 "$ORDAIN" run "${bug[@]}" --seed "$(awk '$1 == "seed" { print $2 }' stdout)"
+  for k in 0 1; do
+    exits 0 "$ORDAIN" fuzz "${bug[@]}" --runs 2 --until-failure --shard $k/2 --report reports/
+  done
+  exits 1 "$ORDAIN" merge reports --no-shrink --format json
+  holds "r['scenarios'][1]['mutant_scenario']"
+}
+
+# A mutant that every swarm refuses runs in its own scenario.
+case_mutant_without_swarm() {
+  . ./setup.sh
+  cp -r "$SCENARIOS/mutants" scenarios
+  fuzz 1 --mutant stale_refusal --until-failure
+  ran stale_refusal=1
+  grep -q "own scenario" stderr
+}
+
+# --until-failure continues after undecided runs, unless the first ten all are.
+case_past_undecided_runs() { # slow
+  search=(short_budget.json --seeds 2..200 --until-failure)
+  exits 1 "$ORDAIN" run "${search[@]}"
+  grep -q '1 failed, 2 undecided' stdout
+  exits 1 "$ORDAIN" fuzz "${search[@]}" --strategy random --no-shrink
+  sed -n 2p stdout | grep -q '^violated .* run 3'
+  search+=(--set /limits/events=20 --format json)
+  exits 4 "$ORDAIN" run "${search[@]}"
+  holds "r['runs'] == 10"
+  exits 4 "$ORDAIN" fuzz "${search[@]}" --no-shrink
+  holds "r['runs'] == 10"
+  for k in 0 1; do exits 0 "$ORDAIN" fuzz "${search[@]}" --shard $k/2 --report reports/; done
+  exits 4 "$ORDAIN" merge reports --no-shrink --format json
+  holds "r['runs'] == 10"
+}
+
+# A report of 0.11 that stopped at an undecided run still merges.
+case_released_undecided_shard() {
+  exits 4 "$ORDAIN" merge \
+    "$SCENARIOS/../tests/released/0.11/quirks/undecided_run_ends_search.shard" --no-shrink \
+    --format json
+  holds "r['runs'] == 1"
+}
+
+# A remark about one of several scenarios names it.
+case_remark_names_its_scenario() {
+  exits 0 "$ORDAIN" fuzz ping/happy ring_store/swarm_placement --runs 1 --quiet
+  grep -q 'in [a-z_]*placement, no message was sent' stdout
+}
+
+# Under old rules, idle replicated sites pass, and the remark does not deny their heartbeats.
+case_idle_replicated_sites() {
+  exits 0 "$ORDAIN" fuzz two_phase_commit/replicated_sites --runs 1 --quiet --set /clients/count=0 \
+    --set '/fault_semantics="0.10"'
+  grep -q 'failed; no client ran an operation' stdout
+}
+
+# A campaign names the swarms that a changed setting rules out, unless it is pinned to one.
+case_omitted_swarms_are_named() {
+  . ./setup.sh
+  swarm swarm_all '"nodes": 3, "duration": "410ms", "faults": [{"at": "1ms", "crash": "n3"}]'
+  fuzz 0 --nodes 2
+  ran raft=1000
+  grep -q 'left out: swarm_all' stderr
+  fuzz 0 --nodes 2 --runs 1 --until-failure
+  [[ $(<stderr) != *'left out'* ]]
+}
+
+# A run with aimed faults that is given up at a limit ends at the same event when it is repeated.
+case_run_at_a_limit_repeats() {
+  for limit in messages=25 faults=3 waiting=60 events=3000; do
+    exits 4 "$ORDAIN" fuzz 2pc --seed 1 --runs 20 --jobs 1 --no-shrink --set "/limits/$limit"
+    [[ $(<stdout) != *'does not replay'* ]]
+  done
+}
