@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./story.sh
 
 # The bundled stories need no particular seed, and they fail without the mechanism that they show.
 case_bundled_stories() {
@@ -16,7 +17,6 @@ case_bundled_stories() {
 
 # A proposal returns the chosen value, may repeat a value, and stays with the server that it names.
 case_propose() {
-  . ./story.sh
   for protocol in paxos fast_paxos; do
     story 0 $protocol 4 \
       "{'propose': 'red', 'to': 'n2', 'expect': 'red'}, {'propose': 'red', 'expect': 'red'}, {'propose': 7, 'expect': 'red'}"
@@ -30,7 +30,6 @@ case_propose() {
 
 # In each commit protocol, the site votes no once.
 case_vote_no() {
-  . ./story.sh
   write="'transaction': {'write': {'x': 1, 'y': 2}}"
   for protocol in two_phase_commit three_phase_commit paxos_commit sharded_store; do
     story 0 $protocol 3 \
@@ -43,7 +42,6 @@ case_vote_no() {
 # A server that joins later has no vote before, and a request that times out does not block the
 # next.
 case_members() {
-  . ./story.sh
   for protocol in raft multi_paxos; do
     story 0 $protocol 3 \
       "{'put': {'x': 1}}, {'crash': 'n2'}, {'put': {'x': 2}, 'timeout': '1s', 'expect': 'no response'}, {'restart': 'n2'}, {'join': 'n3', 'expect': 'ok'}, {'crash': 'n2'}, {'put': {'x': 3}, 'expect': 'ok'}"
@@ -60,7 +58,6 @@ case_members() {
 
 # Two keys may have one value, and the ring keeps enough servers for its replicas.
 case_ring() {
-  . ./story.sh
   story 0 ring_store 3 \
     "{'put': {'x': 1}}, {'put': {'y': 1}}, {'get': 'x', 'expect': 1}, {'leave': 'n1', 'expect': 'refused'}" \
     --set sloppy=false --set liveness=true
@@ -69,7 +66,6 @@ case_ring() {
 
 # After a split, a move takes only the new shard, and a merge brings it back.
 case_shards() {
-  . ./story.sh
   moved="{'put': {'x': 1}}, {'put': {'y': 2}}, {'split': 'y'}, {'move': 'y', 'to': 'n3'}"
   story 0 sharded_store 3 \
     "$moved, {'crash': 'n3'}, {'get': 'x', 'expect': 1}, {'get': 'y', 'to': 'n2', 'expect': 'failed'}" \
@@ -83,7 +79,6 @@ case_shards() {
 
 # A transaction reaches a replicated coordinator that has no leader yet, or has lost it.
 case_replicated_sites() {
-  . ./story.sh
   exits 0 "$ORDAIN" run ./groups.json --seeds 1..3
   exits 0 "$ORDAIN" run ./groups.json --seed 1 --timeline
   tr -s '\n ' ' ' <stdout >text

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./setup.sh
 
 # `--bin node.py`, as in the handouts, and `--bin python3 node.py`, as in the autograder, give a lab
 # node the same random timeouts.
 case_handout_and_autograder_agree() {
-  . ./setup.sh
   new_lab raft
   edit ids.py 'from ordain_lab' 'import random\nfrom ordain_lab'
   edit ids.py 'self.n += 1' 'self.n += 1; self.log(f"timeout={random.uniform(0.2, 0.4)}")'
@@ -21,7 +21,6 @@ case_handout_and_autograder_agree() {
 # Every generator and the order of a set are the same however a Python node is started, and differ
 # between nodes and incarnations.
 case_python_random_numbers() { # slow
-  . ./setup.sh
   new_lab raft
   chmod +x samples.py
   samples python3 samples.py >direct
@@ -34,7 +33,6 @@ case_python_random_numbers() { # slow
 
 # math/rand and the order of a map are the same if a Go node is started through env.
 case_go_random_numbers() { # slow cpu=30
-  . ./setup.sh
   "$ORDAIN" lab new broadcast --lang go --out lab >/dev/null
   cp samples.go.in lab/node.go
   (cd lab && GOCACHE=$TMPDIR/go go build -buildvcs=false -o node)
@@ -46,7 +44,6 @@ case_go_random_numbers() { # slow cpu=30
 
 # The example that the handout of write-tests prints earns at most 30% of the points.
 case_handout_example_earns_little() {
-  . ./setup.sh
   "$ORDAIN" lab new write-tests --out lab >/dev/null
   awk '/^```json/ {on = 1; next} /^```/ && on {exit} on' lab/README.md >lab/tests/pasted.json
   exits 0,1 "$ORDAIN" grade lab --jobs 1 --format json
@@ -55,7 +52,6 @@ case_handout_example_earns_little() {
 
 # The command in a student's feedback fails while the bug is there, and succeeds once it is fixed.
 case_feedback_command_follows_the_fix() { # slow
-  . ./setup.sh
   new_lab raft
   sed 's/{self.id}-//' ids.py >node.py
   exits 1 "$ORDAIN" grade ids_lab.json --jobs 1 --format json --bin python3 node.py
@@ -67,7 +63,6 @@ case_feedback_command_follows_the_fix() { # slow
 
 # Grading a second submission does not replace the repro that the first one's feedback names.
 case_second_submission_keeps_feedback() { # slow
-  . ./setup.sh
   new_lab raft
   mkdir a b
   cp ordain_lab.py a
@@ -83,17 +78,18 @@ case_second_submission_keeps_feedback() { # slow
 
 # The Raft autograder has its own copy of node.py, which students do not write.
 case_archive_has_the_given_service() {
-  . ./setup.sh
   new_lab raft
   echo a-secret-for-this-case >secret.txt
   exits 0 "$ORDAIN" lab package lab --secret-file secret.txt
-  python3 -c 'import sys, zipfile; z = zipfile.ZipFile("autograder.zip"); given = open("lab/node.py", "rb").read(); sys.exit(0 if any(z.read(n) == given for n in z.namelist()) else "the archive lacks node.py")'
+  python3 -c 'import sys, zipfile
+z = zipfile.ZipFile("autograder.zip")
+given = open("lab/node.py", "rb").read()
+sys.exit(0 if any(z.read(n) == given for n in z.namelist()) else "the archive lacks node.py")'
 }
 
 # The feedback's command also fails for a program that avoids the bug by doing too little. A pass
 # removes that submission's repros, and no others.
 case_feedback_checks_progress_and_cleans_up() { # slow
-  . ./setup.sh
   new_lab raft
   edit ids_lab.json '"seeds": 1' '"seeds": 1, "progress": {"ok": 8}'
   sed 's/-{self.n}//' ids.py >other.py
@@ -114,7 +110,6 @@ case_feedback_checks_progress_and_cleans_up() { # slow
 # Submissions are graded in the forms in which students hand them in, and names are safe in a
 # spreadsheet.
 case_usual_uploads() { # slow
-  . ./setup.sh
   python3 uploads.py usual
   class 0 --jobs 2
   column name "'=1+1|Doe, \"Jo\" Ann|edited|faulty|mac|mac.zip|windows"
@@ -130,7 +125,6 @@ case_usual_uploads() { # slow
 # A broken or hostile upload stops nothing and writes nowhere else. One that cannot be read gets no
 # mark.
 case_broken_uploads() { # slow
-  . ./setup.sh
   python3 uploads.py broken
   class 4
   column name 'bomb|damaged|empty|escape|essay|fifo|link|syntax|tarlink|two'
@@ -145,7 +139,6 @@ case_broken_uploads() { # slow
 # A second grading repeats only what has no mark, or has changed: the submission, the secret, the
 # lab, a scenario or a given file.
 case_resume() { # slow
-  . ./setup.sh
   mkdir class
   cp ids.py class/a.py
   sed 's/{self.id}-//' ids.py >class/b.py
@@ -185,7 +178,6 @@ case_resume() { # slow
 # The grader supplies the given files, but not the teacher's solution, and builds each student's
 # language.
 case_given_files_and_languages() { # slow cpu=60
-  . ./setup.sh
   edit ids_lab.json '"tests"' \
     '"student_files": ["ids.py", "ids.go", "ids.h"], "given_files": ["glue.py"], "tests"'
   echo 'import glue' >node.py
@@ -207,7 +199,6 @@ case_given_files_and_languages() { # slow cpu=60
 
 # Answers are found without their folder, and the feedback's command grades the corrected answer.
 case_scenario_answers() {
-  . ./setup.sh
   "$ORDAIN" lab new break-it --out lab >/dev/null
   mkdir -p ann/hw
   cp lab/answers/* ann/hw
@@ -220,7 +211,6 @@ case_scenario_answers() {
 
 # Labs that 0.8.0 wrote are valid, and grade a student's own files.
 case_labs_of_0_8_0() { # slow
-  . ./setup.sh
   python3 -m tarfile -e "$SCENARIOS/../tests/released/0.7/labs.tar.xz" .
   solutions=$SCENARIOS/../tests/labs
   exits 0 "$ORDAIN" validate raft at-most-once write-tests
@@ -232,7 +222,6 @@ case_labs_of_0_8_0() { # slow
 
 # `validate` reports the errors of labs and cluster files, and runs none of their commands.
 case_validate() {
-  . ./setup.sh
   echo '{"servers": {"db": {"command": ["{{build}}/db", "{{name}}"]}}, "clients": {"command": ["python3", "ids.py"]}, "build": {"command": ["touch", "{{dir}}/built"]}}' >servers.json
   exits 0 "$ORDAIN" validate ids_lab.json ids_scenario.json servers.json
   [[ ! -e built ]]
@@ -247,7 +236,6 @@ case_validate() {
 
 # A skeleton is never graded silently in place of the student's work.
 case_skeleton_beside_the_work() { # slow
-  . ./setup.sh
   new_lab at-most-once
   mkdir one
   cp lab/node.py one
@@ -263,7 +251,6 @@ case_skeleton_beside_the_work() { # slow
 
 # A lab without a main file is refused, so that no student is blamed for it.
 case_lab_that_cannot_start() {
-  . ./setup.sh
   edit ids_lab.json '"tests"' '"student_files": ["ids.py"], "tests"'
   exits 2 "$ORDAIN" validate ids_lab.json; says 'no node.py to start'
   mkdir class
@@ -274,7 +261,6 @@ case_lab_that_cannot_start() {
 # A Canvas download gives one row for each student, and a copy of the gradebook gets the final
 # marks.
 case_canvas_download() { # slow
-  . ./setup.sh
   python3 uploads.py canvas
   printf 'Student,ID,Section,Lab (7)\r\nPoints Possible,,,20\r\nA,101,,\r\nB,102,,\r\nC,103,,\r\nD,104,,\r\n' >book.csv
   cp book.csv before
@@ -294,7 +280,6 @@ case_canvas_download() { # slow
 # Moodle's entries are grouped by student, and in a repository the folders of other labs are left
 # out.
 case_moodle_and_github_downloads() { # slow
-  . ./setup.sh
   python3 uploads.py moodle
   class 4
   column id '|1|2|3'
@@ -317,7 +302,6 @@ case_gradebooks() {
 
 # A 0 that may come from packaging is left for review, with its reason.
 case_unearned_zero() { # slow
-  . ./setup.sh
   python3 uploads.py unearned
   touch class/all/.dot.py
   class 4
@@ -336,7 +320,6 @@ case_unearned_zero() { # slow
 
 # A lack of space on the grader's machine costs no points.
 case_full_temporary_folder() { # slow
-  . ./setup.sh
   mkdir class small bin
   cp ids.py class/a.py
   printf '#!/bin/sh\n[ "$1" = list ] || { echo "write: no space left on device"; exit 1; }' >bin/go
@@ -356,7 +339,6 @@ case_full_temporary_folder() { # slow
 # A grading with fewer tests, the practice secret or a smaller budget does not replace finished
 # marks.
 case_finished_marks_stay() { # slow
-  . ./setup.sh
   edit ids_lab.json '}]}' \
     '}, {"name": "secret", "points": 1, "scenario": "ids_scenario.json", "hidden_seeds": 1}]}'
   mkdir -p class/a
@@ -376,13 +358,11 @@ case_finished_marks_stay() { # slow
 
 # For generated names, layouts and rosters, each entry is in exactly one row, which is its author's.
 case_generated_classes() { # slow
-  . ./setup.sh
   python3 generated_classes.py 0 "$((${ORDAIN_THOROUGH:-0} ? 60 : 12))"
 }
 
 # Numbers in file names never merge several students into one final mark.
 case_numbered_students() {
-  . ./setup.sh
   mkdir class
   for n in 1 2; do cp ids.py class/lab_3_2024100${n}_node.py; done
   class 0
@@ -396,7 +376,6 @@ case_numbered_students() {
 
 # Lost points are not final if the student may have handed in a later version.
 case_resubmissions() {
-  . ./setup.sh
   edit ids_lab.json '}]}' \
     '}, {"name": "hard", "points": 1, "scenario": "ids_scenario.json", "seeds": 1, "progress": {"ok": 9999}}]}'
   mkdir class
@@ -413,7 +392,6 @@ case_resubmissions() {
 
 # A missing method of a library's type needs review, and one of the student's own type scores 0.
 case_newer_go_method() {
-  . ./setup.sh
   mkdir bin
   touch node.go
   for each in 4:sync.WaitGroup 1:Server; do
@@ -427,7 +405,6 @@ case_newer_go_method() {
 
 # A file with a long name, a bad checksum or another file's name stops no other student.
 case_damaged_download() {
-  . ./setup.sh
   python3 uploads.py damaged
   class 4
   column score '5||||5'
@@ -436,7 +413,6 @@ case_damaged_download() {
 
 # Marks, comments and files that a teacher has added survive each further grading.
 case_teachers_work_stays() { # slow
-  . ./setup.sh
   mkdir -p class/bob
   cp ids.py class/ann.py
   printf '%s\n' login ann bob cy >roster.csv
@@ -458,7 +434,6 @@ case_teachers_work_stays() { # slow
 
 # A pass removes only the feedback that is unchanged, and a changed autograder is kept.
 case_students_notes_stay() { # slow
-  . ./setup.sh
   sed 's/{self.id}-//' ids.py >node.py
   grade=("$ORDAIN" grade ids_lab.json --submission node.py --no-shrink)
   exits 1 "${grade[@]}"
@@ -474,7 +449,6 @@ case_students_notes_stay() { # slow
 
 # Another version than the lab's gives a warning, and a newer feature never a final 0.
 case_language_versions() { # slow
-  . ./setup.sh
   new_lab at-most-once
   grep -q '"python": "3.11"' lab/lab.json
   grep -q 'Python 3.11' lab/README.md

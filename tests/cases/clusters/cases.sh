@@ -1,22 +1,25 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
+# shard EXPECTED 'VARIABLES' OPTIONS...: EXPECTED is K/N, or a part of the error message.
+shard() {
+  exits 0,2 env $2 "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
+  if [[ $1 == [0-9]*/[0-9]* ]]; then
+    grep -q "^shard $1: " stdout
+  else
+    grep -q -- "$1" stderr
+  fi || fail "$*: $(cat stdout stderr)"
+}
+
+slurm() { echo SLURM_ARRAY_TASK_{ID=$1,MIN=$2,MAX=$3,COUNT=$4,STEP=${5-1}}; }
+
+fresh() {
+  rm -rf reports
+  shard "$@"
+}
+
 # Each launcher's variables give the shard that its numbering implies.
 case_launchers() {
-  # shard EXPECTED 'VARIABLES' OPTIONS...: EXPECTED is K/N, or a part of the error message.
-  shard() {
-    exits 0,2 env $2 "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
-    if [[ $1 == [0-9]*/[0-9]* ]]; then
-      grep -q "^shard $1: " stdout
-    else
-      grep -q -- "$1" stderr
-    fi || fail "$*: $(cat stdout stderr)"
-  }
-  slurm() { echo SLURM_ARRAY_TASK_{ID=$1,MIN=$2,MAX=$3,COUNT=$4,STEP=${5-1}}; }
-  fresh() {
-    rm -rf reports
-    shard "$@"
-  }
   fresh 7/8 "$(slurm 8 1 8 8)"
   fresh 2/4 "$(slurm 4 0 6 4 2)"
   fresh 1/2 "$(slurm 9 2 9 2)"
@@ -38,20 +41,6 @@ case_launchers() {
 
 # Nested launchers combine, aliases count once, and contradictions are refused.
 case_nested_launchers() {
-  # shard EXPECTED 'VARIABLES' OPTIONS...: EXPECTED is K/N, or a part of the error message.
-  shard() {
-    exits 0,2 env $2 "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
-    if [[ $1 == [0-9]*/[0-9]* ]]; then
-      grep -q "^shard $1: " stdout
-    else
-      grep -q -- "$1" stderr
-    fi || fail "$*: $(cat stdout stderr)"
-  }
-  slurm() { echo SLURM_ARRAY_TASK_{ID=$1,MIN=$2,MAX=$3,COUNT=$4,STEP=${5-1}}; }
-  fresh() {
-    rm -rf reports
-    shard "$@"
-  }
   srun='SLURM_PROCID=2 SLURM_STEP_NUM_TASKS=3'
   fresh 5/12 "$(slurm 2 1 4 4) $srun PMI_RANK=2 PMI_SIZE=3 PMIX_RANK=2"
   grep -q 'chosen by SLURM_ARRAY_TASK_ID=2 and PMI_RANK=2' stdout
@@ -70,16 +59,6 @@ case_nested_launchers() {
 
 # Tasks that are submitted again run the shards of the first submission, or are refused.
 case_tasks_again() {
-  # shard EXPECTED 'VARIABLES' OPTIONS...: EXPECTED is K/N, or a part of the error message.
-  shard() {
-    exits 0,2 env $2 "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
-    if [[ $1 == [0-9]*/[0-9]* ]]; then
-      grep -q "^shard $1: " stdout
-    else
-      grep -q -- "$1" stderr
-    fi || fail "$*: $(cat stdout stderr)"
-  }
-  slurm() { echo SLURM_ARRAY_TASK_{ID=$1,MIN=$2,MAX=$3,COUNT=$4,STEP=${5-1}}; }
   shard 0/4 "$(slurm 10 10 16 4 2)"
   shard 3/4 "$(slurm 16 16 16 1)" --shard /4
   shard 1/4 "$(slurm 12 10 16 3)" --shard /4
@@ -95,15 +74,6 @@ case_tasks_again() {
 
 # Under a launcher a new plain name is a folder, and a name of a task's own is a file.
 case_report_path() {
-  # shard EXPECTED 'VARIABLES' OPTIONS...: EXPECTED is K/N, or a part of the error message.
-  shard() {
-    exits 0,2 env $2 "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
-    if [[ $1 == [0-9]*/[0-9]* ]]; then
-      grep -q "^shard $1: " stdout
-    else
-      grep -q -- "$1" stderr
-    fi || fail "$*: $(cat stdout stderr)"
-  }
   for rank in 0 1; do shard $rank/2 "PMI_RANK=$rank PMI_SIZE=2"; done
   grep -q 'shard is empty' stdout
   test -f reports/shard-0-of-2

@@ -53,7 +53,9 @@ case_marks_of_an_early_lab() {
   lab() {
     echo '{"lab": 1, "name": "old", "engine": "'"$1"'", "tests": [{"name": "t", "points": 1, "expose": {"scenario": "late.json", "mutant": "rx.direct_switch", "violates": "linearizable", "answer": "answer.json"}}]}' >lab.json
   }
-  python3 -c 'import json, sys; s = json.load(sys.stdin); print(json.dumps({k: s[k] for k in s if k not in ("repro", "playground", "mutants", "expect")}))' \
+  python3 -c 'import json, sys
+s = json.load(sys.stdin)
+print(json.dumps({k: s[k] for k in s if k not in ("repro", "playground", "mutants", "expect")}))' \
     <"$SCENARIOS/../tests/released/0.11/quirks/partial_consensus_checks.json" >late.json
   lab 0.11
   exits 0 "$ORDAIN" grade .

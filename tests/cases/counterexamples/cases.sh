@@ -14,7 +14,9 @@ case_shrink_and_replay() {
   exits 0 "$ORDAIN" replay small.json
   sed -n '/^Counterexample/,/^$/p' stdout | cmp - shrunk
   exits 0 "$ORDAIN" replay small.json --format json
-  python3 -c 'import json; c = json.load(open("stdout"))["counterexample"]; assert c["steps"][-1]["number"] == c["count"] and c["steps"][-1]["changes"]'
+  python3 -c 'import json
+c = json.load(open("stdout"))["counterexample"]
+assert c["steps"][-1]["number"] == c["count"] and c["steps"][-1]["changes"]'
   exits 0 "$ORDAIN" replay small.json --timeline
   grep -q 'is elected leader' stdout
   [[ $(grep -c ^Counterexample stdout) == 0 ]]
@@ -52,7 +54,9 @@ case_why_shrinks() {
   grep -q '^why        The failure shrinks to ' stdout
   [[ $(grep -c ^counterfactual stdout) == 0 ]]
   exits 0 "$ORDAIN" run "$SCENARIOS/ping/corrupted.json" --why --format json
-  python3 -c 'import json; c = json.load(open("stdout"))["violations"][0]["cause"]; assert c["shrunk"] and c["counterexample"]["steps"][-1]["highlighted"] and c["curve"]'
+  python3 -c 'import json
+c = json.load(open("stdout"))["violations"][0]["cause"]
+assert c["shrunk"] and c["counterexample"]["steps"][-1]["highlighted"] and c["curve"]'
 }
 
 # Shrinking keeps a loss before healing, and the steps show one that a scenario puts after it.
@@ -73,7 +77,10 @@ case_why_keeps_the_violation() {
     --set /clients/count=2 --seed 19 --set '/expect={"verdict":"violation"}' --save-repro both.json
   [[ $(grep -E '^(violated|also)' stdout | cut -c12-25 | xargs) == \
     'core_converges operations_com' ]]
-  python3 -c 'import json; r = json.load(open("both.json")); r["repro"].update(property="operations_complete", fingerprint="3b3c124d9ac90721"); json.dump(r, open("both.json", "w"))'
+  python3 -c 'import json
+r = json.load(open("both.json"))
+r["repro"].update(property="operations_complete", fingerprint="3b3c124d9ac90721")
+json.dump(r, open("both.json", "w"))'
   exits 0 "$ORDAIN" replay both.json --why
   grep -q '^why        This answer is about operations_complete' stdout
   [[ $(awk '/^ *failure  / {print $2}' stdout | sort -u) == operations_complete ]]

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./setup.sh
 
 # Each description that was open sees a failed sync once, and a retry succeeds.
 case_sync_error_once() {
-  . ./setup.sh
   run 0 sync_errors "$(disk '"sync_error": "100%"' 600ms)"
   logged 'result: EIO None None None EIO None$'
   logged 'result: EIO 0$'
@@ -14,7 +14,6 @@ case_sync_error_once() {
 
 # The data of a failed sync outlives a kill, but a power loss only if its page was written again.
 case_failed_pages() {
-  . ./setup.sh
   run 0 failed_pages \
     "$(disk '"sync_error": "100%"')"', {"at": "3s", "for": "100ms", "kill": "db1"}, {"at": "4s", "for": "100ms", "crash": "db1", "loss_seed": 2}'
   logged 'result: 61 6162 6100 00 00$'
@@ -24,7 +23,6 @@ case_failed_pages() {
 
 # A full disk cuts a write at the end of a block, and refuses only new blocks, until space is freed.
 case_full_disk() {
-  . ./setup.sh
   for setting in '"free_bytes": 5' '"capacity": 21000'; do
     run 0 full_disk "$(disk "$setting")"
     logged "result: 5 ENOSPC b'abcde'"
@@ -37,7 +35,6 @@ case_full_disk() {
 
 # A fault with await_error_until lasts from the first failed call, but does not wait forever.
 case_full_disk_waits() {
-  . ./setup.sh
   full() {
     echo "{\"at\": \"1s\", \"for\": \"500ms\", \"await_error_until\": \"$1\", \"disk\": {\"target\": \"db1\", \"free_bytes\": 0}}"
   }
@@ -51,7 +48,6 @@ case_full_disk_waits() {
 
 # A kill cuts each kind of buffered write at a page boundary, and the call never returns.
 case_kill_cuts_write() {
-  . ./setup.sh
   cut='{"at": "1s", "for": "10ms", "kill": "db1", "crash_point": {"tearable": true, "kept_pages": 2}}'
   run 0 long_writes "$cut,$cut,$cut,$cut,$cut,$cut"
   logged 'result: 8192/28672 8092/20480 8192/8192 8092/8192 8192/8192 8192/8192$'
@@ -62,7 +58,6 @@ case_kill_cuts_write() {
 
 # The nemesis cuts a write, and the repro of one kill says where.
 case_cut_write_shrinks() {
-  . ./setup.sh
   exits 1 "$ORDAIN" test --cluster cluster.json --var mode=torn_log --nemesis kill --jobs 1 \
     --out out
   repro=$(ls out/*.json | grep -v original)
@@ -75,7 +70,6 @@ case_cut_write_shrinks() {
 
 # Reads of stored data and syncs of folders fail during a fault, but not under the rules of 0.10.
 case_read_errors() {
-  . ./setup.sh
   errors=$(disk '"read_error": "100%", "sync_error": "100%"')
   run 0 read_errors "$errors"
   logged "result: EIO b'' b'new' EIO$"
@@ -90,7 +84,6 @@ case_read_errors() {
 
 # The data of a failed sync can leave the cache, and the program may then refuse its files.
 case_evicted_pages() {
-  . ./setup.sh
   error=$(disk '"sync_error": "100%"')
   run 0 rereads "$error"
   run 0,4 rereads "$error"', {"at": "3s", "for": "1s", "disk": {"target": "db1", "evicts": true}}'
@@ -102,7 +95,6 @@ case_evicted_pages() {
 # With some seeds, a connect to a machine without power fails with EHOSTUNREACH after 3 s. A pause
 # never does that.
 case_unreachable_host() {
-  . ./setup.sh
   sed -i '/"db"/s/"count": 1/"count": 2/; s/"time_limit": "4s"/"time_limit": "9s"/' cluster.json
   stop() { run 0 connects "{\"at\": \"1s\", \"for\": \"9s\", \"$1\": \"db2\"}" --seed "$2"; }
   stop crash 1
@@ -115,7 +107,6 @@ case_unreachable_host() {
 
 # A sync waits until the fault ends, or until healing.
 case_stuck_disk() {
-  . ./setup.sh
   run 0 timed_sync "$(disk '"stuck": true')"
   logged 'result: 0.5$'
   run 0 timed_sync "$(disk '"stuck": true' 99s)"
@@ -126,7 +117,6 @@ case_stuck_disk() {
 
 # A server that refuses a damaged file stays down, and the other servers decide the verdict.
 case_refused_damage() { # slow
-  . ./setup.sh
   run 4 serve "$(damage '"kind": "truncate", "file": "d?t*", "amount": 1')"
   grep -qF '"damage:d?t*":1' store/latest/results.json
   logged 'result: 6f6c$'; said 'db1 refuses its damaged files and stays down, and'
@@ -139,7 +129,6 @@ case_refused_damage() { # slow
 
 # A failed call excuses an exit or abort of that process, but no other end.
 case_exit_after_error() { # slow
-  . ./setup.sh
   error=$(disk '"write_error": "100%"')
   run 0 write_once "$error"
   logged 'restarts in 1s'
@@ -157,7 +146,6 @@ case_exit_after_error() { # slow
 
 # Only listed statuses restart a server, and one that always exits fails.
 case_restart_policy() { # slow
-  . ./setup.sh
   restart '{"statuses": [4]}'
   run 1 exit_once ''
   restart '{"statuses": [3], "limit": 2, "delay": "100ms"}'
@@ -167,7 +155,6 @@ case_restart_policy() { # slow
 
 # A failure under --nemesis bitflip shrinks to one fault, which replays.
 case_damage_shrinks() { # slow
-  . ./setup.sh
   restart false
   exits 1 "$ORDAIN" test --cluster cluster.json --nemesis 'bitflip=da*,disk-stuck' --jobs 1 \
     --out out
@@ -181,14 +168,12 @@ case_damage_shrinks() { # slow
 
 # Under the semantics of engine 0.7, a write error stops the machine.
 case_old_semantics() {
-  . ./setup.sh
   run 0,4 timed_sync "$(disk '"write_error": "100%"')" --set '/fault_semantics="0.4"' --format json
   grep -q '"write_error": *1' stdout || fail 'the machine has not stopped'
 }
 
 # Mistakes in the new keys are refused.
 case_bad_input() {
-  . ./setup.sh
   nemesis 2 bitflip=./wal; said 'nemesis bitflip=./wal: .*relative'
   never_said /faults
   nemesis 2 truncate=; said 'pattern is empty'
@@ -207,7 +192,6 @@ case_bad_input() {
 
 # A full or stuck disk excuses the exit of the process that has seen it.
 case_exit_without_error() { # slow
-  . ./setup.sh
   run 0 checks_space "$(disk '"free_bytes": 5')"
   logged 'statfs shows'
   run 1 checks_space "$(disk '"free_bytes": 1000000000')"
@@ -219,7 +203,6 @@ case_exit_without_error() { # slow
 
 # A run is undecided if a setting lets nothing succeed until healing.
 case_settings_are_faults() { # slow
-  . ./setup.sh
   for setting in disk/stuck=true disk/write_error=100% network/loss=100%; do
     run 4 exit_never '' --set "/$setting"; said 'no operation succeeded before'
     never_said 'no fault was'
@@ -228,7 +211,6 @@ case_settings_are_faults() { # slow
 
 # Each pattern must damage a file in some run, but not in every run.
 case_nothing_damaged() { # slow
-  . ./setup.sh
   nemesis 4 'bitflip=*.wal,truncate=conf' --runs 2; said 'did no damage to \*.wal;'
   said 'these have data'
   nemesis 4 bitflip --set /disk/budget=0; said 'budget is 0'
@@ -239,14 +221,12 @@ case_nothing_damaged() { # slow
 
 # A longer recovery finds an exit long after a restart.
 case_late_exit() {
-  . ./setup.sh
   sed -i 's/"recovery": "2s"/"recovery": "10s"/' cluster.json
   run 1 exits_late "$(disk '"write_error": "100%"')"; said no_crash
 }
 
 # No disk is full after the last restart of --nemesis disk-full.
 case_full_disk_ends() { # slow
-  . ./setup.sh
   nemesis 0 disk-full --var mode=refuses_after_error --runs 6
   nemesis 0 disk-full --var mode=refuses_after_error --runs 4 --nemesis-interval 1
 }
@@ -258,7 +238,6 @@ case_client_lines() {
 
 # Holes and removed files need space, also after a restart, and eviction reveals a failed sync.
 case_like_ext4() {
-  . ./setup.sh
   run 0 space '{"at": "1s", "for": "100ms", "crash": "db1"}, {"at": "1500ms", "for": "2s", "disk": {"target": "db1", "free_bytes": 0}}'
   logged 'result: ENOSPC ENOSPC 1 4096 8192 ENOSPC 1 True$'
   run 0 eviction "$(disk '"sync_error": "100%"')"

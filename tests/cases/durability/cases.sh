@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./setup.sh
 
 # A synced symbolic link survives a power loss under --bin, as it does under --cluster, so the
 # correct node passes.
 case_synced_link_survives() { # slow
-  . ./setup.sh
   counter 0 Rename
   counter 0 Symlink
 }
@@ -12,7 +12,6 @@ case_synced_link_survives() { # slow
 # A power loss under --bin can keep a truncation and lose the write after it, as under --cluster, so
 # a node that overwrites its only file fails.
 case_truncation_can_survive() { # slow cpu=30
-  . ./setup.sh
   counter 0 Rename
   counter 1 InPlace --runs 20 --until-failure --jobs 1
 }
@@ -84,7 +83,6 @@ case_kill_after_ftruncate() { # slow cpu=20
 # A failure shrinks to one fault, which the report and the repro name by its call, and which recurs
 # with other timing.
 case_repro_names_the_call() { # slow
-  . ./setup.sh
   set_node 1 overwrite --nemesis process-kill --nemesis-interval 1 --runs 20 --until-failure
   grep -q "n0 is killed after truncating state" stdout
   cp store/latest/g-set-*[0-9a-f].json repro.json && cp repro.json stdout
@@ -95,13 +93,11 @@ case_repro_names_the_call() { # slow
 
 # A kill can fall between a reply and the write that follows it.
 case_kill_after_send() {
-  . ./setup.sh
   set_node 1 reply_first --nemesis process-kill --runs 20 --until-failure --no-shrink --no-store
 }
 
 # The nemesis stops a restarted node again in its recovery.
 case_kill_during_recovery() {
-  . ./setup.sh
   set_node 1 rewrite_at_start --nemesis process-kill --runs 20 --until-failure --no-shrink \
     --no-store
 }
@@ -109,7 +105,6 @@ case_kill_during_recovery() {
 # A power loss inside a sync loses the write or keeps it, as its loss_seed says, and the log names
 # the loss.
 case_power_loss_inside_sync() {
-  . ./setup.sh
   fault='/faults=[{"at": "1s", "crash": "n0", "for": "1s", "crash_point": {"call": "sync", "file": "./draft"}}]'
   set_node 0 atomic --set "$fault" --set /disk/latency=5ms --set /faults/0/loss_seed=1 --verify
   grep -q "dropped unsynced data: .* bytes of draft" store/latest/node-logs/n0.log
@@ -120,7 +115,6 @@ case_power_loss_inside_sync() {
 # The monotonic clock and file times survive kills, but not a power loss. A program's own log line
 # is no remark.
 case_kill_keeps_clock_and_file_times() {
-  . ./setup.sh
   stop() {
     exits "$1" "$ORDAIN" test -w echo --node-count 1 --time-limit 2.5 --no-shrink --no-store \
       --format json --set "/faults=[{\"every\": \"1s\", \"$2\": \"n0\", \"for\": \"300ms\"}]" \
@@ -133,7 +127,6 @@ case_kill_keeps_clock_and_file_times() {
 
 # A crash point needs a known call, a possible file, a kill or crash, and a program.
 case_bad_crash_points() {
-  . ./setup.sh
   set_node 2 atomic --set '/faults=[{"at": "1s", "kill": "n0", "crash_point": {"call": "fsync"}}]'
   grep -q "did you mean .*sync" stderr
   set_node 2 atomic --set '/faults=[{"at": "1s", "pause": "n0", "crash_point": {}}]'
@@ -150,7 +143,6 @@ case_bad_crash_points() {
 
 # A run warns if no call matches a crash point.
 case_missed_crash_point() {
-  . ./setup.sh
   set_node 0 atomic \
     --set '/faults=[{"at": "1s", "kill": "n0", "for": "1s", "crash_point": {"file": "drafts", "within": "1s"}}]'
   exits 0 "$ORDAIN" run store/latest/scenario.json --bin set_node atomic
@@ -159,7 +151,6 @@ case_missed_crash_point() {
 
 # The nemesis waits for a rare truncation.
 case_kill_during_compaction() {
-  . ./setup.sh
   set_node 1 compact --nemesis process-kill --runs 10 --until-failure --no-shrink --no-store
 }
 

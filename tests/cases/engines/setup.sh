@@ -11,7 +11,7 @@ in_each_release() {
     (
       trap 'fail "failed: $BASH_COMMAND"' ERR
       cd "$engine" || exit
-      . "$SCENARIOS/../tests/cases/engine_0_8/setup.sh"
+      . "$CASES/engine_0_8/setup.sh"
       "$1"
     )
   done

@@ -1,9 +1,13 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+python=$(python3 -c "import sys; print(sys.executable)")
+
+says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
+
+odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
 
 # Writes that are lost in a 2 s outage are found at a high rate as well as at a low one.
 case_writes_lost_in_failover() { # slow
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w lin-kv --node-count 1 --concurrency 2n \
       --time-limit 20 --test-count 3 --rate $rate --bin "$python" -- -SB "$@"
@@ -15,7 +19,6 @@ case_writes_lost_in_failover() { # slow
 
 # Nodes do not start in the same nanosecond, so generators that are seeded from the clock differ.
 case_clock_seeded_random() { # slow
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w unique-ids --node-count 3 --time-limit 3 --runs 3 \
       --bin "$python" -- -SB "$@"
@@ -26,7 +29,6 @@ case_clock_seeded_random() { # slow
 
 # A lin-kv store that refuses every one of over 100 cas requests does not pass.
 case_cas_never_succeeds() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w lin-kv --node-count 1 --concurrency 2n \
       --time-limit 10 --rate 50 --bin "$python" -- -SB "$@"
@@ -37,7 +39,6 @@ case_cas_never_succeeds() {
 
 # The workload starts after every node has answered init and topology.
 case_slow_init() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w broadcast --node-count 3 --topology line \
       --time-limit 5 --rate 10 --bin "$python" -- -SB "$@"
@@ -49,7 +50,6 @@ case_slow_init() {
 # Replies that Maelstrom rejects do not pass: an extra field in topology_ok, a null msg_id, 3.0 for
 # 3.
 case_schema_as_in_maelstrom() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w broadcast --node-count 1 --time-limit 4 \
       --bin "$python" -- -SB "$@"
@@ -63,7 +63,6 @@ case_schema_as_in_maelstrom() {
 # A log that returns no acknowledged message, even to the final polls, fails as it does in
 # Maelstrom.
 case_kafka_nothing_polled() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w kafka --node-count 1 --concurrency 2n --time-limit 3 \
       --rate 50 --bin "$python" -- -SB "$@"
@@ -74,7 +73,6 @@ case_kafka_nothing_polled() {
 
 # A log that reports committed offsets which no client committed does not pass.
 case_kafka_invented_commit() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w kafka --node-count 1 --concurrency 2n --time-limit 3 \
       --rate 50 --bin "$python" -- -SB "$@"
@@ -85,7 +83,6 @@ case_kafka_invented_commit() {
 
 # Some seeds have a partition when the first requests arrive, as Maelstrom's runs do.
 case_partition_at_start() { # slow
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w g-set --node-count 2 --time-limit 20 --rate 4 $faults \
       --bin "$python" -- -SB "$@"
@@ -97,7 +94,6 @@ case_partition_at_start() { # slow
 
 # The nodes have the names that --nodes gives.
 case_node_names() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   node() {
     "$ORDAIN" test --no-store --no-shrink -w echo --time-limit 2 --nodes "$2" \
       --bin "$python" -- -SB "$@"
@@ -108,9 +104,6 @@ case_node_names() {
 
 # Envelopes that Maelstrom rejects fail, except in version 1 of the workloads.
 case_envelopes() { # slow
-  python=$(python3 -c "import sys; print(sys.executable)")
-  odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
-  says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
   exits 0 odd integer-id -w echo --node-count 1
   for variant in null-id unknown-key empty-line; do
     exits 1 odd $variant -w echo --node-count 1
@@ -120,9 +113,6 @@ case_envelopes() { # slow
 
 # A node or function that stops answering does not pass, but a follower may refuse every request.
 case_success_after_healing() { # slow
-  python=$(python3 -c "import sys; print(sys.executable)")
-  odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
-  says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
   exits 0 odd control -w lin-kv --node-count 2
   exits 4 odd hangs -w lin-kv --node-count 2; says 'n1 is stuck or too slow'
   exits 4 "$ORDAIN" check store/latest/history.edn
@@ -133,25 +123,16 @@ case_success_after_healing() { # slow
 
 # A start-up that is longer than the time limit costs no operation.
 case_time_limit_follows_init() {
-  python=$(python3 -c "import sys; print(sys.executable)")
-  odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
-  says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
   exits 0 odd slow -w echo --node-count 1 --availability total; says '20 ok'
 }
 
 # Generators that are seeded from the clock in the init handler differ.
 case_clocks_differ_at_init() {
-  python=$(python3 -c "import sys; print(sys.executable)")
-  odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
-  says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
   exits 0 odd control -w unique-ids --node-count 3
 }
 
 # Logs, reports, faults, saved histories and repros use the nodes' names.
 case_names_in_reports() { # slow
-  python=$(python3 -c "import sys; print(sys.executable)")
-  odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
-  says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
   exits 0 odd control -w echo
   test -e store/latest/node-logs/n5.log
   exits 1 odd control -w g-set --nodes east,west --nemesis partition --save-repro r.json
@@ -163,16 +144,12 @@ case_names_in_reports() { # slow
 
 # A flag with a typographic dash, and a limited interval, get a warning.
 case_flags_without_effect() {
-  python=$(python3 -c "import sys; print(sys.executable)")
-  odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -SB odd.py "$1"; }
-  says() { cat stdout stderr | tr -s "\n " " " | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
   exits 0 odd –-nemesis -w echo --node-count 1 --nemesis pause --nemesis-interval 7
   says 'typographic dash'; says 'half of the time limit'
 }
 
 # Faults select a node's messages by the type and fields of their bodies.
 case_selected_messages() {
-  python=$(python3 -c "import sys; print(sys.executable)")
   exits 0 "$ORDAIN" run selected.json --bin "$python" -- -SB register.py control
   grep -q ' 2 dropped' stdout
   grep -q 'n0 pauses' stdout

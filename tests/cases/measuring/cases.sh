@@ -1,12 +1,14 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
+page() {
+  python3 -c 'import json, re, sys
+print(re.search("id=.ordain-plots.>(.*?)</script>", open(sys.argv[1]).read())[1])' "$1" >stdout
+}
+
 # The page has every operation, the crash as a period, and no reference to the network.
 case_report_of_a_run() {
   raft=$SCENARIOS/raft/leader_crash.json
-  page() {
-    python3 -c 'import json, re, sys; print(re.search("id=.ordain-plots.>(.*?)</script>", open(sys.argv[1]).read())[1])' "$1" >stdout
-  }
   exits 0 "$ORDAIN" run "$raft" --report r.html --format json
   ok=$(value "r['operations']['ok']")
   all=$(value "r['operations']['invoked']")
@@ -23,9 +25,6 @@ case_report_of_a_run() {
 
 # The page marks a violation, also in a replay, and escapes the scenario's name.
 case_report_of_a_violation() {
-  page() {
-    python3 -c 'import json, re, sys; print(re.search("id=.ordain-plots.>(.*?)</script>", open(sys.argv[1]).read())[1])' "$1" >stdout
-  }
   exits 0 "$ORDAIN" run "$SCENARIOS/mutants/raft/fig8.json" --set '/name=</script><b>' \
     --save-repro f.json -q
   exits 0,1 "$ORDAIN" replay f.json --report r.html -q
@@ -36,9 +35,6 @@ case_report_of_a_violation() {
 
 # A page draws at most 10,000 operations, and counts them all.
 case_report_is_bounded() {
-  page() {
-    python3 -c 'import json, re, sys; print(re.search("id=.ordain-plots.>(.*?)</script>", open(sys.argv[1]).read())[1])' "$1" >stdout
-  }
   exits 0 "$ORDAIN" run "$SCENARIOS/raft/happy_path.json" --set /nodes=1 --set /clients/count=4 \
     --set /clients/operations=12000 --set /duration=600s --set '/properties=["election_safety"]' \
     --report r.html -q

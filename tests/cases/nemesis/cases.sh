@@ -12,13 +12,13 @@ case_documented() {
 
 # A reset reaches a client, is shrunk and replays.
 case_reset() { # slow
-  source setup.sh
+  . ./setup.sh
   shrinks_to reset reset 'a connection is reset, and data from .* is lost'
 }
 
 # TCP data is late despite retransmissions, and datagrams are overtaken and duplicated.
 case_delay() { # slow
-  source setup.sh
+  . ./setup.sh
   shrinks_to delay late 'TCP data from .* is delayed by'
   shrinks_to delay overtaken 'a datagram from .* is delayed by'
   shrinks_to delay duplicated 'a datagram from .* is duplicated' duplicate
@@ -26,7 +26,7 @@ case_delay() { # slow
 
 # Healing ends a delay, and the wait of a fault for its message.
 case_healing() {
-  source setup.sh
+  . ./setup.sh
   probe 0 --var symptom=late --set '/faults=[{"at": "2.9s", "delay": {"single": true, "by": "1h"}}]'
   grep -q 'is delayed by' stdout
   probe 0 --var symptom=reset --set '/faults=[{"at": "2.9s", "reset": {"nth": 8}}]'
@@ -34,14 +34,14 @@ case_healing() {
 
 # A power loss tears the one small append in 41 that crosses a page.
 case_torn_append() { # slow
-  source setup.sh
+  . ./setup.sh
   probe 1 --nemesis power-loss --var symptom=torn --time-limit 6 --test-count 10 --out found
   grep -q tearable found/*[0-9a-f].json
 }
 
 # auto restarts a server only if its file does, and a pass names the faults that no run had.
 case_auto() { # slow
-  source setup.sh
+  . ./setup.sh
   probe 0 --nemesis auto --runs 4 --format json
   holds 'set(r["untried_faults"]) & {"pause", "delay", "reset", "stall", "partition",
     "process-kill", "power-loss"} == {"process-kill", "power-loss"}'

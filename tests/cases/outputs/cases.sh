@@ -1,14 +1,15 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
+refused() {
+  local why=$1
+  shift
+  exits 2 "$ORDAIN" "$@"
+  grep -q -- "$why" stderr || fail "$*: $(<stderr)"
+}
+
 # No output option replaces the scenario, by any spelling of its path or any link.
 case_input_by_any_path() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   cp ping.json before
   mkdir sub
   ln -s ping.json soft
@@ -27,12 +28,6 @@ case_input_by_any_path() {
 
 # Job inputs, key files, standard input and shard reports are protected, also from --save-repro.
 case_other_inputs() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   echo 'a b' >words.txt
   cp stale_read.edn before
   refused 'replace an input' run job_word_count.json --input text=words.txt --save-repro words.txt
@@ -49,12 +44,6 @@ case_other_inputs() {
 
 # Two outputs cannot share a file, even one that does not exist yet; devices can be shared.
 case_two_outputs() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   ln -s new.ndjson dangling.ndjson
   echo kept >old.ndjson
   refused 'output of --trace' run ping.json --trace new.ndjson --history ./new.ndjson
@@ -92,12 +81,6 @@ case_repro_replaces_itself() {
 
 # An output folder is refused where the next run would read it, and only there.
 case_output_in_input_folder() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   mkdir data
   echo 'a b' >data/words.txt
   refused 'part of the input' run job_word_count.json --input text=data --output data/out
@@ -112,12 +95,6 @@ case_output_in_input_folder() {
 
 # --output removes an earlier job's parts and nothing else.
 case_only_own_parts_go() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   job=(run job_word_count.json --output out)
   exits 0 "$ORDAIN" "${job[@]}" --set /config/reduces=3
   mkdir out/mine
@@ -134,12 +111,6 @@ case_only_own_parts_go() {
 
 # An RDD job leaves no stale parts, and does not delete the results of another action.
 case_stale_parts_of_rdd() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   exits 0 "$ORDAIN" run job_rdd.json --output out
   test -e out/sums/part-00002
   exits 0 "$ORDAIN" run job_rdd.json --output out --set /config/partitions=1
@@ -192,12 +163,6 @@ case_live_after_signals() { # slow
 
 # live names a full disk or a missing TMPDIR as the cause, with status 2, and mentions tmpfs.
 case_live_machine_errors() {
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   mkdir tmp
   export TMPDIR=$PWD/tmp
   refused 'feed.*No space left' live ping.json --feed /dev/full
@@ -214,12 +179,6 @@ case_live_machine_errors() {
 
 # A resume file or a report that a running campaign uses is refused.
 case_locked_files() { # slow
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   for option in --resume --report; do
     campaign=(fuzz ping.json --runs 1000000000 $option file$option)
     "$ORDAIN" "${campaign[@]}" >/dev/null &
@@ -236,7 +195,9 @@ case_locked_files() { # slow
 # Runs that two unlocked campaigns wrote to one resume file count once.
 case_resume_with_repeated_runs() {
   exits 0 "$ORDAIN" fuzz ping.json --runs 5 --resume progress
-  python3 -c 'import struct; b = open("progress", "rb").read(); open("progress", "ab").write(b[struct.unpack_from("<Q", b)[0] + 16:])'
+  python3 -c 'import struct
+b = open("progress", "rb").read()
+open("progress", "ab").write(b[struct.unpack_from("<Q", b)[0] + 16:])'
   exits 0 "$ORDAIN" fuzz ping.json --runs 8 --resume progress --format json
   holds "r['runs'] == 8"
 }
@@ -303,12 +264,6 @@ case_parts_in_other_folders() {
 # No output replaces the file of a running campaign; a lock that the caller passes on is no
 # obstacle.
 case_outputs_refuse_locked_files() { # slow
-  refused() {
-    local why=$1
-    shift
-    exits 2 "$ORDAIN" "$@"
-    grep -q -- "$why" stderr || fail "$*: $(<stderr)"
-  }
   "$ORDAIN" fuzz ping.json --runs 1000000000 --resume busy >/dev/null &
   first=$!
   trap 'kill -KILL $first' EXIT

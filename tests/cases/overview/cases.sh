@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./screen.sh
 
 # A pass of each system fits a screen, with a chart, events and the checked properties.
 case_eight_systems() {
-  . ./screen.sh
   for system in raft paxos 2pc 3pc hashing sharding mapreduce spark; do
     fits $system --seed 7
     grep -qE '^ +n1  [^ ]{55}' stdout
@@ -16,7 +16,6 @@ case_eight_systems() {
 
 # Of 50 servers, the chart keeps the leader and the one that crashed.
 case_many_servers() {
-  . ./screen.sh
   echo '{"protocol": "raft", "nodes": 50, "duration": "1s", "liveness": false, "faults": [{"at": "0.5s", "crash": "n47"}]}' >s.json
   fits s.json --seed 1
   grep -q 'n47  .*###' stdout
@@ -26,7 +25,6 @@ case_many_servers() {
 
 # A partitioned leader and its successor overlap, and the legend has only the used symbols.
 case_stale_leader() {
-  . ./screen.sh
   exits 0 "$ORDAIN" run raft/stale_leader --seed 1
   grep -qE '^ +n2  .{30}l' stdout
   grep -qE '^ +n3  .{30}L' stdout
@@ -36,7 +34,6 @@ case_stale_leader() {
 
 # A story shows all of its operations, however many they are.
 case_long_story() {
-  . ./screen.sh
   story raft "$(seq -s, -f '{"put": {"x": %g}}' 45)"
   exits 0 "$ORDAIN" run s.json
   [[ $(grep -c 'put x = .* -> ok' stdout) == 45 ]]
@@ -44,7 +41,6 @@ case_long_story() {
 
 # A crash of three servers is reported as such, and drawn at its time.
 case_crash_of_several() {
-  . ./screen.sh
   story raft '{"put": {"x": 1}}, {"at": "1s", "crash": "all", "for": "1s"}'
   exits 0 "$ORDAIN" run s.json
   grep -q '1 crash of 3 nodes' stdout
@@ -54,7 +50,6 @@ case_crash_of_several() {
 
 # A `never` is a check, and a story that only waits is told so.
 case_remarks_on_stories() {
-  . ./screen.sh
   story paxos '{"never": {"fact": "learned"}, "for": "1s"}'
   exits 0 "$ORDAIN" run s.json
   grep -qx 'PASSED: no property is violated' stdout
@@ -65,7 +60,6 @@ case_remarks_on_stories() {
 
 # A violated `never` has the time of its match, and its repro replays.
 case_time_of_never() {
-  . ./screen.sh
   story raft '{"wait": "1s"}, {"never": {"fact": "elected"}, "since": "start"}'
   exits 1 "$ORDAIN" run s.json --format json --save-repro r.json
   holds 'r["violations"][0]["virtual_time_ns"] // 10**6 == 252'
@@ -75,7 +69,6 @@ case_time_of_never() {
 
 # The full statistics have no JSON and no identifiers.
 case_statistics_in_words() {
-  . ./screen.sh
   exits 0 "$ORDAIN" run 2pc --seed 7 --timeline
   sed -n '/^sampled/,$p' stdout >rows
   grep -q 'a transaction committed' rows
@@ -84,7 +77,6 @@ case_statistics_in_words() {
 
 # An undecided run fits a screen, and does not claim a complete check.
 case_undecided_run() {
-  . ./screen.sh
   exits 4 "$ORDAIN" run raft --seed 7 --set /limits/events=500
   (($(wc -l <stdout) <= 40))
   grep -q '^checked    only in part' stdout
@@ -93,7 +85,6 @@ case_undecided_run() {
 
 # Abandoned tasks do not stretch the chart beyond the job.
 case_tasks_end_with_their_job() {
-  . ./screen.sh
   fits mapreduce --seed 114
   grep -qE '[|]2s$' stdout
   fits spark --seed 115
@@ -103,14 +94,12 @@ case_tasks_end_with_their_job() {
 
 # A restart of the program comes with the crash of its driver.
 case_cause_of_an_event() {
-  . ./screen.sh
   fits spark --seed 116
   sed '/restarts the program/q' stdout | grep -q '2.286s  n1, n3 crash'
 }
 
 # A sharded store shows a transaction, and no repetition reads as a first time.
 case_work_beside_moves() {
-  . ./screen.sh
   fits sharding --seed 111
   grep -q 'decides to commit' stdout
   [[ $(grep -c 'n1 announces configuration 2' stdout) == 1 ]]
@@ -118,7 +107,6 @@ case_work_beside_moves() {
 
 # The overview names the options and the sampled quorums that change its meaning.
 case_options_and_quorums() {
-  . ./screen.sh
   fits paxos --nemesis none --loss 100% --seed 5
   grep -q 'override this description.*--nemesis none' stdout
   grep -q '3 of the servers are acceptors' stdout
@@ -127,14 +115,12 @@ case_options_and_quorums() {
 
 # A line for several workers does not give the loss of one as their total.
 case_merged_quantities() {
-  . ./screen.sh
   fits mapreduce --seed 213
   tr -s ' \n' ' ' <stdout | grep -q 'as failed; map outputs lost per worker: 4 '
 }
 
 # The events follow a program that runs again after its completion.
 case_repeated_program() {
-  . ./screen.sh
   fits spark --seed 215
   grep -q 'restarts the program' stdout
   grep -q '0.635s  n1 completes' stdout
@@ -144,7 +130,6 @@ case_repeated_program() {
 
 # A crash of all servers is listed, and a crash of a server that is down is not counted.
 case_largest_faults() {
-  . ./screen.sh
   fits raft --seed 202
   grep -q '5.062s  all 7 servers crash' stdout
   fits hashing --seed 209
@@ -154,7 +139,6 @@ case_largest_faults() {
 
 # The chart marks the servers that reach no majority, whichever partitions cause that.
 case_overlapping_partitions() {
-  . ./screen.sh
   story raft '{"at": "1s", "partition": {"groups": [["n1"], ["n2", "n3"]]}}, {"at": "2s", "partition": {"groups": [["n1", "n2"], ["n3"]]}}, {"at": "3s", "restore": ["n2", "n3"]}, {"wait": "1s"}'
   exits 0 "$ORDAIN" run s.json
   grep -qE '^ +n2  [^l~]{20,}l{10,}[^l~]{10,}$' stdout
@@ -175,7 +159,6 @@ case_faults_without_effect() {
 # The rows count Paxos's proposals and an RDD's cache hits, and tell 3PC's partitions from full
 # ones.
 case_counts_in_a_protocols_terms() {
-  . ./screen.sh
   exits 0 "$ORDAIN" run paxos/bound_by_a_vote
   [[ $(grep ^clients stdout) == *' 2 proposals: 1 succeeded, 1 lost to another value' ]]
   exits 0 "$ORDAIN" run rdd/lost_partition
@@ -186,7 +169,6 @@ case_counts_in_a_protocols_terms() {
 
 # Two servers with a cut link are marked if the third is down, and the end of the cut names both.
 case_cut_beside_a_crash() {
-  . ./screen.sh
   story raft '{"at": "1s", "crash": "n3"}, {"cut": ["n1", "n2"], "for": "1s"}, {"wait": "1s"}'
   exits 0 "$ORDAIN" run s.json
   grep -qE '^ +n1  .*~{15}' stdout
@@ -196,7 +178,6 @@ case_cut_beside_a_crash() {
 
 # A doubt at a restart comes with the crash, and a site that has just decided is not shown in doubt.
 case_doubt_has_its_cause() {
-  . ./screen.sh
   fits 3pc --seed 23
   sed '/is in doubt/q' stdout | grep -c '0.074s  n3 crashes'
   fits sharding --seed 23
@@ -214,7 +195,6 @@ case_written_trigger() {
 
 # Without --why, a liveness failure says who is down and which request is stuck.
 case_story_without_progress() {
-  . ./screen.sh
   story raft '{"at": "1s", "put": {"x": 1}}, {"crash": "leader"}'
   exits 1 "$ORDAIN" run s.json --set '/liveness={"bound": "10ms"}'
   grep -q '^down  *n1 (shut down' stdout
@@ -223,7 +203,6 @@ case_story_without_progress() {
 
 # A fact's declared sentence has the story's key and value as they were written.
 case_words_in_declared_sentences() {
-  . ./screen.sh
   story ring_store \
     '{"put": {"Cart": "Äpfel"}}, {"get": "Cart", "client": "c2"}, {"put": {"Cart": "Milk"}, "client": "c2"}, {"get": "Cart"}'
   exits 1 "$ORDAIN" run s.json --mutant dy.context_ignored --report page.html

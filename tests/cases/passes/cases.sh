@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./histories.sh
 
 # A run does not pass if nothing succeeds after the faults end, even without a final read.
 case_hangs_after_restart() { # slow
@@ -112,7 +113,8 @@ case_maelstrom_store() {
   says '1 of 1 partition blocked'
   checked 0
   cd store/latest
-  /usr/bin/python3 -c 'import xml.etree.ElementTree as x; assert {"lost", "client", "server"} <= {g.get("class") for g in x.parse("messages.svg").getroot()}'
+  /usr/bin/python3 -c 'import xml.etree.ElementTree as x
+assert {"lost", "client", "server"} <= {g.get("class") for g in x.parse("messages.svg").getroot()}'
   grep -q 'Please echo' timeline.html
   grep -q ':servers {:msg-count [0-9]*, :msgs-per-op 2.00}' results.edn
   [[ $(tail -n 1 results.edn) == ' :valid? true}' ]]
@@ -175,7 +177,6 @@ case_broadcast_memory() { # slow
 
 # Reads that spell numbers as strings are unknown in every model, unless the numbers are wrong too.
 case_set_of_strings() {
-  . ./histories.sh
   exits 4 "$ORDAIN" check set_of_strings.edn
   {
     op add 5 5
@@ -215,7 +216,6 @@ case_set_of_strings() {
 
 # A set's read with an element twice is a violation, or a note where Jepsen tolerates it.
 case_repeated_element() {
-  . ./histories.sh
   {
     op add 5 5
     op read nil '[5 5]'
@@ -228,7 +228,6 @@ case_repeated_element() {
 
 # The explanation of an aborted read names the failed write.
 case_aborted_read() {
-  . ./histories.sh
   {
     op write 1 1
     op write 638 638 | sed s/:ok/:fail/
@@ -238,7 +237,6 @@ case_aborted_read() {
 
 # An operation whose two events name different processes does not hide a stale read.
 case_mismatched_process() {
-  . ./histories.sh
   {
     op write 1 1
     op write 2 2

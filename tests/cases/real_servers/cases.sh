@@ -5,7 +5,11 @@
 # that answered, and the cited line is that operation.
 case_stale_read_names_its_server() { # slow cpu=20
   exits 0 "$ORDAIN" new db --cluster
-  python3 -c 'import json; f = "db/cluster.json"; c = json.load(open(f)); c["servers"]["db"]["count"] = 2; json.dump(c, open(f, "w"))'
+  python3 -c 'import json
+f = "db/cluster.json"
+c = json.load(open(f))
+c["servers"]["db"]["count"] = 2
+json.dump(c, open(f, "w"))'
   exits 1 "$ORDAIN" test --cluster db --nemesis none --time-limit 3
   grep -A1 ^violated stdout | grep -qE ' from db[12]'
   (($(wc -l <stdout) <= 45))
@@ -112,7 +116,7 @@ case_campaigns() { # slow
   cluster_test 0 --time-limit 1 --set /network/corrupt=5% --set /network/corruption=delivered \
     --save-scenario saved.json --trace trace.ndjson --format json
   holds "r['faults']['corrupt'] > 0"
-  /usr/bin/python3 "$SCENARIOS/../tests/cases/programs/serve.py" "$ORDAIN" \
+  /usr/bin/python3 "$CASES/programs/serve.py" "$ORDAIN" \
     "$(value "r['digest']")" --cluster cluster.json
   grep -q '"to_port":7000,"bytes":4,"text":"read"' trace.ndjson
   exits 0 "$ORDAIN" fuzz saved.json --cluster cluster.json --runs 2 --shard 0/1 --report shard.json

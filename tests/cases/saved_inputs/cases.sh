@@ -211,7 +211,8 @@ case_page_holds_its_inputs() {
   exits 0 ordain replay r.json --html replay.html
   rm words.txt
   for page in run.html replay.html; do
-    python3 -c 'import json, sys; print(json.loads(sys.stdin.read().split("inside\">")[1].split("</script>")[0])["scenarios"][0]["text"])' \
+    python3 -c 'import json, sys
+print(json.loads(sys.stdin.read().split("inside\">")[1].split("</script>")[0])["scenarios"][0]["text"])' \
       <$page >inside.json
     exits 0,1 ordain run inside.json --format json
     holds "r['digest'] == '$digest'"

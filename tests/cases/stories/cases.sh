@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./story.sh
 
 # A story shows each result, and gets no background clients or healing.
 case_put_crash_get() {
-  . ./story.sh
   exits 0 "$ORDAIN" run "$SCENARIOS/raft/put_crash_get.json" --verify
   prints 'c1: put x = 1 -> ok'; prints 'c1: get x -> 1 from'; prints 'liveness not checked'
   exits 0 "$ORDAIN" run "$SCENARIOS/raft/put_crash_get.json" --format json
@@ -13,7 +13,6 @@ case_put_crash_get() {
 
 # Each key-value protocol has put, get and cas, also with a repeated value.
 case_every_store() {
-  . ./story.sh
   for protocol in raft multi_paxos caspaxos 2pc sharded_store; do
     ends 0 '"get": "x", "expect": null' '"put": {"x": "a"}' '"put": {"k0": 0}' \
       '"cas": {"x": ["b", 3]}, "expect": "failed"' '"cas": {"x": ["a", -3]}, "expect": "ok"' \
@@ -24,7 +23,6 @@ case_every_store() {
 
 # A wrong expectation is a violation that names its line.
 case_wrong_results() {
-  . ./story.sh
   ends 1 '"put": {"x": "red"}' '"get": "x", "expect": "blue"'
   prints 'line 3 (get x): expected blue, but got red'
   ends 1 '"put": {"x": 0}' '"get": "x", "expect": null'
@@ -35,7 +33,6 @@ case_wrong_results() {
 
 # Expected facts count from the latest action or fault, unless "since" names another entry.
 case_facts() {
-  . ./story.sh
   ends 0 '"crash": "leader"' '"expect": {"fact": "elected"}' '"restart": "crashed"' \
     '"expect": {"fact": "recovered"}'
   ends 1 '"put": {"x": 1}' '"crash": "follower"' '"expect": {"fact": "elected"}'
@@ -47,7 +44,6 @@ case_facts() {
 
 # An entry that never fired, or was not checked, makes the run undecided.
 case_never_fired() {
-  . ./story.sh
   ends 4 '"put": {"x": 1}' '"when": {"fact": "halted"}, "get": "x"'
   prints 'line 3 (get x) never fired'
   ends 4 '"crash": "majority"' '"crash": "leader"' '"get": "x"'
@@ -59,7 +55,6 @@ case_never_fired() {
 
 # Entries can overlap, recur, react to a message and name an earlier entry's server.
 case_order() {
-  . ./story.sh
   ends 0 '"put": {"x": 1}, "wait": false' '"put": {"y": 2}'; prints 'c2: put y = 2 -> ok'
   ends 0 '"every": "6s", "times": 2, "put": {"x": 1}' '"after": "1s", "get": "x"'
   grep -q '13\.0.*get x' stdout
@@ -70,7 +65,6 @@ case_order() {
 
 # An entry's name stands for its server in patterns too.
 case_names() {
-  . ./story.sh
   old='"name": "old", "partition": {"isolate": "leader"}'
   ends 0 "$old" '"never": {"fact": "elected", "node": "old"}, "for": "1s"' \
     '"expect": {"sent": "RequestVote", "to": "old"}' '"heal": "all"' \
@@ -82,7 +76,6 @@ case_names() {
 
 # Clients, healing and swarms are added if the file asks for them.
 case_on_request() {
-  . ./story.sh
   keys='"clients": {"count": 2, "operations": 6}, "liveness": true,' ends 0 '"put": {"x": 1}' \
     '"crash": "all"'
   prints 'c3: put x'; prints 'the cluster served clients'
@@ -92,7 +85,6 @@ case_on_request() {
 
 # A swarm excuses every expectation, so some seeds run without it.
 case_swarm() {
-  . ./story.sh
   keys='"swarm": {"chance": "100%", "faults": [{"every": "2s", "crash": "all"}]},'
   ends 0 '"put": {"x": 1}' '"at": "3s", "get": "x", "expect": 1'
   prints 'excused line 3 (get x): expected 1, but got no response'
@@ -102,7 +94,6 @@ case_swarm() {
 
 # The checkers see a story's operations, and use its words.
 case_checkers() {
-  . ./story.sh
   exits 1 "$ORDAIN" run "$SCENARIOS/raft/stale_leader.json" --set /config/reads=read_index \
     --mutant rx.read_no_round --set '/properties=["linearizable"]'
   prints 'c1 read colour = red after the write of blue'
@@ -110,7 +101,6 @@ case_checkers() {
 
 # A list that "faults" accepts keeps that meaning: a drop without a trigger begins at once.
 case_released_meaning() {
-  . ./story.sh
   story '"at": "1s", "crash": "n1"' '"drop": "RequestVote", "first": 3'
   sed s/events/faults/ s.json >f.json
   exits 0 "$ORDAIN" run f.json --format json
@@ -121,7 +111,6 @@ case_released_meaning() {
 
 # The shrinker removes entries, but not one on which the expectation rests.
 case_shrinking() {
-  . ./story.sh
   story '"put": {"x": 1}' '"put": {"y": 5}' '"crash": "leader"' '"put": {"x": 2}' \
     '"get": "x", "expect": 1' '"get": "y"'
   exits 0,1 "$ORDAIN" shrink s.json --out small.json
@@ -133,7 +122,6 @@ case_shrinking() {
 
 # The manual's recipes pass.
 case_manual() {
-  . ./story.sh
   awk '/^{"protocol".*"events": \[$/ {file = "recipe" ++n ".json"} file {print >file} /^\]}/ {file = ""}' \
     "$SCENARIOS/../tools/docs/scenarios.md"
   test -f recipe5.json
@@ -150,7 +138,6 @@ case_expectation_after_a_violation() {
 
 # Bad input gets its line, what is allowed and status 2.
 case_errors() {
-  . ./story.sh
   ends 2 '"at": "1s", "putt": {"x": 1}'; prints 's.json:2:'; prints 'put, get, cas'
   ends 2 '"get": "x", "to": "n4"'; prints 'n1 to n3'
   ends 2 '"get": "x", "expects": 1'; prints 'did you mean "expect"'
@@ -165,7 +152,6 @@ case_errors() {
 
 # An entry changes one timer, message or direction of a link.
 case_interventions() {
-  . ./story.sh
   ends 0 '"fire": "election", "node": "n1"' '"after": "1us", "hold": "n1>n2#1"' \
     '"never": {"received": "RequestVote", "to": "n2"}, "for": "15ms"' '"release": "n1>n2#1"' \
     '"expect": {"received": "RequestVote", "to": "n2"}, "timeout": "100ms"'
@@ -194,7 +180,6 @@ case_interventions() {
 
 # A wrong timer, node, message or link is an error with its place.
 case_bad_interventions() {
-  . ./story.sh
   ends 2 '"fire": "elction", "node": "n1"'; prints 'did you mean "election"'
   ends 2 '"fire": "election"'; prints 'needs "node"'
   ends 2 '"hold": "n1>n9#1"'; prints 'expected a node'

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$SCENARIOS/../tests/cases/stories/story.sh"
+. "$CASES/stories/story.sh"
 
 # An expectation counts no event from above its place, and the report names the earlier one.
 case_downwards() {

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. "$CASES/stories/story.sh"
 
 # Bundled stories pass under the default swarm, and a wrong expectation does not.
 case_bundled() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   exits 0 "$ORDAIN" fuzz raft/put_crash_get sharded_store/one_move 2pc/blocked --nemesis auto \
     --runs 8 --jobs 1 --format json
   holds 'all(s["story"]["disturbed_runs"] == 6 and 2 <= s["story"]["runs_as_written"] < 8
@@ -15,7 +15,6 @@ case_bundled() {
 
 # An undisturbed seed has neither the faults of the default swarm nor its limits.
 case_undisturbed() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   cp "$SCENARIOS/paxos/bound_by_a_vote.json" s.json # its swarm needs a longer duration
   exits 0 "$ORDAIN" run s.json --seed 6 --format json
   digest=$(value 'r["digest"]')
@@ -30,13 +29,11 @@ case_undisturbed() {
 
 # Expectations apply if the swarm samples no fault.
 case_nothing_sampled() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   keys='"swarm": {"chance": "0%", "loss": ["1%", "2%"]},' ends 1 '"get": "x", "expect": 2'
 }
 
 # A workload stays one when it is saved or shrunk, whatever its seed.
 case_saved() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   keys='"properties": ["linearizable"], "swarm": {"chance": "100%", "faults": [{"every": "1s", "crash": "all", "for": "10ms"}]},'
   story '"get": "x", "expect": 2' '"put": {"x": 1}' '"at": "3s", "get": "x", "expect": 1'
   exits 0 "$ORDAIN" run s.json --save-repro saved.json
@@ -52,7 +49,6 @@ case_saved() {
 
 # A workload skips the faults that its protocol does not tolerate, and goes on.
 case_tolerance() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   keys='"disturbed": true,'
   story '"put": {"x": 1}' '"crash": "n1"' '"wipe": "n1"' '"restart": "n1"' '"restart": "n2"' \
     '"get": "x", "expect": 2'
@@ -64,7 +60,6 @@ case_tolerance() {
 
 # A campaign is undecided if an expectation held in no run, also when resumed or merged.
 case_never_held() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   keys='"disturbed": true,' story '"put": {"x": 1}, "expect": "ok"' '"get": "x", "expect": 2'
   undecided() {
     exits 4 "$ORDAIN" "$@"; prints '0 of 4 runs went as written'
@@ -86,7 +81,6 @@ case_background() {
 
 # A background write excuses a transaction's result only for its own key.
 case_background_transactions() {
-  . "$SCENARIOS/../tests/cases/stories/story.sh"
   keys='"clients": {"count": 2, "operations": 30, "keys": 2},'
   write='"at": "8s", "put": {"y": 1}' read='"transaction": {"read": ["x", "y"]}'
   protocol=2pc ends 0 "$write" "$read"', "expect": {"x": 1, "y": 1}'

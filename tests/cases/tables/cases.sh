@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./common.sh
 
 # A join gives the same lines for every separator, and keeps quoted fields whole across blocks.
 case_join_of_tables() {
@@ -91,7 +92,6 @@ case_unicode_words() {
 
 # The decimal mark is decided once for an input, and an ambiguous number is an error.
 case_decimal_mark_of_an_input() {
-  . ./common.sh
   table 2 'name;amount\nA;350\nA;1.200\n'; says '/decimal.*t.csv, line 3'
   job 0 t.csv --set /config/decimal=comma; gives 'A 1550'
   job 0 t.csv --set /config/decimal=point; gives 'A 351.2'
@@ -107,7 +107,6 @@ case_decimal_mark_of_an_input() {
 
 # Only columns that are read as numbers lose their decimal commas, also behind a join.
 case_keys_stay_as_written() {
-  . ./common.sh
   table 0 'id;amount\n1,1;4,00\n192.168;1,50\n'; gives '1,1 4/192.168 1.5'
   program='map(pair).sort_by_key().collect()'
   table 0 'id;tags\n1;3,4\n2;1.200\n'; gives '1 3,4/2 1.200'
@@ -118,7 +117,6 @@ case_keys_stay_as_written() {
 
 # The files that a pattern finds are aligned by their headers, or refused.
 case_files_are_aligned() {
-  . ./common.sh
   mkdir m
   printf 'name,qty,amount\nA,1,100\n' >m/1.csv
   printf 'Amount,name,qty\n200,A,2\n' >m/2.csv
@@ -135,7 +133,6 @@ case_files_are_aligned() {
 
 # Column numbers as a header are an error; totals and repeated headers give warnings.
 case_rows_that_are_no_data() {
-  . ./common.sh
   for header in ,0 0,1; do
     table 2 "$header\na,1\nb,2\n"; says '/header.*line 1'
   done
@@ -149,7 +146,6 @@ case_rows_that_are_no_data() {
 
 # largest refuses amounts, and warns of other texts with digits except ISO dates.
 case_texts_that_look_like_numbers() {
-  . ./common.sh
   program='map(pair).reduce_by_key(largest).collect()'
   for amount in '$9.00' 9%; do
     table 2 "name,amount\na,$amount\n"; says 't.csv, line 2'
@@ -161,7 +157,6 @@ case_texts_that_look_like_numbers() {
 
 # A quoted filter that matches nothing, and an argument that a job ignores, give warnings.
 case_arguments_without_effect() {
-  . ./common.sh
   program='filter(contains \"Ada\").count()'
   table 0 'Ada,1\n'; says 'quotes are part'
   table 0 'Bo,1\nBo,2\n"Ada",1\n'; gives 1
@@ -172,7 +167,6 @@ case_arguments_without_effect() {
 
 # Errors that come from a wrong separator say so, and the report shows where a key ends.
 case_advice_on_separators() {
-  . ./common.sh
   printf '"Ada L" 1.5\n"Bo" 2\n' >t.txt
   job 2 t.txt; says 'quotes do not group'
   printf 'Room 12,3\nRoom 14,4\n' >t.txt

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
+. ./input.sh
 
 # A list-append history that read committed allows is not reported as violating it.
 case_read_committed_accused() {
@@ -159,7 +160,6 @@ case_campaign_without_faults() {
 
 # A search in which no operation succeeds is undecided, unless it has no operations or expects that.
 case_explore_without_response() {
-  . ./input.sh
   echo '{"protocol": "raft", "nodes": 2, "clients": {"count": 1, "operations": 1, "think": "0ms"}, "explore": {"timeouts": 1, "timers": {"election": 0}}}' >s.json
   lacks_input explore s.json
   holds 'r["operations"] == {"invoked": 1, "ok": 0} and r["undecided"]'
@@ -175,7 +175,6 @@ case_explore_without_response() {
 # A commit protocol that never begins a transaction is undecided for every command, but not under
 # older rules.
 case_crashes_without_transactions() {
-  . ./input.sh
   echo '{"protocol": "two_phase_commit", "nodes": 3, "faults": [{"every": "1s", "crash": "any", "for": "100ms"}]}' >s.json
   lacks_input run s.json
   lacks_input run s.json --set /protocol=paxos # its idle servers send messages
@@ -188,7 +187,6 @@ case_crashes_without_transactions() {
 # A scenario that is only about elections or placement passes, even without a message, if a property
 # checks them.
 case_elections_and_placement() {
-  . ./input.sh
   echo '{"protocol": "raft", "nodes": 2, "duration": "1s"}' >s.json
   for verb in run explore; do
     passes $verb s.json
@@ -201,7 +199,6 @@ case_elections_and_placement() {
 # The default swarm gives groups their clients. The elections of replica groups do not test the
 # store above them.
 case_groups_without_clients() {
-  . ./input.sh
   echo '{"protocol": "sharded_store", "groups": {"controller": {"nodes": 1}, "shard": {"count": 2, "nodes": 3}}, "duration": "1s", "swarm": "default"}' >store.json
   echo '{"protocol": "raft", "groups": {"g": {"count": 2, "nodes": 3}}, "duration": "1s", "swarm": "default"}' >raft.json
   for file in store.json raft.json; do
