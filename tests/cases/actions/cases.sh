@@ -7,7 +7,7 @@ case_bundled_stories() {
   for name in paxos/{red_and_blue,bound_by_a_vote} multi_paxos/reconfiguration \
     raft/membership_single 2pc/{blocked,vote_no,cooperative_termination} 3pc/split_brain \
     ring_store/{siblings,hinted_handoff} sharded_store/{new_group,one_move,a_vote_holds_a_shard}; do
-    exits 0 "$ORDAIN" run $name --seeds 1..5
+    exits 0 "$ORDAIN" run "$name" --seeds 1..5
   done
   exits 1 "$ORDAIN" run paxos/red_and_blue --set back_off=100ms
   exits 1 "$ORDAIN" run 2pc/blocked --mutant tp.abort_after_prepared

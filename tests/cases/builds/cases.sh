@@ -115,7 +115,7 @@ case_shards_start_together() { # cpu=30
   export KEEP=1000
   test_project 0 --save-scenario s.json
   shard() {
-    "$ORDAIN" fuzz s.json --runs 2 --shard $1/2 --report shards/ --cluster project/Procfile
+    "$ORDAIN" fuzz s.json --runs 2 --shard "$1/2" --report shards/ --cluster project/Procfile
   }
   shard 0 &
   shard 1

@@ -49,7 +49,7 @@ case_failure_in_time() {
 case_shared_folder() {
   for round in {1..6}; do
     for i in 1 2 3 4; do
-      "$ORDAIN" fuzz story.json --seed $((i % 3)) --runs 1 -j 1 --shrink-replays 3 --out o$round \
+      "$ORDAIN" fuzz story.json --seed $((i % 3)) --runs 1 -j 1 --shrink-replays 3 --out "o$round" \
         --format json >r$i &
     done
     wait
@@ -57,22 +57,22 @@ case_shared_folder() {
       cp r$i stdout
       holds "int(json.load(open(r['failures'][0]['original_repro']))['seed']) == $i % 3"
     done
-    files=(o$round/*.json*)
+    files=("o$round"/*.json*)
     ((${#files[@]} == 6)) || fail "${files[*]}"
-    for page in o$round/story*.html; do grep -qF "${page#*/}" o$round/index.html; done
-    test ! -e o$round/.ordain-lock
+    for page in "o$round"/story*.html; do grep -qF "${page#*/}" "o$round"/index.html; done
+    test ! -e "o$round"/.ordain-lock
   done
 }
 
 # Commands that shrink into one file keep the others' runs as backups.
 case_shared_shrunk_file() {
   for round in {1..6}; do
-    mkdir o$round
+    mkdir "o$round"
     for seed in 1 2 3 4; do
-      "$ORDAIN" shrink story.json --seed $seed --replays 1 --out o$round/small.json &>/dev/null &
+      "$ORDAIN" shrink story.json --seed $seed --replays 1 --out "o$round"/small.json &>/dev/null &
     done
     wait
-    files=(o$round/*)
+    files=("o$round"/*)
     ((${#files[@]} == 4)) || fail "${files[*]}"
   done
 }

@@ -381,7 +381,7 @@ case_resubmissions() {
   mkdir class
   printf '%s\n' login ann bob cy >roster.csv
   echo 'import os' >class/bob_util.py
-  for name in ann bob cy_try{1,2}; do cp ids.py class/${name}_node.py; done
+  for name in ann bob cy_try{1,2}; do cp ids.py "class/${name}_node.py"; done
   touch class/cy_try{1,2}.txt
   for name in ann_fixed bob_node_old; do sed '$a# changed' ids.py >class/$name.py; done
   class 4 --gradebook roster.csv --no-shrink
@@ -419,7 +419,7 @@ case_teachers_work_stays() { # slow
   class 0 --gradebook roster.csv
   sed -i 's/^cy,/&4.25/' grades/gradebook.csv
   for file in grades.csv ann/{feedback.txt,node.py,mine.txt} bob/feedback.txt; do
-    echo '# see me,,' >>grades/$file
+    echo '# see me,,' >>"grades/$file"
   done
   echo ')' >>class/ann.py
   class 0 --gradebook roster.csv; says 'kept grades/ann/feedback.txt.~1~'
@@ -428,7 +428,7 @@ case_teachers_work_stays() { # slow
   diff -r before grades
   [[ $(xargs <grades/gradebook.csv) == 'login,ids ann,0.00 bob,0.00 cy,4.25' ]]
   for file in earlier-1.csv ann/{feedback.txt.~1~,node.py.~1~,mine.txt} bob/feedback.txt; do
-    grep -q 'see me' grades/$file
+    grep -q 'see me' "grades/$file"
   done
 }
 
@@ -454,14 +454,16 @@ case_language_versions() { # slow
   grep -q 'Python 3.11' lab/README.md
   edit ids_lab.json '"tests"' '"versions": {"python": "3.7"}, "tests"'
   for how in --submission '--bin python3'; do
-    exits 0 "$ORDAIN" grade ids_lab.json $how ids.py; says 'is for Python 3.7,.*newer'
+    read -ra argv <<<"$how"
+    exits 0 "$ORDAIN" grade ids_lab.json "${argv[@]}" ids.py; says 'is for Python 3.7,.*newer'
   done
   mkdir class
   echo 'def f(:' >class/typo.py
   n=0
   for line in 'f"{dict(a=1)["a"]}"' 'f"{1 +\n2}"' 'type Id = str' 'def first[T](x: T): pass' \
     'import itertools; itertools.batched'; do
-    sed "s/self.n += 1/&\n        $line/" ids.py >class/new$((++n)).py
+    n=$((n + 1))
+    sed "s/self.n += 1/&\n        $line/" ids.py >"class/new$n.py"
   done
   class 0,4 --no-shrink --format json
   holds '[s["name"] for s in r["submissions"] if s["score"] != 5

@@ -3,7 +3,8 @@
 
 # shard EXPECTED 'VARIABLES' OPTIONS...: EXPECTED is K/N, or a part of the error message.
 shard() {
-  exits 0,2 env $2 "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
+  read -ra argv <<<"$2"
+  exits 0,2 env "${argv[@]}" "$ORDAIN" fuzz ping.json --runs 1 --report "${report-reports}" "${@:3}"
   if [[ $1 == [0-9]*/[0-9]* ]]; then
     grep -q "^shard $1: " stdout
   else
@@ -11,7 +12,7 @@ shard() {
   fi || fail "$*: $(cat stdout stderr)"
 }
 
-slurm() { echo SLURM_ARRAY_TASK_{ID=$1,MIN=$2,MAX=$3,COUNT=$4,STEP=${5-1}}; }
+slurm() { echo SLURM_ARRAY_TASK_{ID="$1",MIN="$2",MAX="$3",COUNT="$4",STEP="${5-1}"}; }
 
 fresh() {
   rm -rf reports
@@ -163,7 +164,7 @@ case_damaged_records() {
   done
   exits 2 "$ORDAIN" merge joined
   grep -q 'joined: the report is damaged' stderr
-  head -c -3 one >cut
+  head -c -3 one >./cut
   exits 2 "$ORDAIN" merge cut
   grep -q 'cut: damaged or truncated' stderr
 }

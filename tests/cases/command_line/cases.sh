@@ -8,7 +8,8 @@ case_help_fits() {
   "$ORDAIN" --help | cmp - stdout
   grep -qi 'deterministic simulation testing' stdout
   cp stdout all
-  for name in $(sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p' stdout); do
+  names=$(sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p' stdout)
+  for name in $names; do
     exits 0 "$ORDAIN" help "$name"
     "$ORDAIN" "$name" --help | cmp - stdout
     cat stdout >>all
@@ -29,7 +30,7 @@ case_fuzz() {
   head -n 1 stdout | grep -q '^FAILED: 1 distinct failure in 20 runs'
   [[ $(grep -oE '^[A-Za-z]+' stdout | xargs) == \
     'FAILED violated Counterexample seed reproduce report' ]]
-  grep -q '<h1>' $(sed -n 's/^report  *//p' stdout)
+  grep -q '<h1>' "$(sed -n 's/^report  *//p' stdout)"
   exits 0 "$ORDAIN" fuzz "$SCENARIOS/ping/corrupted.json" --runs 20 --no-shrink
   head -n 1 stdout | grep -q '^PASSED: .*as the scenario expects'
   exits 1 "$ORDAIN" fuzz "$SCENARIOS/ping/happy.json" --runs 5 -q \

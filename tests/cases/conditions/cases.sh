@@ -156,8 +156,8 @@ case_history_has_the_words() {
         '"put": {"7": 1}' '"get": "colour"'
       exits 0 "$ORDAIN" run s.json --history $file
       exits 0 "$ORDAIN" check $file
-      grep -q '"colour".*"teal"' $file && ! grep -q 71400000 $file ||
-        fail "$protocol: $file has numbers"
+      grep -q '"colour".*"teal"' $file
+      ! grep -q 71400000 $file || fail "$protocol: $file has numbers"
     done
   done
   protocol=ring_store ends 0 '"get": "x"' '"put": {"x": "red"}' '"get": "x"'

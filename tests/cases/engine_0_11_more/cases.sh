@@ -10,7 +10,8 @@ case_stories() {
 # Each seed token shows its violation, in a run with the same digest.
 case_tokens() {
   while read -r token digest property scenario; do
-    exits 1 "$ORDAIN" run $scenario --seed "$token" --quiet --format json
+    read -ra argv <<<"$scenario"
+    exits 1 "$ORDAIN" run "${argv[@]}" --seed "$token" --quiet --format json
     holds "r['digest'] == '$digest' and r['violations'][0]['property'] == '$property'"
   done <tokens.txt
 }

@@ -24,12 +24,13 @@ case_cluster() {
 # The text and the JSON of a report say when old rules applied, and only then.
 case_old_rules_are_reported() {
   for verb in run 'run --runs 2' 'fuzz --runs 2'; do
+    read -ra argv <<<"$verb"
     for format in text json; do
       echo '{"name": "x", "nodes": 2, "protocol": "ping", "duration": "1s", "fault_semantics": "0.4"}' >s.json
-      exits 0 "$ORDAIN" $verb s.json --format $format
+      exits 0 "$ORDAIN" "${argv[@]}" s.json --format $format
       grep -qE 'old rules apply .*0.4|"old_rules":"0.4"' stdout
       echo '{"name": "x", "nodes": 2, "protocol": "ping", "duration": "1s"}' >s.json
-      exits 0 "$ORDAIN" $verb s.json --format $format
+      exits 0 "$ORDAIN" "${argv[@]}" s.json --format $format
       if grep -qE 'old rules|"old_rules"' stdout; then fail "$verb names old rules"; fi
     done
   done

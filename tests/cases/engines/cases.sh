@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2031  # in_each_release calls each `check` in its subshell
 . "$CASES/prelude.sh"
 . ./setup.sh
 
@@ -6,7 +7,8 @@
 case_tokens() {
   check() {
     while read -r token digest property scenario; do
-      exits 1 "$ORDAIN" run $scenario --seed "$token" --quiet --format json
+      read -ra argv <<<"$scenario"
+      exits 1 "$ORDAIN" run "${argv[@]}" --seed "$token" --quiet --format json
       holds "r['digest'] == '$digest' and r['violations'][0]['property'] == '$property'"
     done <tokens.txt
   }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034,SC1091
+# shellcheck shell=bash disable=SC2034
 # These cases open the files that have the same names and results in several releases.
 bin=(--bin /usr/bin/python3 programs/node.py)
 fail() { echo "engine $engine: $*" >&2 && exit 1; }

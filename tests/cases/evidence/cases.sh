@@ -17,9 +17,9 @@ case_logs_of_each_failure() { # slow
 case_log_file_lost() {
   exits 1 app test logs_to_file --no-shrink
   kept=$(echo store/latest/*-*/node-files)
-  grep -q zqzqzqzq $kept/db1/inward
+  grep -q zqzqzqzq "$kept/db1/inward"
   [[ ! -e $kept/db1/large && ! -L $kept/db1/outward ]]
-  grep -qF 'db1/large (20000003 bytes)' $kept/omitted.txt
+  grep -qF 'db1/large (20000003 bytes)' "$kept/omitted.txt"
   exits 0 app replay logs_to_file store/latest --output out
   [[ $(tail -c +20000001 out/db1/large) == end ]]
   exits 2 app replay logs_to_file store/latest --output out
@@ -37,7 +37,7 @@ case_files_of_the_shrunk_run() { # slow
   grep -qF "999 bytes, offset 0) = $(cat store/latest/*-*/node-files/db1/numbers | wc -c)" stdout
   event=$(awk '$1 ~ /^[0-9]+$/ { event = $1 } /write.*"numbers", 2 bytes, offset 2\) = 2/ { print event }' stdout)
   exits 0 app replay forgets store/latest --state db1 --at $((event - 1)) --output before
-  exits 0 app replay forgets store/latest --state db1 --at $event --output after
+  exits 0 app replay forgets store/latest --state db1 --at "$event" --output after
   [[ $(cat before/db1/numbers) == 1, && $(cat after/db1/numbers) == 1,2, ]]
 }
 

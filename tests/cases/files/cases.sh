@@ -42,7 +42,7 @@ case_stale_parts() {
 # Campaigns started at the same time on one --resume file do not count a run more than once.
 case_resume_started_twice() {
   campaign=(fuzz small.json --runs 600 --jobs 1 --resume progress --out found --format json)
-  for copy in 1 2; do "$ORDAIN" "${campaign[@]}" >/dev/null 2>&1 & done
+  for _ in 1 2; do "$ORDAIN" "${campaign[@]}" >/dev/null 2>&1 & done
   wait
   exits 0 "$ORDAIN" "${campaign[@]}"
   holds "r['runs'] == 600"

@@ -166,7 +166,7 @@ case_events_of_a_transaction() { # slow
   exits 1 "$ORDAIN" grade lab --jobs 1 --test 'participants crash' --bin python3 lab/node.py
   says 'there was no vote from n2'
   cp "$SCENARIOS/../tests/labs/three-phase-commit/python/node.py" lab/
-  exits 0 "$ORDAIN" replay $(find . -name '*-protocol_followed.json') --expect-pass \
+  exits 0 "$ORDAIN" replay "$(find . -name '*-protocol_followed.json')" --expect-pass \
     --driver lab/driver.py --bin python3 lab/node.py
 }
 

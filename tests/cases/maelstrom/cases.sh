@@ -10,7 +10,7 @@ odd() { "$ORDAIN" test --time-limit 4 --no-shrink "${@:2}" --bin "$python" -- -S
 case_writes_lost_in_failover() { # slow
   node() {
     "$ORDAIN" test --no-store --no-shrink -w lin-kv --node-count 1 --concurrency 2n \
-      --time-limit 20 --test-count 3 --rate $rate --bin "$python" -- -SB "$@"
+      --time-limit 20 --test-count 3 --rate "${rate:?}" --bin "$python" -- -SB "$@"
   }
   rate=60 exits 0 node failover.py control
   rate=5 exits 1 node failover.py
@@ -84,10 +84,11 @@ case_kafka_invented_commit() {
 # Some seeds have a partition when the first requests arrive, as Maelstrom's runs do.
 case_partition_at_start() { # slow
   node() {
-    "$ORDAIN" test --no-store --no-shrink -w g-set --node-count 2 --time-limit 20 --rate 4 $faults \
-      --bin "$python" -- -SB "$@"
+    read -ra argv <<<"${faults-}"
+    "$ORDAIN" test --no-store --no-shrink -w g-set --node-count 2 --time-limit 20 --rate 4 \
+      "${argv[@]}" --bin "$python" -- -SB "$@"
   }
-  faults= exits 0 node greets_once.py
+  exits 0 node greets_once.py
   faults="--nemesis partition --nemesis-interval 0.5 --test-count 20" exits 1 node greets_once.py
   faults="--nemesis partition --test-count 20" exits 1 node greets_once.py
 }

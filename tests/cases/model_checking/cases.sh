@@ -8,7 +8,8 @@ case_unfinished_job() {
   exits 0 "$ORDAIN" explore spark --timeouts 0
   for options in "mapreduce --timeouts 0" "spark --depth 4" \
     "spark --depth 4 --set /properties=[\"-program_ends\"]"; do
-    exits 4 "$ORDAIN" explore $options
+    read -ra argv <<<"$options"
+    exits 4 "$ORDAIN" explore "${argv[@]}"
     grep -q 'the job ended on no path' stdout
   done
   exits 0 "$ORDAIN" explore mapreduce --timeouts 0 --set /expect/blocked=true

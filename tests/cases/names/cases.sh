@@ -47,11 +47,11 @@ case_reported_names() {
   ls ordain-failures/raft-*.json
   token=$(awk '/^seed / {print $2}' stdout)
   [[ $token == *-* ]]
-  exits 1 "$ORDAIN" run raft --mutant no_uptodate --seed $token
+  exits 1 "$ORDAIN" run raft --mutant no_uptodate --seed "$token"
   grep -q "^raft: .*seed $token" stdout
-  exits 1 "$ORDAIN" run raft --mutant no_uptodate --seed $token -q --set /name=own
+  exits 1 "$ORDAIN" run raft --mutant no_uptodate --seed "$token" -q --set /name=own
   grep -q "own, seed $token" stdout
-  exits 2 "$ORDAIN" replay $token
+  exits 2 "$ORDAIN" replay "$token"
   grep -q 'run SCENARIO' stderr
 }
 

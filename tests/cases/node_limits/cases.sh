@@ -6,7 +6,7 @@
 case_role_raises_a_limit() { # slow
   run() {
     sh cluster.sh "$2" "$3" >c.json
-    exits $1 "$ORDAIN" test --cluster c.json --seed 1 --no-store --format json
+    exits "$1" "$ORDAIN" test --cluster c.json --seed 1 --no-store --format json
   }
   run 4 '' ''
   grep -qF '{\"processes\": 256} in the cluster file' stdout
@@ -25,7 +25,7 @@ case_role_raises_a_limit() { # slow
 case_limits_travel_in_a_repro() {
   node=(--bin /usr/bin/python3 -- -S node.py 5)
   run() {
-    exits $1 "$ORDAIN" test -w echo --node-count 1 --time-limit 3 --seed 1 --no-store \
+    exits "$1" "$ORDAIN" test -w echo --node-count 1 --time-limit 3 --seed 1 --no-store \
       --format json "${@:2}" "${node[@]}"
   }
   run 4 --set /config/limits/threads=3 --save-repro repro.json

@@ -14,9 +14,10 @@ case_mutant_and_nemesis() {
   seeds -j 2 --until-failure
   grep -q ' 1 failed' stdout
   again=$(sed -n 's/^reproduce  ordain //p' stdout)
-  exits 1 "$ORDAIN" $again -q
+  read -ra argv <<<"$again"
+  exits 1 "$ORDAIN" "${argv[@]}" -q
   grep -q "$(grep -oE '[0-9a-f]{32}' stdout)" 1.json
-  exits 1 "$ORDAIN" $again --state n1
+  exits 1 "$ORDAIN" "${argv[@]}" --state n1
   exits 0 "$ORDAIN" validate plain.json --nemesis partition --mutant rf.revote \
     --mutant no_uptodate --print
   grep -q '"partition"' stdout
@@ -31,7 +32,7 @@ case_mutant_and_nemesis() {
 # An option that has no effect gives an error or a warning.
 case_no_silent_option() {
   says() {
-    exits $1 "$ORDAIN" run plain.json --seed 1 -q "${@:3}"
+    exits "$1" "$ORDAIN" run plain.json --seed 1 -q "${@:3}"
     tr -s ' \n' ' ' <stderr | grep -q -- "$2"
   }
   says 2 'mean "no_uptodate"' --mutant no_uptodat
@@ -177,8 +178,8 @@ case_one_right_form() {
     local form=$1
     shift
     exits 2 "$ORDAIN" "$@"
-    tr -s ' \n' ' ' <stderr | grep -qF -- "$form" && (($(wc -c <stderr) < 300)) ||
-      fail "$*: $(cat stderr)"
+    tr -s ' \n' ' ' <stderr | grep -qF -- "$form" || fail "$*: $(cat stderr)"
+    (($(wc -c <stderr) < 300)) || fail "$*: $(cat stderr)"
   }
   says '--set heartbeat=20ms' run plain.json --heartbeat 20ms
   says '--set pre_vote=true' run --pre-vote plain.json
@@ -202,7 +203,8 @@ case_word_count_of_my_file() {
   echo 'to be or not to be to' >book.txt
   for command in 'mapreduce --input book.txt' 'mapreduce --input text=book.txt --nemesis none' \
     'spark --input book.txt --nodes 3'; do
-    exits 0 "$ORDAIN" run $command
+    read -ra argv <<<"$command"
+    exits 0 "$ORDAIN" run "${argv[@]}"
     test "$(grep -A4 '^results' stdout | tail -n 4 | xargs)" = 'to 3 be 2 not 1 or 1'
   done
   exits 0 "$ORDAIN" run mapreduce/word_count --set 'inputs.novel={"text": "a"}' --input book.txt

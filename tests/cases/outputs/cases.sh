@@ -36,6 +36,7 @@ case_other_inputs() {
   refused 'replace an input' run "$SCENARIOS"/legends/ring_rebalance.json \
     --set /config/given=@words.txt --save-repro words.txt
   test "$(<words.txt)" = 'a b'
+  # shellcheck disable=SC2094  # the mistake that Ordain must refuse
   refused 'input' check - --html stale_read.edn <stale_read.edn
   cmp stale_read.edn before
   exits 0 "$ORDAIN" fuzz ping.json --runs 1 --report r/
@@ -153,7 +154,7 @@ case_live_after_signals() { # slow
     kill -s $signal $live
     exits 130 wait $live
     test -z "$(ls tmp)" || fail "the folder stays after $signal"
-    for node in $nodes; do test ! -e /proc/$node; done
+    for node in $nodes; do test ! -e "/proc/$node"; done
   done
   exec 3> >(:)
   wait $!
@@ -180,7 +181,7 @@ case_live_machine_errors() {
 # A resume file or a report that a running campaign uses is refused.
 case_locked_files() { # slow
   for option in --resume --report; do
-    campaign=(fuzz ping.json --runs 1000000000 $option file$option)
+    campaign=(fuzz ping.json --runs 1000000000 "$option" "file$option")
     "$ORDAIN" "${campaign[@]}" >/dev/null &
     first=$!
     until [[ -s file$option ]]; do sleep 0.01; done

@@ -149,7 +149,8 @@ case_overlapping_partitions() {
 case_faults_without_effect() {
   echo '{"protocol": "raft", "nodes": 3, "duration": "1s", "faults": [{"at": "0s", "drop": {"message": "InstallSnapshot"}}, {"every": "100ms", "times": 5, "crash": "n1", "for": "2s"}]}' >s.json
   for flags in "--seed 1" "--seed 1 --timeline"; do
-    exits 0 "$ORDAIN" run s.json $flags
+    read -ra argv <<<"$flags"
+    exits 0 "$ORDAIN" run s.json "${argv[@]}"
     grep -qx "faults  *1 crash" stdout
   done
   exits 0 "$ORDAIN" run s.json --seed 1 --format json
@@ -188,7 +189,8 @@ case_doubt_has_its_cause() {
 case_written_trigger() {
   echo '{"protocol": "raft", "nodes": 3, "duration": "1s", "faults": [{"when": {"fact": "elected"}, "pause": "reporter", "for": "400ms"}]}' >s.json
   for flags in "--seed 1" "--seed 1 --timeline"; do
-    exits 0 "$ORDAIN" run s.json $flags
+    read -ra argv <<<"$flags"
+    exits 0 "$ORDAIN" run s.json "${argv[@]}"
     grep -q 'pauses (triggered by the fact elected' stdout
   done
 }

@@ -64,7 +64,9 @@ case_page_without_its_mutant() {
   mkdir page
   echo '<head></head>' | tee page/index.html >page/run.html
   export ORDAIN_PAGE=$PWD/page
-  exits 0 "$ORDAIN" $(grep -oP 'Explorer</i> <code>ordain \K[^<]*' "$page")
+  command=$(grep -oP 'Explorer</i> <code>ordain \K[^<]*' "$page")
+  read -ra argv <<<"$command"
+  exits 0 "$ORDAIN" "${argv[@]}"
   grep -q accept_nocheck explorer.html
 }
 

@@ -66,7 +66,8 @@ case_bad_flags() {
 case_needs_bin() {
   echo_test 0 --save-scenario saved.json --save-repro repro.json
   for command in 'run saved.json' 'fuzz saved.json' 'replay repro.json' 'shrink repro.json'; do
-    exits 2 "$ORDAIN" $command
+    read -ra argv <<<"$command"
+    exits 2 "$ORDAIN" "${argv[@]}"
     says 'add --bin'
   done
   exits 0 "$ORDAIN" validate saved.json
@@ -149,8 +150,9 @@ case_refused_call() {
 case_interrupt() {
   set -m
   for runs in '' '--runs 1000 --jobs 2'; do
+    read -ra argv <<<"$runs"
     "$ORDAIN" test -w echo \
-      --bin node.py --node-count 1 --time-limit 3600 --rate 200 $runs >stdout 2>stderr &
+      --bin node.py --node-count 1 --time-limit 3600 --rate 200 "${argv[@]}" >stdout 2>stderr &
     until pgrep -f "$PWD/node.py" >/dev/null; do sleep 0.05; done
     kill -INT -- -$!
     kill -INT -- -$! || true # the first one may have ended it

@@ -13,7 +13,7 @@ case_between_locks() { # slow cpu=60
   grep -qE 'db1 stalls for [0-9]+ ms in add \(race.c:[0-9]+\)' stdout
   python3 -c \
     'import json, sys; assert 1 <= json.load(open(sys.argv[1]))["repro"]["shrunk"]["faults"] <= 3' \
-    $(awk '/^reproduce/ {print $NF; exit}' stdout)
+    "$(awk '/^reproduce/ {print $NF; exit}' stdout)"
   [[ $(grep -c 'completes .*, invoked at' stdout) -ge 2 ]] ||
     fail 'the racing operations are missing'
   repro=$(awk '/^reproduce/ {print $NF; exit}' stdout)

@@ -4,9 +4,10 @@
 # Each scenario has the status that it has alone, and a failure outranks an undecided run.
 case_statuses() {
   for options in '--seed 5' '--seed 5 --runs 3 --jobs 1'; do
-    exits 0 "$ORDAIN" run right.json right.json $options
-    exits 4 "$ORDAIN" run unfinished.json $options right.json
-    exits 1 "$ORDAIN" run unfinished.json wrong.json right.json $options --format json
+    read -ra argv <<<"$options"
+    exits 0 "$ORDAIN" run right.json right.json "${argv[@]}"
+    exits 4 "$ORDAIN" run unfinished.json "${argv[@]}" right.json
+    exits 1 "$ORDAIN" run unfinished.json wrong.json right.json "${argv[@]}" --format json
     holds 'r["status"] == 1 and [(s["status"], s["first_seed"]) for s in r["scenarios"]]
       == [(4, "5"), (1, "5"), (0, "5")]'
   done
@@ -33,7 +34,8 @@ case_bad_input() {
   exits 2 "$ORDAIN" run right.json wrong.json --junit wrong.json
   for option in --timeline '--save-repro r.json' '--html r.html' '--state n1' '--sweep nodes=3,5' \
     '--format csv' '--time 1s'; do
-    exits 2 "$ORDAIN" run right.json wrong.json $option
+    read -ra argv <<<"$option"
+    exits 2 "$ORDAIN" run right.json wrong.json "${argv[@]}"
     grep -q -- "${option% *}: .* single scenario" stderr
   done
 }

@@ -36,9 +36,9 @@ case_shrink_same_seed() { # slow
   seeds=$(value "' '.join(f['seed'] for f in r['failures'][:4])")
   test -n "$seeds"
   for seed in $seeds; do
-    exits 1 "$ORDAIN" run "${same[@]}" --seed $seed
+    exits 1 "$ORDAIN" run "${same[@]}" --seed "$seed"
     events=$(value "r['events']")
-    exits 0 "$ORDAIN" shrink "${same[@]}" --seed $seed --replays 2 --jobs 1 --out small.json
+    exits 0 "$ORDAIN" shrink "${same[@]}" --seed "$seed" --replays 2 --jobs 1 --out small.json
     holds "r['original']['events'] == $events"
   done
 }
@@ -79,7 +79,7 @@ case_shrink_groups() {
     --format json)
   exits 1 "$ORDAIN" run "${same[@]}" --seeds 1..12
   seed=$(value "r['failures'][0]['seed']")
-  exits 0 "$ORDAIN" shrink "${same[@]}" --seed $seed --replays 10 --jobs 1 --out small.json
+  exits 0 "$ORDAIN" shrink "${same[@]}" --seed "$seed" --replays 10 --jobs 1 --out small.json
   exits 0 "$ORDAIN" replay small.json --format json
   holds "r['recurs']"
 }
@@ -123,10 +123,10 @@ case_slow_machine() {
   cc -shared -fPIC fast_clock.c -o clock.so
   s=("$SCENARIOS/mutants/raft/revote.json" --set /expect=pass)
   shrinks() {
-    exits 1 "$ORDAIN" fuzz "${s[@]}" --until-failure --jobs $1 --out out
+    exits 1 "$ORDAIN" fuzz "${s[@]}" --until-failure --jobs "$1" --out out
     cat out/*[0-9a-f].json
     rm -r out
-    exits 0 "$ORDAIN" shrink "${s[@]}" --jobs $1 --out small.json
+    exits 0 "$ORDAIN" shrink "${s[@]}" --jobs "$1" --out small.json
     cat small.json
     exits 1 "$ORDAIN" run "${s[@]}" --why --quiet
     grep 'shrinks to' stdout

@@ -25,7 +25,8 @@ case_nondeterminism() {
 case_continue() { # slow
   ordain() { "$ORDAIN" "$@"; }
   for flags in '--shrink-replays 2' '--shrink-time 1ms --runs 2 --jobs 2'; do
-    lost_gossip 1 --out found $flags
+    read -ra argv <<<"$flags"
+    lost_gossip 1 --out found "${argv[@]}"
     grep -q 'shrinking stopped early' stdout
     exits 0 eval "$(sed -n 's/^continue  *//p' stdout | head -n 1) --format json"
     holds "r['shrunk']['operations'] < r['original']['operations'] and r['in_budget']"

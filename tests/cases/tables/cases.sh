@@ -4,7 +4,7 @@
 
 # A join gives the same lines for every separator, and keeps quoted fields whole across blocks.
 case_join_of_tables() {
-  for s in , ';' '|' $'\t'; do
+  for s in ',' ';' '|' $'\t'; do
     printf 'name,surname\r\nada,"King ""A""\nof L"\n\nmary, Somerville\n' | tr , "$s" >left.csv
     exits 0 "$ORDAIN" run join.json --input left=left.csv --output out
     test ! -s stderr

@@ -56,6 +56,7 @@ case_history_in_every_form() {
 # A pipe that two options name gives its contents to both.
 case_pipe_named_twice() {
   exits 0 "$ORDAIN" validate keys.json keys.json --set /config/given=@<(cat words.txt)
+  # shellcheck disable=SC2002  # the input must be a pipe
   cat words.txt |
     exits 0 "$ORDAIN" run count.json --input text=/dev/stdin --input text=- --output out
   grep -q '^café.4$' out/part-*
@@ -211,7 +212,8 @@ case_control_characters() {
   cp ping.json "$name"
   exits 0 "$ORDAIN" fuzz "$name" --runs 1 --jobs 1 --set '/name="a\uffff"' --junit report.xml
   python3 -c 'import xml.dom.minidom as m; m.parse("report.xml")'
-  echo '{"a; $(b)": 1, "c\nd": 2}' >keys.json
+  printf '%s\n' '{"a; $(b)": 1, "c\nd": 2}' >keys.json
+  # shellcheck source=tools/completion/ordain.bash
   source "$SCENARIOS/../tools/completion/ordain.bash"
   COMP_WORDS=("$ORDAIN" run keys.json --set /)
   COMP_CWORD=4

@@ -46,7 +46,8 @@ case_reports_name_the_engine() {
   engine=$("$ORDAIN" --version | sed -nE 's/.*engine ([0-9.]+).*/\1/p')
   for command in 'run --trace t.perfetto.json' 'run --runs 2' 'run --runs 1 --sweep nodes=3,4' \
     'fuzz --runs 2 --report r.html --junit j.xml'; do
-    exits 0 "$ORDAIN" ${command/ / ping/happy } --format json
+    read -ra argv <<<"$command"
+    exits 0 "$ORDAIN" "${argv[0]}" ping/happy "${argv[@]:1}" --format json
     holds "r['engine'] == '$engine'"
   done
   grep -qF "\"engine\":\"$engine\"" t.perfetto.json
@@ -148,7 +149,8 @@ case_replaced_tokens() {
 case_playground_campaigns() {
   cp "$SCENARIOS"/../tests/released/0.11/{playground_token.txt,playground.resume,more/playground/raft.json} .
   read -r token digest scenario <playground_token.txt
-  exits 1 "$ORDAIN" run $scenario --seed "$token" --format json
+  read -ra argv <<<"$scenario"
+  exits 1 "$ORDAIN" run "${argv[@]}" --seed "$token" --format json
   holds "r['digest'] == '$digest'"
   exits 0 "$ORDAIN" fuzz raft.json --seed 1 --runs 2 --resume playground.resume --format json
   holds "r['resumed_runs'] == 2"
@@ -163,7 +165,8 @@ case_merged_seed_commands() {
     holds "all(f['seed_token'] in f['seed_command'] for f in r['failures'])"
     value "chr(10).join(json.load(open(f['repro']))['repro']['digest'] + ' ' + f['seed_command'].split(' run ')[1] for f in r['failures'])" >commands
     while read -r digest arguments; do
-      exits 1 "$ORDAIN" run $arguments --format json
+      read -ra argv <<<"$arguments"
+      exits 1 "$ORDAIN" run "${argv[@]}" --format json
       holds "r['digest'] == '$digest' and r['old_rules'] == '${shards%%/*}'"
     done <commands
   done

@@ -7,7 +7,7 @@ case_unique_ids() { # slow
   cc -w ids.c -o ids
   for mode in random pid timeval date{,_ns,_ms,_quotient,_sum,_logged,_piped} file listing \
     late_{file,random}; do
-    equals_cold 0 --bin ./ids $mode
+    equals_cold 0 --bin ./ids "$mode"
   done
   equals_cold 0 --bin /usr/bin/python3 ids.py
   equals_cold 0 --nemesis clock --bin ./ids date_ns
@@ -83,11 +83,12 @@ case_shared_boot() { # slow
   for flags in 1 10 11 '2 --faults-from boot' \
     '3 --set /faults/-={"at":"1ms","pause":"any","for":"1ms"}' \
     '4 --set /config/seeds_per_boot=1'; do
-    exits 0 "${cluster[@]}" --seed $flags
+    read -ra argv <<<"$flags"
+    exits 0 "${cluster[@]}" --seed "${argv[@]}"
     logged boot >>boots
-    logged later >>later
+    logged later >>draws
   done
-  [ "$(head -n 2 boots | uniq | wc -l) $(sort -u boots | wc -l) $(sort -u later | wc -l)" = \
+  [ "$(head -n 2 boots | uniq | wc -l) $(sort -u boots | wc -l) $(sort -u draws | wc -l)" = \
     '1 5 6' ]
 }
 
