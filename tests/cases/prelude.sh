@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # The functions that every case may use. Each cases.sh starts with this file.
 set -Eeuo pipefail
+shopt -s inherit_errexit
 trap '[[ $BASH_COMMAND == python3* ]] || echo "${BASH_SOURCE[0]-}:$LINENO: $BASH_COMMAND" >&2' ERR
 fail() { echo "$*" >&2; exit 1; }
 

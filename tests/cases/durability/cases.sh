@@ -85,7 +85,8 @@ case_kill_after_ftruncate() { # slow cpu=20
 case_repro_names_the_call() { # slow
   set_node 1 overwrite --nemesis process-kill --nemesis-interval 1 --runs 20 --until-failure
   grep -q "n0 is killed after truncating state" stdout
-  cp store/latest/g-set-*[0-9a-f].json repro.json && cp repro.json stdout
+  cp store/latest/g-set-*[0-9a-f].json repro.json
+  cp repro.json stdout
   holds "[f['crash_point'] for f in r['faults']] == [{'call': 'truncate', 'file': 'state'}]"
   exits 0 "$ORDAIN" replay repro.json --bin set_node overwrite
   exits 0 "$ORDAIN" run repro.json --set /disk/latency=1234us --bin set_node overwrite

@@ -3,8 +3,8 @@
 
 # A newer property may be violated together with the expected one, and the report names it.
 case_newer_property() {
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz" &&
-    cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
+  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
+  cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
   exits 0 "$ORDAIN" run s.json --quiet
   grep -q 'the newer lock_tables_empty' stdout
   exits 0 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink
@@ -12,8 +12,8 @@ case_newer_property() {
 
 # A property that is as old, or that the scenario names, still fails it.
 case_other_properties() {
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz" &&
-    cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
+  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
+  cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
   exits 1 "$ORDAIN" run s.json --set '/properties=["all"]'
   exits 1 "$ORDAIN" run s.json --set '/properties=["ac5_termination","lock_tables_empty"]'
   exits 1 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink --set '/properties=["all"]'
@@ -24,8 +24,8 @@ case_other_properties() {
 
 # A newer property neither replaces the expected violation nor counts as a pass.
 case_newer_property_alone() {
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz" &&
-    cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
+  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
+  cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
   exits 1 "$ORDAIN" run s.json \
     --set '/properties=["all","-ac5_termination","-locks_released","-operations_complete"]' \
     --set /expect/violates=ac1_agreement
@@ -40,8 +40,8 @@ case_newer_property_alone() {
 
 # The hint about older rules appears only where the expected violation is missing.
 case_missing_violation() {
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz" &&
-    cp scenarios/mutants/paxos/promise_lost.json s.json
+  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
+  cp scenarios/mutants/paxos/promise_lost.json s.json
   exits 1 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink --set '/mutants=[]'
   grep -q fault_semantics stdout
   exits 0 "$ORDAIN" run s.json --set '/fault_semantics="0.3"'

@@ -13,7 +13,9 @@ socket_lab() {
   cp socket_lab.json lab/lab.json
 }
 tickets_lab() {
-  mkdir lab && cp tickets.json lab/cluster.json && cp tickets_lab.json lab/lab.json
+  mkdir lab
+  cp tickets.json lab/cluster.json
+  cp tickets_lab.json lab/lab.json
   cp "$SCENARIOS"/../tests/released/0.10/cluster/{client.py,judge.py,server.c} lab
   cp "$SCENARIOS/../tools/examples/ordain_client.py" lab
 }

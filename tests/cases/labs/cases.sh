@@ -83,10 +83,14 @@ case_excerpt_without_internals() {
 
 # A pass removes the saved run, also after the student has moved the lab's folder.
 case_moved_folder() {
-  mkdir old && cp lab.json echo.json node.py old && cd old
+  mkdir old
+  cp lab.json echo.json node.py old
+  cd old
   graded 1 wrong --test 1
   [[ -n $(ls feedback) ]]
-  cd .. && mv old new && cd new
+  cd ..
+  mv old new
+  cd new
   graded 0 correct --test 1
   [[ -z $(ls -A feedback) ]]
 }
@@ -94,7 +98,8 @@ case_moved_folder() {
 # Two bugs with one fingerprint each get their own run and a hint that fits it. The trace shows the
 # late duplicate, the reason has no anomaly names, and print() logs.
 case_own_runs() { # slow
-  exits 0 "$ORDAIN" lab new at-most-once --lang python && cd at-most-once
+  exits 0 "$ORDAIN" lab new at-most-once --lang python
+  cd at-most-once
   sed 's/if seq > last_seq:/if seq != last_seq:/; s/self.save(/print("unsaved", /' \
     "$SCENARIOS/../tests/labs/at-most-once/python/node.py" >node.py
   sed -i '/hidden_seeds/d; s/"seeds": [0-9]/"seeds": 1/' lab.json
@@ -122,7 +127,9 @@ case_hidden_runs() { # slow
   [[ ! -e feedback ]]
   seed() { graded 1 wrong --test 2 --reveal "$@" && grep -oE 'seed [0-9]{6,}' stdout; }
   first=$(seed --secret-file secret)
-  [[ $(ORDAIN_COURSE_SECRET='the course secret' seed) == "$first" && $(seed) != "$first" ]]
+  [[ $(ORDAIN_COURSE_SECRET='the course secret' seed) == "$first" ]]
+  practice=$(seed)
+  [[ $practice != "$first" ]]
   : >empty
   graded 2 correct --secret-file empty
 }
@@ -159,8 +166,11 @@ case_not_graded() {
 # The program cannot read the secret, the lab, its scenarios or the results. As root it runs as
 # another user, or else there is a warning.
 case_isolation() {
-  mkdir results && echo marks >results/old && echo public >public && ln secret linked &&
-    chmod 644 secret
+  mkdir results
+  echo marks >results/old
+  echo public >public
+  ln secret linked
+  chmod 644 secret
   spy() {
     exits 1 "$ORDAIN" grade lab.json --test 1 --out results "${@:2}" \
       --bin "$python" node.py spy "$1"
@@ -169,7 +179,10 @@ case_isolation() {
     "$PWD/secret:$PWD/linked:$PWD/lab.json:$PWD/echo.json:$PWD/results:$PWD/results/old:$PWD/public" \
     --secret-file secret
   says "could read \['public'\], has \[\]"
-  ((EUID == 0)) || { says 'warning: the program runs as your own user' && exit 0; }
+  if ((EUID != 0)); then
+    says 'warning: the program runs as your own user'
+    exit 0
+  fi
   says 'run chmod 600'
   chmod 600 secret public
   spy "$PWD/public:$PWD/node.py" --secret-file secret
@@ -210,7 +223,8 @@ case_expose() { # slow
   rules "['limits']"
   "$ORDAIN" shrink "$SCENARIOS/mutants/raft/vote_volatile.json" --out answer.json -q
   answers 0 --test expose
-  mv answer.json good.json && ln -s good.json answer.json
+  mv answer.json good.json
+  ln -s good.json answer.json
   answers 1 --test expose
   rules "['answer']"
   rm answer.json
@@ -228,7 +242,8 @@ case_expose() { # slow
 # The score is the share of the mutants that are caught. A false alarm disqualifies its file, and
 # hidden mutants stay unnamed.
 case_catch() {
-  mkdir tests && cp "$SCENARIOS/mutants/raft/vote_volatile.json" tests
+  mkdir tests
+  cp "$SCENARIOS/mutants/raft/vote_volatile.json" tests
   answers 1 --test catch
   holds "r['score'] == 3.33"
   says 'they miss rx.snap_stale, rf.fig8'
@@ -267,15 +282,19 @@ case_package() { # slow
   done
   cmp one.zip two.zip
   [[ $(stat -c %a one.zip) == 600 ]]
-  mkdir -p auto/submission/folder && "$python" -m zipfile -e one.zip auto/source
+  mkdir -p auto/submission/folder
+  "$python" -m zipfile -e one.zip auto/source
   [[ $(ls auto/source/lab | xargs) == 'echo.json lab.json' && -e auto/source/setup.sh ]]
   ((EUID == 0)) && [[ -x /usr/bin/python3 ]] || exit 0
   export AUTOGRADER_ROOT=$PWD/auto
   results() { bash auto/source/run_autograder && cp auto/results/results.json stdout; }
-  bash auto/source/setup.sh && results
+  bash auto/source/setup.sh
+  results
   holds "r['score'] == 0 and 'node.py is missing' in r['tests'][0]['output']"
-  cp node.py auto/submission/folder && results
+  cp node.py auto/submission/folder
+  results
   holds "r['score'] == 10 and r['output'] == '' and r['tests'][2]['visibility'] == 'after_due_date'"
-  echo '{' >auto/source/lab/lab.json && results
+  echo '{' >auto/source/lab/lab.json
+  results
   holds "r['output'].startswith('NOT GRADED')"
 }

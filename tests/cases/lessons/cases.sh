@@ -53,7 +53,8 @@ case_required_terms() { # slow
 # As the Paxos lesson's notes say, a fixed backoff of 30 ms ends the livelock and one of 1 ms does
 # not.
 case_paxos_fixed_backoff() {
-  mkdir lessons && cp -r "$SCENARIOS"/playgrounds .
+  mkdir lessons
+  cp -r "$SCENARIOS"/playgrounds .
   duel() {
     sed "s|/config/back_off=.*|/config/back_off=$1\"]}|" \
       "$SCENARIOS"/lessons/paxos.md >lessons/paxos.md
@@ -85,11 +86,14 @@ case_smaller_splits() {
 # course, and a lesson whose scenario is missing is an error.
 case_course_as_one_file() {
   mkdir page mine mine/ping
-  touch page/index.html && echo '<head></head>' >page/run.html && export ORDAIN_PAGE=$PWD/page
+  touch page/index.html
+  echo '<head></head>' >page/run.html
+  export ORDAIN_PAGE=$PWD/page
   sed 's|\.\./||; s|^# Ping|# </script>|' "$SCENARIOS"/lessons/message.md >mine/first.md
   exits 2 "$ORDAIN" serve mine --write course.html
   [[ ! -e course.html ]] || fail 'an incomplete course was written'
-  cp "$SCENARIOS"/ping/happy.json mine/ping && cp -r "$SCENARIOS"/playgrounds mine
+  cp "$SCENARIOS"/ping/happy.json mine/ping
+  cp -r "$SCENARIOS"/playgrounds mine
   exits 0 "$ORDAIN" serve mine --write course.html
   exits 0 "$ORDAIN" serve mine --write course.html
   grep -qF '](../first.md): ' course.html || fail 'the lesson is not listed'

@@ -80,6 +80,7 @@ case_triggers() {
   cluster_test 0 --set '/faults/-={"when": {"fact": "voted", "where": {"vote": "yes", "to": "db3"}}, "kill": "reporter", "for": "1s"}' \
     --set '/faults/-={"at": "5s", "pause": "leader"}'
   says 'db2 is killed'
+  test -s store/latest/node-logs/db2.log
   if grep -r pause store/latest/node-logs; then fail 'a restarted server was the leader'; fi
 }
 

@@ -2,6 +2,6 @@
 for ((i = 0; ; ++i)); do
   ((i % 2)) && operation='"read"' || operation='"write", "value": 1'
   echo '{"type": "invoke", "f": '"$operation}"
-  read -rt 0.5 && break
+  if read -rt 0.5; then break; fi
   echo '{"type": "ok", "value": 1}'
 done

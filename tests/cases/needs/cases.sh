@@ -39,6 +39,7 @@ case_lost_write() { # cpu=30
   grep -qE 'write data/log-10:00, 2 bytes at 0: .* <mark>dropped' found/*-*.html
   grep -qE 'data/log-10:00: bytes 0 to [0-9] are missing' found/*-*.html
   grep -qE 'response to c1: .*add' found/*-*.html
+  grep -qF '[dropped]' found/*/file-calls.txt
   [[ $(grep -F '[dropped]' found/*/file-calls.txt | grep -cv 'write data/log') == 0 ]]
 }
 
@@ -83,9 +84,11 @@ case_folder_for_a_maintainer() { # cpu=30
   kept=$(echo found/*/)
   test -f "$kept/node-files/db1/data/log-10%3A00"
   [[ -z $(find found -name '*[":<>|*?]*') ]]
+  test -s "$kept/start.sh"
   if grep -q zq7secret "$kept/start.sh"; then fail 'the script has the secret'; fi
   tar -xf "$kept/crash-1.tar"
   test -d db1/data/empty
+  test -f db1/data/log-10:00
   [[ -z $(tr -d '\0' <db1/data/log-10:00) ]]
   grep -B 9 crash-1.tar "$kept/acknowledged.txt" | grep -q 'add.*2'
   unshare -rmnpf --mount-proc ip link add a type veth peer b || exit 0 # no namespaces here

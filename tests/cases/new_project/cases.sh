@@ -11,7 +11,8 @@ case_writes_a_project() {
   grep -q '"demo.forgets_disk"' 'a b/demo/scenarios/mutant.json'
   if grep -r my_protocol 'a b'; then fail 'a placeholder is left'; fi
   grep -q '^set(ordain_.*_hint ' 'a b/demo/ordain-location.cmake'
-  mkdir -p here/.git && (cd here && "$ORDAIN" new . --quiet)
+  mkdir -p here/.git
+  (cd here && "$ORDAIN" new . --quiet)
   grep -q '^project(here ' here/CMakeLists.txt
 }
 
@@ -33,7 +34,10 @@ case_names() {
 
 # A folder with files, a file, a dead link and an unwritable path are refused with status 2.
 case_never_overwrites() {
-  mkdir used && echo mine >used/README.md && echo mine >file && ln -s nowhere link
+  mkdir used
+  echo mine >used/README.md
+  echo mine >file
+  ln -s nowhere link
   for name in used used/missing/.. file file/below link '' "fresh/$(printf 'x%.0s' {1..300})"; do
     exits 2 "$ORDAIN" new "$name"
     test -s stderr

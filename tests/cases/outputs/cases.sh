@@ -101,10 +101,7 @@ case_only_own_parts_go() {
   mkdir out/mine
   for name in notes part-list counters mine/part-00000; do echo mine >out/$name; done
   exits 0 "$ORDAIN" "${job[@]}"
-  test "$(
-    cd out
-    echo * mine/*
-  )" = 'counters mine notes part-00000 part-list mine/part-00000'
+  test "$(cd out && echo * mine/*)" = 'counters mine notes part-00000 part-list mine/part-00000'
   echo mine >out/part-00007
   refused part-00007 "${job[@]}"
   test -e out/part-00007
@@ -243,10 +240,7 @@ case_stale_results() {
   program '"text(sales).collect()", "text(sales).collect()", "text(sales).take(1)"'
   echo mine >out/results/00001.txt
   program '"text(sales).count()"' --input sales=out/results/00001.collect
-  test "$(
-    cd out/results
-    echo *
-  )" = '00000.count 00001.collect 00001.txt'
+  test "$(cd out/results && echo *)" = '00000.count 00001.collect 00001.txt'
   program '"text(sales).save(copy)"'
   test -e out/results/00000.count
   grep -q 'earlier job remain' stderr

@@ -30,7 +30,7 @@ case_pages_of_a_campaign() { # slow
   diff -r first "a #b"
   python3 check.py report.html first/*.html
   grep -q 'shrunk to' first/raft-*.html
-  diff <(grep 'Counterexample</h2>' report.html) <(grep 'Counterexample</h2>' first/raft-*.html)
+  grep 'Counterexample</h2>' report.html | diff - <(grep 'Counterexample</h2>' first/raft-*.html)
   fuzz 1 --mutant no_uptodate --mutant amnesia_restart --no-shrink --report list.html
   grep -q 'href="a%20%23b/raft-' list.html
   grep -qF ', lost (never delivered)</i>' first/raft-*.html

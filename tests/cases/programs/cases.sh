@@ -89,7 +89,8 @@ case_crash() { # slow
   holds "r['verified'] and r['shrunk']['operations'] == 1"
   repro=$(value "r['repro']")
   pasted 0 "$(value "r['replay']")"
-  mkdir moved && mv node.py moved
+  mkdir moved
+  mv node.py moved
   exits 0 "$ORDAIN" replay "$repro" --bin moved/node.py crash --lenient --format json
   holds "not [path for path in r['changed_files'] if path.endswith('node.py')]"
   sed -i 's/raise ValueError/str/' moved/node.py

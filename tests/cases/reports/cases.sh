@@ -29,6 +29,7 @@ case_liveness_stop_is_no_crash() {
     exits 0 "$ORDAIN" run raft.json --set /faults=[] $option --trace run.shiviz.log
     grep -q 'must now make progress' stdout
     grep -q 'is shut down for the liveness check' stdout
+    test -s run.shiviz.log
     if sed '/^ran /,$d' stdout | grep crash - run.shiviz.log; then fail 'a crash is reported'; fi
   done
 }

@@ -5,13 +5,11 @@
 case_quirks() {
   exits 0 "$ORDAIN" run ping/happy --format json
   current=$(value "r['engine']")
-  shopt -s nullglob
   for f in "$SCENARIOS"/../tests/released/*/quirks/*.json; do
     "$ORDAIN" replay "$f" --strict --quiet >stdout 2>&1 ||
       fail "${f##*/} does not replay: $(head -n 1 stdout)"
-    if "$ORDAIN" replay "$f" --strict --quiet --set "/fault_semantics=$current" >stdout 2>&1; then
-      fail "${f##*/} needs no quirk"
-    fi
+    exits 1,2,4 "$ORDAIN" replay "$f" --strict --quiet --set "/fault_semantics=$current"
+    ((status != 2)) || grep -qE "${f##*/}:[0-9]+:" stderr # the current rules refuse a line of it
   done
 }
 
