@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
 """Each linter and type checker reports a fault in a new file, and none in an exempt file."""
+import itertools
+import runpy
 import shutil
 import subprocess
 import tempfile
@@ -15,6 +17,7 @@ FAULTS = {
     "tests/{}.py": "import os\n",
     "tools/{}.py": "def untyped(x):\n    return x\n",
     "tools/{}_script": "#!/bin/sh\nrm $1\n",
+    "tests/cases/{}/cases.sh": "#!/bin/bash\ntest -e a && test -e b\ntrue\n",
     "tests/{}.mjs": "const unused = 1;\n",
     "tests/{}_format.go": "package main\nfunc main()  {}\n",
     "tests/{}_vet.go": GO_VET_FAULT,
@@ -54,6 +57,22 @@ class Lint(unittest.TestCase):
             self.assertIn(name.format("added"), lint.stdout)
         self.assertNotIn("exempt", lint.stdout)
         self.assertNotIn("clean", lint.stdout)
+
+    def test_reports_the_failures_that_bash_ignores(self):
+        search = runpy.run_path(ROOT / "tools/setup/lint/ignored_failures.py")["ignored_failures"]
+        checks = ["test -e missing", "! true", "[[ -e missing ]] && true", "! true || exit 1"]
+        places = ["@", "{ @; }", "(@)", "(@; true) || exit 1", "false || { @; }",
+                  "if true; then @; fi", "if false; then :; else @; fi", "for _ in 1; do @; done",
+                  "case a in a) @ ;; esac", "f() { @; }; f", "f() { @; true; }; f",
+                  "f() { @; true; }; g() { f; }; exits 0 g", "f() { @; }; exits 0 f"]
+        for check, place in itertools.product(checks, places):
+            text = place.replace("@", check)
+            with self.subTest(text), tempfile.TemporaryDirectory() as folder:
+                script = Path(folder, "cases.sh")
+                script.write_text(f'. "$1"\n{text}\ntrue\n')
+                bash = subprocess.run(["bash", script, ROOT / "tests/cases/prelude.sh"], cwd=folder,
+                                      capture_output=True, check=False)
+                self.assertEqual(bool(search([script])), bash.returncode == 0)
 
 
 if __name__ == "__main__":

@@ -16,6 +16,8 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from ignored_failures import ignored_failures
+
 HERE = Path(__file__).resolve().parent
 WEB = "tools/explorer/web/"
 # This part of the runner needs the system headers of another processor.
@@ -277,6 +279,8 @@ def main() -> int:
     pages = "tools/report/pages"
     checks: list[tuple[str, Check, list[str]]] = [
         ("ShellCheck", tool("shellcheck", "--external-sources"), files["shell"]),
+        ("checks that cannot fail", ignored_failures,
+         [f for f in files["shell"] if f.startswith("tests/cases/")]),
         ("flake8", tool("flake8", "--max-line-length=100"), files["python"]),
         ("mypy", mypy, [f for f in files["python"] if not is_test(f)]),
         ("ESLint", eslint, files["web"]),
