@@ -140,8 +140,8 @@ Value without_spare(Value tree) {
   const Value* spare = tree.at_pointer("/playground/spare");
   if (spare == nullptr || spare->text.empty()) return tree;
   const std::string size = spare->text.substr(1);
-  if (Value& nodes = *tree.find("nodes"); nodes.text == size)
-    nodes.text = std::to_string(parse_u64(size).value_or(1) - 1);
+  if (Value* nodes = tree.find("nodes"); nodes != nullptr && nodes->text == size)
+    nodes->text = std::to_string(parse_u64(size).value_or(1) - 1);
   Value& controls = *tree.find("playground");
   controls.erase("spare");
   for (Value& list : controls.items) {

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/playgrounds.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/pinned_settings.h"
+#include "sim/scenario/playground.h"
 #include "sim/scenario/release_number.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/requested_faults.h"
@@ -45,6 +47,18 @@ void keep_old_semantics(Value& tree) {
       EngineRules::of_engine(engine != nullptr ? engine->text : kUnmarkedPlaygrounds);
   if (rules.are_old() || tree.find("playground") != nullptr)
     tree.set("fault_semantics", Value::string(std::string(rules.name())));
+}
+
+// Returns whether a token, a campaign or a setting selects the playground as it was before it had a
+// spare server. A file that itself has such old rules keeps its spare.
+bool predates_spare(const ScenarioRequest& request, const Value& tree) {
+  if (tree.at_pointer("/playground/spare") == nullptr || tree.find("fault_semantics") == nullptr ||
+      rules_of_tree(tree).has(quirk::playground_without_spare))
+    return false;
+  Value changed = tree;
+  apply_setting_list(changed, request.settings);
+  return request.saved_rules.has(quirk::playground_without_spare) ||
+         rules_of_tree(changed).has(quirk::playground_without_spare);
 }
 
 bool mentions_crash_point(const Value& tree) {
@@ -117,6 +131,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
     Value* swarm = setting.is_named() ? tree.find("swarm") : nullptr;
     if (swarm != nullptr) pin_setting(*swarm, setting.pointer);
   }
+  if (predates_spare(request, tree)) tree = without_spare(std::move(tree));
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);

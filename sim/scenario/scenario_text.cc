@@ -26,7 +26,7 @@ struct Codec<st::Seed> {
           at.value.text.find('-', 1) == std::string::npos ? "" : "give a seed token to --seed");
     }
   }
-  static Value write(st::Seed value) { return Value::number(std::to_string(value.value)); }
+  static Value write(st::Seed) { return {}; }  // the documents show no fixed default
   static Value schema(const Limits&) {
     Value text = Value::object()
                      .with("type", Value::string("string"))
@@ -249,7 +249,9 @@ void add_run(Table<Top>& table) {
              "checked")
       .object("limits", &Top::limits, limits_table(),
               "resource limits; a run that exceeds one is undecided")
-      .field_as<Seed>("seed", &Top::seed, "the seed to use if the command line gives none")
+      .field_as<Seed>("seed", &Top::seed,
+                      "the seed to use if the command line gives none; default: a new one for a "
+                      "single `run`, and otherwise 1")
       .field("overrides", &Top::overrides, "fixed values for individual random choices, by name")
       .with_schema(override_schema(), "object: a choice's name and its value")
       .later("explore", &Top::explore, NestedAs::object, explore_table(),

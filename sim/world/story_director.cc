@@ -56,9 +56,7 @@ void StoryDirector::resume_faults() {
     const bool ends_fault = event.kind == PendingKind::undo && event.flags != kMaintenanceOrder;
     if (ends_fault || event.kind == PendingKind::strike) world_.pool_.release(slot);
   }
-  std::erase_if(progress_.firings, [&](const Firing& firing) {
-    return !firing.has_begun || !story_.entries[firing.index()].is_added;
-  });
+  progress_.firings.clear();
 }
 
 void StoryDirector::begin_timed() {
@@ -122,6 +120,13 @@ bool StoryDirector::wake() {
 // Returns whether the firing has begun or ended.
 bool StoryDirector::advance(size_t position) {
   const Firing& firing = progress_.firings[position];
+  if (world_.has_healed()) {
+    // An added request has no timeout, and a client that sends it only once may wait forever. The
+    // liveness check would blame the protocol for that.
+    const bool times_out = firing.has_begun && story_.entries[firing.index()].is_added;
+    if (times_out) end(position);
+    return times_out;
+  }
   const bool is_over = world_.now() >= firing.deadline || firing.is_cancelled;
   if (!firing.has_begun) return try_to_begin(position, is_over);
   const bool is_settled = story_.entries[firing.index()].has_pattern() ? finds_match(firing.index())
@@ -149,8 +154,12 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
   Firing missed = take(position);
   const bool is_required = missed.id.strike < story_.entries[index].repeats;
   if (!is_required || !(story_.is_exact || story_.is_workload)) return true;
-  progress_.note_unfinished(index);
-  if (!story_.is_workload) return true;
+  if (progress_.is_continued() && !story_.entries[index].is_added) {
+    progress_.note(index, StoryNote::Kind::excused, " was skipped: " + obstacle.text);
+  } else {
+    progress_.note_unfinished(index);
+    if (!story_.is_workload) return true;
+  }
   note_begin(missed);
   note_end(index);
   return true;
@@ -262,9 +271,8 @@ void StoryDirector::take_operation(NodeId node, uint16_t channel, const OpEvent&
 }
 
 void StoryDirector::take_result(NodeId node, const ActionResult& result) {
-  for (size_t i = 0; i < progress_.firings.size(); ++i) {
+  for (size_t i = 0; i < progress_.firings.size() && !world_.faults_.stopped(); ++i) {
     const Firing& firing = progress_.firings[i];
-    if (world_.faults_.stopped() && !story_.entries[firing.index()].is_added) continue;
     if (firing.performer == node && !has_lost_performer(firing)) return end_action(take(i), result);
   }
 }

@@ -344,6 +344,7 @@ std::vector<NodeId> World::within_max_down(const std::vector<NodeId>& nodes, Str
 
 void World::heal(const std::vector<NodeId>& core) {
   faults_.stop();
+  if (story_ && story_->is_continued()) StoryDirector(*this).advance();
   layers_.clear();
   for (ProgramMachine& machine : program_machines_) {
     machine.stalls = {.has_healed = true};

@@ -49,7 +49,8 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
             shell_word(path) + request_words(request) + input_option_words(inputs);
       }
       const bool may_differ =
-          request.saved_rules.are_old() && has_two_versions(out.back().scenario.source);
+          request.saved_rules.are_old() && (has_two_versions(out.back().scenario.source) ||
+                                            out.back().scenario.tree.find("playground") != nullptr);
       out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
       if (!is_wanted || !inputs.empty()) continue;

@@ -8,7 +8,9 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/swarm_ranges.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -67,7 +69,7 @@ ValidatedKind validated_kind(const std::string& path) {
 
 // Returns the scenario as loaded, or "" for another file. Throws InputError with every error.
 std::string validate_file(const std::string& file, const ValidateOptions& options,
-                          GivenInputs& inputs) {
+                          const Registry& registry, GivenInputs& inputs) {
   if (const ValidatedKind kind = validated_kind(file); kind != ValidatedKind::scenario) {
     kind == ValidatedKind::lab ? whole_program().validate_lab(file)
                                : whole_program().validate_cluster(file, options.program.variables);
@@ -80,6 +82,10 @@ std::string validate_file(const std::string& file, const ValidateOptions& option
     return "";
   }
   const Scenario scenario = inputs.load_file(file, options.request);
+  if (has_continuation(scenario.tree)) {  // it refers to the cluster of the scenario's seed
+    Scenario sample = draw_ranges(scenario, registry, scenario.seed).value_or(scenario);
+    add_continuation(sample, registry);
+  }
   warn(scenario, api::warnings(scenario));
   return write_scenario(scenario.tree);
 }
@@ -94,7 +100,7 @@ int validate(const ValidateOptions& options) {
   for (const std::string& file : options.files) {
     Value problems = Value::array();
     try {
-      const std::string loaded = validate_file(file, options, inputs);
+      const std::string loaded = validate_file(file, options, registry, inputs);
       if (options.print && !loaded.empty()) {
         write_to(stdout, loaded);
       } else if (!options.output.quiet && !json) {

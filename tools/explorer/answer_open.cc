@@ -30,6 +30,11 @@ void write_nodes(const OpenedRun& run, JsonWriter& out) {
   out.end_array();
 }
 
+std::vector<std::string> leading_roles_of(const Protocol& protocol) {
+  if (!protocol.leading_roles.empty()) return protocol.leading_roles;
+  return {std::begin(undeclared::kLeadingRoles), std::end(undeclared::kLeadingRoles)};
+}
+
 void write_key_names(const OpenedRun& run, JsonWriter& out) {
   const StoryWords* words = run.names().groups().words();
   if (words == nullptr) return;
@@ -172,6 +177,7 @@ void write_opened(OpenedRun& run, const std::string& seed_token, std::string& te
   out.field("end_ns", result.virtual_time);
   write_nodes(run, out);
   out.field("words", run.columns().words());
+  out.field("leading_roles", leading_roles_of(run.protocol(0)));
   write_key_names(run, out);
   if (const auto lines = input_lines(scenario.tree, run.protocol(0)); !lines.empty())
     out.field("input", lines);

@@ -130,6 +130,23 @@ TEST(Continuation, ARequestInterruptsABusyClientAndSparesTheOperator) {
   EXPECT_EQ(run.result.operations.indeterminate, 1U);
 }
 
+TEST(Continuation, ALostRequestDoesNotFailTheLivenessCheck) {
+  const OrdinaryRun run(R"({"protocol": "two_phase_commit", "nodes": 3, "duration": "2s",
+      "clients": {"count": 1, "workload": "kv", "operations": 3}, "continuation": {"events": [
+        {"at": "1s", "crash": "n1"}, {"at": "1s", "get": "k0", "to": "n1"}]}})");
+  EXPECT_EQ(run.result.verdict, Verdict::pass);
+  EXPECT_EQ(run.result.liveness.outcome, LivenessOutcome::on_time);
+  EXPECT_EQ(run.result.operations.indeterminate, 1U);
+}
+
+TEST(Continuation, TheStorySkipsAnEntryThatCanNoLongerAct) {
+  const OrdinaryRun run(R"({"protocol": "raft", "nodes": 3,
+      "events": [{"put": {"x": 1}}, {"crash": "n2"}, {"get": "x", "expect": 1}],
+      "continuation": {"events": [{"at": "1ms", "crash": "n2"}]}})");
+  EXPECT_EQ(run.result.verdict, Verdict::pass);
+  EXPECT_EQ(run.result.operations.ok, 2U);
+}
+
 TEST(Continuation, ShrinksLikeAStory) {
   const std::string text = R"({"protocol": "raft", "nodes": 3, "mutants": ["rf.revote"],
       "continuation": {"until": "50ms", "events": [{"at": "1ms", "heal": "all"},

@@ -2,7 +2,11 @@
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
+#include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
+#include "tests/support/paths.h"
+#include "tests/support/process.h"
+#include "tools/explorer/lesson/staged_run.h"
 #include "tools/explorer/session.h"
 
 namespace ordain::explorer {
@@ -81,6 +85,71 @@ TEST(LessonQuestions, AnAnswerGetsItsReason) {
   EXPECT_EQ(at(right, "/right"), "true");
   EXPECT_EQ(at(ask("grade", Value::object().with("part", Value::number(0))), "/error"),
             "\"there is no question in this part\"");
+}
+
+const char kExercise[] = R"(# Raft
+One idea.
+```json lesson
+{"aim": "You can commit.", "minutes": 5}
+```
+## Commit
+Commit a second entry.
+```json run
+{"scenario": {"protocol": "raft", "nodes": 3, "clients": {"operations": 0}, "liveness": false,
+              "duration": "2s"}, "expect": {"verdict": "pass"}}
+```
+```json break
+{"when": {"fact": "committed", "where": {"index": 2}}, "may": ["MAY"], "most": 1, "why": "Done."}
+```
+# Answers
+## Commit
+```json answer
+{"set": []}
+```
+)";
+
+// Returns the grade of one entry, or the error.
+std::string grade_of_entry(const std::string& may, const std::string& entry) {
+  const std::string setting = R"(/continuation/events/-={"at": "1s", )" + entry + "}";
+  const Value grade =
+      ask("grade", Value::object()
+                       .with("lesson", Value::string(replace_all(kExercise, "MAY", may)))
+                       .with("part", Value::number(0))
+                       .with("settings", Value::strings({setting})));
+  return at(grade, grade.find("error") != nullptr ? "/error" : "/right");
+}
+
+TEST(LessonQuestions, AnEntryIsGradedLikeTheSettingThatItReplaces) {
+  const std::string refused = R"("this setting may not be changed in this exercise")";
+  const std::string put = R"("put": {"x": 1})", crash = R"("crash": "leader")";
+  const std::string drop = R"("drop": {"message": "AppendEntries", "nth": 1})";
+  EXPECT_EQ(grade_of_entry("/config/requests/-", put), "true");
+  EXPECT_EQ(grade_of_entry("/config/requests/-", crash), refused);
+  EXPECT_EQ(grade_of_entry("/faults/-", crash), "true");  // the next leader commits a no-op
+  EXPECT_EQ(grade_of_entry("/faults/-", R"("crash": "follower")"), "false");
+  EXPECT_EQ(grade_of_entry("/faults/-", put), refused);
+  EXPECT_EQ(grade_of_entry("/overrides", drop), "false");
+  EXPECT_EQ(grade_of_entry("/overrides", crash), refused);
+  EXPECT_EQ(grade_of_entry("/network", drop), refused);
+  EXPECT_EQ(grade_of_entry("/continuation/events/-", put), "true");
+}
+
+TEST(LessonQuestions, RaftsPlaygroundHasItsSpareOnlyOnRequest) {
+  const auto digest = [](const std::string& folder, const std::string& setting) {
+    LessonRun run;
+    run.path = "../playgrounds/raft.json";
+    run.expect = Value::object();
+    run.settings = {"/duration=1s", setting};
+    const std::string text = test::read_text(test::source_dir() + folder + "/raft.json");
+    return StagedRun(stage(run, "", text, builtin_registry()), "", builtin_registry())
+        .result()
+        .digest;
+  };
+  const std::string bundled = "/scenarios/playgrounds";
+  const std::string released = "/tests/released/0.11/quirks/playground_without_spare";
+  for (const char* setting : {"/seed=1", "/nodes=6"})
+    EXPECT_EQ(digest(bundled, setting), digest(released, setting)) << setting;
+  EXPECT_NE(digest(bundled, "/playground/spare=n6"), digest(released, "/seed=1"));
 }
 
 }  // namespace

@@ -4,9 +4,22 @@
 
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/playground.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain::explorer {
+namespace {
+
+// A lesson names no engine, and may have been written before this file had a spare server.
+bool omits_spare(const LessonRun& run) {
+  const auto sets_spare = [](const std::string& one) {
+    return one.starts_with("/playground/spare=");
+  };
+  return run.path.ends_with("playgrounds/raft.json") &&
+         std::none_of(run.settings.begin(), run.settings.end(), sets_spare);
+}
+
+}  // namespace
 
 StagedRun::StagedRun(Scenario scenario, std::string lesson, const Registry& registry)
     : registry_(registry), scenario_(std::move(scenario)), lesson_(std::move(lesson)) {
@@ -84,6 +97,7 @@ Scenario stage(const LessonRun& run, const std::string& source, std::string_view
   const bool inside = run.path.empty();
   Value tree = inside ? run.scenario : read_json(file, run.path);
   if (tree.is(Value::Kind::object)) tree.set("expect", run.expect);
+  if (omits_spare(run)) tree = without_spare(std::move(tree));
   std::vector<std::string> settings = run.settings;
   settings.insert(settings.end(), more.begin(), more.end());
   Scenario out = read_scenario(std::move(tree), inside ? source : run.path, registry, settings);

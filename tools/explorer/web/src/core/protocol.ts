@@ -36,6 +36,7 @@ export interface Opened {
   words: string[]; // types of messages, names of facts and timers, by the numbers of `Columns.what`
   key_names?: Record<string, string>; // a story's words, by the keys' numbers
   value_names?: string[]; // and those that it uses as values
+  leading_roles?: string[]; // of its first protocol; recordings of earlier releases lack this
   input?: string[]; // the lines of the text that a story submits with a job
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];

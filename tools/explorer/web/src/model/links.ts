@@ -18,14 +18,29 @@ export const selectsOldFile = (plan: Plan, library: Library) => !!oldFileOf(plan
 const run = (core: Core, {scenario, seed, changes}: Plan) =>
   core.ask({do: 'open', scenario, seed, settings: changes.map(c => c.setting)}).catch(() => undefined);
 
-function selectsRules({scenario, seed, changes}: Plan): boolean {
-  if (seed?.includes('-') || changes.some(c => c.setting.startsWith(kRules))) return true; // a token names its engine
+function treeOf({scenario}: Plan): Record<string, unknown> {
   try {
-    const tree = JSON.parse(toStrictJson(scenario));
-    return !!(tree.fault_semantics ?? tree.repro ?? tree.playground);
+    return {...JSON.parse(toStrictJson(scenario))};
   } catch {
-    return false; // the core reports the error
+    return {}; // the core reports the error
   }
+}
+
+function selectsRules(plan: Plan): boolean {
+  if (plan.seed?.includes('-') || plan.changes.some(c => c.setting.startsWith(kRules))) return true; // a token names its engine
+  const {fault_semantics: rules, repro, playground} = treeOf(plan);
+  if (playground && rules === kEngine && !plan.packed) return false; // a bundled playground always names the newest rules
+  return !!(rules ?? repro ?? playground);
+}
+
+// A playground without a duration waits at its last entry, but the run page of 0.11 showed its whole run.
+function needsEnd(plan: Plan, engine: string): boolean {
+  const {playground, duration} = treeOf(plan);
+  return engine === kUnmarked && !!playground && !duration;
+}
+async function withEnd(core: Core, plan: Plan): Promise<Plan> {
+  const whole = await run(core, plan), ended = {...plan, changes: [...plan.changes, change(`/duration=${whole?.end_ns}ns`)]};
+  return whole && (await run(core, ended))?.digest === whole.digest ? ended : plan;
 }
 
 // Adds the engine's rules as a change, if they make a difference. `steps` is -1 if the plan is refused.
@@ -43,10 +58,11 @@ export async function plansOfLink(
   // Every copied link has a step. One without it names a scenario and a seed, as a command does.
   const engine = link.engine ?? (link.step === undefined ? kEngine : kUnmarked);
   const file = link.engine ? undefined : oldFileOf(plan, library);
-  if (!file && (engine === kEngine || selectsRules(plan))) return [plan];
+  if (!file && !needsEnd(plan, engine) && (engine === kEngine || selectsRules(plan))) return [plan];
   const core = await startCore();
   try {
     const all = [await underRules(core, plan, engine)];
+    if (needsEnd(plan, engine)) return [await withEnd(core, all[0].plan)];
     if (file) all.push(await underRules(core, {...plan, file, scenario: await library.text(file)}, '0.10'));
     if (selectsOldFile(plan, library)) all.reverse();
     const step = Math.min(link.step ?? 0, Math.max(...all.map(({steps}) => steps)));

@@ -25,21 +25,30 @@ const transactions = async (run: Run) => transactionsOf(await facts(run), run.en
 async function telling(run: Run, time: number) {
   const at = await run.source.at(run.stepAt(time)), past = (await facts(run)).filter(({step}) => step <= at.step);
   const txn = tellingAt(transactionsOf(past, Infinity, event => isForced(run, event)), at, time)!;
-  return {txn, verdict: verdictOf(txn, at, time)};
+  return {txn, at, verdict: verdictOf(txn, at, time)};
 }
 
 it('two-phase commit: sites block while their coordinator is down, and others wait with them', async () => {
   const run = await runOf('two_phase_commit/coordinator_crash'), known = await transactions(run), time = 500 * ms;
-  const {txn, verdict} = await telling(run, time);
+  const {txn, at, verdict} = await telling(run, time);
   expect(nameOfTransaction(txn.id)).toBe('t4');
   expect(txn.parts.map(part => [part.site, part.vote, phaseAt(part, time)]))
     .toEqual([['n4', undefined, undefined], ['n2', 'yes', 'blocked'], ['n3', 'yes', 'blocked']]);
   expect(txn.parts.map(part => part.forced.length)).toEqual([0, 1, 1]); // a yes; that it aborts is presumed
   expect(verdict.text).toMatch(/^Blocked for 2\d\d ms$/);
+  expect(verdictOf(txn, {...at, truth: []}, time).text).toBe('n2 and n3 have voted yes');
   const waiting = known.waits.filter(w => w.start <= time && time < w.end && w.holder === txn.id);
   expect([...new Set(waiting.map(w => nameOfTransaction(w.txn)))]).toEqual(['t1', 't2', 't7']);
   expect(phaseAt(known.all.find(({id}) => id === txn.id)!.parts[1], 3000 * ms)).toBe('aborted');
   expect(known.waits.every(w => w.end < run.end)).toBe(true);
+});
+
+it('the generic view draws a bar only for the roles that the core calls leading', async () => {
+  const run = await runOf('ping/happy');
+  const shapes = () => ['Primary', 'ChainHead'].map(role => familyOf('custom', run).lane({role}).shape);
+  expect(shapes()).toEqual(['bar', 'line']);
+  run.opened.leading_roles = ['chain_head'];
+  expect(shapes()).toEqual(['line', 'bar']);
 });
 
 it('three-phase commit: a cut makes one side commit and the other abort', async () => {

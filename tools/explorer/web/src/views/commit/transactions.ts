@@ -64,6 +64,7 @@ export function transactionsOf(events: TraceEvent[], end: number, isForced: (eve
 
 const kLost = new Set<Phase>(['works', 'asks']); // what a crash ends: nothing of it is on the disk
 const kBound = new Set<Phase>(['uncertain', 'blocked', 'terminates', 'prepared', 'leans to abort']); // by its vote
+const beforeBlocking = ({stretches}: Part): Phase => stretches.at(-2)?.phase ?? 'uncertain';
 
 class Reader {
   private readonly byId = new Map<number, Transaction>();
@@ -97,7 +98,7 @@ class Reader {
       if (!part || !last || last.end < this.end) continue;
       if (last.phase === 'blocked') { // a site that is down waits for nothing
         last.end = time;
-        part.stretches.push({phase: part.stretches.at(-2)?.phase ?? 'uncertain', start: time, end: this.end});
+        part.stretches.push({phase: beforeBlocking(part), start: time, end: this.end});
       }
       if (!kLost.has(last.phase)) continue;
       last.end = time;
@@ -177,9 +178,12 @@ function unlock(part: Part, time: number): void {
 export const blockedIn = ({id}: Transaction, at: At): Statement[] =>
   statementsOf(at, 'blocked').filter(({fields}) => Number(fields!.subject) === id);
 
-// Returns a site's phase after a step. Requires a transaction made from the facts until that step.
+// Returns a site's phase after a step. Only the core says whether it is blocked. Requires a transaction made
+// from the facts until that step.
 export function phaseOf(txn: Transaction, part: Part, at: At): Phase | undefined {
-  return blockedIn(txn, at).some(({node}) => node === part.site) ? 'blocked' : phaseAt(part, at.time_ns);
+  if (blockedIn(txn, at).some(({node}) => node === part.site)) return 'blocked';
+  const phase = phaseAt(part, at.time_ns);
+  return phase === 'blocked' ? beforeBlocking(part) : phase;
 }
 
 // The transaction that tells most after a step: one whose sites contradict each other, else the oldest that is

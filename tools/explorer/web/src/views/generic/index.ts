@@ -12,7 +12,6 @@ import States from './States.svelte';
 // Customary names of fields. They only choose shapes and colours.
 const kRoles = ['role', 'status', 'state', 'mode', 'phase'];
 const kEpochs = ['view', 'view_number', 'term', 'current_term', 'epoch', 'ballot', 'round', 'generation'];
-const kLeads = /^(leader|leading|primary|master|coordinator)$/i;
 const kUnsettled = /candidate|elect|change|recover/i;
 const kMostFacts = 16, kLongestBody = 60;
 const kSamples = 6; // moments of the run whose states rank the fields
@@ -21,27 +20,29 @@ const capital = (text: string) => text.replace(/^./, c => c.toUpperCase());
 const spellings = (name: string) => [...new Set([name, `${name}_`, name.replace(/_(.)/, (_, c) => c.toUpperCase())])];
 const kRoleFields = kRoles.flatMap(spellings), kEpochFields = kEpochs.flatMap(spellings);
 
-function summary(fields: Fields) {
+const letters = (role: string) => role.toLowerCase().replace(/[ _]/g, '');
+
+function summary(fields: Fields, leading: string[]) {
   const isWord = (value?: Json) => typeof value === 'string' && /^\p{L}\w{0,23}$/u.test(value);
   const roleKey = kRoleFields.find(name => isWord(fields[name]));
   const epochKey = kEpochFields.find(name => Number.isInteger(fields[name]) && Number(fields[name]) >= 0);
   const role = roleKey ? capital(wordsOf(String(fields[roleKey])).join(' ').toLowerCase()) : '';
   return {
-    roleKey, epochKey, role, leads: kLeads.test(role), unsettled: kUnsettled.test(role),
+    roleKey, epochKey, role, leads: leading.map(letters).includes(letters(role)), unsettled: kUnsettled.test(role),
     tone: epochKey ? Number(fields[epochKey]) : 0,
     label: epochKey && `${wordsOf(epochKey).find(word => word !== 'current')!.toLowerCase()} ${fields[epochKey]}`,
   };
 }
 
-function lane(fields: Fields): LaneLook {
-  const {role, leads, unsettled, tone, label} = summary(fields);
+function lane(fields: Fields, leading: string[]): LaneLook {
+  const {role, leads, unsettled, tone, label} = summary(fields, leading);
   if (leads) return {shape: 'bar', tone, label: label ? `${role}, ${label}` : role, short: label};
   return {shape: unsettled ? 'dashed' : 'line', tone};
 }
 
 // The core's role has priority over a field with a customary name.
-function node({node: name, state}: NodeAt, at: At, paths: Path[]): NodeLook {
-  const {roleKey, epochKey, unsettled, tone, label, ...own} = summary(membersOfState(state)), stated = roleOf(at, name);
+function node({node: name, state}: NodeAt, at: At, paths: Path[], leading: string[]): NodeLook {
+  const {roleKey, epochKey, unsettled, tone, label, ...own} = summary(membersOfState(state), leading), stated = roleOf(at, name);
   const role = stated && roleKey !== 'role' ? capital(stated.text.replaceAll('_', ' ')) : own.role, leads = stated ? !!stated.leads : own.leads;
   const inside = label && label.length <= 10 ? label : undefined; // more does not fit into the circle
   const fields = fieldsOf(state, paths).filter(({key}) => !(key === roleKey && role === own.role) && !(inside && key === epochKey));
@@ -66,7 +67,7 @@ async function sample({source, lastStep}: Run): Promise<NodeAt[]> {
 }
 
 export function genericFor(run?: Run): Family {
-  const types = run ? messageTypes(run) : [], badges = badgesOf(types);
+  const types = run ? messageTypes(run) : [], badges = badgesOf(types), leading = run?.opened.leading_roles ?? [];
   const badge = (type: string): Legend => {
     const text = badges.get(type) ?? '?';
     return {shape: text.length > 2 ? 'wide cell' : 'hollow cell', text, says: type};
@@ -80,10 +81,11 @@ export function genericFor(run?: Run): Family {
     name: 'Any protocol',
     protocols: [],
     fields: [...kRoleFields, ...kEpochFields],
-    node: (of, at) => node(of, at, paths(of)),
+    node: (of, at) => node(of, at, paths(of), leading),
     message: ({type = 'Message', text}) => ({...badge(type), loud: true, says: withBody(type, text)}),
     facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, whole}) => [capital(name), whole]))],
-    lane, stateFields,
+    lane: fields => lane(fields, leading),
+    stateFields,
     below: States,
     opensWhole: true,
   };
