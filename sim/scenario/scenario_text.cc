@@ -250,8 +250,8 @@ void add_run(Table<Top>& table) {
       .object("limits", &Top::limits, limits_table(),
               "resource limits; a run that exceeds one is undecided")
       .field_as<Seed>("seed", &Top::seed,
-                      "the seed to use if the command line gives none; default: a new one for a "
-                      "single `run`, and otherwise 1")
+                      "the seed to use if the command line gives none; default: a new one for "
+                      "`run`, and otherwise 1")
       .field("overrides", &Top::overrides, "fixed values for individual random choices, by name")
       .with_schema(override_schema(), "object: a choice's name and its value")
       .later("explore", &Top::explore, NestedAs::object, explore_table(),

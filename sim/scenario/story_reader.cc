@@ -202,7 +202,8 @@ class EntryListReader {
     }
     if (is_listed(plan_.workload, suitable)) return;
     reading_.problem(at, "the workload " + plan_.workload + " has no action " + action.name, "",
-                     "set /clients/workload to " + join(suitable, " or "));
+                     "set /clients/workload to " + join(suitable, " or ") +
+                         (story_.first_added ? ", which gives another run" : ""));
   }
 
   void read_client(const At& at, StoryEntry& entry) {

@@ -1,12 +1,10 @@
 #include "tools/cli/story_report.h"
 
-#include <algorithm>
-#include <functional>
-
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "sim/fault/story.h"
 #include "sim/scenario/story_swarm.h"
+#include "tools/api/cancelled_checks.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
@@ -23,23 +21,6 @@ std::vector<StoryNote> reported_notes(const RunReport& report, StoryNote::Kind k
   return out;
 }
 
-// Returns the checks of the scenario that its continuation has cancelled or cut short.
-std::vector<std::string> cancelled_checks(const RunReport& report) {
-  const Scenario& scenario = report.scenario;
-  std::vector<std::string> out;
-  if (!scenario.story || !scenario.story->first_added || !report.result.violations.empty())
-    return out;
-  const std::vector<StoryNote>& notes = report.result.story_notes;
-  const std::vector<StoryEntry>& entries = scenario.story->entries;
-  const auto has_held = [](const StoryNote& note) { return note.kind == StoryNote::Kind::held; };
-  if (std::count_if(notes.begin(), notes.end(), has_held) <
-      std::count_if(entries.begin(), entries.end(), std::mem_fn(&StoryEntry::is_check)))
-    out.emplace_back("expectations");
-  if (scenario.liveness.on && report.result.liveness.outcome == LivenessOutcome::unchecked)
-    out.emplace_back("liveness");
-  return out;
-}
-
 }  // namespace
 
 std::string story_rows(const RunReport& report, const Palette& palette) {
@@ -50,7 +31,8 @@ std::string story_rows(const RunReport& report, const Palette& palette) {
   } else if (report.scenario.story->is_workload) {
     out = labelled(palette, "story", "other faults disturb it, so only the properties apply");
   }
-  if (const auto cancelled = cancelled_checks(report); !cancelled.empty())
+  if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
+      !cancelled.empty())
     out +=
         labelled(palette, "continued", "so the verdict does not cover " + join(cancelled, " or "));
   for (const auto& [label, kind] : kReportedNotes) {
@@ -79,7 +61,8 @@ std::string story_rows(const StoryEvidence& story, const Palette& palette) {
 }
 
 void write_story(JsonWriter& out, const RunReport& report) {
-  if (const auto cancelled = cancelled_checks(report); !cancelled.empty())
+  if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
+      !cancelled.empty())
     out.field("cancelled_checks", cancelled);
   if (!can_be_workload(report.scenario)) return;
   out.key("story");

@@ -9,6 +9,7 @@
 #include "sim/scenario/story_action.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/world/story_director.h"
+#include "tools/api/cancelled_checks.h"
 #include "tools/explorer/answers.h"
 
 namespace ordain::explorer {
@@ -72,6 +73,8 @@ class Writer {
                     .with("entries", lines(events_.subspan(first_entry), first_ + first_entry))
                     .with("not_acted", not_acted());
     if (play_.is_at_end()) out.set("at_end", Value::boolean(true));
+    const auto cancelled = api::cancelled_checks(play_.scenario(), play_.run().result());
+    if (!cancelled.empty()) out.set("cancelled_checks", Value::strings(cancelled));
     if (const auto& others = play_.others()) out.set("other_violations", violations(*others));
     if (play_.why_stopped().empty()) return out;
     const char* cause = play_.run().result().violations.empty() ? "limit" : "violation";

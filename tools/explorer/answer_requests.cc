@@ -27,15 +27,22 @@ void write_action_request(const StoryProgress::Request& request, const StoryEntr
   if (!items.empty()) out.field("items", items);
 }
 
-// The text of a successful read includes its value.
 void write_workload_request(const StoryProgress::Request& request, const Groups& groups,
                             JsonWriter& out) {
   const OpPhase phase = request.completed.phase;
   const bool is_ok = phase == OpPhase::ok;
-  out.field("text",
-            with_story_words(operation_text(is_ok ? request.completed : request.invoked), groups));
+  const Function function = request.invoked.function;
+  const bool has_read =
+      is_ok && (function == Function::get || function == Function::read) && !request.invoked.body;
+  const OpEvent& shown = is_ok && !has_read ? request.completed : request.invoked;
+  out.field("text", with_story_words(operation_text(shown), groups));
   if (!request.end) return;
   out.field("ok", is_ok);
+  if (has_read) {
+    const OpEvent& read = request.completed;
+    return out.field(
+        "result", with_story_words(read.has_value ? std::to_string(read.value) : "null", groups));
+  }
   out.field("result", phase == OpPhase::indeterminate ? kNoResponse : enum_name(phase));
 }
 

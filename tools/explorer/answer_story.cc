@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "tools/explorer/answers.h"
 
@@ -27,13 +28,21 @@ Moment verdict_moment(OpenedRun& run) {
 void write_story(OpenedRun& run, std::string& text, uint32_t first_step) {
   KeyEvents events(run.registry(), run.scenario(), run.names());
   const uint32_t last = run.timeline().steps();
+  std::set<std::string> keys;
+  std::vector<const std::string*> folds(run.result().events);
   run.timeline().replay(std::min(first_step, last), last, [&](const World& world, uint32_t step) {
-    for (const TraceEvent& event : world.trace().events()) events.take(event, step);
+    for (const TraceEvent& event : world.trace().events()) {
+      events.take(event, step);
+      if (event.kind == EventKind::fact)
+        folds.at(event.number) = &*keys.insert(fold_key(event)).first;
+    }
   });
   std::vector<Moment> moments;
   std::map<std::string, uint64_t> milestones;
   for (const KeyEvent& event : events.unranked()) {
     moments.push_back(moment_of(event));
+    if (event.at.event < folds.size() && folds[event.at.event] != nullptr)
+      moments.back().fold = *folds[event.at.event];
     if (event.kind != EventKind::fact || event.similar <= kFew) continue;
     // A frequent milestone, such as a deadlock's victim, still shows the first few times.
     if (!event.is_major || ++milestones[event.topic] > kFew) moments.back().weight = 1;

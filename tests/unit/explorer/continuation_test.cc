@@ -11,7 +11,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
-#include "tools/explorer/play.h"
+#include "tools/explorer/session.h"
 
 namespace ordain::explorer {
 namespace {
@@ -145,6 +145,18 @@ TEST(Continuation, TheStorySkipsAnEntryThatCanNoLongerAct) {
       "continuation": {"events": [{"at": "1ms", "crash": "n2"}]}})");
   EXPECT_EQ(run.result.verdict, Verdict::pass);
   EXPECT_EQ(run.result.operations.ok, 2U);
+}
+
+TEST(Continuation, TheExplorerNamesCancelledChecks) {
+  const auto cancelled = [](const std::string& continuation) {
+    Session session(builtin_registry());
+    return session
+               .answer(R"({"do": "play", "scenario": )" + to_json(continued_story(continuation)) +
+                       "}")
+               .find(R"("cancelled_checks": ["expectations"])") != std::string::npos;
+  };
+  EXPECT_FALSE(cancelled("{}"));
+  EXPECT_TRUE(cancelled(R"({"events": [{"at": "1500ms", "put": {"x": 2}}]})"));
 }
 
 TEST(Continuation, ShrinksLikeAStory) {

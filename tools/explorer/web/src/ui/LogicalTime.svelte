@@ -14,6 +14,7 @@
   const {explorer, diagram}: {explorer: Explorer; diagram: Diagram} = $props();
   const {focus, logical} = $derived(explorer);
   const kDragFrom = 5; // pixels
+  const kFewRows = 4; // more may not all be in sight
 
   let canvas: HTMLCanvasElement;
   let width = $state(0), height = $state(0), focused = $state(false);
@@ -85,6 +86,7 @@
 <div class="selection" aria-live={focused ? 'polite' : 'off'} aria-atomic="true">
   <p class="calculation">
     {#if selected}{diagram.sentence(selected)}: <b>{diagram.calculation(selected)}</b>{:else}No event has happened yet.{/if}
+    {#if diagram.kind === 'vector' && diagram.rows.length > kFewRows}for [{diagram.rows.map(node => diagram.run.name(node)).join()}]{/if}
     {#if diagram.clocks.events.length >= kMostEvents}(Clocks end after {kMostEvents.toLocaleString('en')} events.){/if}
   </p>
   <p class="totals">

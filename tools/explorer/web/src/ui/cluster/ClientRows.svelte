@@ -21,6 +21,11 @@
   const offers = (action: Action, name: string) => explorer.clients.includes(name) && action.performers.includes(name);
   // A generated request cannot be cancelled.
   const canCancel = (name: string) => explorer.options.controls.some(({node, busy_with}) => node === name && busy_with);
+
+  function resultOf({result, items}: {result?: string; items?: string[]}) {
+    const values = items?.map(item => item.replaceAll(' ', '\u00a0')).join(', ');
+    return !values ? result : result === 'ok' ? values : `${result}, ${values}`;
+  }
 </script>
 
 {#if requests.size || actions.some(action => hasRow(action, explorer.clients))}
@@ -31,13 +36,14 @@
       {const waits = $derived(latest && latest.result === undefined)}
       <li>
         <b class={{waits}}>{name}</b>
-        <p>
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+        <p tabindex={names.length === 1 && latest?.items ? 0 : undefined}>
           {#if latest}
             {const text = $derived(latest.to ? `${latest.text} via ${latest.to}` : latest.text)}
             <span title={text}>{text}</span>
             {#if waits}<span class="quiet">waiting…</span>
             {:else}
-              {const result = $derived(latest.items?.map(item => item.replaceAll(' ', '\u00a0')).join(', ') || latest.result)}
+              {const result = $derived(resultOf(latest))}
               <span class={['result', {failed: !latest.ok}]} title={result}>
                 → <strong>{result}</strong>{latest.server ? ` from ${latest.server}` : ''}
               </span>
@@ -79,9 +85,9 @@
   .act { height: 24px; padding: 0 7px; outline-offset: -2px; }
   .unavailable { color: var(--ink-3); border-style: dashed; }
 
-  /* A single client, such as a job's, has room for its whole result. */
+  /* A single client, such as a job's, has room for a long result. Its buttons stay in sight. */
   li:only-child { flex-wrap: wrap; }
-  li:only-child p { flex-basis: 45%; display: block; line-height: 17px; white-space: normal; overflow-wrap: anywhere; }
+  li:only-child p { flex-basis: 45%; max-height: 60px; overflow-y: auto; display: block; line-height: 17px; white-space: normal; overflow-wrap: anywhere; }
   @media (max-width: 719px) {
     ul { max-height: 260px; }
     li { flex-wrap: wrap; padding: 3px 0; border-top: 1px solid var(--line); }

@@ -54,7 +54,7 @@
       tabindex={still ? 0 : -1}
       onpointerdown={event => event.pointerType === 'mouse' && choose()}
     >
-      {#if held}<circle class="held" r="17" /><text y="-21">held</text>{/if}
+      {#if held}<circle class="held" r="17" />{#if !place}<text y="-21">held</text>{/if}{/if}
       <circle r="15" fill={chosen ? 'var(--sunken)' : 'transparent'} stroke={chosen ? 'var(--ink)' : 'none'} stroke-width="1.5" />
       <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 24 ? 0.85 : 1} />
     </g>

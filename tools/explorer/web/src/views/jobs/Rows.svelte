@@ -30,7 +30,8 @@
   }
   const {rows, input = [], marked, pick}: Props = $props();
   const kCell = 32, kGap = 7, kLeast = 3, kMostLines = 400, kName = 17, kNote = 76, kMargin = 26, kLeastStep = 42;
-  const kLeastText = 58; // the width of a box with text
+  const kLeastText = 36; // the width of a box with text
+  const kFewLines = 4; // more are cut short in their boxes
 
   let width = $state(450), height = $state(0);
   const isIdle = $derived(rows.every(({parts}) => !parts.length));
@@ -129,7 +130,7 @@
     <span><i class="done"></i>completed</span><span><i class="runs"></i>running</span><span><i class="not-yet"></i>pending</span>
     <span><i class="was-lost"></i>lost</span>
   </p>
-  {#if !isIdle && !hasText && input.length}<details><summary>Input</summary><blockquote>{input.join('\n')}</blockquote></details>{/if}
+  {#if !isIdle && input.length > (hasText ? kFewLines : 0)}<details><summary>Input</summary><blockquote>{input.join('\n')}</blockquote></details>{/if}
 </div>
 
 <style>
