@@ -21,8 +21,8 @@ const kRounds = process.env.ORDAIN_THOROUGH ? 5 : 1; // each has all moves, in a
 const kSeed = Number(process.env.ORDAIN_SEED ?? 1);
 const kAddresses = [
   ...[...kSystems.map(({system}) => system), 'multi_paxos'].map(system => `#/play?system=${system}`),
-  '#/run?scenario=raft/stale_leader.json',
-  ...(process.env.ORDAIN_THOROUGH ? ['#/run?scenario=raft/swarm.json&seed=3&set=/duration=1s', '#/run?scenario=mutants/raft/figure_8.json&step=40'] : []),
+  '#/run?scenario=raft/stale_leader.json', '#/run?scenario=mutants/raft/figure_8.json&step=40',
+  ...(process.env.ORDAIN_THOROUGH ? ['#/run?scenario=raft/swarm.json&seed=3&set=/duration=1s'] : []),
 ];
 
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -52,9 +52,9 @@ async function download(): Promise<Version> {
 }
 
 class User {
-  private index = 0;
+  index = 0;
 
-  constructor(private seed: number, readonly versions: Version[]) {}
+  constructor(private seed: number, private readonly versions: Version[]) {}
 
   below(count: number): number {
     this.seed = (Math.imul(this.seed, 1664525) + 1013904223) >>> 0;
@@ -129,17 +129,26 @@ class User {
   }
 }
 
+const covered = new Set<string>();
 it.each(kAddresses)('%s agrees with a list of versions', async address => {
   await page.getByRole('link', {name: 'Ordain'}).click();
   await page.getByRole('link', {name: 'Play Raft'}).waitFor();
   await page.evaluate(to => void (location.hash = to), address);
   const user = new User(Math.imul(100 * kSeed + kAddresses.indexOf(address), 0x9e3779b1), [await download()]);
-  const moves: (typeof kMoves)[number][] = ['forward', 'request'];
+  const moves: (typeof kMoves)[number][] = ['request', 'fault', 'undo', 'redo', 'forward'], effective = new Set<string>();
   for (let round = 0; round < kRounds; ++round)
     for (const left = [...kMoves]; left.length;) moves.push(...left.splice(user.below(left.length), 1));
   for (const move of moves) {
+    const {index} = user;
     await user[move]();
+    if (user.index !== index) effective.add(move);
     await user.check();
   }
-  expect(user.versions.length).toBeGreaterThan(1);
+  const needed = ['fault', 'edit', 'undo', 'redo', ...(address.startsWith('#/play') ? ['request'] : [])]; // a scenario's clients may be busy
+  expect([...effective]).toEqual(expect.arrayContaining(needed));
+  for (const move of effective) covered.add(move);
+});
+
+it('has also acted on messages and removed entries', () => {
+  expect([...covered]).toEqual(expect.arrayContaining(['message', 'remove']));
 });

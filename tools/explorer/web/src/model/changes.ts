@@ -19,10 +19,12 @@ export function list(names: string[]): string {
 
 // The user's entries, in place of those that the scenario's text has.
 export function continuation(scenario: string, entries: Entry[]): Change[] {
-  const cleared = 'continuation' in JSON.parse(toStrictJson(scenario)) ? ['/continuation={"events":[]}'] : [];
+  const cleared = Object.keys(JSON.parse(toStrictJson(scenario)).continuation ?? {}).length ? ['/continuation={"events":[]}'] : [];
   return [...cleared, ...entries.map(entry => `/continuation/events/-=${JSON.stringify(entry)}`)].map(change);
 }
 export const isContinuation = ({setting}: Pick<Change, 'setting'>) => /^\/continuation[/=]/.test(setting);
+export const isFault = ({setting}: Change) => setting.startsWith('/faults/-='); // of a live run or an older link
+export const isAction = (one: Change) => isFault(one) || /^\/(overrides\/|config\/requests\/-=)/.test(one.setting);
 // The liveness phase would end the reader's faults, and stop other servers.
 export const kNoHealing = '/liveness=false';
 export const kRules = '/fault_semantics=';

@@ -90,6 +90,10 @@ export class Explorer {
     return (this.live ? undefined : this.isAtEnd ? this.experiment.now : this.looked) ?? kNoOptions;
   }
   readonly flying: Flight[] = $derived.by(() => flyingAt(this.focus.run!, this.focus, this.options.messages));
+  // An entry that names a message is valid only at its own step.
+  get messages(): Options['messages'] {
+    return this.isAtEnd || this.looked?.step === this.focus.step ? this.options.messages : [];
+  }
   lookAround = async () => {};
   private looked = $state.raw<Options & {step: number}>();
   private get isAtEnd(): boolean {

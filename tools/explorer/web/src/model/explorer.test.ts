@@ -32,6 +32,17 @@ it('keeps the run open after a refused change', async () => {
   expect((await meanwhile).step).toBe(3);
 });
 
+it('draws a message and its duplicate until their arrivals, also if the run grows step by step', async () => {
+  const core = await coreInNode(), experiment = new Experiment(core);
+  await experiment.open({...await core.ask({do: 'playground', protocol: 'ping'}), changes: []});
+  const [{event: sent, entries}] = experiment.now.messages;
+  await experiment.act(entries.duplicate!, 1e6, []);
+  for (let ms = 2; ms < 50; ++ms) await experiment.advance({do: 'advance', until_ns: ms * 1e6});
+  const {source, flights, opened} = experiment.run!, events = await source.events(0, opened.events - 1);
+  const arrivals = events.filter(({kind, pair}) => kind === 'deliver' && pair === sent).map(({time_ns}) => time_ns);
+  expect([sent, events.find(({kind}) => kind === 'duplicate')!.event].map(message => flights.endOf(message))).toEqual(arrivals);
+});
+
 it('asks a run that is being entered for no step of the run before', async () => {
   const long = await runOf('raft/happy_path', ['/duration=1s']), short = await runOf('ping/happy'), focus = new Focus();
   expect(long.lastStep).toBeGreaterThan(short.opened.steps);

@@ -5,8 +5,10 @@ import {type Columns, kKinds, kNever, type Node, type TraceEvent} from '../core/
 import type {Growth, Run} from './run';
 
 const kSend = kKinds.indexOf('send'), kCopy = kKinds.indexOf('duplicate');
-const kDrop = kKinds.indexOf('drop');
+const kDrop = kKinds.indexOf('drop'), kDeliver = kKinds.indexOf('deliver');
 const kBlock = 1024; // events; at the start of each block stands what is still under way
+
+export const endsFlight = (kind: number) => kind === kDeliver || kind === kDrop;
 
 // A message as the cluster's picture draws it.
 export interface Flight {
@@ -39,6 +41,7 @@ export function flyingAt(run: Run, {time, step}: {time: number; step: number}, k
 export class Flights {
   readonly delay: number; // a usual one between servers, in ns
   private readonly under: number[][] = []; // messages of earlier blocks under way in each block
+  private copies?: Map<number, number>; // the event that ends each duplicate's flight
 
   constructor(private readonly columns: Columns, private readonly nodes: Node[], readonly end: number, private readonly growth?: Growth) {
     this.delay = this.median();
@@ -63,15 +66,29 @@ export class Flights {
     const {node, peer} = this.columns;
     return this.nodes[node[event]]?.role === 'server' && this.nodes[peer[event]]?.role === 'server';
   }
+  // The event of a message's arrival or loss, or kNever. The trace pairs a duplicate and its end with the original.
+  private fateOf(event: number): number {
+    const {kind, pair} = this.columns;
+    if (kind[event] !== kCopy) return pair[event];
+    if (!this.copies) {
+      const waiting = new Map<number, number[]>();
+      this.copies = new Map();
+      pair.forEach((send, i) => {
+        if (kind[i] === kCopy) waiting.set(send, [...waiting.get(send) ?? [], i]);
+        else if (endsFlight(kind[i]) && pair[send] !== i && waiting.get(send)?.length) this.copies!.set(waiting.get(send)!.shift()!, i);
+      });
+    }
+    return this.copies.get(event) ?? kNever;
+  }
   isLost(event: number): boolean {
-    const pair = this.columns.pair[event];
+    const pair = this.fateOf(event);
     return pair !== kNever && this.columns.kind[pair] === kDrop;
   }
   // Time of arrival or loss. What is lost as it is sent is drawn for as long as others fly.
   endOf(event: number): number {
-    const {time, pair} = this.columns, sent = time[event];
-    if (pair[event] === kNever) return this.growth?.arrivals.get(event) ?? Math.max(this.end, sent + this.delay);
-    const end = time[pair[event]];
+    const {time} = this.columns, sent = time[event], fate = this.fateOf(event);
+    if (fate === kNever) return this.growth?.arrivals.get(event) ?? Math.max(this.end, sent + this.delay);
+    const end = time[fate];
     return this.isLost(event) && end === sent ? sent + this.delay * 1.1 : end;
   }
   // Messages under way at `time`, in the order of their sending; none sent in a step after `step`.
@@ -79,8 +96,8 @@ export class Flights {
     const last = this.before(time), block = last / kBlock | 0, out: number[] = [];
     if (last < 0) return out;
     const take = (i: number) => {
-      const arrived = this.columns.pair[i] !== kNever && !this.isLost(i)
-        && this.columns.step[this.columns.pair[i]] <= step;
+      const arrived = this.fateOf(i) !== kNever && !this.isLost(i)
+        && this.columns.step[this.fateOf(i)] <= step;
       if (!arrived && this.columns.step[i] <= step && this.endOf(i) >= time) out.push(i);
     };
     if (!this.under.length) this.index();

@@ -183,7 +183,7 @@ export class Reading {
     this.touched = true;
   }
   private keyOf(settings: string[]): string {
-    return JSON.stringify([this.current.run, settings]);
+    return JSON.stringify([this.current.run, this.isChallenge, settings]);
   }
   // Opens the current part's run with the reader's changes, or without them if they cannot be run.
   // Says whether another run was open before.
@@ -195,7 +195,7 @@ export class Reading {
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- replaced whole, never changed
     Object.assign(explorer, {lanes: new Map(), cuts: []});
     for (const changes of [settings.map(change), []]) {
-      const plan = {scenario, seed, changes};
+      const plan = {scenario: this.isChallenge ? scenario : asScenario(scenario), seed, changes};
       this.own.add(plan);
       if ((await explorer.open(plan, 0)) || this.staged !== key || !changes.length) break;
     }
@@ -223,4 +223,8 @@ export class Reading {
   }
 }
 
+// A lesson's steps count in a run to the scenario's end, which a playground has only with this key.
+function asScenario(text: string): string {
+  return 'playground' in JSON.parse(text) && !('continuation' in JSON.parse(text)) ? text.replace('{', '{"continuation": {},') : text;
+}
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf('/') + 1);

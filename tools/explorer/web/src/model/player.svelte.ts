@@ -68,7 +68,7 @@ export class Player {
     return wanted - to;
   }
   async stop(): Promise<void> {
-    cancelAnimationFrame(this.frame);
+    if (this.frame) cancelAnimationFrame(this.frame);
     ++this.stops;
     this.playing = false;
     this.stopped?.();

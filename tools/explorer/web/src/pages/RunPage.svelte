@@ -1,5 +1,5 @@
 <!-- A run or a playground: opened from what the address says; the address then follows the reader to each place.
-     Each change of the run is an entry of the browser's history, so that Back undoes it. -->
+     Each change of the run is an entry of the browser's history, which opens as a link does. -->
 <script lang="ts">
   import {startCore} from '../core/client';
   import type {Failed} from '../core/protocol';

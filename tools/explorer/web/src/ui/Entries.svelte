@@ -15,8 +15,9 @@
   }
 </script>
 
-{#snippet remove(text: string, onclick: () => void)}
-  <button aria-label="Remove: {text}" title="Remove" {onclick}><Icon name="close" size={10} /></button>
+<!-- The second click of a double click would hit the next entry. -->
+{#snippet remove(text: string, run: () => void)}
+  <button aria-label="Remove: {text}" title="Remove" onclick={event => event.detail > 1 || run()}><Icon name="close" size={10} /></button>
 {/snippet}
 
 <ol class="entries" aria-label="Your changes">

@@ -1,6 +1,6 @@
 // The user's changes to the open run. Each makes a new version, and returns false if it is refused.
 import type {Entry, StoryLine} from '../../core/play_protocol';
-import {type Change, change, isMutants, kNoHealing, mutants, needed} from '../changes';
+import {type Change, change, isAction, isFault, isMutants, kNoHealing, mutants, needed} from '../changes';
 import type {Experiment, Plan} from '../experiment.svelte';
 import type {Explorer} from '../explorer.svelte';
 import {describe} from './requests';
@@ -41,15 +41,18 @@ export class Editor {
   }
   remove(line: StoryLine): Promise<boolean> {
     return this.edit(async shown => {
-      const rest = this.own.filter(other => other !== line).map(({entry}) => entry);
-      await this.replace(rest, rest.length ? this.experiment.settings : this.settingsWithHealing, this.until);
+      // An earlier change in the queue may have replaced the line with an equal one.
+      const {own} = this, {settings} = this.experiment;
+      const removed = own.includes(line) ? line : own.find(({entry}) => JSON.stringify(entry) === JSON.stringify(line.entry));
+      const rest = own.filter(other => other !== removed).map(({entry}) => entry);
+      await this.replace(rest, rest.length || settings.some(isFault) ? settings : this.settingsWithHealing, this.until);
       return shown;
     });
   }
   // Starts again without the user's entries.
   reset(...added: Change[]): Promise<boolean> {
     return this.edit(async () => {
-      await this.replace([], [...this.settingsWithHealing, ...added], this.earliest || undefined);
+      await this.replace([], [...this.settingsWithHealing.filter(one => !isAction(one)), ...added], this.earliest || undefined);
       return this.earliest;
     });
   }
@@ -101,8 +104,8 @@ export class Editor {
   // The liveness phase would end the user's fault. It stays if its check is what fails.
   private endsHealing(entry: Entry, time: number): boolean {
     const {run, offer, story} = this.experiment, {healed, end, opened} = run!;
-    const isFault = (one: Entry) => !offer.actions.some(({name}) => name in one);
-    const isFirst = isFault(entry) && !story.some(line => isFault(line.entry));
+    const harms = (one: Entry) => !offer.actions.some(({name}) => name in one);
+    const isFirst = harms(entry) && !story.some(line => harms(line.entry));
     return this.lastingFaults && isFirst && time < healed && healed < end && !opened.violations.some(v => v.time_ns >= healed);
   }
   private replace(entries: Entry[], settings: Change[], until?: number): Promise<void> {

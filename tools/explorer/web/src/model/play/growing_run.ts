@@ -1,6 +1,7 @@
 // A played run as the views read it. When it grows, only the new events are fetched.
 import type {Offer, Played} from '../../core/play_protocol';
 import {type At, type Columns, type Core, kNever, type Moment, type Opened, type TraceEvent} from '../../core/protocol';
+import {endsFlight} from '../flights';
 import {loadRun, Run} from '../run';
 import {kFactKinds, type Source, sourceOf} from '../source';
 
@@ -74,7 +75,7 @@ export class GrowingRun {
       store[name].set(more[name], more.first);
     }
     more.pair.forEach((other, i) => {
-      if (other !== kNever && other < more.first) store.pair[other] = more.first + i;
+      if (other < more.first && store.pair[other] === kNever && endsFlight(more.kind[i])) store.pair[other] = more.first + i;
     });
   }
 }

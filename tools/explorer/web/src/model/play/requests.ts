@@ -22,8 +22,9 @@ export function suggested(action: Action, story: StoryLine[], spreads: boolean):
   return action.arguments.map(({type, example}) => {
     if (type === 'key' && uses && spreads && action.name === 'put') return kKeys[uses % kKeys.length];
     if (type !== 'value' || !uses) return example;
-    if (/^[A-Z]$/.test(example)) return kLetters[(kLetters.indexOf(example) + uses) % kLetters.length];
-    return /^\d+$/.test(example) ? String(Number(example) + uses) : kWords[(kWords.indexOf(example) + uses) % kWords.length];
+    if (/^\d+$/.test(example)) return String(Number(example) + uses);
+    const all = /^[A-Z]$/.test(example) ? [...kLetters] : kWords;
+    return all[(all.indexOf(example) + uses) % all.length] + (uses < all.length ? '' : uses);
   });
 }
 

@@ -1,4 +1,8 @@
 <!-- The user's entries as the text of a scenario's "events". -->
+<script lang="ts" module>
+  const drafts = new WeakMap<object, string>(); // by their stories, so that closing the dialog loses nothing
+</script>
+
 <script lang="ts">
   import {asFailed} from '../../model/experiment.svelte';
   import type {Explorer} from '../../model/explorer.svelte';
@@ -8,7 +12,9 @@
 
   const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
   const kExample = '{"at": "500ms", "crash": "n1"},';
-  let text = $state(explorer.editor.own.map(line => `${JSON.stringify(line.entry)},\n`).join(''));
+  const {story} = explorer.experiment;
+  let text = $state(drafts.get(story) ?? explorer.editor.own.map(line => `${JSON.stringify(line.entry)},\n`).join(''));
+  $effect(() => void drafts.set(story, text));
 
   async function apply() {
     try {

@@ -41,7 +41,12 @@
   {/if}
   <Entries {explorer} {settings} />
   {#if story.some(({at_ns = 0}) => at_ns > focus.time)}<p>Run the clock to replay the rest. A new action replaces it.</p>
-  {:else if !story.length && !settings.length && !experiment.now.stopped}<p>Send a request, or select a server, a link or a message. Your actions appear here.</p>{/if}
+  {:else if !story.length && !settings.length && !experiment.now.stopped}
+    <p>
+      {offer.actions.length ? 'Send a request, or select' : 'This run takes no further requests. To inject a fault, select'}
+      a server, a link or a message. Your actions appear here.
+    </p>
+  {/if}
   {#if saved && saved.plan === experiment.plan}
     <p><code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.</p>
   {/if}

@@ -1,5 +1,5 @@
 // The keys of the run page.
-import type {Entry} from '../../core/play_protocol';
+import type {Entry, InFlight} from '../../core/play_protocol';
 import type {Explorer} from '../../model/explorer.svelte';
 import {healChoices, isolateChoices, processChoices} from '../../model/faults';
 import type {Command} from '../../ui/keys.svelte';
@@ -23,8 +23,11 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
   const step = (to: number | undefined) => void (to !== undefined && to >= 0 && player.toStep(to));
   const jump = (time: number) => void player.stop().then(() => (time ? focus.toTime(time) : focus.toStep(0)));
   const node = () => focus.at!.nodes.find(n => n.node === explorer.subject)!;
-  const message = () => explorer.options.messages.find(({event}) => event === focus.message);
   const act = (entry?: Entry) => void (entry && editor.act(entry));
+  const onMessage = (what: keyof InFlight['entries']) => async () => {
+    const {run, message, target} = focus, situation = await run!.source.look?.(Math.floor(target.time));
+    act(situation?.messages.find(({event}) => event === message)?.entries[what]);
+  };
   return [
     ...clockKeys(explorer),
     {keys: ['<'], says: 'previous step of the same node', run: () => step(explorer.alongNode(-1))},
@@ -52,8 +55,8 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
       const timers = explorer.options.controls.find(one => one.node === explorer.subject)?.timers;
       act(timers?.find(({timer}) => timer === explorer.timerOf(node())?.timer)?.entry);
     }},
-    {keys: ['d'], says: 'drop the selected message', run: () => act(message()?.entries.drop)},
-    {keys: ['u'], says: 'duplicate the selected message', run: () => act(message()?.entries.duplicate)},
+    {keys: ['d'], says: 'drop the selected message', run: onMessage('drop')},
+    {keys: ['u'], says: 'duplicate the selected message', run: onMessage('duplicate')},
     {keys: ['Escape'], says: 'clear the selection', run: () => {
       focus.choose();
       explorer.traced = false;

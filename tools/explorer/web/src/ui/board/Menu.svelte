@@ -18,7 +18,7 @@
   const controls = $derived(options.controls.find(c => c.node === focus.node));
   const cancel = $derived(controls?.busy_with ? [{label: `Cancel ${controls.busy_with}`, entry: {cancel: controls.node}}] : []);
   const sent = $derived(focus.message === null ? undefined : explorer.details.get(focus.message));
-  const message = $derived(options.messages.find(m => m.event === focus.message));
+  const message = $derived(explorer.messages.find(m => m.event === focus.message));
   let delay = $state(Math.max(1, Math.round((focus.run!.flights.delay * 5) / 1e6))); // ms
 
   const linkTo = (other: string) => explorer.shown.filter(name => name === other || name === focus.node) as Link;
@@ -63,7 +63,7 @@
       {#if action.takes_to && canAct && !explorer.live && explorer.receivers.includes(node.node)}<Request {explorer} {index} {act} server={node.node} />{/if}
     {/each}
     {#if lacksClient && canAct && !explorer.live && !offer.is_playground}
-      <button class="act" title="Add a client that sends {node.node} a write" onclick={() => addClient(node.node)}>Client request</button>
+      <button class="act" title="Add a client that sends {node.node} a write. This can change earlier events." onclick={() => addClient(node.node)}>Client request</button>
     {/if}
     <dl>
       {#each explorer.family.facts(node, focus.at!) as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}
@@ -78,7 +78,7 @@
 {:else if focus.link}
   <h2>Link between {focus.link.join(' and ')}</h2>
   {@render row(linkChoices(focus.link, focus.at!.cuts, !explorer.live))}
-  {#each options.messages.filter(m => focus.link?.includes(m.from) && focus.link.includes(m.to)).slice(0, kMostMessages) as one (one.event)}
+  {#each explorer.messages.filter(m => focus.link?.includes(m.from) && focus.link.includes(m.to)).slice(0, kMostMessages) as one (one.event)}
     {@render row(messageChoices(one), `${one.type} to ${one.to}`)}
   {/each}
 {:else if sent}

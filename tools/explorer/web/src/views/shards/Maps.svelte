@@ -13,7 +13,7 @@
 </script>
 
 {#snippet cell(owner: string | undefined, look: 'served' | 'mapped' | 'stale')}
-  <td class={look} style:--c={toneVar(owner ? toneOf(owner) : 0)}>{owner}{#if look === 'stale'}{' '}<small>stale</small>{/if}</td>
+  <td class={look} style:--c={toneVar(owner ? toneOf(owner) : 0)}>{owner}{#if look === 'stale'}<small>&#32;stale</small>{/if}</td>
 {/snippet}
 
 {#if columns.length}
