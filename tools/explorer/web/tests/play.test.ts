@@ -77,11 +77,28 @@ it('opens the playgrounds that have no file, without barriers', async () => {
   }
 });
 
+it('blocks two-phase commit as the manual says, and starts again with fewer servers', async () => {
+  await play('Two-phase commit');
+  await press(/^n3, /, 'Send');
+  for (let step = 0; step < 10 && !(await button(/^VoteCast from n2/).count()); ++step) await press('Step');
+  await press('Step');
+  expect(await button(/^VoteCast/).count()).toBe(0); // both arrive in one instant
+  await press('Step back');
+  await button(/^VoteCast from n2/).waitFor();
+  await press(/^n3, /, 'Crash');
+  await skip(1);
+  await region('State').getByText(/^Blocked for/).waitFor();
+  await play('Raft');
+  await press(/^n5, /, 'Crash');
+  await press(/^Settings/, /^3/, 'Close');
+  await button(/^n5, /).waitFor({state: 'detached'});
+});
+
 it('counts the words of the user’s text', async () => {
   await play('MapReduce');
   await button(/^Submit/).click();
   await page.getByLabel('Text').fill('tea for two\nand tea for me');
-  await press('Send');
+  await press('Close', /^Submit/, 'Send');
   await skip(2);
   await page.getByRole('list', {name: 'Clients'}).getByText(/tea\W+2/).waitFor();
   await download();

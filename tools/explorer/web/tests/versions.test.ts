@@ -22,6 +22,7 @@ const kSeed = Number(process.env.ORDAIN_SEED ?? 1);
 const kAddresses = [
   ...[...kSystems.map(({system}) => system), 'multi_paxos'].map(system => `#/play?system=${system}`),
   '#/run?scenario=raft/stale_leader.json', '#/run?scenario=mutants/raft/figure_8.json&step=40',
+  '#/run?scenario=raft/default_swarm.json&seed=1&set=/duration=700ms&step=30',
   ...(process.env.ORDAIN_THOROUGH ? ['#/run?scenario=raft/swarm.json&seed=3&set=/duration=1s'] : []),
 ];
 

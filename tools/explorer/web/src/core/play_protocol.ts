@@ -45,6 +45,7 @@ export interface Played extends Situation {
   moments: Moment[]; // new ones, at most the latest 2000
   entries: StoryLine[]; // the user's new ones; in a playground, all entries are the user's
   not_acted: {index: number; reason: string}[]; // among all the user's entries, until now
+  cancelled_checks?: ('expectations' | 'liveness')[]; // the scenario's checks that no longer judge the run
   at_end?: boolean; // the scenario ends here, so `advance` has stopped; a further one plays on
   stopped?: {cause: 'violation' | 'limit'; text: string};
   other_violations?: {property: string; reason: string}[]; // of the safety properties that a challenge leaves out

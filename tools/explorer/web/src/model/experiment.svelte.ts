@@ -54,7 +54,8 @@ export class Experiment {
   }
   // Replaces the user's entries and settings.
   async rewrite(entries: Entry[], settings: Change[], until?: number): Promise<void> {
-    const played = await this.play({...this.plan!, changes: settings}, until, entries);
+    const cleared = this.offer.is_playground ? [change('/events=[]')] : []; // the old entries may not suit the settings
+    const played = await this.play({...this.plan!, changes: [...cleared, ...settings]}, until, entries);
     await this.take(played, played, await this.planOf(played.entries, settings), until);
   }
   // Adds an entry in place of all later ones. A playground then ends at that time. Any other run goes on

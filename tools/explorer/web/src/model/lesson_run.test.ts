@@ -10,6 +10,7 @@ const kLesson = [
   '# Elections', 'A leader is replaced.', block('lesson', {aim: 'Replace it.', minutes: 5}), '## Break it', 'Crash n5.',
   block('run', {scenario: 'raft.json', expect: {verdict: 'pass'}}), block('at', {fact: 'elected'}),
   block('break', {when: {event: 'crash', node: 'n5'}, may: ['/faults/-'], most: 1, why: 'It is down.'}),
+  '# Answers', '## Break it', block('answer', {set: ['/faults/-={"at": "200ms", "crash": "n5"}']}), 'Crash it.',
 ].join('\n\n');
 
 it('opens a part on a playground at its step, and grades the reader’s fault', async () => {

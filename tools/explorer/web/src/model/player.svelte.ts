@@ -123,14 +123,17 @@ export class Player {
   back(): Promise<void> {
     void this.stop();
     const {step, time} = this.focus.target, run = this.focus.run!;
+    if (run.growth) return this.toStep(run.stepAt(time - 1));
     return this.toStep(time > run.timeOf(step) ? step : run.columns.step[run.stepEvent[step] - 1] ?? 0);
   }
+  // A run that is being played moves by whole instants, because an action follows all events of its instant.
   forward(): Promise<boolean> {
     return this.explorer.attempt(async () => {
       await this.stop();
       const {focus, explorer} = this, {step} = focus.target;
       if (step >= focus.run!.lastStep && explorer.canGrow) await explorer.grow({do: 'advance', until_ns: focus.end + kLongestStep, one_step: true});
-      await (step < focus.run!.lastStep ? this.toStep(step + 1) : focus.toTime(focus.end));
+      const run = focus.run!, next = run.growth ? run.stepAt(run.timeOf(step + 1)) : step + 1;
+      await (step < run.lastStep ? this.toStep(next) : focus.toTime(focus.end));
     });
   }
   // The clock stops once at the end of a scenario.

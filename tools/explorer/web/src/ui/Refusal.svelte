@@ -3,13 +3,18 @@
   import type {Explorer} from '../model/explorer.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
+  // The user sees a list of entries, and not the file that holds them.
+  function placeOf(place = ''): string {
+    const index = /\/events\/(\d+)/.exec(place)?.[1];
+    return index ? `entry ${Number(index) + 1}` : place;
+  }
 </script>
 
 {#if explorer.experiment.failed}
-  {const {place, error, suggestion} = $derived(explorer.experiment.failed)}
+  {const {place, error, allowed, suggestion} = $derived(explorer.experiment.failed)}
   <div role="alert">
     <button title="Dismiss" onclick={() => (explorer.experiment.failed = null)}
-      >Not applied: {[place, error, suggestion].filter(Boolean).join(': ')}</button
+      >Not applied: {[placeOf(place), [error, allowed, suggestion].filter(Boolean).join('; ')].filter(Boolean).join(': ')}</button
     >
   </div>
 {/if}

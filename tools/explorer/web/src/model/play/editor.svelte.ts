@@ -3,6 +3,7 @@ import type {Entry, StoryLine} from '../../core/play_protocol';
 import {type Change, change, isAction, isFault, isMutants, kNoHealing, mutants, needed} from '../changes';
 import type {Experiment, Plan} from '../experiment.svelte';
 import type {Explorer} from '../explorer.svelte';
+import {toStrictJson} from '../scenario_json';
 import {describe} from './requests';
 import {type Version, Versions} from './versions.svelte';
 
@@ -101,9 +102,12 @@ export class Editor {
     const {run, end} = this.explorer.focus, round = Math.ceil(shown / kGrain) * kGrain;
     return Math.max(this.earliest, round <= end && run!.stepAt(round) === run!.stepAt(shown) ? round : Math.floor(shown));
   }
-  // The liveness phase would end the user's fault. It stays if its check is what fails.
+  // The liveness phase would end the user's fault. It stays if its check is what fails, and in a swarm,
+  // whose sample depends on it.
   private endsHealing(entry: Entry, time: number): boolean {
     const {run, offer, story} = this.experiment, {healed, end, opened} = run!;
+    const {scenario, changes} = this.experiment.plan!;
+    if (JSON.parse(toStrictJson(scenario)).swarm || changes.some(({setting}) => /^\/?swarm/.test(setting))) return false;
     const harms = (one: Entry) => !offer.actions.some(({name}) => name in one);
     const isFirst = harms(entry) && !story.some(line => harms(line.entry));
     return this.lastingFaults && isFirst && time < healed && healed < end && !opened.violations.some(v => v.time_ns >= healed);

@@ -1,11 +1,12 @@
 // A played run as the views read it. When it grows, only the new events are fetched.
 import type {Offer, Played} from '../../core/play_protocol';
-import {type At, type Columns, type Core, kNever, type Moment, type Opened, type TraceEvent} from '../../core/protocol';
+import {type At, type Columns, type Core, kKinds, kNever, type Moment, type Opened, type TraceEvent} from '../../core/protocol';
 import {endsFlight} from '../flights';
 import {loadRun, Run} from '../run';
 import {kFactKinds, type Source, sourceOf} from '../source';
 
 const kColumns = ['time', 'step', 'kind', 'node', 'peer', 'what', 'pair'] as const;
+const kDrop = kKinds.indexOf('drop');
 const kRecent = 512; // new events whose details are fetched at once
 const kStride = 2; // real seconds by which pictures over time are extended
 
@@ -75,7 +76,9 @@ export class GrowingRun {
       store[name].set(more[name], more.first);
     }
     more.pair.forEach((other, i) => {
-      if (other < more.first && store.pair[other] === kNever && endsFlight(more.kind[i])) store.pair[other] = more.first + i;
+      if (other >= more.first || !endsFlight(more.kind[i])) return;
+      const known = store.pair[other]; // as in the core, a copy's arrival replaces a loss
+      if (known === kNever || (store.kind[known] === kDrop && more.kind[i] !== kDrop)) store.pair[other] = more.first + i;
     });
   }
 }

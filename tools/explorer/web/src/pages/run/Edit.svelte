@@ -18,7 +18,7 @@
 
   async function apply() {
     try {
-      if (await explorer.editor.rewrite(JSON.parse(toStrictJson(`[${text}\n]`)))) close();
+      if (await explorer.editor.rewrite(JSON.parse(toStrictJson(`[${text}\n]`)).flat())) close();
     } catch (error) {
       explorer.experiment.failed = asFailed(error);
     }

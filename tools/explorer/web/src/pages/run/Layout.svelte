@@ -40,7 +40,8 @@
   const link = () => new URL(addressOf(visit), location.href).href;
   const {opened} = $derived(focus.run!), {isPlayground} = $derived(explorer);
   const system = $derived((isPlayground && kSystems.find(one => one.system === opened.protocol)?.title) || protocolTitle(opened.protocol));
-  const name = $derived(isPlayground ? `${system} ${challenge ? 'challenge' : 'playground'}` : `${system}: ${title(opened.name)}`);
+  const subject = $derived([opened.protocol, 'scenario'].includes(opened.name) ? '' : `: ${title(opened.name)}`);
+  const name = $derived(isPlayground ? `${system} ${challenge ? 'challenge' : 'playground'}` : system + subject);
   const {stage: Stage, below: Below} = $derived(explorer.family);
   const ownStage = $derived(explorer.shown.length < 2);
   const narrates = $derived(!isPlayground || opened.violations.some(({step}) => step <= focus.step));

@@ -48,7 +48,10 @@
     </p>
   {/if}
   {#if saved && saved.plan === experiment.plan}
-    <p><code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.</p>
+    <p>
+      <code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.
+      {#if experiment.now.not_acted.length}An entry did not act, so it may call the run undecided.{/if}
+    </p>
   {/if}
   <div class="share">
     <Copy what="link" look="act" text={link} note={linkNote()} />
@@ -62,6 +65,7 @@
 <style>
   section { flex: none; max-height: 48%; display: flex; flex-direction: column; gap: 4px; padding: 4px 14px 6px; border-top: 1px solid var(--line); font-size: 13px; line-height: 18px; }
   .used { height: 34%; } /* fixed, so that Undo stays under the pointer */
+  .used:has(output) { height: 48%; }
   .top { display: flex; align-items: center; margin-right: -8px; }
   .top button { padding: 0 8px; color: var(--ink); }
   h2 { flex: 1; }
@@ -71,5 +75,5 @@
   code, output { font: 12px var(--mono); }
   .share { display: flex; gap: 4px; margin-top: auto; padding-top: 4px; }
   .share > :global(.act) { flex: auto; padding: 0 4px; }
-  @media (max-width: 1000px) { section, .used { height: auto; max-height: 420px; } }
+  @media (max-width: 1000px) { section, .used, .used:has(output) { height: auto; max-height: 420px; } }
 </style>

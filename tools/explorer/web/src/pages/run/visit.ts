@@ -20,8 +20,11 @@ const kFirstScenario = 'raft/leader_crash.json', kFirstSystem = 'raft';
 export const addressOf = ({explorer, lesson}: Visit) => writePlace({lesson, ...explorer.place}, explorer.isPlayground ? 'play' : 'run');
 
 async function playgroundOf(system: string, library: Library, core: Core): Promise<string> {
-  const file = playgroundFile(system);
-  return library.entries.some(entry => entry.file === file) ? library.text(file) : (await core.ask({do: 'playground', protocol: system})).scenario;
+  const read = (name: string) => library.entries.some(({file}) => file === playgroundFile(name)) && library.text(playgroundFile(name));
+  const own = read(system);
+  if (own) return own;
+  const {scenario} = await core.ask({do: 'playground', protocol: system});
+  return read(JSON.parse(scenario).protocol) || scenario; // "2pc" is a system's name for a protocol
 }
 // A playground's links carry its text, so that they keep their runs when its file changes.
 const planOfText = async (scenario: string): Promise<Plan> => ({scenario, packed: await pack(scenario), changes: []});

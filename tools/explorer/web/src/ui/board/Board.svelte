@@ -75,6 +75,16 @@
   }
 </script>
 
+{#snippet warning()}
+  {const last = $derived(focus.run!.stepAt(focus.time))}
+  {#if canAct && !explorer.live && last > focus.step}
+    <p class="warning">
+      More happens at this instant, and your action comes after it.
+      <button onclick={() => player.toStep(last)}>Show that state</button>
+    </p>
+  {/if}
+{/snippet}
+
 <section class="board" aria-label="Cluster" bind:this={board}>
   <Groups {explorer} />
   <Stage {explorer} />
@@ -105,10 +115,14 @@
   <ClientRows {explorer} {actions} {whyNot} request={begin} cancel={client => act({cancel: client})} />
   {#key selected ?? request}
     {#if selected !== null}
-      <Popover anchor={() => [...board.querySelectorAll<HTMLElement>('[aria-pressed=true]')].at(-1) ?? null} {close}><Menu {explorer} {act} /></Popover>
+      <Popover anchor={() => [...board.querySelectorAll<HTMLElement>('[aria-pressed=true]')].at(-1) ?? null} {close}>
+        {@render warning()}
+        <Menu {explorer} {act} />
+      </Popover>
     {:else if request && actions[request.index]}
       {const {index, client, button} = request}
       <Popover anchor={() => button} {close} below>
+        {@render warning()}
         <p class="about">{describe(actions[index])}</p>
         <Request {explorer} {index} {client} {act} />
       </Popover>
@@ -125,6 +139,8 @@
   .nodes { max-height: 54px; overflow-y: auto; }
   .unavailable { color: var(--ink-3); border-style: dashed; }
   p { color: var(--ink-2); }
-  .about { padding-right: 28px; }
+  .about, .warning { padding-right: 28px; }
+  .warning { color: var(--fault); }
+  .warning button { text-decoration: underline; }
   @media (max-width: 719px) { .actions :global(.act) { height: 32px; } }
 </style>

@@ -14,7 +14,7 @@
 
 <style>
   p {
-    flex: 1 1 130px; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: end; gap: 0 12px; height: 34px;
+    flex: 1 1 190px; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: safe end; gap: 0 12px; height: 34px;
     overflow: hidden; font-size: 12px; color: var(--ink-2);
   }
   p > :global(span) { height: 17px; }

@@ -21,7 +21,9 @@
     const {left, right, top, bottom} = (opener ?? box.parentElement!).getBoundingClientRect();
     const byKeyboard = opener?.matches(':focus-visible');
     wanted = below ? {x: left, y: bottom + kMargin} : {x: right + kMargin, y: top};
-    box.focus({preventScroll: true});
+    // A form starts in its first field, unless that would open an on-screen keyboard.
+    const field = below && !matchMedia('(pointer: coarse)').matches ? box.querySelector<HTMLElement>('input, textarea, select') : null;
+    (field ?? box).focus({preventScroll: true});
     return () => byKeyboard && opener?.focus({preventScroll: true});
   });
   function closeIfOutside({target}: PointerEvent) {

@@ -1,4 +1,8 @@
 <!-- One of the protocol's actions as a sentence with fields: "Put [x] = [1] to [n1]". -->
+<script lang="ts" module>
+  const typed: {[action: string]: string} = {}; // a job's text outlives its form
+</script>
+
 <script lang="ts">
   import type {Entry} from '../../core/play_protocol';
   import type {Explorer} from '../../model/explorer.svelte';
@@ -16,6 +20,8 @@
   const {offer, story, opened} = explorer.experiment;
   const action = offer.actions[index], words = phrases(action);
   const values = $state(suggested(action, [...offer.written, ...story], opened.protocol === 'ring_store'));
+  const textAt = action.arguments.findIndex(({type}) => type === 'text');
+  if (textAt >= 0) values[textAt] = typed[action.text] ?? values[textAt];
   let to = $state(server ?? '');
   const whyNot = $derived(explorer.options.why_not[index]);
 
@@ -34,7 +40,9 @@
     {sentence(words[0])}
     {#each action.arguments as {type}, i (i)}
       {#if type === 'server'}<select aria-label="Server" bind:value={values[i]}>{@render servers()}</select>
-      {:else if type === 'text'}<textarea aria-label="Text" required rows="4" autocapitalize="off" bind:value={values[i]}></textarea>
+      {:else if type === 'text'}
+        <textarea aria-label="Text" required rows="4" autocapitalize="off" bind:value={() => values[i], text => (values[i] = typed[action.text] = text)}></textarea>
+        <small>Each line is a task, and words are split at spaces. Undo or Reset to try another text.</small>
       {:else}
         <input aria-label={sentence(type)} class={type} required autocapitalize="off" bind:value={values[i]} onfocus={event => event.currentTarget.select()} />
       {/if}
@@ -53,6 +61,7 @@
   div { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 5px; min-height: 32px; }
   input, select, textarea { height: 32px; padding: 0 6px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--bg); }
   textarea { width: 100%; height: auto; padding: 6px; font: inherit; color: inherit; resize: vertical; }
+  small { font-size: 12px; line-height: 16px; color: var(--ink-2); }
   .key { width: 44px; }
   .value { width: 56px; }
   p { grid-column: 1 / -1; color: var(--fault); }
