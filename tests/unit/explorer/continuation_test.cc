@@ -11,7 +11,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
-#include "tools/explorer/play.h"
+#include "tools/explorer/session.h"
 
 namespace ordain::explorer {
 namespace {
@@ -128,6 +128,35 @@ TEST(Continuation, ARequestInterruptsABusyClientAndSparesTheOperator) {
       "continuation": {"events": [{"at": "100ms", "get": "k0"}], "until": "2s"}})");
   EXPECT_EQ(run.result.verdict, Verdict::pass);
   EXPECT_EQ(run.result.operations.indeterminate, 1U);
+}
+
+TEST(Continuation, ALostRequestDoesNotFailTheLivenessCheck) {
+  const OrdinaryRun run(R"({"protocol": "two_phase_commit", "nodes": 3, "duration": "2s",
+      "clients": {"count": 1, "workload": "kv", "operations": 3}, "continuation": {"events": [
+        {"at": "1s", "crash": "n1"}, {"at": "1s", "get": "k0", "to": "n1"}]}})");
+  EXPECT_EQ(run.result.verdict, Verdict::pass);
+  EXPECT_EQ(run.result.liveness.outcome, LivenessOutcome::on_time);
+  EXPECT_EQ(run.result.operations.indeterminate, 1U);
+}
+
+TEST(Continuation, TheStorySkipsAnEntryThatCanNoLongerAct) {
+  const OrdinaryRun run(R"({"protocol": "raft", "nodes": 3,
+      "events": [{"put": {"x": 1}}, {"crash": "n2"}, {"get": "x", "expect": 1}],
+      "continuation": {"events": [{"at": "1ms", "crash": "n2"}]}})");
+  EXPECT_EQ(run.result.verdict, Verdict::pass);
+  EXPECT_EQ(run.result.operations.ok, 2U);
+}
+
+TEST(Continuation, TheExplorerNamesCancelledChecks) {
+  const auto cancelled = [](const std::string& continuation) {
+    Session session(builtin_registry());
+    return session
+               .answer(R"({"do": "play", "scenario": )" + to_json(continued_story(continuation)) +
+                       "}")
+               .find(R"("cancelled_checks": ["expectations"])") != std::string::npos;
+  };
+  EXPECT_FALSE(cancelled("{}"));
+  EXPECT_TRUE(cancelled(R"({"events": [{"at": "1500ms", "put": {"x": 2}}]})"));
 }
 
 TEST(Continuation, ShrinksLikeAStory) {

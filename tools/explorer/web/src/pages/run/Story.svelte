@@ -41,9 +41,17 @@
   {/if}
   <Entries {explorer} {settings} />
   {#if story.some(({at_ns = 0}) => at_ns > focus.time)}<p>Run the clock to replay the rest. A new action replaces it.</p>
-  {:else if !story.length && !settings.length && !experiment.now.stopped}<p>Send a request, or select a server, a link or a message. Your actions appear here.</p>{/if}
+  {:else if !story.length && !settings.length && !experiment.now.stopped}
+    <p>
+      {offer.actions.length ? 'Send a request, or select' : 'This run takes no further requests. To inject a fault, select'}
+      a server, a link or a message. Your actions appear here.
+    </p>
+  {/if}
   {#if saved && saved.plan === experiment.plan}
-    <p><code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.</p>
+    <p>
+      <code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.
+      {#if experiment.now.not_acted.length}An entry did not act, so it may call the run undecided.{/if}
+    </p>
   {/if}
   <div class="share">
     <Copy what="link" look="act" text={link} note={linkNote()} />
@@ -57,6 +65,7 @@
 <style>
   section { flex: none; max-height: 48%; display: flex; flex-direction: column; gap: 4px; padding: 4px 14px 6px; border-top: 1px solid var(--line); font-size: 13px; line-height: 18px; }
   .used { height: 34%; } /* fixed, so that Undo stays under the pointer */
+  .used:has(output) { height: 48%; }
   .top { display: flex; align-items: center; margin-right: -8px; }
   .top button { padding: 0 8px; color: var(--ink); }
   h2 { flex: 1; }
@@ -66,5 +75,5 @@
   code, output { font: 12px var(--mono); }
   .share { display: flex; gap: 4px; margin-top: auto; padding-top: 4px; }
   .share > :global(.act) { flex: auto; padding: 0 4px; }
-  @media (max-width: 1000px) { section, .used { height: auto; max-height: 420px; } }
+  @media (max-width: 1000px) { section, .used, .used:has(output) { height: auto; max-height: 420px; } }
 </style>
