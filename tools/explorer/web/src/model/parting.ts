@@ -11,7 +11,7 @@ export function partingOf(a: Run, b: Run): number | undefined {
       && one.node[i] === other.node[i] && one.peer[i] === other.peer[i] && typeOf(a, i) === typeOf(b, i);
     if (!same) return Math.min(one.time[i], other.time[i]);
   }
-  return one.time.length === other.time.length ? undefined : Math.min(a.end, b.end);
+  return one.time.length === other.time.length ? undefined : Math.min(a.end, b.end, one.time[both] ?? other.time[both]);
 }
 
 export function sharedAxis(a: Run, b: Run): Axis {

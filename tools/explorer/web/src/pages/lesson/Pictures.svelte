@@ -101,7 +101,7 @@
   .seen[hidden] { display: none; }
   .stage { flex: 1.1 1 0; min-width: 0; display: flex; flex-direction: column; }
   .stage.own { flex-grow: 1.25; }
-  .own :global(.clients) { display: none; }
+  .own :global(.clients), .stage :global(.clients:has(li:nth-child(3))) { display: none; } /* the picture needs the room */
   .below { flex: 1 1 0; min-width: 0; overflow: auto; position: relative; }
   .below:has(:global(.logs)) { min-width: min(330px, 54%); }
   .below > :global(:first-child) { margin-top: 8px; }
@@ -113,6 +113,7 @@
   .bad { color: var(--fault); font-weight: 600; }
 
   :global(.presenting) .below :global(.detail) { display: none; }
+  :global(.presenting) .below :global(.holdings p) { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 
   @media (max-width: 1120px) { .run { padding: 4px 14px; } }
   @media (max-width: 899px) {
