@@ -113,6 +113,7 @@
   .bad { color: var(--fault); font-weight: 600; }
 
   :global(.presenting) .below :global(.detail) { display: none; }
+  :global(.presenting) .below :global(.holdings + *) { margin-top: 6px; }
   :global(.presenting) .below :global(.holdings p) { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 
   @media (max-width: 1120px) { .run { padding: 4px 14px; } }
