@@ -6,8 +6,11 @@
 #include "protocols/commit/facts.h"
 #include "protocols/commit/messages.h"
 #include "protocols/commit/placement.h"
+#include "sim/core/liveness_keys.h"
 
 namespace ordain::commit {
+
+static_assert(kFirstPinnedKey == kFirstLivenessKey);
 namespace {
 
 constexpr Duration kPollInterval = milliseconds(250);

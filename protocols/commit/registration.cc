@@ -38,16 +38,18 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
                    },
                    row.text.since});
   }
-  add_probes({{"distributed", "a transaction spanned several sites", &kFactType<VotesRequested>,
-               distributed},
-              {"committed", "a transaction committed", &kFactType<Decided>, committed},
-              {"aborted", "a transaction aborted after the vote", &kFactType<Decided>, aborted},
-              {"gave_way", "a transaction was aborted to prevent or break a deadlock",
-               &kFactType<RolledBack>, way_given},
-              {"in_doubt", "a participant was in doubt", &kFactType<InDoubt>},
-              {"recovered_prepared", "a site restarted with a transaction in doubt",
-               &kFactType<Recovered>, prepared}},
-             out);
+  add_probes(
+      {{"distributed", "a transaction spanned several sites", &kFactType<VotesRequested>,
+        distributed},
+       {"committed", "a site recorded that a transaction committed", &kFactType<Decided>,
+        committed},
+       {"aborted", "a site recorded that a transaction aborted", &kFactType<Decided>, aborted},
+       {"gave_way", "a transaction was aborted to prevent or break a deadlock",
+        &kFactType<RolledBack>, way_given},
+       {"in_doubt", "a participant was in doubt", &kFactType<InDoubt>},
+       {"recovered_prepared", "a site restarted with a transaction in doubt", &kFactType<Recovered>,
+        prepared}},
+      out);
   return out;
 }
 

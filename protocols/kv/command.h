@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
@@ -91,6 +92,15 @@ struct Reply {
   BOOST_DESCRIBE_CLASS(Reply, (), (sequence, result, leader), (), ())
 };
 
+// Returns "s1" for a client's first request about its session, "3@2" for the third command of its
+// second incarnation, and "" for a number that encodes nothing.
+std::string sequence_name(uint64_t sequence);
+inline constexpr std::string_view kSequencePattern = "#|0|#@#|0@#|s#|s#@#";
+
+std::string display_number(const Command* owner, std::string_view field, uint64_t number);
+std::string display_number(const Reply* owner, std::string_view field, uint64_t number);
+std::string_view display_pattern(const Command* owner, std::string_view field);
+std::string_view display_pattern(const Reply* owner, std::string_view field);
 std::string display_summary(const Command& command);
 std::string display_summary(const Result& result);
 

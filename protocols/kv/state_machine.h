@@ -44,6 +44,21 @@ struct Session {
   BOOST_DESCRIBE_CLASS(Session, (), (number, opened_by, expiry, used, use, floor, executed), (), ())
 };
 
+inline std::string_view display_pattern(const Session* /*owner*/, std::string_view field) {
+  return field == "opened_by" || field == "floor" ? kSequencePattern : "";
+}
+inline std::string display_number(const Session* owner, std::string_view field, uint64_t number) {
+  return display_pattern(owner, field).empty() ? "" : sequence_name(number);
+}
+inline std::string_view display_pattern(const Session::Executed* /*owner*/,
+                                        std::string_view field) {
+  return field == "sequence" ? kSequencePattern : "";
+}
+inline std::string display_number(const Session::Executed* /*owner*/, std::string_view field,
+                                  uint64_t number) {
+  return field == "sequence" ? sequence_name(number) : "";
+}
+
 // What surrounds a machine and must not matter to it: a planted bug looks at it.
 struct Surroundings {
   LocalTime now;  // on the server's own clock

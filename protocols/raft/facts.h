@@ -98,7 +98,7 @@ struct BackedOff {
   uint64_t next_index = 0;
   BOOST_DESCRIBE_CLASS(BackedOff, (), (follower, next_index), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "decreases {follower}'s nextIndex to {next_index}",
+      .sentence = "retries replication to {follower} from index {next_index}",
       .subject = "next_index",
       .subject_name = "index",
       .peer = "follower"};
@@ -116,8 +116,7 @@ struct Matched {
   BOOST_DESCRIBE_CLASS(Matched, (), (follower, index, next_index, term, prefix_hash), (), ())
   static constexpr FactMeaning kMeaning{
       .sentence =
-          "learns in term {term} that {follower}'s log matches up to entry {index}, and will send "
-          "entry {next_index} next",
+          "records matchIndex {index} and nextIndex {next_index} for {follower} in term {term}",
       .kind = FactKind::bookkeeping,
       .subject = "index",
       .peer = "follower"};

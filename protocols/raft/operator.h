@@ -48,6 +48,14 @@ struct Asking {
   BOOST_DESCRIBE_CLASS(Asking, (), (request, attempts, most, awaited, server, followed), (), ())
 };
 
+inline std::string display_number(const Asking* /*owner*/, std::string_view field,
+                                  uint64_t number) {
+  return field == "most" && number == UINT32_MAX ? "unlimited" : "";
+}
+inline std::string_view display_pattern(const Asking* /*owner*/, std::string_view field) {
+  return field == "most" ? "#|0|unlimited" : "";
+}
+
 struct Operator {
   using Ctx = Context<Operator>;
   using Config = OperatorConfig;

@@ -22,8 +22,8 @@ std::string tell_refused(const VoteRefused& fact) {
   switch (fact.reason) {
     case Refusal::voted_for_another:
       return whom + ": it has already voted";
-    case Refusal::log_behind:  // a mutant gives this reason without comparing the logs
-      return whom + ": it thinks its log is newer";
+    case Refusal::log_behind:  // the voter's log is newer, or a mutant finds its removal there
+      return whom + ": its own log rules out the vote";
     case Refusal::hears_a_leader:
       return whom + ": it has a current leader";
     default:

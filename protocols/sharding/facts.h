@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
@@ -22,5 +23,7 @@ struct TokenPlaced {
       .kind = FactKind::bookkeeping,
       .subject = "node"};
 };
+
+std::string display_summary(const TokenPlaced& token);
 
 }  // namespace ordain::sharding

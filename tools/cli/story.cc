@@ -43,7 +43,7 @@ void Story::take(const TraceEvent& event) {
     if (is_own_line || !remarks_.insert(event.payload.as<LogLine>().text).second) return;
   }
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
-  if (!entry) return;
+  if (!entry || repeated_results_.take(event, entry->text)) return;
   if (event.kind == EventKind::deliver) entry->topic = *message_names_.emplace(entry->topic).first;
   entry->message = {};  // a parsed message can be large, and the entry has its text
   if (has_real_servers_ && event.kind == EventKind::log) entry->topic = "";

@@ -60,7 +60,7 @@ struct ChangesLatest : Hears<ChangesLatest, Accepted, Recovered, Proposed> {
     const auto skipped = choices.chosen.upper_bound(base);
     if (skipped == choices.chosen.end() || *skipped >= ballot) return;
     report.violated(name(),
-                    "ballot " + name_of(ballot) + " changes the state of ballot " + name_of(base) +
+                    "ballot " + name_of(ballot) + " bases its change on ballot " + name_of(base) +
                         ", although the later state of ballot " + name_of(*skipped) + " is chosen",
                     at);
   }

@@ -39,9 +39,9 @@ void CoreConverges::applied(NodeId server, uint64_t index) {
 std::string CoreConverges::why_behind(NodeId server) const {
   const Search its =
       server.value < search_.values().size() ? search_.values()[server.value] : Search{};
-  if (its.times == 0) return "no leader has decreased its nextIndex since healing";
-  return name_of(its.leader) + " has decreased its nextIndex " + std::to_string(its.times) +
-         (its.times == 1 ? " time" : " times") + " since healing, most recently to " +
+  if (its.times == 0) return "no leader has retried after a rejection since healing";
+  return name_of(its.leader) + " has retried after a rejection " + std::to_string(its.times) +
+         (its.times == 1 ? " time" : " times") + " since healing, most recently from index " +
          std::to_string(its.next_index);
 }
 

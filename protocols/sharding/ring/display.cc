@@ -1,8 +1,27 @@
 // The names and summaries of the ring store's values (sim/base/json_writer.h).
+#include "protocols/sharding/facts.h"
 #include "protocols/sharding/ring/facts.h"
 #include "protocols/sharding/ring/messages.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
+
+namespace ordain::sharding {
+namespace {
+
+std::string ring_percentage(uint32_t position) {
+  const uint64_t hundredths = (uint64_t{position} + 1) * 10'000 >> 32;
+  return std::to_string(hundredths / 100) + "." + std::to_string(100 + hundredths % 100).substr(1) +
+         "%";
+}
+
+}  // namespace
+
+std::string display_summary(const TokenPlaced& token) {
+  return "places a token of " + ordain::name_of(token.node) + " at " +
+         ring_percentage(token.position) + " of the ring";
+}
+
+}  // namespace ordain::sharding
 
 namespace ordain::ring_store {
 namespace {
@@ -32,6 +51,11 @@ std::string display_name(const Clock& clock) {
     out += (out.empty() ? "" : " ") + writer_name(writer) + ":" + std::to_string(count);
   }
   return "<" + out + ">";
+}
+
+std::string display_summary(const Range& range) {
+  return sharding::ring_percentage(sharding::angle(range.first)) + ".." +
+         sharding::ring_percentage(sharding::angle(range.last));
 }
 
 std::string display_summary(const Siblings& siblings) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "protocols/sharding/placement/ring.h"
@@ -18,6 +19,8 @@ struct Range {
 
   bool has(uint64_t position) const { return first <= position && position <= last; }
 };
+
+std::string display_summary(const Range& range);  // "12.50%..25.00%"
 
 class Topology {
  public:

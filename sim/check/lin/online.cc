@@ -6,6 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/check/by_node.h"
 #include "sim/check/lin/proof.h"
+#include "sim/check/model/fenced_lock.h"
 
 namespace ordain::check::lin {
 namespace {
@@ -198,7 +199,11 @@ bool OnlineChecker::complete(OperationId id, const Value& result) {
   Configurations next;
   if (!object.given_up) next = closure(object, id, spec_->recorded(open.call, result));
   if (next.empty() && !object.given_up) {
-    violation_ = refusal(said(), before.edn());
+    violation_ =
+        options_.model == Model::FencedLock && possible > 0
+            ? client_name(open.client) + ": " +
+                  fenced_lock_objection({open.call.f, key, open.call.argument}, result, before)
+            : refusal(said(), before.edn());
     if (possible > 1) violation_ += " (one of " + std::to_string(possible) + " possibilities)";
   } else if (object.monitor && !object.monitor->objection().empty()) {
     violation_ = impossible_answer(said()).append(object.monitor->objection());

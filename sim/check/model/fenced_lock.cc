@@ -94,6 +94,33 @@ class FencedLockSpec final : public VerbSpec {
 
 }  // namespace
 
+std::string fenced_lock_objection(const Call& call, const Value& result, const Value& state) {
+  const FencedLock lock = FencedLock::of(state);
+  const std::string key =
+      call.key.is_nil() ? "" : (call.key.is_int() ? " k" : " ") + call.key.edn();
+  const std::string outcome = result.is_false() ? " was refused" : " succeeded";
+  const std::string holder =
+      (lock.held == Held::No ? ", but the lock was free, and its last token was "
+                             : ", but the lock was held with token ") +
+      std::to_string(lock.token);
+  const Value& argument = call.argument;
+  switch (verb_of(call.f)) {
+    case Verb::Acquire:
+      return "acquire" + key + (result.is_int() ? " returned token " + result.edn() : outcome) +
+             holder;
+    case Verb::Release:
+      return "release" + key + " with token " + argument.edn() + outcome + holder;
+    case Verb::Write:
+      if (argument.kind() != Value::Kind::Vector || argument.items().size() != 2)
+        return "write" + key + " = " + argument.edn() + outcome + ", but it needs no token";
+      return "write" + key + " = " + argument.items()[0].edn() + " with token " +
+             argument.items()[1].edn() + outcome +
+             ", but the highest token of an earlier write was " + std::to_string(lock.written);
+    default:
+      return "read" + key + " returned " + result.edn() + ", but the value was " + lock.value.edn();
+  }
+}
+
 std::unique_ptr<Spec> make_fenced_lock_spec(const Value& initial) {
   return std::make_unique<FencedLockSpec>(initial);
 }

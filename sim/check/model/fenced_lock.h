@@ -9,11 +9,15 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
 #include "sim/check/model/spec.h"
 
 namespace ordain::check {
 
 std::unique_ptr<Spec> make_fenced_lock_spec(const Value& initial = {});  // of the register
+
+// Returns why `state` does not allow the result, as the words after the client's name.
+std::string fenced_lock_objection(const Call& call, const Value& result, const Value& state);
 
 }  // namespace ordain::check

@@ -59,9 +59,11 @@ class ViolationFocus {
     return results_.contains(subjects_of(event).front());
   }
   bool involves(NodeId node) const { return node.valid() && nodes_.contains(node); }
+  const std::vector<const TraceEvent*>& events() const { return events_; }
 
  private:
   void add(const TraceEvent& event) {
+    events_.push_back(&event);
     nodes_.insert(event.node);
     for (const SubjectKey& subject : subjects_of(event)) {
       subjects_.insert(subject);
@@ -95,6 +97,7 @@ class ViolationFocus {
   uint16_t group_;
   std::set<SubjectKey> subjects_, results_;
   std::set<NodeId> nodes_;
+  std::vector<const TraceEvent*> events_;
 };
 
 // Of equal reports, such as those of an entry's replicas, the first and the last are enough, and
@@ -206,6 +209,11 @@ std::unique_ptr<Property> violated_property(const GroupSpec& group, const Violat
     if (property->name() == violation.property) return property;
   }
   return nullptr;
+}
+
+std::vector<const TraceEvent*> evidence_events(const Violation& violation, const GroupSpec& group,
+                                               const std::vector<TracedStep>& steps) {
+  return ViolationFocus(violation, group, steps).events();
 }
 
 void rate_related_steps(const Violation& violation, const GroupSpec& group,

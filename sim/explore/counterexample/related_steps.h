@@ -13,6 +13,10 @@ namespace ordain {
 // Returns a new instance of the violated property, or null if the violation is the engine's own.
 std::unique_ptr<Property> violated_property(const GroupSpec& group, const Violation& violation);
 
+// Returns the effects of `steps` from which rate_related_steps() takes the violation's subjects.
+std::vector<const TraceEvent*> evidence_events(const Violation& violation, const GroupSpec& group,
+                                               const std::vector<TracedStep>& steps);
+
 // Raises the steps that concern the violation's subjects, and chooses among a mutant's steps.
 //
 // The subjects are those of the witnesses and of the failing event, or what a goal waits for.

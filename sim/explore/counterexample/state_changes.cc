@@ -5,13 +5,14 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/core/liveness_keys.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
 
-constexpr size_t kDeepestPath = 16;
+constexpr size_t kDeepestPath = 16, kHashDigits = 16;
 constexpr size_t kSmallValue = 40;  // bytes of JSON
 
 using JsonParts = std::vector<std::string_view>;
@@ -70,10 +71,21 @@ class StateDiff {
     changes_.push_back(std::move(change));
   }
 
+  // An entry that is stored under a hash goes by its member `key`, if it has one.
+  std::string entry_name(std::string_view key, std::string_view value) const {
+    if (key.size() >= kHashDigits && parse_u64(key)) {
+      for (const JsonField& field : json_fields(value)) {
+        if (field.key == "key")
+          return (parse_u64(field.value) ? "k" : "") + value_text("", field.value);
+      }
+    }
+    return value_text("", key);
+  }
+
   void compare_members(const std::string& path, const JsonMembers& before, const JsonMembers& after,
                        bool named, size_t depth) {
-    const auto path_of = [&](std::string_view key) {
-      if (!named) return path + "[" + value_text("", key) + "]";
+    const auto path_of = [&](std::string_view key, std::string_view value) {
+      if (!named) return path + "[" + entry_name(key, value) + "]";
       const std::string name(key.substr(1, key.size() - 2));
       return (path.empty() ? "" : path + ".") + shortened(name, limit_);
     };
@@ -81,14 +93,14 @@ class StateDiff {
     for (const auto& [key, value] : after) {
       const auto found = old.find(key);
       if (found == old.end()) {
-        changes_.push_back({path_of(key), "none", value_text(path_of(key), value)});
+        changes_.push_back({path_of(key, value), "none", value_text(path_of(key, value), value)});
         continue;
       }
-      if (found->second != value) compare(path_of(key), found->second, value, depth);
+      if (found->second != value) compare(path_of(key, value), found->second, value, depth);
       old.erase(found);
     }
     for (const auto& [key, value] : old) {
-      changes_.push_back({path_of(key), value_text(path_of(key), value), "none"});
+      changes_.push_back({path_of(key, value), value_text(path_of(key, value), value), "none"});
     }
   }
 
@@ -193,7 +205,7 @@ std::string time_with_unit(std::string_view key, int64_t value) {
 
 // Returns the text unchanged if different numbers would look equal.
 std::string with_short_numbers(std::string text) {
-  constexpr size_t kHashDigits = 16, kKeyDigits = 13, kShownDigits = 4, kDecimals = 3;
+  constexpr size_t kShownDigits = 4, kDecimals = 3;
   std::map<std::string, std::string> meanings;
   std::string out = text;
   for (size_t at = 0; (at = out.find_first_of("0123456789", at)) != out.npos;) {
@@ -201,12 +213,15 @@ std::string with_short_numbers(std::string text) {
     const std::string_view before(out.data(), at), after = std::string_view(out).substr(end);
     std::string digits = out.substr(at, end - at);
     const bool is_key = before.ends_with('k') || before.ends_with("key=") || before.ends_with('[');
-    if (before.ends_with('.')) {
+    const std::string key_name = is_key ? liveness_key_name(parse_u64(digits).value_or(0)) : "";
+    if (!key_name.empty()) {
+      if (before.ends_with('k')) --at;
+      digits = key_name;
+    } else if (before.ends_with('.')) {
       if ((after.starts_with('s') || after.starts_with("ms")) && !digits.starts_with("000"))
         digits.resize(std::min(digits.size(), kDecimals));
-    } else if (digits.size() >= (is_key ? kKeyDigits : kHashDigits)) {
-      const size_t first = digits.size() >= kHashDigits ? 0 : digits.size() - kShownDigits;
-      const std::string brief = "#" + digits.substr(first, kShownDigits);
+    } else if (digits.size() >= kHashDigits) {
+      const std::string brief = "#" + digits.substr(0, kShownDigits);
       if (meanings.try_emplace(brief, digits).first->second != digits) return text;
       digits = brief;
     }

@@ -51,7 +51,7 @@ std::string key_changes(const std::vector<FieldChange>& changes, size_t room);
 // Returns the `most` simplest changes in their order, and those of hashes only if no other exists.
 std::vector<FieldChange> simplest_changes(const std::vector<FieldChange>& changes, size_t most);
 
-// Abbreviates only the long keys of a sentence: "k#7780". Its other numbers are what it states.
+// Abbreviates only the long keys of a sentence: "check4". Its other numbers are what it states.
 std::string with_short_keys(std::string sentence);
 
 std::string state_of(const World& world, NodeId node);  // as JSON, with display names

@@ -60,7 +60,7 @@ TEST(StateExcerpts, ASmallStateIsWholeAndALargeOnePrefersDifferences) {
 
 TEST(ShortNumbers, AbbreviateHashesLongKeysAndDurations) {
   EXPECT_EQ(with_short_numbers("values[k1099511627780] after 2.005216836s: hash=12345678901234567"),
-            "values[k#7780] after 2.005s: hash=#1234");
+            "values[check4] after 2.005s: hash=#1234");
   const std::string plain = "k12 = 1099511627780 in ballot 1.n2 at 0.25s, ratio 0.12345";
   EXPECT_EQ(with_short_numbers(plain), plain);
   for (const std::string whole :
@@ -68,10 +68,18 @@ TEST(ShortNumbers, AbbreviateHashesLongKeysAndDurations) {
     EXPECT_EQ(with_short_numbers(whole), whole);
 }
 
+TEST(ShortNumbers, NameAnEntryByItsKeyAndKeepALongKeyOfTheUser) {
+  const std::vector<FieldChange> changes =
+      state_changes(R"({"store":[]})", R"({"store":[[16290000000000000000,{"key":7}]]})", 100);
+  ASSERT_EQ(changes.size(), 1U);
+  EXPECT_EQ(changes[0].path, "store[k7]");
+  EXPECT_EQ(with_short_keys("k1700000000000"), "k1700000000000");
+}
+
 TEST(ShortNumbers, KeepWhatASentenceStatesAndWhatAReaderCompares) {
   const std::string a = "1700000000000000001", b = "1700000000000000002";
   EXPECT_EQ(with_short_keys("lock " + a + " took 2.0014s on k1099511627780"),
-            "lock " + a + " took 2.0014s on k#7780");
+            "lock " + a + " took 2.0014s on check4");
   EXPECT_EQ(key_changes({{"stamp", a, b}}, 100), "stamp: " + a + " -> " + b);
   const std::vector<NodeSnapshot> nodes{{"n1", "{\"stamp\":" + a + "}", "{}"},
                                         {"n2", "{\"stamp\":" + b + "}", "{}"}};

@@ -243,7 +243,7 @@ TEST(RaftCoreConverges, NeedsEveryServerOfTheCoreToApplyWhatAnyHadApplied) {
   told.property.on_heal({n1, n2, c1});
   EXPECT_EQ(
       told.property.pending(),
-      "n2 has applied up to index 1 of 2 (no leader has decreased its nextIndex since healing)");
+      "n2 has applied up to index 1 of 2 (no leader has retried after a rejection since healing)");
   told.fact(n2, Applied{2, 0, 0, c1, 1});
   EXPECT_TRUE(told.property.reached());
 }
@@ -255,8 +255,8 @@ TEST(RaftCoreConverges, SaysWhatKeepsAServerBehind) {
   told.property.on_heal({n1, n2});
   told.fact(n1, BackedOff{n2, 3}).fact(n1, BackedOff{n2, 2});
   EXPECT_EQ(told.property.pending(),
-            "n2 has applied up to index 0 of 5 (n1 has decreased its nextIndex 2 times since "
-            "healing, most recently to 2)");
+            "n2 has applied up to index 0 of 5 (n1 has retried after a rejection 2 times since "
+            "healing, most recently from index 2)");
 }
 
 TEST(RaftLeaderElectedInCore, SaysWhoRefusedItsVoteAndWhy) {
@@ -265,7 +265,7 @@ TEST(RaftLeaderElectedInCore, SaysWhoRefusedItsVoteAndWhy) {
   told.fact(n1, TermAdvanced{4}).fact(n2, VoteRefused{4, n1, Refusal::log_behind});
   EXPECT_EQ(told.property.pending(),
             "the healthy quorum has reached term 4 and has no leader; most recently, n2 denies "
-            "n1's RequestVote for term 4: it thinks its log is newer");
+            "n1's RequestVote for term 4: its own log rules out the vote");
 }
 
 TEST(RaftStories, ALeaderThatRemovedItselfMeetsNoHigherTerm) {

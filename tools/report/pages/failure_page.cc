@@ -83,9 +83,16 @@ std::string repeat_for_page(const Registry& registry, const PreparedRun& prepare
   options.number_steps =
       known.empty() && events <= (runs_programs ? kMostDetailedEvents : kMostNumberedEvents);
   options.control.stop = control.stop;
-  options.on_event = [&](const TraceEvent& event) { summary.take(event); };
+  EvidenceSubjects subjects;
+  options.on_event = [&](const TraceEvent& event) {
+    summary.take(event);
+    subjects.take(event);
+  };
   const api::RunOutcome run = api::run(registry, prepared, options);
   RunPage page = describe(run);
+  if (page.violation)
+    page.subjects =
+        subjects.of(*page.violation, prepared.spec.groups[page.violation->group], run.names);
   page.summary = summary.lines();
   page.tasks = summary.tasks(run.record->end);
   if (!runs_programs) {

@@ -3,6 +3,7 @@
 /**
  * @typedef {HTMLElementTagNameMap} Tags
  * @typedef {[number, number]} Moment
+ * @typedef {Record<string, string>} Subject
  * @typedef {{x: number, y: number, width: number}} Box
  * @typedef {{from: Moment, to: Moment, kind: string, text: string, outcome?: string, level?: number}} Period
  * @typedef {Period & {nodes: string[]}} Span
@@ -13,7 +14,7 @@
 
 /** @type {(id: string) => HTMLElement} */
 const byId = id => document.getElementById(id);
-/** @type {{servers: string[], end: Moment, failure?: Moment, reason?: string, spans: Span[], events: Span[]}} */
+/** @type {{servers: string[], end: Moment, failure?: Moment, subjects: Subject[], spans: Span[], events: Span[]}} */
 const run = JSON.parse(byId('ordain-run')?.textContent ?? 'null');
 const LANE = 44, ROW = 26, TOP = 26, MARGIN = 24, MOST_ROWS = 6;
 /** @type {(kind: string) => string} */
@@ -57,21 +58,34 @@ function itemsOf(id) {
   });
 }
 
-// The things that the violation names, such as "t28", "k3", "index 5" or the ballot "1.n2".
-const subjects = [...new Set(run?.reason?.replace(/\bentry (?=\d)/g, 'index ').replace(/\bkey (?=\d)/g, 'k')
-  .match(/\b(\d+\.n\d+|[tka]\d+|(index|slot|partition \d+ of stage|(map |reduce )?task) \d+)\b/g))];
+// Returns the name that a subject (evidence_subjects.h) has in sentences and tables, such as "t28",
+// "index 5" or "partition 0 of stage 1". Only a plain number needs the name of its field.
+/** @type {(subject: Subject) => string} */
+function nameOf(subject) {
+  if (subject.task) return `${subject.kind ?? ''} task ${subject.task}`.trim();
+  return Object.entries(subject).map(([field, value]) => (/^\d+$/.test(value) ? `${field} ${value}` : value)).join(' of ');
+}
 
-// In a long run, the few lines about the violation's transaction or key are hard to find.
+/** @type {(subject: Subject) => RegExp} */
+function patternOf(subject) {
+  const name = nameOf(subject).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(' ', '[ =]');
+  return new RegExp(`(?<!\\w)${subject.key ? name.replace(/^k(?=\d)/, '(k|key[ =])') : name}(?!\\w)`);
+}
+
+const subjects = run?.subjects.map(patternOf) ?? [];
+
+// In a long run, the few lines about the violation's transaction, key or slot are hard to find.
 function listMentions() {
-  const LONG_LOG = 150, MOST = 20, log = itemsOf('log'), subject = subjects.find(each => /^[tk]\d|^slot/.test(each));
+  const LONG_LOG = 150, MOST = 20, log = itemsOf('log');
+  const subject = run?.subjects.find(({txn, key, slot}) => txn ?? key ?? slot);
   if (!subject || log.length < LONG_LOG) return;
-  const pattern = new RegExp(`\\b${subject.replace(' ', '[ =]').replace(/^k/, '(k|key[ =])')}\\b`);
+  const pattern = patternOf(subject);
   const matches = log.filter(item => pattern.test(item.text)).reverse();
   const distinct = [...new Map(matches.map(item => [`${item.node} ${item.peer} ${item.outcome} ${item.text}`, item])).values()];
   if (distinct.length === 0) return;
   const card = Object.assign(document.createElement('section'), {className: 'card mentions'});
   document.querySelector('.panes').before(card);
-  add(card, 'h2', {textContent: `The log's last lines about ${subject}, without repetitions`});
+  add(card, 'h2', {textContent: `The log's last lines about ${nameOf(subject)}, without repetitions`});
   add(card, 'ol', {id: 'mentions', className: 'moments', tabIndex: 0})
     .append(...distinct.sort((a, b) => a.to[0] - b.to[0]).slice(-MOST).map(item => item.row.cloneNode(true)));
   for (const {firstChild: text} of card.querySelectorAll('p')) text.textContent = `${cut(text.textContent, 120)} `;

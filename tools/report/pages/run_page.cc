@@ -429,7 +429,7 @@ class RunPageWriter {
     out.field("servers", names_of(run_.names.groups().servers()));
     out.field("end", std::pair(record_.end.event, record_.end.time));
     if (page_.violation) out.field("failure", std::pair(end_.event, end_.time));
-    if (page_.violation) out.field("reason", shortened(page_.reason, kLongestReason));
+    out.field("subjects", page_.subjects);
     out.key("events");
     out.begin_array();
     for (const KeyEvent& event : record_.key_events()) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/explore/record/run_record.h"
+#include "tools/report/pages/evidence_subjects.h"
 #include "tools/report/pages/page_parts.h"
 #include "tools/report/pages/run_settings.h"
 
@@ -42,6 +43,7 @@ struct RunPage {
   std::string states{};  // from state_samples()
   std::vector<SummaryLine> summary{};
   std::vector<RoleSpan> tasks{};
+  std::vector<PageSubject> subjects{};
 };
 
 // Returns a sentence that can stand for the violation. `steps` may be empty.

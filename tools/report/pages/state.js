@@ -12,9 +12,10 @@
 
 /** @type {{nodes: string[], samples: Sample[]}} */
 const {nodes, samples} = JSON.parse(document.getElementById('ordain-states').textContent);
-/** @type {{moment: number[], subjects: string[], steps: {to: number[], node: string, text: string}[]}} */
+/** @type {{moment: number[], subjects: RegExp[], steps: {to: number[], node: string, text: string}[]}} */
 let selection;  // from pages.js
 const SMALL_STATE = 16, MOST_ITEMS = 8, MOST_ROWS = 2000, SHORT = 44, LONGEST = 160;
+const FIRST_LIVENESS_KEY = 2 ** 40, LIVENESS_KEYS = 2 ** 24;  // liveness_keys.h
 
 /** @type {(pair: Json) => string} */
 const byKey = ([key]) => (typeof key === 'number' ? `k${key}` : key);
@@ -34,7 +35,7 @@ const LAYOUTS = [
   {has: ['site', 'log', 'doubts'], main: /^(?!log|site\.(seen|coordinated|versions))/, items: SITE_ITEMS},
   {has: ['transactions', 'move'], main: /^(move|open|sent)|\.(values|placement|arriving|locks|doubts)/, items: SITE_ITEMS},
   {has: ['ring', 'handed_over'], main: /^(ring|ready|store|peers\.suspected)/,
-   items: {store: ([, held]) => `k${held.key}`}},
+   items: {store: ([, held]) => byKey([held.key])}},
   {has: ['seats', 'maps'], main: /^(round|finished|\w+_counters|clones)|\.(tasks|lost)/,
    items: {tasks: (_, i) => `task ${i}`, seats: (_, i) => `n${i + 2}`}},
   {has: ['seats', 'stages'], main: /^(ended|tallies|cut|directory\.(shuffled|kept))|\.(tasks|lost)/,
@@ -64,10 +65,13 @@ const isBlank = value => (isNested(value) ? Object.values(value).every(isBlank) 
 const isMap = list => list.every(item => Array.isArray(item) && item.length === 2) &&
   new Set(list.map(([key]) => JSON.stringify(key))).size === list.length;
 
-// Abbreviates hashes and long keys, as with_short_numbers() in state_changes.h does.
+// Abbreviates hashes and names the liveness check's keys, as with_short_numbers() in state_changes.h does.
 /** @type {(text: string) => string} */
 const withShortNumbers = text => text.replace(/\d{16,}/g, digits => `#${digits.slice(0, 4)}`)
-  .replace(/(?<=k|key=|\[)\d{13,}/g, digits => `#${digits.slice(-4)}`);
+  .replace(/(?:k|(?<=key=|\[))(\d+)/g, (whole, digits) => {
+    const index = digits - FIRST_LIVENESS_KEY;
+    return index >= 0 && index < LIVENESS_KEYS ? `check${index}` : whole;
+  });
 
 /** @type {(value: Json, isInner?: boolean) => string} */
 function textOf(value, isInner = false) {
@@ -131,10 +135,8 @@ function split({path, field, item, values}, states, layout) {
 
 /** @type {(row: Field, cells: Cell[]) => boolean} */
 function isNamed({path, item}, cells) {
-  return selection.subjects.some(subject => {
-    const word = new RegExp(`\\b${subject}\\b`);
-    return word.test(path) || (item === undefined && cells.some(({now}) => now.length <= SHORT && word.test(now)));
-  });
+  return selection.subjects.some(name => name.test(withShortNumbers(path)) ||
+    (item === undefined && cells.some(({now}) => now.length <= SHORT && name.test(now))));
 }
 
 // `states` has the current, the previous and the initial state of each server.
@@ -233,7 +235,7 @@ const section = document.getElementById('state'), tools = add(section, 'div', {c
 add(tools, 'h2', {textContent: 'State'});
 const caption = add(tools, 'i'), toggle = add(tools, 'button', {textContent: 'All fields', ariaPressed: 'false'});
 const box = add(section, 'div', {className: 'card', tabIndex: 0, role: 'group', ariaLabel: 'State'});
-add(section, 'p', {className: 'key', textContent: '▶ marks what the violation names, and a frame what this step changed. ' +
+add(section, 'p', {className: 'key', textContent: '▶ marks what the violation is about, and a frame what this step changed. ' +
   'A server that is down shows its last state. Empty parts of a value are omitted.'});
 
 function draw() {
