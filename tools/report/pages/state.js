@@ -235,7 +235,7 @@ const section = document.getElementById('state'), tools = add(section, 'div', {c
 add(tools, 'h2', {textContent: 'State'});
 const caption = add(tools, 'i'), toggle = add(tools, 'button', {textContent: 'All fields', ariaPressed: 'false'});
 const box = add(section, 'div', {className: 'card', tabIndex: 0, role: 'group', ariaLabel: 'State'});
-add(section, 'p', {className: 'key', textContent: '▶ marks what the violation is about, and a frame what this step changed. ' +
+add(section, 'p', {className: 'key', textContent: '▶ marks what may bear on the violation, and a frame what this step changed. ' +
   'A server that is down shows its last state. Empty parts of a value are omitted.'});
 
 function draw() {
