@@ -1,6 +1,7 @@
 #include "tools/cli/verb_validate.h"
 
 #include <ordain/load.h>
+#include <ordain/run.h>
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
@@ -10,7 +11,6 @@
 #include "sim/base/error.h"
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/swarm_ranges.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -82,10 +82,8 @@ std::string validate_file(const std::string& file, const ValidateOptions& option
     return "";
   }
   const Scenario scenario = inputs.load_file(file, options.request);
-  if (has_continuation(scenario.tree)) {  // it refers to the cluster of the scenario's seed
-    Scenario sample = draw_ranges(scenario, registry, scenario.seed).value_or(scenario);
-    add_continuation(sample, registry);
-  }
+  // A continuation is read only for a sampled cluster.
+  if (has_continuation(scenario.tree)) api::prepare(registry, scenario);
   warn(scenario, api::warnings(scenario));
   return write_scenario(scenario.tree);
 }

@@ -87,3 +87,12 @@ case_bad_entries() {
     --set '/events=[{"submit": "word_count"}, {"submit": "word_count"}]'
   tr -s ' \n' ' ' <stderr | grep -q 'no further submit'
 }
+
+# `validate` reads a continuation.
+case_validated_continuation() {
+  for file in raft/stale_leader raft/default_swarm; do
+    exits 0 "$ORDAIN" validate "$file" --set '/continuation/events/-={"at": "1s", "crash": "n1"}'
+    exits 2 "$ORDAIN" validate "$file" --set '/continuation/events/-={"at": "1s", "crash": "n19"}'
+    grep -q /continuation/events/0/crash stderr
+  done
+}

@@ -169,3 +169,17 @@ case_merged_seed_commands() {
     done <commands
   done
 }
+
+# Under the rules of 0.11, and for its campaigns, Raft's playground has no spare server.
+case_playground_without_spare() {
+  released=$SCENARIOS/../tests/released/0.11
+  cp "$released/playground.resume" .
+  cp "$released/more/playground/raft.json" stdout
+  events=$(value 'json.dumps(r["events"])')
+  story=(playgrounds/raft --set "/events=$events" --set /duration=4.001s --format json)
+  read -r _ digest _ < <(grep ^raft "$released/more/playground/links.txt")
+  exits 0 "$ORDAIN" run "${story[@]}" --set fault_semantics=0.11
+  holds "r['digest'] == '$digest'"
+  exits 0 "$ORDAIN" fuzz "${story[@]}" --seed 1 --runs 2 --resume playground.resume
+  holds "r['resumed_runs'] == 2"
+}

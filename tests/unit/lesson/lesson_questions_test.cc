@@ -138,7 +138,7 @@ TEST(LessonQuestions, RaftsPlaygroundHasItsSpareOnlyOnRequest) {
   const auto digest = [](const std::string& folder, const std::string& setting) {
     LessonRun run;
     run.path = "../playgrounds/raft.json";
-    run.expect = Value::object();
+    run.expect = Value::object().with("verdict", Value::string("pass"));
     run.settings = {"/duration=1s", setting};
     const std::string text = test::read_text(test::source_dir() + folder + "/raft.json");
     return StagedRun(stage(run, "", text, builtin_registry()), "", builtin_registry())
