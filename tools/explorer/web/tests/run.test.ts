@@ -70,9 +70,9 @@ it('lets the reader choose what happens next', async () => {
 it('cuts the cluster along a stroke, and heals when the change is taken back', async () => {
   const page = await electing(), whole = (await digests(page)).page;
   const {x, y, width, height} = (await page.locator('.cluster svg').boundingBox())!;
-  await page.mouse.move(x + 8, y + height * 0.62);
+  await page.mouse.move(x + width - 8, y + height * 0.62); // the clients are at the left
   await page.mouse.down();
-  await page.mouse.move(x + width - 8, y + height * 0.62, {steps: 4});
+  await page.mouse.move(x + 8, y + height * 0.62, {steps: 4});
   await page.mouse.up();
   await page.locator('.entries').getByText(/^Partition/).waitFor();
   const {page: here, command} = await digests(page);
