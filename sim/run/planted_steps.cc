@@ -59,7 +59,7 @@ const TraceEvent* difference(const World& a, const World& b) {
   if (right.size() > left.size()) return &right[left.size()];
   NodeId compared;
   for (const TraceEvent& event : left) {
-    if (event.node == compared) continue;
+    if (event.node == compared || !event.node.valid()) continue;
     compared = event.node;
     if (!is_the_same(a, b, compared)) return &event;
   }

@@ -96,3 +96,10 @@ case_validated_continuation() {
     grep -q /continuation/events/0/crash stderr
   done
 }
+
+# The search for a mutant's effects accepts a step in which only some events belong to a node.
+case_mutant_and_partition() {
+  exits 0 "$ORDAIN" run mutants/raft/figure_8 --set '/expect={"blocked": true}' \
+    --set '/continuation/events/-={"at": "98ms", "get": "k0", "client": "c1"}' \
+    --set '/continuation/events/-={"at": "98ms", "partition": {"isolate": "n4"}}' --format json
+}

@@ -46,6 +46,7 @@ async function download(): Promise<Version> {
   await saved.saveAs(join(folder, 'story.json'));
   const {stdout, stderr} = spawnSync(kProgram, 'run story.json --format json --trace trace.ndjson'.split(' '), {cwd: folder, encoding: 'utf8'});
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  expect(stdout, stderr + read('story.json')).not.toBe('');
   const {digest} = JSON.parse(stdout), file = JSON.parse(read('story.json'));
   expect(await page.locator('output').textContent(), stderr + read('story.json')).toBe(digest);
   const trace = read('trace.ndjson').trim().split('\n').map(line => JSON.parse(line)).filter(line => 'time_ns' in line);
