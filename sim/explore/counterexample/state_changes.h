@@ -42,8 +42,8 @@ std::string time_with_unit(std::string_view key, int64_t value);
 // and hashes lose all but their first digits.
 std::string with_readable_numbers(std::string_view fields);
 
-// Abbreviates numbers that no reader needs in full: a hash to "#2484", a key of 13 or more digits
-// to its last ones ("k#7780"), and a duration to three decimals. state.js does the same.
+// Abbreviates numbers that no reader needs in full: a hash to "#2484", a key of the liveness check
+// to "check4", and a duration to three decimals. state.js does the same.
 std::string with_short_numbers(std::string text);
 
 }  // namespace ordain
