@@ -27,16 +27,16 @@ it('restarts who has crashed, and heals a cut that was made by a form', async ()
   const page = await reader.open('#/run?scenario=raft/leader_crash.json');
   await page.keyboard.press('n');
   await press(page, 'Crash');
-  await chips(page, 2); // with "No automatic healing"
+  await chips(page, 1); // a swarm keeps its healing
   await page.keyboard.press('1');
   await press(page, 'Restart');
-  await chips(page, 3);
+  await chips(page, 2);
   await press(page, 'Partition\u2026');
   await page.getByRole('checkbox', {name: 'n2'}).check();
   await page.getByRole('button', {name: 'Partition', exact: true}).click();
-  await chips(page, 4);
+  await chips(page, 3);
   await press(page, 'Heal the network');
-  await chips(page, 5);
+  await chips(page, 4);
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
 });
