@@ -192,7 +192,7 @@ const add = (parent, tag, properties) => parent.appendChild(Object.assign(docume
 
 /** @type {(body: Element, row: Row, ups: boolean[], showsAll: boolean) => void} */
 function drawRow(body, row, ups, showsAll) {
-  const numbers = new Set(row.cells.flatMap(({now, before}) => `${now} ${before}`.match(/\d{16,}/g) ?? []));
+  const numbers = new Set(row.cells.map(({now, before}) => `${now} ${before}`).join().match(/\d{16,}/g));
   const wouldLookEqual = new Set([...numbers].map(withShortNumbers)).size < numbers.size;
   /** @type {(text: string) => string} */
   const fitted = whole => {
