@@ -121,7 +121,7 @@ case_stale_parts_of_rdd() {
 # Requested files are written although nobody reads stdout and stderr.
 case_closed_pipe() {
   exec 3> >(:)
-  wait $!
+  wait $! || true # fails if bash has already reaped the process
   unread() { "$ORDAIN" "$@" >&3 2>&3 || (($? == 1)) || fail "$*"; }
   unread run ping.json -v --save-repro r.json --trace /dev/stdout --trace-format ndjson
   unread replay r.json -v --trace t.ndjson
@@ -154,7 +154,7 @@ case_live_after_signals() { # slow
     for node in $nodes; do test ! -e "/proc/$node"; done
   done
   exec 3> >(:)
-  wait $!
+  wait $! || true # fails if bash has already reaped the process
   "$ORDAIN" live ping.json --set /duration=600s >&3 || test $? = 130
   test -z "$(ls tmp)"
 }
