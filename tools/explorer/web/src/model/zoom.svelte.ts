@@ -26,8 +26,8 @@ export class Zoom {
     this.follow();
   }
   // The window keeps its size, and leaves room for what will happen.
-  private grow(anew: boolean): void {
-    this.set(this.from, anew ? kWhileGrowing * this.focus.run!.flights.delay : this.to - this.from);
+  private grow(isNewRun: boolean): void {
+    this.set(this.from, isNewRun ? kWhileGrowing * this.focus.run!.flights.delay : this.to - this.from);
     this.follow();
   }
   private wasWhole = true;

@@ -37,7 +37,7 @@
   const packed = $derived(pack(run.scenario));
   let held = $state(-1);
 
-  $effect.pre(() => explorer.logical.show(lesson.runs[reading.current.run].view)); // anew for each part
+  $effect.pre(() => explorer.logical.show(lesson.runs[reading.current.run].view)); // again for each part
   $effect.pre(() => void (explorer.hidesFuture = reading.hidesFuture));
   $effect.pre(() => void (explorer.readOnly = explorer.isPlayground)); // a challenge is played on its own page
   $effect.pre(() => {
