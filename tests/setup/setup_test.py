@@ -281,11 +281,11 @@ class Ci(unittest.TestCase):
 
     def test_a_failed_section_fails_the_run_also_in_the_background(self):
         self.assertEqual(self.run_ci(), (0, "ok"))
-        self.assertEqual(self.run_ci("arm64"), (1, "FAILED"))
-        self.assertEqual(self.run_ci("sanitizers: compile"), (1, "FAILED"))
+        for name in ("optimised build", "arm64", "sanitizers: compile"):
+            self.assertEqual(self.run_ci(name), (1, "FAILED"))
 
     def test_a_section_that_dies_without_its_row_fails_the_run(self):
-        for name in ("arm64", "sanitizers: compile"):
+        for name in ("optimised build", "arm64", "sanitizers: compile"):
             self.assertEqual(self.run_ci(name, failure="exit 1"), (1, "FAILED"))
 
     def test_the_last_line_warns_of_a_slow_run(self):
