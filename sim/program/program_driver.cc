@@ -15,12 +15,28 @@ void check_runner_limits(const ProgramOutput& output, const std::string& node) {
   if (output.end > ProgramEnd::killed) throw RunnerLimit(node, output);
 }
 
+// Returns the start of the UTF-8 character at the offset.
+size_t character_start(std::string_view text, size_t offset) {
+  while (offset > 0 && (text[offset] & 0xC0) == 0x80) --offset;
+  return offset;
+}
+
+// A run keeps every description, so a long line keeps only its two ends and its hash.
+std::string abridged_line(std::string_view line) {
+  constexpr size_t kLongestLine = 1000, kEnd = 300;
+  if (line.size() <= kLongestLine) return std::string(line);
+  std::string out(line.substr(0, character_start(line, kEnd)));
+  out.append(" ... ").append(line.substr(character_start(line, line.size() - kEnd)));
+  return out + " (" + std::to_string(line.size()) + " bytes with the hash " +
+         hex64(hash_of(std::string(line))) + ')';
+}
+
 void describe_lines(std::string_view verb, std::string_view text, std::string& out) {
   while (!text.empty()) {
-    const size_t end = std::min(text.find('\n'), text.size() - 1) + 1;
-    out.append(verb).append(text.substr(0, end));
-    if (out.back() != '\n') out += " (no newline)\n";
-    text.remove_prefix(end);
+    const std::string_view line = text.substr(0, text.find('\n'));
+    out.append(verb).append(abridged_line(line));
+    out += line.size() < text.size() ? "\n" : " (no newline)\n";
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
   }
 }
 
@@ -29,9 +45,9 @@ std::string line_around(const std::string& text, size_t offset) {
   constexpr size_t kContext = 100;
   const size_t begin = offset == 0 ? 0 : text.rfind('\n', offset - 1) + 1;
   std::string line = text.substr(begin, text.find('\n', offset) - begin);
-  if (size_t cut = offset - begin; cut > 2 * kContext) {
-    for (cut -= kContext; (line[cut] & 0xC0) == 0x80;) --cut;  // to the start of a character
-    line = line.substr(0, line.find(' ')) + " ..." + line.substr(cut);
+  if (const size_t cut = offset - begin; cut > 2 * kContext) {
+    line = line.substr(0, line.find(' ')) + " ..." +
+           line.substr(character_start(line, cut - kContext));
   }
   return shortened(line, 3 * kContext);
 }
