@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/explore/shrink/tree.h"
+
 namespace ordain::shrinking {
 namespace {
 
@@ -36,6 +38,14 @@ bool is_long(const StorySize& size) { return size.faults + size.operations > kLo
 
 bool as_many(const StorySize& a, const StorySize& b) {
   return a.faults == b.faults && a.operations == b.operations && a.nodes == b.nodes;
+}
+
+// Tries other seeds for a run with fewer events.
+void shorter_schedule(Search& search) {
+  constexpr uint64_t kSchedules = 50;
+  if (search.trial().in_liveness) return;
+  const std::vector<Value> candidates = with_seeds(search.best(), kSchedules);
+  while (search.first_of(candidates, search.trial().size.events - 1)) continue;
 }
 
 }  // namespace
@@ -105,6 +115,31 @@ bool run_story_passes(Search& search) {
                           {"drop entries", &drop_entries},
                           {"quiet network", &quiet_network},
                           {"fewer operations", &fewer_operations}});
+}
+
+bool run_workload_passes(Search& search, const CountSteps& count_steps) {
+  const Pass passes[] = {{"drop overrides", &drop_overrides},
+                         {"drop faults", &drop_faults},
+                         {"quiet network", &quiet_network},
+                         {"new seeds", &shorter_schedule},
+                         {"earlier", &earlier},
+                         {"drop entries", &drop_entries},
+                         {"fewer operations", &fewer_operations},
+                         {"name noise", &name_noise}};
+  const auto is_no_longer = [&](const Value& tree, const Trial& trial) {
+    return count_steps(tree, trial) <= count_steps(search.best(), search.trial());
+  };
+  for (uint64_t before = ~uint64_t{0}; !search.exhausted();) {
+    const uint64_t progress = search.improvements() + search.unfinished();
+    if (std::exchange(before, progress) == progress) break;
+    for (const Pass& pass : passes) {
+      search.begin_pass(pass.name, kShare);
+      search.restrict_pass(is_no_longer);
+      pass.run(search);
+    }
+  }
+  search.restrict_pass(nullptr);
+  return !search.cut_short();
 }
 
 bool run_storm_passes(Search& search) { return run_out(search, taking_away()); }

@@ -78,6 +78,9 @@ const std::vector<Pass>& making_plain();  // of what is left
 bool run_passes(Search& search);
 // The same for a scenario with "events", whose cluster and times stay as they are.
 bool run_story_passes(Search& search);
+// For a story that is only a workload under other faults. Its expectations do not apply, so the
+// seed and the times of those faults may change too. The counterexample never gets longer.
+bool run_workload_passes(Search& search, const CountSteps& count_steps);
 // Only takes away. Every run that misses a deadline is long, so other seeds and faults gain little.
 bool run_storm_passes(Search& search);
 // For costly runs: removes time, noise, faults, nodes and operations by halves, under the same

@@ -19,6 +19,7 @@
 #include "sim/explore/shrink/tree.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/explore/steps/quiet_scenario.h"
+#include "sim/fault/story.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/prepared_run.h"
@@ -356,6 +357,10 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   if (has_programs(failing, registry)) {
     out.minimal = run_program_passes(failing, registry, wanted, stage, search, loss);
     stepped = remove_steps_of_programs(stage, search);
+  } else if (failing.story && failing.story->is_workload && !has_continuation(failing.tree)) {
+    out.minimal = run_workload_passes(search, [&](const Value& tree, const Trial& trial) {
+      return stage.count_steps(tree, trial);
+    });
   } else if (failing.story || has_continuation(failing.tree)) {
     out.minimal = run_story_passes(search);
   } else if (is_late_storm(failing, registry, search)) {

@@ -47,6 +47,20 @@ case_saved() {
   holds 'r["story"]["disturbed"]'
 }
 
+# Shrinking shortens a workload's counterexample, under a placed fault and under random ones.
+case_fewer_steps() { # slow
+  story '"put": {"x": 1}' '"crash": "leader"' '"get": "x", "expect": 1'
+  exits 1 "$ORDAIN" explore s.json --mutant no_uptodate --jobs 1 --save-repro placed.json
+  exits 1 "$ORDAIN" fuzz s.json --mutant no_uptodate --jobs 1 --nemesis auto --until-failure \
+    --no-shrink --out random
+  for failure in placed.json random/*.json; do
+    exits 0 "$ORDAIN" shrink "$failure" --jobs 1 --out shrunk.json
+    exits 0 "$ORDAIN" replay shrunk.json --set '/mutants=[]' --expect-pass
+    mv shrunk.json stdout
+    holds 'r["repro"]["shrunk"]["steps"] <= min(60, r["repro"]["original"]["steps"])'
+  done
+}
+
 # A workload skips the faults that its protocol does not tolerate, and goes on.
 case_tolerance() {
   keys='"disturbed": true,'
