@@ -27,7 +27,8 @@ class ReproReader {
     const Value* repro = scenario_.repro();
     if (repro == nullptr || !repro->is(Value::Kind::object)) {
       fail("", "this is not a saved run: it has no \"repro\" object",
-           "save one with: ordain run SCENARIO --save-repro FILE");
+           "`ordain run` runs a story or another scenario; save a run with: ordain run SCENARIO "
+           "--save-repro FILE");
     }
     Repro out;
     if (const Value* limits = repro->find("limits")) {

@@ -261,10 +261,26 @@ class EntryListReader {
       for (const auto& action : actions_) names.insert(names.begin(), action->name);
       reading_.problem(key.place, at.pointer(),
                        "unknown action " + describe(Value::string(key.name)), known_actions(),
-                       reading_.suggest(key.name, names));
+                       suggest_action(key.name, names));
       return false;
     }
     return true;
+  }
+
+  // The usual words for requests are no misspellings: "read" does not mean "heal".
+  std::string suggest_action(const std::string& word, const std::vector<std::string>& names) const {
+    const auto first_offered = [&](const std::vector<std::string>& meant) -> std::string {
+      const auto found = std::find_first_of(meant.begin(), meant.end(), names.begin(), names.end());
+      return found == meant.end() ? "" : "did you mean \"" + *found + "\"?";
+    };
+    if (is_listed(word, {"read", "get"})) return first_offered({"get", "read"});
+    if (is_listed(word, {"write", "set", "put"})) return first_offered({"put", "write", "propose"});
+    if (is_listed(word, {"delete", "del", "remove"})) {
+      const std::string synonym = first_offered({"delete", "del", "remove"});
+      if (!synonym.empty() || !is_listed("put", names)) return synonym;
+      return R"(to replace a key's value, use "put")";
+    }
+    return reading_.suggest(word, names);
   }
 
   std::string known_actions() const {

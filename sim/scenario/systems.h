@@ -19,28 +19,33 @@ struct BundledSystem {
   // Each word W declares the further swarm SWARM_W. Add new ones at the end: a numeric seed with a
   // mutant runs in the first swarm that accepts the mutant.
   const char* further_swarms = "";
+  const char* story = "";  // its first example, in the folder that is named after the protocol
 };
 
 inline constexpr BundledSystem kBundledSystems[] = {
     {"raft", "raft", "raft/swarm", "explore/raft_election",
      "election figure_8 majorities linearizability for_real membership", "Raft consensus",
-     "all availability joint lease membership reads sessions snapshots stability idle"},
+     "all availability joint lease membership reads sessions snapshots stability idle",
+     "put_crash_get"},
     {"paxos", "paxos synod", "paxos/swarm", "explore/paxos_synod", "paxos", "single-decree Paxos",
-     "cas cas_cached fast flexible idle"},
+     "cas cas_cached fast flexible idle", "bound_by_a_vote"},
     {"two_phase_commit", "2pc two_phase", "two_phase_commit/swarm", "explore/two_phase_commit",
-     "commit", "two-phase commit", "transactions idle"},
+     "commit", "two-phase commit", "transactions idle", "blocked"},
     {"three_phase_commit", "3pc three_phase", "three_phase_commit/swarm",
-     "explore/three_phase_quorum", "commit", "three-phase commit", "quorum split idle"},
+     "explore/three_phase_quorum", "commit", "three-phase commit", "quorum split idle",
+     "split_brain"},
     {"ring_store", "hashing consistent_hashing dynamo ring", "ring_store/swarm", "", "hashing",
-     "consistent hashing, in a Dynamo-style store", "moves overload placement strict idle small"},
+     "consistent hashing, in a Dynamo-style store", "moves overload placement strict idle small",
+     "hinted_handoff"},
     {"sharded_store", "sharding shards", "sharded_store/swarm", "explore/shard_move", "sharding",
-     "a transactional store whose shards move", "clocks groups moves transactions idle"},
+     "a transactional store whose shards move", "clocks groups moves transactions idle",
+     "one_move"},
     {"mapreduce", "mapreduce map_reduce", "mapreduce/swarm", "explore/mapreduce", "stragglers",
-     "MapReduce", "disks stragglers throttling idle"},
+     "MapReduce", "disks stragglers throttling idle", "lost_worker"},
     {"rdd", "spark rdds", "rdd/swarm", "explore/rdd", "lineage", "Spark-style RDDs",
-     "programs stragglers idle"},
+     "programs stragglers idle", "lost_partition"},
     {"multi_paxos", "multi_paxos multipaxos", "multi_paxos/swarm", "", "multi_paxos", "",
-     "all lease reconfiguration sessions idle"},
+     "all lease reconfiguration sessions idle", "short_story"},
     {"fast_paxos", "fast_paxos", "paxos/swarm_fast", "", "", ""},
     {"cas_paxos", "cas_paxos caspaxos", "paxos/swarm_cas", "", "", "", "cached"},
     {"paxos_commit", "paxos_commit", "paxos_commit/swarm", "explore/paxos_commit", "", ""},

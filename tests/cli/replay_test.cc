@@ -107,7 +107,7 @@ TEST_F(Replay, LenientKnowsThatAnotherEngineMayHaveHadOtherFingerprints) {
 TEST_F(Replay, RefusesWhatIsNoSavedRun) {
   const Finished plain = ordain({"replay", "scenarios/ping/happy.json"});
   EXPECT_EQ(plain.status, 2);
-  EXPECT_TRUE(has(plain.err, "it has no \"repro\" object; save one with")) << plain.err;
+  EXPECT_TRUE(has(plain.err, "it has no \"repro\" object; `ordain run` runs")) << plain.err;
   const std::string path = saved("scenarios/ping/corrupted.json");
   const Finished bad = ordain({"replay", changed(path, "digest", "xyz")});
   EXPECT_EQ(bad.status, 2);

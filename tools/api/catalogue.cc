@@ -8,8 +8,10 @@
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/named_faults.h"
 #include "tools/files/given_inputs.h"
+#include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain::api {
@@ -154,15 +156,28 @@ Value scenarios(const Registry& registry) {
   return out;
 }
 
+Value story_entries(const Registry& registry) {
+  Value out = Value::array();
+  for (const std::string& path : scenario_files()) {
+    try {
+      if (is_listed_story(read_json(read_text_file(path, kMaxFileBytes), path)))
+        out.items.push_back(scenario_entry(registry, path));
+    } catch (const InputError&) {  // it may be a story, so list it with its error
+      out.items.push_back(scenario_entry(registry, path));
+    }
+  }
+  return out;
+}
+
 struct Section {
   const char* name;
   Value (*list)(const Registry&);
 };
 
-constexpr Section kSections[] = {{"protocols", protocols},    {"scenarios", scenarios},
-                                 {"properties", properties},  {"mutants", mutants},
-                                 {"faults", faults},          {"workloads", workloads},
-                                 {"actions", action_entries}, {"strategies", strategy_entries}};
+constexpr Section kSections[] = {
+    {"protocols", protocols},   {"stories", story_entries},  {"scenarios", scenarios},
+    {"properties", properties}, {"mutants", mutants},        {"faults", faults},
+    {"workloads", workloads},   {"actions", action_entries}, {"strategies", strategy_entries}};
 
 }  // namespace
 
@@ -177,6 +192,11 @@ Value catalogue(const Registry& registry, const std::string& what) {
     if (what == section.name) return section.list(registry);
   }
   return Value::array();
+}
+
+bool is_listed_story(const Value& tree) {
+  const Value* events = tree.find("events");
+  return events != nullptr && !events->items.empty() && tree.find("repro") == nullptr;
 }
 
 }  // namespace ordain::api

@@ -131,4 +131,26 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
   return state;
 }
 
+uint64_t last_event_until(const PreparedRun& prepared, Time time, const Control& control) {
+  const int64_t precision = time.ns % milliseconds(1).ns == 0 ? milliseconds(1).ns : 1;
+  uint64_t last = 0;
+  Time end{};
+  bool is_beyond = false;
+  RunWatch watch;
+  watch.stop = [&] { return is_beyond || control.stopped(); };
+  watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+    end = event.time;
+    is_beyond = event.time.ns / precision > time.ns / precision;
+    if (!is_beyond) last = event.number;
+  };
+  try {
+    execute(prepared.scenario, prepared.spec, watch);
+  } catch (const Interrupted&) {
+    if (!is_beyond) throw;
+  }
+  if (end >= time) return last;
+  throw InputError("--at", Problem{"", "the run's last event is at " + format_seconds(end.ns), "",
+                                   "choose an earlier time, or leave out --at"});
+}
+
 }  // namespace ordain::api

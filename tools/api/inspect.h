@@ -11,4 +11,9 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
                   std::optional<uint64_t> event, const Control& control, Conclusion* whole,
                   std::shared_ptr<const FileImage>* folder_before = nullptr);
 
+// Returns the number of the last event until `time`. Timelines round down to milliseconds, so a
+// whole millisecond includes all events that they print with it. Throws InputError if the run ends
+// before `time`.
+uint64_t last_event_until(const PreparedRun& prepared, Time time, const Control& control);
+
 }  // namespace ordain::api

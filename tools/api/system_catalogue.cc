@@ -86,7 +86,7 @@ void add_messages(Value& rows, const Registry& registry, const Protocol& protoco
 }
 
 // Lists the system's own folder. `list scenarios` also has its mutants' files and case studies.
-void add_scenarios(Value& rows, const BundledSystem& system) {
+void add_scenarios(Value& rows, const BundledSystem& system, const std::string& section) {
   const std::filesystem::path root = bundled_folder();
   const std::string swarm = system.swarm;
   const std::string folder = swarm.empty() ? system.protocol : swarm.substr(0, swarm.find('/'));
@@ -97,6 +97,7 @@ void add_scenarios(Value& rows, const BundledSystem& system) {
       const Value tree = read_json(read_text_file(file, kMaxFileBytes), file);
       const Value *protocol = tree.find("protocol"), *about = tree.find("about");
       if (protocol == nullptr || protocol->text != system.protocol) continue;
+      if (section == "stories" && !is_listed_story(tree)) continue;
       add_row(rows, name, about == nullptr ? "" : about->text);
     } catch (const InputError& error) {
       add_row(rows, name, "does not load: " + error.problems().front().text());
@@ -117,8 +118,8 @@ void add_lessons(Value& rows, const BundledSystem& system) {
 }  // namespace
 
 std::vector<std::string> system_sections() {
-  return {"settings",   "workloads", "actions",   "messages", "facts",
-          "properties", "mutants",   "scenarios", "lessons"};
+  return {"settings",   "workloads", "actions", "messages",  "facts",
+          "properties", "mutants",   "stories", "scenarios", "lessons"};
 }
 
 Value system_section(const Registry& registry, const Protocol& protocol,
@@ -131,8 +132,10 @@ Value system_section(const Registry& registry, const Protocol& protocol,
     add_messages(rows, registry, protocol);
   } else if (section == "facts") {
     add_facts(rows, protocol);
-  } else if (section == "scenarios" || section == "lessons") {
-    if (system != nullptr) (section == "lessons" ? add_lessons : add_scenarios)(rows, *system);
+  } else if (section == "scenarios" || section == "stories") {
+    if (system != nullptr) add_scenarios(rows, *system, section);
+  } else if (section == "lessons") {
+    if (system != nullptr) add_lessons(rows, *system);
   } else {
     for (const Value& row : catalogue(registry, section).items) {
       if (row.find("protocol")->text == protocol.name) rows.items.push_back(row);

@@ -1,5 +1,7 @@
 #include "tools/cli/help_format.h"
 
+#include <algorithm>
+
 #include "sim/base/text.h"
 #include "sim/scenario/systems.h"
 #include "tools/cli/help_examples.h"
@@ -11,6 +13,14 @@ namespace {
 
 class HelpFormat : public CLI::Formatter {
  public:
+  std::string make_help(const CLI::App* app, std::string name,
+                        CLI::AppFormatMode mode) const override {
+    if (app->get_parent() == nullptr) return CLI::Formatter::make_help(app, name, mode);
+    const std::string footer = app->get_footer();
+    return make_description(app) + make_usage(app, name) + make_positionals(app) +
+           option_groups(*app) + (footer.empty() ? "" : "\n" + footer + "\n");
+  }
+
   std::string make_description(const CLI::App* app) const override {
     return app->get_description() + "\n\n" + help_examples(app->get_name()) + "\n";
   }
@@ -26,6 +36,28 @@ class HelpFormat : public CLI::Formatter {
       out.erase(at + 1, margin.size());
     }
     return out;
+  }
+
+ private:
+  // Lists the common options, then the named groups, and then the rest.
+  std::string option_groups(const CLI::App& verb) const {
+    std::vector<const CLI::Option*> common;
+    for (const std::string& name : common_options(verb.get_name())) {
+      const CLI::Option* option = verb.get_option(name);
+      if (!option->get_group().empty()) common.push_back(option);  // a build may hide it
+    }
+    const auto others = [&](const std::string& group) {
+      return verb.get_options([&](const CLI::Option* option) {
+        return option->get_group() == group && option->nonpositional() &&
+               std::find(common.begin(), common.end(), option) == common.end();
+      });
+    };
+    const std::string default_group = verb.get_help_ptr()->get_group();
+    std::string out = common.empty() ? "" : make_group("Common options", false, common);
+    for (const std::string& group : verb.get_groups()) {
+      if (!group.empty() && group != default_group) out += make_group(group, false, others(group));
+    }
+    return out + make_group("Other options", false, others(default_group));
   }
 };
 

@@ -12,15 +12,16 @@
 namespace ordain::cli {
 namespace {
 
-// Returns as many names as fit two lines, and the number of the others.
+// Returns as many names as fit the section's lines, and the number of the others.
 std::string abridged_section(const std::string& label, const Value& rows, const Palette& palette) {
+  const int most_lines = label == "stories" || label == "scenarios" ? 1 : 2;  // to fit one screen
   std::string names, out;
   for (size_t i = 0; i < rows.items.size(); ++i) {
     names += (i == 0 ? "" : ", ") + rows.items[i].find("name")->text;
     const size_t left = rows.items.size() - i - 1;
     const std::string lines = labelled(
         palette, label, left == 0 ? names : names + " and " + std::to_string(left) + " more");
-    if (i == 0 || std::count(lines.begin(), lines.end(), '\n') <= 2) out = lines;
+    if (i == 0 || std::count(lines.begin(), lines.end(), '\n') <= most_lines) out = lines;
   }
   return out;
 }
@@ -49,6 +50,10 @@ std::string system_overview(const Protocol& protocol, const std::string& typed,
   const std::string name = shell_word(typed);
   std::string out = wrapped(palette, protocol.about.substr(0, protocol.about.find(". ")));
   out += "\nExamples:\n";
+  const BundledSystem* system = bundled_system(protocol.name);
+  if (system != nullptr && *system->story != '\0') {
+    out += "  " + command_of("run") + shell_word(typed + "/" + system->story) + "\n";
+  }
   if (!protocol.role_only && !protocol.runs_programs) {
     out += "  " + command_of("run") + name + " --seed 7\n";
     out += "  " + command_of("fuzz") + name + "\n";

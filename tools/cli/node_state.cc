@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/base/typed_number.h"
 #include "tools/api/inspect.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/state_text.h"
@@ -10,15 +12,36 @@
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
+namespace {
+
+void read_event_or_time(const std::string& text, StateOptions& options) {
+  options.at = parse_count(text);
+  if (options.at) return;
+  const std::optional<Duration> time = parse_duration(text);
+  if (!time || time->ns < 0) {
+    throw CLI::ValidationError(
+        "--at", "expected a whole number or a time, such as 200 or 1.5s, got \"" + text + "\"");
+  }
+  options.time = Time{time->ns};
+}
+
+}  // namespace
+
+std::optional<uint64_t> selected_event(const StateOptions& options, const PreparedRun& prepared) {
+  if (!options.time) return options.at;
+  return api::last_event_until(prepared, *options.time, {interrupted});
+}
 
 void add_state_options(CLI::App& verb, StateOptions& options) {
   CLI::Option* state =
       verb.add_option("--state", options.node,
                       "print this node's state and its last change instead of the timeline")
           ->option_text("NODE");
-  verb.add_option("--at", options.at,
-                  "the event for --state; default: the violation, or the end of the run")
-      ->option_text("EVENT")
+  verb.add_option_function<std::string>(
+          "--at", [&options](const std::string& text) { read_event_or_time(text, options); },
+          "the event or time for --state, such as 200 or 1.5s; default: the violation, or the end "
+          "of the run")
+      ->option_text("EVENT|TIME")
       ->needs(state);
 }
 
@@ -40,8 +63,8 @@ void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
   PreparedRun prepared{scenario, spec};
   prepared.scenario.seed = seed;
   std::shared_ptr<const FileImage> before;
-  const NodeState state =
-      api::inspect(prepared, options.node, options.at, {interrupted}, whole, &before);
+  const NodeState state = api::inspect(prepared, options.node, selected_event(options, prepared),
+                                       {interrupted}, whole, &before);
   const Names names(make_cast(spec));
   if (!options.folder.empty()) {
     if (!state.folder) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "sim/check/conclusion/conclusion.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
 
@@ -16,7 +17,13 @@ struct StateOptions {
   std::string node;            // n1, c2; "": no state is asked for
   std::optional<uint64_t> at;  // an event's number; default: the violation's, else the last
   std::string folder{};        // for the files of the node's program at that event
+  std::optional<Time> time{};  // instead of `at`
+
+  bool has_moment() const { return at || time; }
 };
+
+// Returns the event that --at selects in this run, if it is given.
+std::optional<uint64_t> selected_event(const StateOptions& options, const PreparedRun& prepared);
 
 // With programs, --output exports the node's files at the event, so this moves it to the result.
 StateOptions with_output_folder(StateOptions options, const Scenario& scenario,

@@ -203,6 +203,9 @@ std::string option_advice(const CLI::App& app, const CLI::App& verb,
   const std::string option = NameAndValue(arguments[index]).name;
   if (option == "--json" && option_lookup::accepts(verb, "--format"))
     return "did you mean \"--format json\"?";
+  if (is_listed(option, {"--no-faults", "--no-fault", "--no-nemesis", "--no-swarm"}) &&
+      option_lookup::accepts(verb, "--nemesis"))
+    return "write --nemesis none";
   const option_lookup::ScenarioAdvice scenario(verb, arguments, index);
   const std::optional<std::string> similar = option_lookup::misspelled(option, options_of(verb));
   const std::string spelling = similar ? "did you mean \"" + *similar + "\"?" : "";

@@ -8,6 +8,7 @@
 #include "tools/api/system_catalogue.h"
 #include "tools/cli/option_advice.h"
 #include "tools/cli/program_options.h"
+#include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
 
@@ -41,6 +42,10 @@ Problem unknown_verb(const CLI::App& app, const std::string& word) {
     command = command_of("list") + "raft " + word;
   } else if (!protocol_called(bound_registry(), word).empty()) {
     command = command_of("run") + shell_word(word);
+  } else if (word == "story") {
+    command = command_of("new") + "story.json --story";
+  } else {
+    command = command_for_scenario(word);
   }
   if (!command.empty())
     return {"", "unknown subcommand \"" + word + "\"", "", "did you mean `" + command + "`?"};
@@ -100,6 +105,13 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   if (dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && at.get_name() == "test" &&
       at.count("--bin") + at.count("--cluster") == 0) {
+    for (const std::string& word : at.remaining()) {
+      if (const std::string command = command_for_scenario(word); !command.empty()) {
+        return Problem{"", "`test` takes a program, but " + word + " is a scenario", "",
+                       "did you mean `" + command + "`?"}
+            .text();
+      }
+    }
     return Problem{"", error.what(), "",
                    "name a Maelstrom node with --bin FILE, or real servers with --cluster FILE"}
         .text();

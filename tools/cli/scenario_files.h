@@ -21,4 +21,8 @@ Scenario load_scenario_file(const std::string& path, const ScenarioRequest& requ
 // Tells on stderr what a scenario asks for in vain (sim/scenario/in_vain.h).
 void warn(const Scenario& scenario, const std::vector<Problem>& problems);
 
+// For a word that another subcommand has refused: returns the command that runs it if it is a
+// scenario's file or name, or else "".
+std::string command_for_scenario(const std::string& word);
+
 }  // namespace ordain::cli

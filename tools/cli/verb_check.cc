@@ -14,6 +14,7 @@
 #include "tools/cli/check_many.h"
 #include "tools/cli/check_report.h"
 #include "tools/cli/options.h"
+#include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/history_files.h"
 #include "tools/files/output_file.h"
@@ -144,6 +145,18 @@ int run(const Arguments& arguments) {
   return check_status(judgement.answer);
 }
 
+int check_or_suggest_run(const Arguments& arguments) {
+  try {
+    return run(arguments);
+  } catch (const InputError&) {
+    const std::string& path = arguments.histories.front();
+    const std::string command = is_history_folder(path) ? "" : command_for_scenario(path);
+    if (command.empty()) throw;
+    throw InputError(path, Problem{"", "`check` takes a history, but this is a scenario", "",
+                                   "did you mean `" + command + "`?"});
+  }
+}
+
 // Adds the options that say what a record leaves open about its objects and fields.
 void add_record_options(CLI::App& verb, Arguments& arguments) {
   CLI::Option* initial = verb.add_option("--initial", arguments.initial,
@@ -233,7 +246,7 @@ void add_check_verb(CLI::App& app, int& status) {
       "Exit status: 0 the property holds, 1 it is violated, 2 bad input, 4 undecided\n"
       "(a limit was reached, or the history is ambiguous or has nothing to check).\n"
       "With several files, it is the first of 1, 2 and 4 that any file has.");
-  verb->callback([arguments, &status] { status = run(*arguments); });
+  verb->callback([arguments, &status] { status = check_or_suggest_run(*arguments); });
 }
 
 }  // namespace ordain::cli

@@ -145,6 +145,8 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
     for (const Protocol& each : builtin_registry().protocols()) {
       out.push_back({each.name, each.about});
     }
+  } else if (name == "protocol") {
+    for (const std::string& each : system_names(builtin_registry())) out.push_back({each, ""});
   } else if (name == "property") {
     for (const std::string& each : check::verdict::property_names()) out.push_back({each, ""});
   }

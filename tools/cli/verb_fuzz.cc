@@ -229,7 +229,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
   options->campaign.runs = 0;
   CampaignOptions& campaign = options->campaign;
   verb->add_option("SCENARIO", options->paths,
-                   "scenario files, or names such as raft or raft/leader_crash")
+                   "stories or other scenario files, or names such as raft or raft/put_crash_get")
       ->required()
       ->option_text("FILE...");
   add_setting_options(*verb, options->request);

@@ -193,15 +193,31 @@ int print_rows(Value rows, const ListOptions& options) {
                                    did_you_mean(word, known)});
 }
 
-int list_system(const Protocol& protocol, ListOptions options) {
+Value rows_called(const std::string& name, Value rows) {
+  std::erase_if(rows.items, [&](const Value& row) { return text_of(row, "name") != name; });
+  return rows;
+}
+
+// Prints one of the system's lists, or else the entry that the first word names.
+int list_part_of_system(const Protocol& protocol, ListOptions options) {
   const std::vector<std::string> known = api::system_sections();
-  if (!options.words.empty()) {
-    const std::string section = options.words.front();
-    if (!is_listed(section, known)) refuse_list(section, "one of: " + join(known, ", "), known);
-    options.what += " " + section;
-    options.words.erase(options.words.begin());
-    return print_rows(api::system_section(builtin_registry(), protocol, section), options);
+  const std::string word = options.words.front();
+  options.what += " " + word;
+  options.words.erase(options.words.begin());
+  if (is_listed(word, known)) {
+    return print_rows(api::system_section(builtin_registry(), protocol, word), options);
   }
+  for (const std::string& section : known) {
+    const Value rows =
+        rows_called(word, api::system_section(builtin_registry(), protocol, section));
+    if (!rows.items.empty()) return print_rows(rows, options);
+  }
+  refuse_list(word, "one of: " + join(known, ", "), known);
+}
+
+int list_system(const Protocol& protocol, const ListOptions& options) {
+  if (!options.words.empty()) return list_part_of_system(protocol, options);
+  const std::vector<std::string> known = api::system_sections();
   Value sections = Value::object();
   for (const std::string& section : known) {
     sections.set(section, api::system_section(builtin_registry(), protocol, section));
@@ -252,6 +268,15 @@ int list(ListOptions options) {
   if (const Protocol* protocol = registry.find(protocol_called(registry, options.what))) {
     return list_system(*protocol, options);
   }
+  for (const char* section :
+       {"properties", "mutants", "faults", "actions", "workloads", "strategies"}) {
+    Value rows = rows_called(options.what, api::catalogue(registry, section));
+    std::erase_if(rows.items, [&](const Value& row) {
+      const Protocol* protocol = registry.find(text_of(row, "protocol"));
+      return protocol != nullptr && protocol->role_only;
+    });
+    if (!rows.items.empty()) return print_rows(rows, options);
+  }
   const std::string allowed = "one of: " + join(known, ", ") + ", " + main_system_names();
   for (const std::string& name : system_names(registry)) known.push_back(name);
   refuse_list(options.what, allowed, known);
@@ -261,9 +286,11 @@ int list(ListOptions options) {
 
 void add_list_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ListOptions>();
-  CLI::App* verb = app.add_subcommand("list", "List systems, scenarios, mutants and more");
-  verb->add_option("WHAT", options->what,
-                   "a system such as raft, or one of: " + join(api::catalogue_names(), ", "));
+  CLI::App* verb = app.add_subcommand("list", "List systems, stories, mutants and more");
+  verb->add_option(
+      "WHAT", options->what,
+      "a system such as raft, the name of a property, mutant, fault or action, or one of: " +
+          join(api::catalogue_names(), ", "));
   verb->add_option("WORD", options->words, "list only entries that match all these words");
   verb->add_flag("--long,-l", options->whole,
                  "print full paths, and descriptions below long names");

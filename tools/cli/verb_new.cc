@@ -20,8 +20,9 @@ namespace {
 
 struct NewOptions {
   std::string folder;
-  std::string protocol;
+  std::string protocol = "raft";
   bool cluster = false;
+  bool story = false;
   OutputOptions output;
 };
 
@@ -80,29 +81,60 @@ const Protocol& starter_protocol(const std::string& word) {
               "systems: " + main_system_names(), did_you_mean(word, system_names(registry))});
 }
 
+std::string new_scenario_text(const Protocol& protocol, const NewOptions& options) {
+  if (!options.story) {
+    Value scenario = starter_scenario(protocol);
+    scenario.erase("name");  // the file's name is the default, also in a copy
+    return write_value(scenario);
+  }
+  std::string story = starter_story(protocol);
+  if (!story.empty()) return story;
+  throw InputError("--story", Problem{"", protocol.name + " offers no action for a story", "",
+                                      "leave out --story for a scenario with random faults"});
+}
+
+void print_new_story(const std::string& path, const Protocol& protocol) {
+  const auto step = [&](const std::string& purpose, const char* verb, const char* flags) {
+    return "  " + purpose + command_of(verb) + shell_word(path) + flags + "\n";
+  };
+  std::string out = "Created " + path + ", a story for " + protocol.name + ".\n\n";
+  out += step("Run it:                 ", "run", " --seed 1");
+  out += step("Fuzz it:                ", "fuzz", " --nemesis auto --runs 100");
+  out += step("Try every fault in it:  ", "explore", " --faults 1");
+  out += step("Open it in a browser:   ", "serve", "");
+  out += "\nThese list the entries that you can add:\n\n";
+  out += "  " + command_of("list") + shell_word(protocol.name) + " actions\n";
+  write_to(stdout, out + "  " + command_of("list") + "faults\n");
+}
+
+// Any name makes a project, even one that suggests a file.
+void warn_of_unintended_project(const std::string& folder) {
+  if (!folder.ends_with(".json") && !is_listed(folder, {"story", "scenario"})) return;
+  write_lines(stderr, "warning",
+              folder + " is a C++ project; for a story, remove that folder and run `" +
+                  command_of("new") + shell_word(folder) + " --story --protocol raft`");
+}
+
 void write_new_scenario(const NewOptions& options) {
   const Protocol& protocol = starter_protocol(options.protocol);
   if (options.folder.empty() || options.folder.ends_with('/')) {
     throw InputError("NAME", Problem{"", "a scenario needs a file name", "", "try my.json"});
   }
   const std::string path = options.folder + (options.folder.ends_with(".json") ? "" : ".json");
-  Value scenario = starter_scenario(protocol);
-  scenario.erase("name");  // the file's name is the default, also in a copy
-  write_new_file({path, write_value(scenario)});
+  write_new_file({path, new_scenario_text(protocol, options)});
   if (options.output.json()) {
     write_to(stdout, write_value(Value::object()
                                      .with("protocol", Value::string(protocol.name))
                                      .with("files", Value::strings({path}))));
+  } else if (!options.output.quiet && options.story) {
+    print_new_story(path, protocol);
   } else if (!options.output.quiet) {
-    write_to(
-        stdout,
-        "Created " + path + ", a scenario for " + protocol.name + ". To run it:\n\n  " +
-            command_of("run") + shell_word(path) + " --seed 7\n  " + command_of("fuzz") +
-            shell_word(path) +
-            " --runs 100\n\n"
-            "Each seed samples its faults. To choose them yourself, replace \"swarm\" with:\n\n"
-            R"(  "faults": [{"at": "1s", "crash": "n1", "for": "500ms"}])"
-            "\n");
+    write_to(stdout,
+             "Created " + path + ", a scenario for " + protocol.name + ". To run it:\n\n  " +
+                 command_of("run") + shell_word(path) + " --seed 7\n  " + command_of("fuzz") +
+                 shell_word(path) +
+                 " --runs 100\n\n"
+                 "Each seed samples its faults. To choose them yourself, use `new --story`.\n");
   }
 }
 
@@ -110,15 +142,20 @@ void write_new_scenario(const NewOptions& options) {
 
 void add_new_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<NewOptions>();
-  CLI::App* verb = app.add_subcommand("new", "Create a scenario, or a project for your own code");
-  verb->add_option("NAME", options->folder,
-                   "a new scenario file, or a project's new or empty folder")
+  CLI::App* verb = app.add_subcommand("new", "Create a story, a scenario or a project");
+  verb->add_option("NAME", options->folder, "a new JSON file, or a project's new or empty folder")
       ->required();
   verb->add_flag("--cluster", options->cluster,
-                 "write a test of a server instead, or add one to a project");
+                 "write a test of a server instead, or add one to a project")
+      ->option_text(" ");
+  verb->add_flag("--story", options->story,
+                 "write a story: requests and faults in order, with their expected results")
+      ->excludes("--cluster")
+      ->option_text(" ");
   verb->add_option("--protocol", options->protocol,
-                   "write a scenario for this system, such as raft or 2pc")
-      ->type_name("NAME")
+                   "the story's system, such as 2pc; default: raft. Without --story, write a "
+                   "scenario with random faults")
+      ->option_text("NAME")
       ->excludes("--cluster");
   add_output_options(*verb, options->output);
   verb->get_option("--quiet")->description("print nothing");
@@ -128,16 +165,11 @@ void add_new_verb(CLI::App& app, int& status) {
       "Exit status: 0 if the files were written, 2 otherwise.");
   verb->callback([options, verb, &status] {
     status = 0;
-    if (verb->count("--protocol") > 0) return write_new_scenario(*options);
+    if (options->story || verb->count("--protocol") > 0) return write_new_scenario(*options);
     print_new_project(options->cluster ? write_cluster_project(options->folder)
                                        : write_project(options->folder, builtin_registry().names()),
                       *options);
-    if (options->folder.ends_with(".json") && !options->cluster && !options->output.quiet) {
-      write_lines(stderr, "warning",
-                  options->folder +
-                      " is a project folder; for a scenario file, remove it and add an option such "
-                      "as --protocol raft");
-    }
+    if (!options->cluster && !options->output.quiet) warn_of_unintended_project(options->folder);
   });
 }
 

@@ -1,4 +1,4 @@
-// `ordain new NAME`: writes a project with a working protocol.
+// `ordain new NAME`: writes a story, a scenario, or a project with a working protocol or server.
 #pragma once
 
 namespace CLI {

@@ -270,7 +270,7 @@ void ReplayVerb::open_debugger() const {
                                         "save a shorter test with --save-scenario, and name that"});
   }
   warn_of_unwritten(told.files, "the run ends in the debugger");
-  whole_program().debug_node(prepared, {debug.node, debug.command, state.at},
+  whole_program().debug_node(prepared, {debug.node, debug.command, selected_event(state, prepared)},
                              told.output.palette());
 }
 
@@ -278,6 +278,10 @@ void ReplayVerb::replay_recording(const CLI::App& verb) const {
   if (expect_pass) {
     throw InputError("--expect-pass",
                      Problem{"", "a live recording has no schedule to run", "", "name a repro"});
+  }
+  if (state.time) {
+    throw InputError("--at", Problem{"", "a live recording takes an input's number, not a time", "",
+                                     "--verbose lists the inputs"});
   }
   warn_of_unwritten(told.files, "a recording is replayed one node at a time");
   warn_if_given(
@@ -311,7 +315,7 @@ Conclusion ReplayVerb::replay_each(const std::vector<std::string>& repros) {
 }
 
 int ReplayVerb::execute(const CLI::App& verb) {
-  if (state.at && state.node.empty() && debug.node.empty())
+  if (state.has_moment() && state.node.empty() && debug.node.empty())
     throw CLI::RequiresError("--at", "--state or --debug");
   std::error_code ignored;
   if (is_seed_token(scenario.path) && may_be_scenario_name(scenario.path) &&
@@ -345,7 +349,7 @@ Conclusion ReplayVerb::replay_file() const {
   catch_interrupts();
   if (lost) warn_of_unwritten(told.files, "this run hangs or crashes");
   if (!state.node.empty()) {
-    if (lost && !state.at) {
+    if (lost && !state.has_moment()) {
       throw InputError("--state", Problem{"", "this run hangs or crashes the process",
                                           "choose an earlier event with --at EVENT", ""});
     }
@@ -385,7 +389,7 @@ void add_debug_options(CLI::App& verb, DebugOptions& options) {
       ->option_text("COMMAND");
   verb.get_option("--at")
       ->description(
-          "the event for --state or --debug; default: the violation, or the end of the run")
+          "the event or time for --state or --debug; default: the violation, or the end of the run")
       ->remove_needs(verb.get_option("--state"));
 }
 

@@ -207,7 +207,7 @@ int RunVerb::execute() const {
   const BoundProgram bound(program);
   const Scenario loaded = scenario.load(seed);
   const int status = simulate(loaded);
-  if (status == 0 && !state.at) warn_of_undetected_mutants(loaded, scenario.request);
+  if (status == 0 && !state.has_moment()) warn_of_undetected_mutants(loaded, scenario.request);
   return status;
 }
 
@@ -256,7 +256,7 @@ int RunVerb::run_token(const Scenario& loaded) const {
   catch_interrupts();
   const api::SeededScenario seeded = api::resolve_seed(
       bound_registry(), loaded, seed, ProgressDisplay(told.output.quiet).control());
-  if (seeded.lost && !state.at) {
+  if (seeded.lost && !state.has_moment()) {
     return report_lost_run(*seeded.lost, seeded.scenario, told, junit,
                            replay_command(seeded.scenario, seeded.scenario.seed));
   }
@@ -281,11 +281,12 @@ int RunVerb::show_state(const PreparedRun& prepared) const {
 }  // namespace
 
 void add_run_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("run", "Simulate a scenario and check its properties");
+  CLI::App* verb = app.add_subcommand("run", "Simulate and check a story or another scenario");
   verb->footer(kRunExamples);
   auto options = std::make_shared<RunVerb>();
-  add_scenario_options(*verb, options->scenario, "SCENARIO",
-                       "a scenario file, or a name such as raft or raft/leader_crash");
+  add_scenario_options(
+      *verb, options->scenario, "SCENARIO",
+      "a story or another scenario file, or a name such as raft or raft/put_crash_get");
   // SCENARIO itself takes one word, because with --bin the others are the program's arguments.
   verb->add_option("MORE", options->more_paths,
                    "further scenarios; the report then has a line for each")

@@ -213,7 +213,8 @@ void add_shrink_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("shrink", "Reduce a failing run to a small counterexample");
   verb->footer(kShrinkExamples);
   auto options = std::make_shared<ShrinkVerb>();
-  add_scenario_options(*verb, options->scenario, "REPRO", "a saved run, or a scenario that fails");
+  add_scenario_options(*verb, options->scenario, "REPRO",
+                       "a saved run, or a story or scenario that fails");
   add_nemesis_option(*verb, options->scenario.request);
   add_seed_option(*verb, options->seed, "the file's seed");
   verb->add_option("--out", options->file, "save the shrunk repro here; default: NAME.shrunk.json")

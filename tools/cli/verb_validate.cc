@@ -125,8 +125,9 @@ void add_validate_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ValidateOptions>();
   CLI::App* verb =
       app.add_subcommand("validate", "Report every error in scenarios and other files");
-  verb->add_option("FILE", options->files,
-                   "scenarios, repros, labs, cluster files or lessons (.md); lessons are also run")
+  verb->add_option(
+          "FILE", options->files,
+          "stories, scenarios, repros, labs, cluster files or lessons (.md); lessons are also run")
       ->option_text("FILE...")
       ->required();
   add_setting_options(*verb, options->request);

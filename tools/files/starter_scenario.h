@@ -1,4 +1,4 @@
-// The shortest useful scenario of any protocol.
+// The shortest useful scenario and story of any protocol.
 #pragma once
 
 #include "sim/scenario/protocol.h"
@@ -9,5 +9,9 @@ namespace ordain {
 // Returns a scenario with the protocol's name, a small cluster, the default swarm, and clients if
 // the protocol has a workload.
 Value starter_scenario(const Protocol& protocol);
+
+// Returns the text of a story with a crash, made from the examples of the protocol's actions.
+// Returns "" if the protocol has no action.
+std::string starter_story(const Protocol& protocol);
 
 }  // namespace ordain

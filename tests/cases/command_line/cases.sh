@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
-# Every help fits 80 columns, and `help` prints the same as --help.
+# Every help fits 80 columns and begins with the common options; `help` prints the same as --help.
 case_help_fits() {
   ln -s "$SCENARIOS" scenarios
   exits 0 "$ORDAIN" help
@@ -12,6 +12,7 @@ case_help_fits() {
   for name in $names; do
     exits 0 "$ORDAIN" help "$name"
     "$ORDAIN" "$name" --help | cmp - stdout
+    [[ $(grep -i -m 1 'options:$' stdout) == 'Common options:' ]]
     cat stdout >>all
   done
   grep -q -- '--order breadth_first|depth_first' all

@@ -9,6 +9,7 @@ case_one_screen() {
   exits 0 "$ORDAIN" list
   (($(wc -l <stdout) <= 24))
   grep -q 'Lists: .*scenarios' stdout
+  (($("$ORDAIN" list raft | wc -l) <= 24))
   exits 0 "$ORDAIN" list 2pc
   (($(wc -l <stdout) <= 24))
   grep -q '^lessons  *commit' stdout
