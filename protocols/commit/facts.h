@@ -30,8 +30,8 @@ struct LockAwaited {
   uint64_t key = 0;
   Txn holder;
   BOOST_DESCRIBE_CLASS(LockAwaited, (), (txn, key, holder), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "blocks {txn} on the lock of k{key}",
-                                        .subject = "txn"};
+  static constexpr FactMeaning kMeaning{
+      .sentence = "blocks {txn} on the lock of {key}", .subject = "txn", .key = "key"};
 };
 
 // The coordinator asks the participants for their votes.
@@ -74,9 +74,10 @@ struct KeyWritten {
   uint64_t key = 0;
   uint64_t place = 0;
   BOOST_DESCRIBE_CLASS(KeyWritten, (), (txn, key, place), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "applies {txn} as write {place} of k{key}",
+  static constexpr FactMeaning kMeaning{.sentence = "applies {txn} as write {place} of {key}",
                                         .kind = FactKind::bookkeeping,
-                                        .subject = "txn"};
+                                        .subject = "txn",
+                                        .key = "key"};
 };
 
 // A participant has voted "yes" and hears nothing: it is blocked, and with it all who need the
@@ -138,10 +139,11 @@ struct LockListed {
   uint64_t of = 0;
   BOOST_DESCRIBE_CLASS(LockListed, (), (key, holder, place, of), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "lists entry {place} of {of} in its lock table: {holder} on k{key}",
+      .sentence = "lists entry {place} of {of} in its lock table: {holder} on {key}",
       .kind = FactKind::bookkeeping,
       .subject = "holder",
-      .subject_name = "txn"};
+      .subject_name = "txn",
+      .key = "key"};
 };
 
 std::string display_summary(const WorkBegan& began);

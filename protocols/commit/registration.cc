@@ -6,6 +6,7 @@
 #include "protocols/commit/properties/atomicity.h"
 #include "protocols/commit/properties/goals.h"
 #include "protocols/commit/properties/healing.h"
+#include "protocols/commit/state_layout.h"
 #include "protocols/commit/tell.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/probes.h"
@@ -94,6 +95,7 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   out.tolerates.bit_rot = false;  // no other site has a copy
   out.leading_roles = {"coordinator"};
   out.tell = tell;
+  out.state_layouts = {site_layout()};
   out.key_facts = fact_types<Decided, InDoubt, DoubtEnded, VotesRequested, Halted, Voted, Suspected,
                              RolledBack>();
   out.turns = fact_types<RolledBack, InDoubt, Halted>();

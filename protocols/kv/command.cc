@@ -10,7 +10,7 @@ namespace {
 
 // Returns all fields of a command whose value is a duration, and "" for any other command.
 std::string timed_command_text(const Command& command) {
-  const std::string duration = command.value > 0 ? format_duration({command.value}) : "never";
+  const std::string duration = command.value > 0 ? duration_label(command.value) : "never";
   std::string out;
   if (command.function == Function::open_session) {
     out = "open_session expiry=" + duration;
@@ -24,14 +24,43 @@ std::string timed_command_text(const Command& command) {
     const std::string name = sequence_name(sequence);
     return name.empty() ? std::to_string(sequence) : name;
   };
-  if (command.time.ns != 0) out += " time=" + format_duration({command.time.ns});
+  if (command.time.ns != 0) out += " time=" + format_seconds(command.time.ns);
   out += " client=" + ordain::name_of(command.client) + " sequence=" + number(command.sequence);
   if (command.floor != 0) out += " floor=" + number(command.floor);
   if (command.session != 0) out += " session=" + std::to_string(command.session);
   return out;
 }
 
+// The names of a command's `value` and `new_value`, if they hold something else.
+struct OperandNames {
+  std::string_view value = "value", new_value = "new_value";
+  bool is_duration = false;  // `value`
+};
+
+std::optional<OperandNames> operand_names(Function function) {
+  if (function == Function::open_session) return OperandNames{"expiry", "max_sessions", true};
+  if (function == Function::acquire) return OperandNames{.value = "lease", .is_duration = true};
+  if (function == Function::release) return OperandNames{.value = "token"};
+  if (function == Function::write) return OperandNames{.new_value = "token"};
+  return std::nullopt;
+}
+
 }  // namespace
+
+bool display_json(JsonWriter& out, const Command& command) {
+  const std::optional<OperandNames> names = operand_names(command.function);
+  if (!names) return false;
+  const auto outer = out.exchange_number_names({&ordain::detail::number_in<Command>});
+  out.begin_object();
+  for_each_field(command, [&](std::string_view name, const auto& field) {
+    if (name != "value") return out.field(name == "new_value" ? names->new_value : name, field);
+    if (names->is_duration) return out.field(names->value, Duration{command.value});
+    out.field(names->value, field);
+  });
+  out.end_object();
+  out.exchange_number_names(outer);
+  return true;
+}
 
 std::string sequence_name(uint64_t sequence) {
   if (sequence <= kForSessions) return "";

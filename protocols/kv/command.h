@@ -101,6 +101,7 @@ std::string display_number(const Command* owner, std::string_view field, uint64_
 std::string display_number(const Reply* owner, std::string_view field, uint64_t number);
 std::string_view display_pattern(const Command* owner, std::string_view field);
 std::string_view display_pattern(const Reply* owner, std::string_view field);
+bool display_json(JsonWriter& out, const Command& command);
 std::string display_summary(const Command& command);
 std::string display_summary(const Result& result);
 

@@ -11,6 +11,7 @@
 
 #include "sim/base/describe.h"
 #include "sim/base/time.h"
+#include "sim/core/story_words.h"
 
 namespace ordain::kv {
 
@@ -40,6 +41,6 @@ inline Duration fresh_timeout(Duration configured, Duration longest, uint32_t at
 }
 
 // Added to the values that a client generates, so that they differ from the numbers in a story.
-inline constexpr int64_t kValuesBesideStory = 987'654'000'000;
+inline constexpr int64_t kValuesBesideStory = StoryWords::kFirstGenerated;
 
 }  // namespace ordain::kv

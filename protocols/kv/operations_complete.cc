@@ -18,11 +18,11 @@ void OperationsComplete::on_operation(const OpRecord& record, Report&) {
   const OpEvent& op = record.op;
   Checks& checks = checks_[record.client];
   if (op.phase == OpPhase::invoke) {
-    if (!healed_ && checks_whole_service_) checks.in_flight[op.number] = op.function;
+    if (!healed_ && checks_whole_service_) checks.in_flight[op.number] = shown_function(op);
     if (!op.fresh) return;
     checks.began = true;
     checks.server = op.server;
-    fresh_[record.client] = op.function;
+    fresh_[record.client] = shown_function(op);
     first_fresh_ = std::min(first_fresh_, record.time);
     return;
   }
@@ -73,10 +73,10 @@ std::string OperationsComplete::pending() const {
     if (fresh == fresh_.end() && !waiting_.contains(client) && !checks.awaits_retry()) continue;
     const std::string name = "c" + std::to_string(client.value - servers_ + 1);
     if (fresh != fresh_.end() && answered_.contains(client)) {
-      operations.push_back(name + "'s " + std::string(enum_name(fresh->second)) +
+      operations.push_back(name + "'s " + std::string(fresh->second) +
                            (checks.server.valid() ? " at " + name_of(checks.server) : ""));
     } else if (!checks.in_flight.empty()) {
-      unanswered.push_back(name + "'s " + std::string(enum_name(checks.in_flight.begin()->second)));
+      unanswered.push_back(name + "'s " + std::string(checks.in_flight.begin()->second));
     } else {
       unanswered.push_back(name);
     }

@@ -35,12 +35,12 @@ class OperationsComplete : public Hears<OperationsComplete> {
   std::map<NodeId, uint64_t> ended_;   // operations that are over, whatever their outcome
   std::set<NodeId> waiting_;           // clients of the core without an answer since the healing
   bool healed_ = false;
-  std::set<NodeId> answered_;         // clients with a response since healing
-  std::map<NodeId, Function> fresh_;  // the fresh operation that each client waits for
+  std::set<NodeId> answered_;                 // clients with a response since healing
+  std::map<NodeId, std::string_view> fresh_;  // the fresh operation that each client waits for
   Time first_fresh_ = Time::max();
 
   struct Checks {
-    SmallMap<uint64_t, Function> in_flight{};  // by number: those issued before healing
+    SmallMap<uint64_t, std::string_view> in_flight{};  // by number: those issued before healing
     bool began = false;  // the client has issued a fresh operation, so it also retries the others
     uint64_t passed = 0;
     NodeId server{};  // that must answer the fresh operation

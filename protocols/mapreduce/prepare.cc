@@ -70,7 +70,11 @@ std::shared_ptr<const Plan> with_mutants(const Config& config) {
     return config.plan;
   auto plan = std::make_shared<Plan>(*config.plan);
   if (config.broken(Mutant::split_boundary)) plan->blocks = cut(plan->files, config.block, true);
-  if (config.broken(Mutant::combiner_nonassoc)) plan->program = mean_of_means();
+  if (config.broken(Mutant::combiner_nonassoc)) {
+    plan->program = mean_of_means();
+    if (!config.fails_at.empty() && !config.rules().has(quirk::combiner_mutant_never_fails))
+      plan->program = failing_at(config.fails_at, plan->program);
+  }
   return plan;
 }
 

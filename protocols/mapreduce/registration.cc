@@ -5,6 +5,7 @@
 #include "protocols/mapreduce/master.h"
 #include "protocols/mapreduce/prepare.h"
 #include "protocols/mapreduce/properties.h"
+#include "protocols/mapreduce/state_layout.h"
 #include "protocols/mapreduce/submit.h"
 #include "protocols/mapreduce/summary.h"
 #include "protocols/mapreduce/tell.h"
@@ -308,6 +309,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.prepare = prepare_job;
   out.leading_roles = {"master"};
   out.tell = tell;
+  out.state_layouts = {master_layout(), worker_layout()};
   out.summary = [] { return std::make_unique<JobSummary>(); };
   return out;
 }

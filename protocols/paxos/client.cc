@@ -148,6 +148,7 @@ OpEvent Client::proposal(OpPhase phase) const {
   event.number = 2 * sequence() - 1;
   event.value = kNoValue;
   event.new_value = proposed;
+  event.display.is_proposal = true;
   event.fresh = kv::is_issued(fresh);
   return event;
 }

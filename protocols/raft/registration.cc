@@ -10,6 +10,7 @@
 #include "protocols/raft/properties/all.h"
 #include "protocols/raft/properties/probes.h"
 #include "protocols/raft/server.h"
+#include "protocols/raft/state_layout.h"
 #include "protocols/raft/submitter.h"
 #include "protocols/raft/tell.h"
 #include "protocols/raft/truth.h"
@@ -377,6 +378,8 @@ void register_protocol(Registry& registry) {
   };
   raft.leading_roles = {"leader"};
   raft.tell = tell;
+  raft.state_layouts = {server_layout()};
+  raft.tell_with_mutants = tell_with_mutants;
   raft.explain = explain;
   raft.declare_milestones<Elected, Halted, ConfigCommitted>();
   raft.declare_leader(&Elected::term);

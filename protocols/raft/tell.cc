@@ -1,6 +1,7 @@
 #include "protocols/raft/tell.h"
 
 #include "protocols/raft/facts.h"
+#include "sim/base/strings.h"
 #include "sim/check/by_node.h"
 #include "sim/core/told.h"
 
@@ -22,8 +23,8 @@ std::string tell_refused(const VoteRefused& fact) {
   switch (fact.reason) {
     case Refusal::voted_for_another:
       return whom + ": it has already voted";
-    case Refusal::log_behind:  // the voter's log is newer, or a mutant finds its removal there
-      return whom + ": its own log rules out the vote";
+    case Refusal::log_behind:
+      return whom + ": its own log is more up-to-date";
     case Refusal::hears_a_leader:
       return whom + ": it has a current leader";
     default:
@@ -125,6 +126,13 @@ std::string tell_administration(const Fact& fact) {
 }
 
 }  // namespace
+
+std::string tell_with_mutants(const FactEvent& event, const std::vector<std::string>& mutants) {
+  if (!event.fact.is<VoteRefused>() || !is_listed("rx.retire_too_early", mutants)) return "";
+  const auto refused = event.fact.as<VoteRefused>();
+  if (refused.reason != Refusal::log_behind) return "";
+  return tell_refused(refused) + ", or no longer lists it as a voter";
+}
 
 std::string tell(const FactEvent& event) {
   const std::string text = told(

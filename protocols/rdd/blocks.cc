@@ -68,7 +68,8 @@ void Executor::keep(const Block& block, uint64_t attempt, Ctx& ctx) {
     const Entry* old = store.find(block.id);
     Block all = block;
     if (old != nullptr && ctx.config().broken(Mutant::append_shuffle))
-      all.data = Bytes(std::string(old->block.data.view()).append(block.data.view()));
+      all.data =
+          mapreduce::piece_bytes(std::string(old->block.data.view()).append(block.data.view()));
     return store.put({std::move(all), attempt, 0, false, false});
   }
   // A rollback may have invalidated the partitions of earlier attempts, so they replace no others.

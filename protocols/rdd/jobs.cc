@@ -100,7 +100,7 @@ void Driver::show_if_read(uint32_t action, Ctx& ctx) {
     ctx.output(ctx.config().plan->actions[action].name + "/" + mapreduce::part_name(i),
                lines_of(text, *ctx.config().plan));
   }
-  const Bytes elements(std::move(all));
+  const Bytes elements = mapreduce::piece_bytes(std::move(all));
   const Outline outline = outline_of(elements);
   ctx.fact(OutputRead{action, outline.hash, outline.content, outline.elements});
   for (const BlockId& file : saved) texts.erase(file);

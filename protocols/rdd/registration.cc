@@ -8,6 +8,7 @@
 #include "protocols/rdd/executor.h"
 #include "protocols/rdd/prepare.h"
 #include "protocols/rdd/properties.h"
+#include "protocols/rdd/state_layout.h"
 #include "protocols/rdd/submit.h"
 #include "protocols/rdd/summary.h"
 #include "protocols/rdd/tell.h"
@@ -304,6 +305,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   add_submit_action(out);
   out.leading_roles = {"driver"};
   out.tell = tell;
+  out.state_layouts = {driver_layout(), mapreduce::worker_layout()};
   out.unused_steps = input_warnings;
   out.summary = [] { return std::make_unique<ProgramSummary>(); };
   return out;

@@ -27,9 +27,11 @@ Bytes Bytes::slice(std::string_view part) const {
 
 void Bytes::write_json(JsonWriter& out) const {
   constexpr size_t kShown = 60;
-  if (data_.size() <= kShown) return out.string(data_);
-  out.string(shortened(std::string(data_.substr(0, kShown + 4)), kShown) + " (" +
-             std::to_string(data_.size()) + " bytes)");
+  const bool decodes = decoder_ != nullptr && out.is_for_reports();
+  const std::string text =
+      decodes ? decoder_(data_, kShown + 4) : std::string(data_.substr(0, kShown + 4));
+  if (text.size() <= kShown) return out.string(text);
+  out.string(shortened(text, kShown) + " (" + std::to_string(data_.size()) + " bytes)");
 }
 
 }  // namespace ordain

@@ -21,6 +21,10 @@ class Bytes {
   // What lies elsewhere, and stays there as it is as long as `owner` lives.
   Bytes(std::shared_ptr<const void> owner, std::string_view data);
 
+  // Returns encoded data as text for reports. It may stop after `limit` bytes of text.
+  using Decoder = std::string (*)(std::string_view data, size_t limit);
+  void show_with(Decoder decoder) { decoder_ = decoder; }
+
   std::string_view view() const { return data_; }
   uint64_t size() const { return data_.size(); }
   bool empty() const { return data_.empty(); }
@@ -56,6 +60,7 @@ class Bytes {
   std::shared_ptr<const void> owner_;
   std::string_view data_;
   uint64_t hash_ = 0;
+  Decoder decoder_ = nullptr;
 };
 
 }  // namespace ordain

@@ -45,6 +45,7 @@ void JsonWriter::integer(int64_t value) {
   if (const std::string* word = names_ != nullptr ? names_->value_word(value) : nullptr) {
     return string(*word);
   }
+  if (names_ != nullptr && is_for_reports() && label(names_->generated_name(value))) return;
   separate();
   out_ += std::to_string(value);
 }
@@ -63,6 +64,7 @@ void JsonWriter::unsigned_integer(uint64_t value) {
     const std::string* word =
         is_key ? names_->key_word(value) : names_->value_word(static_cast<int64_t>(value));
     if (word != nullptr) return string(*word);
+    if (is_for_reports() && label(names_->generated_name(static_cast<int64_t>(value)))) return;
   }
   separate();
   out_ += std::to_string(value);
@@ -83,11 +85,15 @@ void JsonWriter::node(NodeId node) {
   names_ == nullptr ? unsigned_integer(node.value) : string(names_->name(node));
 }
 
-void JsonWriter::duration(int64_t ns) {
-  if (use_ == JsonUse::data || ns == 0) return integer(ns);
+std::string duration_label(int64_t ns) {
   int64_t unit = 1;  // of the fourth significant digit
   while (ns / unit / 10'000 != 0) unit *= 10;
-  label(ns == INT64_MIN || ns == INT64_MAX ? "never" : format_duration({ns / unit * unit}));
+  return ns == INT64_MIN || ns == INT64_MAX ? "never" : format_duration({ns / unit * unit});
+}
+
+void JsonWriter::duration(int64_t ns) {
+  if (use_ == JsonUse::data || ns == 0) return integer(ns);
+  label(duration_label(ns));
 }
 
 void JsonWriter::moment(int64_t ns) {
@@ -97,7 +103,10 @@ void JsonWriter::moment(int64_t ns) {
 
 bool JsonWriter::label(const std::string& text) {
   if (text.empty()) return false;
-  string(std::string(kLabelMark) + (names_ == nullptr ? text : names_->sentence(text)));
+  std::string named = text;
+  if (names_ != nullptr)
+    named = is_for_reports() ? names_->sentence(text) : names_->matched_sentence(text);
+  string(std::string(kLabelMark) + named);
   return true;
 }
 
@@ -117,6 +126,8 @@ void JsonWriter::string(std::string_view text) {
       out_ += {'\\', c};
     } else if (c == '\n') {
       out_ += "\\n";
+    } else if (c == '\t' && is_for_reports()) {
+      out_ += "\\t";
     } else if (static_cast<unsigned char>(c) < 0x20) {
       out_ += "\\u00";
       out_ += "0123456789abcdef"[c >> 4];

@@ -13,6 +13,11 @@
 //
 // The last one names the unsigned integers in a field of T, including elements and map keys. Its
 // pointer is null, and `const void*` selects every struct of the namespace.
+//
+// A story's conditions compare those names and numbers. This function changes only what is shown.
+// It writes one value, or returns false for the default:
+//
+//   bool display_json(JsonWriter&, const T&);
 #pragma once
 
 #include <iterator>
@@ -23,10 +28,14 @@
 
 namespace ordain {
 
-enum class JsonUse : uint8_t { data, text, short_text };
+// Saved stories match `text`, so it must not change. Reports show `short_text` or `long_text`.
+enum class JsonUse : uint8_t { data, text, short_text, long_text };
 
 // Starts a string that is printed without quotes. U+FDD0 is reserved for internal use.
 inline constexpr std::string_view kLabelMark = "\xEF\xB7\x90";
+
+// Returns a duration as text has it: with four significant digits, or "never".
+std::string duration_label(int64_t ns);
 
 // What nodes are called by whoever reads what is written.
 class NodeNames {
@@ -39,6 +48,10 @@ class NodeNames {
   // These return a story's word for the number, or null.
   virtual const std::string* key_word(uint64_t /*key*/) const { return nullptr; }
   virtual const std::string* value_word(int64_t /*value*/) const { return nullptr; }
+  // Returns the name of a value that Ordain generated beside a story, or "".
+  virtual std::string generated_name(int64_t /*value*/) const { return ""; }
+  // As sentence(), but without those names.
+  virtual std::string matched_sentence(std::string_view text) const { return sentence(text); }
 };
 
 class JsonWriter {
@@ -72,6 +85,7 @@ class JsonWriter {
   void moment(int64_t ns);
 
   JsonUse use() const { return use_; }
+  bool is_for_reports() const { return use_ == JsonUse::short_text || use_ == JsonUse::long_text; }
   bool label(const std::string& text);  // writes nothing and returns false if it is empty
   struct NumberNames {
     std::string (*name)(std::string_view field, uint64_t number) = nullptr;
@@ -155,6 +169,10 @@ concept HasDisplaySummary = std::is_class_v<T> && requires(const T& value) {
   std::string(display_summary(value));
 };
 template <class T>
+concept HasDisplayJson = std::is_class_v<T> && requires(JsonWriter& out, const T& value) {
+  bool{display_json(out, value)};
+};
+template <class T>
 concept HasDisplayNumber = requires(const T* owner) {
   std::string(display_number(owner, std::string_view(), uint64_t{}));
 };
@@ -163,15 +181,29 @@ template <class T>
 std::string number_in(std::string_view field, uint64_t number) {
   return std::string(display_number(static_cast<const T*>(nullptr), field, number));
 }
+
+// Returns false if the value keeps its default form.
+template <class T>
+bool write_displayed(JsonWriter& out, const T& value) {
+  if constexpr (HasDisplaySummary<T>) {
+    if (out.use() == JsonUse::short_text && out.label(std::string(display_summary(value))))
+      return true;
+  }
+  if constexpr (HasDisplayJson<T>) {
+    if (out.is_for_reports() && display_json(out, value)) return true;
+  }
+  if constexpr (HasDisplayName<T>) {
+    if (out.use() != JsonUse::data && out.label(std::string(display_name(value)))) return true;
+  }
+  return false;
+}
 }  // namespace detail
 
 template <class T>
 void write_json(JsonWriter& out, const T& value) {
-  if constexpr (detail::HasDisplaySummary<T>) {
-    if (out.use() == JsonUse::short_text && out.label(std::string(display_summary(value)))) return;
-  }
-  if constexpr (detail::HasDisplayName<T>) {
-    if (out.use() != JsonUse::data && out.label(std::string(display_name(value)))) return;
+  if constexpr (detail::HasDisplaySummary<T> || detail::HasDisplayJson<T> ||
+                detail::HasDisplayName<T>) {
+    if (detail::write_displayed(out, value)) return;
   }
   if constexpr (WritesJson<T>) {
     value.write_json(out);

@@ -4,6 +4,12 @@
 
 namespace ordain {
 
+bool FactType::is_stated(uint32_t word) const {
+  const std::string_view sentence = meaning.sentence;
+  return sentence.empty() || subject_words == 0 || (subject_words >> word & 1U) != 0 ||
+         sentence.find('{' + std::string(field_names[word]) + '}') != sentence.npos;
+}
+
 std::optional<FactSubject> Fact::subject() const {
   if (type->subject_words == 0) return std::nullopt;
   const FactMeaning& meaning = type->meaning;

@@ -44,6 +44,10 @@ struct FactType {
   FactMeaning meaning{};            // as declared, or else the defaults
   uint32_t subject_words = 0;       // a bit for each word of the subject
   uint32_t peer_word = kFactWords;  // kFactWords: it has no peer
+  uint32_t key_word = kFactWords;   // kFactWords: it has no key
+
+  // Returns whether the word belongs to the subject or the sentence. Without either, all do.
+  bool is_stated(uint32_t word) const;
 };
 
 // What a fact is about. Facts of any types with equal subjects concern the same thing.
@@ -180,6 +184,10 @@ constexpr void set_default_meaning(FactType& type, uint32_t node_words) {
   if (type.fields == 0) return;
   type.meaning.subject = type.field_names[0];
   type.subject_words = 1;
+  if (type.field_names[0] == undeclared::kKeyField) {
+    type.meaning.key = undeclared::kKeyField;
+    type.key_word = 0;
+  }
   for (uint32_t i = 0; i < type.fields; ++i) {
     if (node_words != 1U << i) continue;
     type.meaning.peer = type.field_names[i];
@@ -196,6 +204,7 @@ constexpr void add_field(FactType& to) {
   if (lists_name(to.meaning.subject, Field::name))
     to.subject_words |= ((1U << kWordsOf<T>)-1) << to.fields;
   if (to.meaning.peer == Field::name) to.peer_word = to.fields;
+  if (to.meaning.key == Field::name) to.key_word = to.fields;
   if constexpr (HasParts<T>) {
     set_part_formats<T>(to, FieldsOf<T>{});
     for (const SnakeName& part : kPartNames<T, Field>) to.field_names[to.fields++] = part.view();
@@ -240,6 +249,8 @@ constexpr FactType describe_fact(List<Field...>) {
     static_assert((meaning.peer.empty() || ... ||
                    (meaning.peer == Field::name && std::is_same_v<FieldType<F, Field>, NodeId>)),
                   "the peer of a fact must name one of its members of the type NodeId");
+    static_assert((meaning.key.empty() || ... || (meaning.key == Field::name)),
+                  "the key of a fact must name one of its members");
     out.meaning = meaning;
   }
   (add_field<FieldType<F, Field>, Field>(out), ...);

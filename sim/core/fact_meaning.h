@@ -30,6 +30,7 @@ struct FactMeaning {
   std::string_view subject_name{};
   std::string_view peer{};  // the NodeId member with the other server that the fact concerns
   std::string_view role{};  // the reporter's role from now on, unless its state has one
+  std::string_view key{};   // the member with a client's key, which reads "k3" or a story's word
 };
 
 // The roles that faults can target, and that a declared leader fact begins and ends.
@@ -61,6 +62,8 @@ inline constexpr NamedMeaning kFacts[] = {
      {.sentence = "learns in term {term} that {follower}'s log matches up to entry {index}, and "
                   "will send entry {next_index} next",
       .kind = FactKind::bookkeeping}}};
+
+inline constexpr std::string_view kKeyField = "key";  // if it is the first field
 
 inline constexpr std::string_view kRoleFactPrefix = "became_";  // followed by the role
 

@@ -1,6 +1,7 @@
 #include "sim/core/group_names.h"
 
 #include "sim/base/text.h"
+#include "sim/core/liveness_keys.h"
 #include "sim/core/story_words.h"
 
 namespace ordain {
@@ -18,9 +19,40 @@ NodeId node_of(std::string_view word, const Group& group) {
   return NodeId(static_cast<uint32_t>(*number) - 1 + (word[0] == 'c' ? group.servers : 0));
 }
 
+template <class Translate>
+std::string with_each_word(std::string_view text, Translate translate) {
+  std::string out;
+  for (size_t at = 0, end = 0; at < text.size(); at = end) {
+    while (end < text.size() && in_word(text[end]) == in_word(text[at])) ++end;
+    out += translate(text.substr(at, end - at));
+  }
+  return out;
+}
+
+std::string with_written_words(std::string text, const Groups& groups) {
+  const StoryWords* words = groups.words();
+  if (words == nullptr) return text;
+  return with_each_word(text, [&](std::string_view word) { return words->translate(word); });
+}
+
+std::string name_of_generated(uint64_t number, const Groups& groups) {
+  constexpr uint64_t kGeneratedValues = uint64_t{1} << 32;
+  const uint64_t index = number - StoryWords::kFirstGenerated;
+  if (groups.words() != nullptr && index < kGeneratedValues) return "auto" + std::to_string(index);
+  return "";
+}
+
 }  // namespace
 
 std::string GroupNames::sentence(std::string_view text) const {
+  return with_generated_names(matched_sentence(text), groups_);
+}
+
+std::string GroupNames::generated_name(int64_t value) const {
+  return name_of_generated(static_cast<uint64_t>(value), groups_);
+}
+
+std::string GroupNames::matched_sentence(std::string_view text) const {
   // Protocols with services name their nodes themselves, and quote the output of programs.
   if (group_.naming.from_zero || !group_.naming.services.empty()) return std::string(text);
   std::string out;
@@ -37,7 +69,7 @@ std::string GroupNames::sentence(std::string_view text) const {
     while (end < text.size() && !in_word(text[end])) out += text[end++];
     at = end;
   }
-  return with_story_words(std::move(out), groups_);
+  return with_written_words(std::move(out), groups_);
 }
 
 const std::string* GroupNames::key_word(uint64_t key) const {
@@ -49,13 +81,17 @@ const std::string* GroupNames::value_word(int64_t value) const {
 }
 
 std::string with_story_words(std::string text, const Groups& groups) {
-  if (groups.words() == nullptr) return text;
-  std::string out;
-  for (size_t at = 0, end = 0; at < text.size(); at = end) {
-    while (end < text.size() && in_word(text[end]) == in_word(text[at])) ++end;
-    out += groups.words()->translate(std::string_view(text).substr(at, end - at));
-  }
-  return out;
+  return with_generated_names(with_written_words(std::move(text), groups), groups);
+}
+
+std::string with_generated_names(std::string text, const Groups& groups) {
+  if (groups.subject() != TestSubject::protocol) return text;
+  return with_each_word(text, [&](std::string_view word) {
+    const uint64_t number = plain_key_number(word).value_or(0);
+    const std::string name =
+        word.starts_with('k') ? liveness_key_name(number) : name_of_generated(number, groups);
+    return name.empty() ? std::string(word) : name;
+  });
 }
 
 }  // namespace ordain

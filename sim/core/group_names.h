@@ -22,6 +22,8 @@ class GroupNames final : public NodeNames {
   JsonUse json_use() const override { return use_; }
   const std::string* key_word(uint64_t key) const override;
   const std::string* value_word(int64_t value) const override;
+  std::string generated_name(int64_t value) const override;
+  std::string matched_sentence(std::string_view text) const override;
 
  private:
   const Groups& groups_;
@@ -29,7 +31,10 @@ class GroupNames final : public NodeNames {
   JsonUse use_;
 };
 
-// Returns the text with a story's words in place of its keys ("k0") and values.
+// Returns the text with a story's words in place of its keys ("k0") and values, and with the
+// names of generated values.
 std::string with_story_words(std::string text, const Groups& groups);
+// Returns the text with "auto2" and "check4" for the values and keys that Ordain generates.
+std::string with_generated_names(std::string text, const Groups& groups);
 
 }  // namespace ordain

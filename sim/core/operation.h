@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
+#include <vector>
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
@@ -22,6 +24,14 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Function, uint8_t, none, read, write, cas, get, pu
 // happened, or may yet (Jepsen's :info).
 BOOST_DEFINE_FIXED_ENUM_CLASS(OpPhase, uint8_t, invoke, ok, failed, indeterminate)
 
+// What reports say about an operation beyond its history. No checker or digest depends on it.
+struct OpDisplay {
+  bool is_proposal = false;         // of a cas: it proposes `new_value` for a single decision
+  std::vector<int64_t> siblings{};  // of a read that returned several values
+  void encode(Encoder& /*out*/) const {}
+};
+BOOST_DESCRIBE_STRUCT(OpDisplay, (), (is_proposal, siblings))
+
 struct OpEvent {
   OpPhase phase = OpPhase::invoke;
   Function function = Function::none;
@@ -36,10 +46,16 @@ struct OpEvent {
   // satisfies the check.
   bool fresh = false;
   NodeId server{};  // of a fresh invocation: the server that must answer it, if any
+  OpDisplay display{};
 };
 BOOST_DESCRIBE_STRUCT(OpEvent, (),
                       (phase, function, number, key, value, new_value, has_value, body, asked,
-                       fresh, server))
+                       fresh, server, display))
+
+// Returns what reports call the operation's function.
+inline std::string_view shown_function(const OpEvent& op) {
+  return op.display.is_proposal ? "propose" : enum_name(op.function);
+}
 
 // ctx.operation(own_operation(OpPhase::invoke, 1, Add{7})); later OpPhase::ok with its result.
 template <class Body>

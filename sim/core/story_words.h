@@ -14,6 +14,8 @@ struct StoryWords {
   // Above every number that a story may write, and exact in JavaScript.
   static constexpr int64_t kFirstValue = 7'140'000'000'301;
   static constexpr int64_t kLargestNumber = 1'000'000'000'000;
+  // Beside a story, the values of workloads and of the liveness check begin here.
+  static constexpr int64_t kFirstGenerated = 987'654'000'000;
 
   std::map<uint64_t, std::string> keys{};
   std::vector<std::string> values{};

@@ -12,6 +12,7 @@ constexpr uint32_t kDense = 64;
 void Cuts::resize(uint32_t nodes) {
   nodes_ = nodes;
   cuts_.clear();
+  used_ids_.clear();
   rebuild();
 }
 
@@ -34,6 +35,15 @@ void Cuts::clear(CutMode mode) {
       std::remove_if(cuts_.begin(), cuts_.end(), [&](const Cut& cut) { return cut.mode == mode; }),
       cuts_.end());
   rebuild();
+}
+
+void Cuts::note_use(NodeId from, NodeId to, CutMode mode) {
+  for (Cut& cut : cuts_) {
+    if (cut.is_used || cut.mode != mode || !cut.from.contains(from) || !cut.to.contains(to))
+      continue;
+    cut.is_used = true;
+    used_ids_.push_back(cut.id);
+  }
 }
 
 bool Cuts::crosses(NodeId from, NodeId to, CutMode mode) const {

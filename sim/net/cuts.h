@@ -20,6 +20,7 @@ struct Cut {
   CutMode mode = CutMode::drop;
   NodeSet from;
   NodeSet to;
+  bool is_used = false;  // it has dropped or held a message
 };
 
 class Cuts {
@@ -45,6 +46,10 @@ class Cuts {
     return !cuts_.empty() && crosses(from, to, CutMode::hold);
   }
 
+  // Records, for reports only, that the link's cuts have dropped or held a message.
+  void note_use(NodeId from, NodeId to, CutMode mode);
+  const std::vector<uint64_t>& used_ids() const { return used_ids_; }  // may repeat an id
+
  private:
   bool crosses(NodeId from, NodeId to, CutMode mode) const;
   void rebuild();
@@ -53,6 +58,7 @@ class Cuts {
   std::vector<Cut> cuts_;
   // Up to 64 nodes: for each mode and sender, the receivers it cannot reach, as bits.
   std::vector<uint64_t> rows_[2];
+  std::vector<uint64_t> used_ids_;
 };
 
 }  // namespace ordain

@@ -169,6 +169,7 @@ Fate Network::send(NodeId from, NodeId to, uint32_t bytes, Time now, const Choic
   if (cuts_.dropped(from, to)) {
     fate.dropped = true;
     fate.cause = DropCause::partition;
+    cuts_.note_use(from, to, CutMode::drop);
     return fate;
   }
   fate.held = cuts_.held(from, to);

@@ -1,5 +1,6 @@
 #include "sim/run/fault_effects.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/base/assert.h"
@@ -15,10 +16,24 @@ bool may_find_no_node(const Action& action) {
 
 }  // namespace
 
+void mark_unused_cuts(const Cuts& cuts, std::vector<StruckFault>& struck) {
+  std::vector<uint64_t> used = cuts.used_ids();
+  std::sort(used.begin(), used.end());
+  for (StruckFault& fault : struck) {
+    const auto* hold = fault.action.as<faults::Hold>();
+    if (hold != nullptr && hold->messages) {
+      fault.met_no_message = !fault.changed;
+    } else if (hold != nullptr || fault.action.as<faults::Partition>() != nullptr) {
+      fault.met_no_message = !std::binary_search(used.begin(), used.end(), fault.id.packed());
+    }
+  }
+}
+
 std::map<std::string, uint64_t> fault_effects(const RunResult& result) {
   std::map<std::string, uint64_t> out = result.faults;
   for (const StruckFault& fault : result.struck) {
-    if (fault.affected_nodes > 0 || !may_find_no_node(fault.action)) continue;
+    const bool found_no_node = fault.affected_nodes == 0 && may_find_no_node(fault.action);
+    if (!found_no_node && !fault.met_no_message) continue;
     uint64_t& times = out[std::string(fault.action.text().name)];
     SIM_ASSERT(times > 0);
     --times;

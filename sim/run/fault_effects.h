@@ -11,7 +11,11 @@
 namespace ordain {
 
 // Returns the counts by the keys of RunResult::faults, and "loss". A fault on nodes counts once if
-// it acted on at least one. "loss", "drop", "delay" and "duplicate" count messages.
+// it acted on at least one, and a partition or a hold if it stopped a message.
+// "loss", "drop", "delay" and "duplicate" count messages.
 std::map<std::string, uint64_t> fault_effects(const RunResult& result);
+
+// Sets StruckFault::met_no_message.
+void mark_unused_cuts(const Cuts& cuts, std::vector<StruckFault>& struck);
 
 }  // namespace ordain

@@ -17,6 +17,7 @@
 #include "sim/core/shared_boot.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/sampled_rules.h"
+#include "sim/run/fault_effects.h"
 #include "sim/run/grace_period.h"
 #include "sim/run/no_deadline.h"
 #include "sim/run/signature.h"
@@ -446,6 +447,7 @@ RunResult Run::finish() {
   if (world_.story() != nullptr) out.story_notes = world_.story()->notes;
   out.swarm = swarm_;
   out.struck = world_.struck();
+  mark_unused_cuts(world_.network().cuts(), out.struck);
   out.limited_rules = world_.limited_rules();
   out.outputs = world_.outputs();
   if (options_.record_trace) out.trace = world_.trace().events();

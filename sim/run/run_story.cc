@@ -1,5 +1,6 @@
 // Turns a story's progress into the run's deadline and verdict.
 #include "sim/base/quirks/stories.h"
+#include "sim/core/group_names.h"
 #include "sim/run/no_deadline.h"
 #include "sim/run/run.h"
 #include "sim/world/story_director.h"
@@ -19,7 +20,8 @@ void Run::follow_story() {
                                        reason + "; the swarm's faults may be the cause",
                                        UndecidedKind::too_few_results);
   }
-  Violation violation{kStoryProperty, reason, at.event, at.time, at.node};
+  Violation violation{kStoryProperty, with_generated_names(reason, world_.groups()), at.event,
+                      at.time, at.node};
   violation.group = world_.groups().size() - 1;
   monitor_.report().add_verbatim(std::move(violation), signature);
 }

@@ -281,7 +281,9 @@ class PrintedNames final : public NodeNames {
 
   std::string name(NodeId node) const override { return names_.name(node); }
   JsonUse json_use() const override { return JsonUse::text; }
-  std::string sentence(std::string_view text) const override { return names_.sentence(text); }
+  std::string sentence(std::string_view text) const override {
+    return names_.matched_sentence(text);
+  }
   const std::string* key_word(uint64_t key) const override { return names_.key_word(key); }
   const std::string* value_word(int64_t value) const override { return names_.value_word(value); }
 

@@ -15,6 +15,7 @@
 #include "sim/check/statements.h"
 #include "sim/check/summary.h"
 #include "sim/core/node_table.h"
+#include "sim/core/state_layout.h"
 #include "sim/fault/declared_facts.h"
 #include "sim/scenario/field_table.h"
 #include "sim/scenario/inputs.h"
@@ -251,6 +252,9 @@ struct Protocol {
   // The roles in which a server leads others: {"coordinator"}. Empty: undeclared::kLeadingRoles.
   std::vector<std::string> leading_roles{};
   bool role_leads(std::string_view role) const;
+  // Returns a fact's phrase if one of these mutants makes that of `tell` false; otherwise "".
+  std::string (*tell_with_mutants)(const FactEvent&, const std::vector<std::string>&) = nullptr;
+  std::vector<StateLayout> state_layouts{};  // for each kind of server with a large state
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

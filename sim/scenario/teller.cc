@@ -9,11 +9,25 @@
 namespace ordain {
 namespace {
 
-Teller sentences(const Scenario& scenario, const Registry& registry, Teller Protocol::*of) {
+Teller phrases_of(const Protocol& protocol, const ClusterPlan& plan) {
+  if (protocol.tell_with_mutants == nullptr || !protocol.tell) return protocol.tell;
+  return [usual = protocol.tell, corrected = protocol.tell_with_mutants,
+          mutants = plan.mutants](const FactEvent& event) {
+    const std::string phrase = corrected(event, mutants);
+    return phrase.empty() ? usual(event) : phrase;
+  };
+}
+
+Teller explanations_of(const Protocol& protocol, const ClusterPlan& /*plan*/) {
+  return protocol.explain;
+}
+
+Teller sentences(const Scenario& scenario, const Registry& registry,
+                 Teller (*of)(const Protocol&, const ClusterPlan&)) {
   std::vector<Teller> by_group;
   for (const ScenarioGroup& group : scenario.groups) {
     const Protocol* protocol = registry.find(group.protocol);
-    by_group.push_back(protocol == nullptr ? nullptr : protocol->*of);
+    by_group.push_back(protocol == nullptr ? nullptr : of(*protocol, group.plan));
   }
   return [by_group = std::move(by_group), nodes = scenario.nodes](const FactEvent& event) {
     const Teller& tell = by_group[event.group];
@@ -24,7 +38,7 @@ Teller sentences(const Scenario& scenario, const Registry& registry, Teller Prot
 }  // namespace
 
 Teller teller(const Scenario& scenario, const Registry& registry) {
-  Teller own = sentences(scenario, registry, &Protocol::tell);
+  Teller own = sentences(scenario, registry, phrases_of);
   const Protocol* protocol = registry.find(scenario.group().protocol);
   if (protocol == nullptr) return own;
   const std::vector<const FactType*> added = additions_to(*protocol, scenario.group().plan).facts;
@@ -39,7 +53,7 @@ Teller teller(const Scenario& scenario, const Registry& registry) {
 }
 
 Teller explainer(const Scenario& scenario, const Registry& registry) {
-  return sentences(scenario, registry, &Protocol::explain);
+  return sentences(scenario, registry, explanations_of);
 }
 
 FactPhrases fact_phrases(const Scenario& scenario, const Registry& registry) {

@@ -27,6 +27,7 @@ struct StruckFault {
   Time awaits_error_until{};  // a call that fails before then shortens `lasts`
   // The targets on which it acted at once. Prolonging an earlier crash or pause does not count.
   uint32_t affected_nodes{};
+  bool met_no_message = false;  // of a partition or a hold; set only in a run's result
 };
 
 }  // namespace ordain

@@ -43,6 +43,7 @@ void World::hold_in_flight() {
   for (const uint32_t slot : messages_where(caught)) {
     const Pending& message = pool_[slot];
     const auto number = static_cast<uint32_t>(message.number);
+    network_.cuts().note_use(message.from, message.node, CutMode::hold);
     trace_.message(now_, EventKind::hold, 0, message.channel, message.from, message.node, number, 0,
                    message.payload);
     held_messages_.push_back({message.from, message.node, message.channel, message.flags,

@@ -88,7 +88,10 @@ void World::send_unusual(NodeId node, Effect& effect) {
       if (message_faults_) MessageFaults(*this).intercept(slot);
     }
   };
-  if (fate.held) trace(EventKind::hold, 0, payload);
+  if (fate.held) {
+    network_.cuts().note_use(node, to, CutMode::hold);
+    trace(EventKind::hold, 0, payload);
+  }
   if (fate.duplicated) {
     ++messages_.duplicated;
     trace(EventKind::duplicate, static_cast<uint64_t>(fate.duplicate_delay.ns), payload);

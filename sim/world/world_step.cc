@@ -189,6 +189,7 @@ bool World::keep_back(uint32_t slot) {
     const DropCause cause = forgotten ? DropCause::receiver_down : DropCause::partition;
     trace_.message(now_, EventKind::drop, static_cast<uint8_t>(cause), pending.channel, node,
                    pending.from, pending.number, 0, pending.payload);
+    if (!forgotten) network_.cuts().note_use(pending.from, node, CutMode::drop);
     if (!forgotten && faults_.stopped())
       note_stopped_drop(trace_, pending.from, is_up(pending.from));
     ++messages_.dropped;

@@ -63,14 +63,15 @@ def stated_faults(text):
 def compare_json(report, trace):
     faults = +collections.Counter(report['faults'])
     yield 'delayed messages', faults.pop('delay', 0) in trace.possible_delays(), True
-    yield 'faults', faults, trace.faults()
+    yield 'faults', faults, trace.faults_near(faults)
     yield 'events', report['events'], len(trace.events)
     yield 'operations', report['operations'], trace.operations()
     yield 'messages', {key: report['messages'][key] for key in trace.messages()}, trace.messages()
 
 
 def compare_faults(text, report, trace, is_brief):
-    wanted = trace.faults() + collections.Counter(delay=report['faults'].get('delay', 0))
+    wanted = trace.faults_near(report['faults'])
+    wanted += collections.Counter(delay=report['faults'].get('delay', 0))
     for kind in REPAIRS + ('lost_write',) * is_brief:
         del wanted[kind]
     counts, details = stated_faults(text)

@@ -1,7 +1,10 @@
 """Recounts what a report states, from the exported trace alone.
 
-A fault counts once if the trace has an event of it, however many nodes it hits. Losses, drops,
-delays and duplicates count messages. A server is partitioned while it can exchange messages with
+A fault counts once if the trace has an event of it, however many nodes it hits. A partition or a
+hold counts only if a message is dropped or held on one of its links while it lasts. Losses, drops,
+delays and duplicates count messages.
+
+A server is partitioned while it can exchange messages with
 at most half of its group's servers, or of all servers; it always reaches itself. A crash counts
 as a cut, unless the crashes alone leave no majority.
 """
@@ -35,6 +38,39 @@ class Recount:
             if 'strike' in event and kind_of_fault(event):
                 self.struck[kind_of_fault(event)][event['strike']].append(event)
         self.healing = next((e['event'] for e in self.kinds['phase']), len(self.events))
+        self.servers = list(dict.fromkeys(e['node'] for e in self.kinds['start']
+                                          if SERVER.match(e['node'])))
+        self.unsure = collections.Counter()  # cuts whose effect the trace leaves open, by kind
+        self.forget_idle('partition', 'heal')
+        self.forget_idle('hold', 'release')
+
+    def links(self, event):
+        """The (sender, receiver) pairs of a partition or hold; None if the trace omits them."""
+        if 'to' in event:
+            return {(a, b) for a in event['side'] for b in event['to'] if a != b}
+        if 'sides' in event:
+            return {pair for two in itertools.permutations(event['sides'], 2)
+                    for pair in itertools.product(*two) if pair[0] != pair[1]}
+        if event['kind'] == 'hold' or any('.' in node for node in self.servers):
+            return None  # a selection of messages, or a ring within an unknown group
+        return {(a, b) for (i, a), (j, b) in itertools.permutations(enumerate(self.servers), 2)
+                if 1 < abs(j - i) < len(self.servers) - 1}
+
+    def forget_idle(self, kind, repair):
+        for strike, (begin, *_) in list(self.struck[kind].items()):
+            end = min((e['event'] for e in self.kinds[repair] + self.kinds['phase']
+                       if e['event'] > begin['event'] and e.get('strike', strike) == strike),
+                      default=len(self.events))
+            during = self.events[begin['event']:end]
+            if kind == 'hold':
+                met = {(e['node'], e['peer']) for e in during if e['kind'] == 'hold' and 'n' in e}
+            else:
+                met = {(e['peer'], e['node']) for e in during if e.get('cause') == 'partition'}
+            links = self.links(begin)
+            if links is None and met:
+                self.unsure[kind] += 1
+            elif not met or not met & links:
+                del self.struck[kind][strike]
 
     def logged(self, pattern):
         return sum(bool(re.match(pattern, event['text'])) for event in self.kinds['log'])
@@ -57,6 +93,14 @@ class Recount:
                    for event in self.kinds['drop'] if event['cause'] in RANDOM_LOSSES)
         out.update(event['fault'] for event in self.kinds['disk_fault']
                    if event['fault'] not in ('changed', 'restored') and 'wiped' not in event)
+        return +out
+
+    def faults_near(self, stated):
+        """As faults(), but takes the stated count where the trace allows several."""
+        out = self.faults()
+        for kind, unsure in self.unsure.items():
+            if out[kind] - unsure <= stated.get(kind, 0) <= out[kind]:
+                out[kind] = stated.get(kind, 0)
         return +out
 
     def possible_delays(self):
@@ -145,8 +189,7 @@ class Recount:
 
     def partitioned(self):
         """Lists (time, partitioned servers) at each change; None if the trace omits some links."""
-        servers = list(dict.fromkeys(e['node'] for e in self.kinds['start']
-                                     if SERVER.match(e['node'])))
+        servers = self.servers
         group = {node: SERVER.match(node)[1] for node in servers}
         if self.logged('restore'):
             return None
@@ -164,16 +207,10 @@ class Recount:
         out, cuts, down = [(-1, set())], {}, set()
         for event in self.events:
             if event['kind'] == 'partition':
-                if 'sides' in event or 'to' in event:
-                    sides = event.get('sides') or [event['side'], event['to']]
-                    pairs = [pair for two in itertools.combinations(sides, 2)
-                             for pair in itertools.product(*two)]
-                elif any(group.values()):
-                    return None  # a ring within an unknown group
-                else:
-                    pairs = [(a, b) for (i, a), (j, b) in itertools.combinations(
-                        enumerate(servers), 2) if 1 < j - i < len(servers) - 1]
-                cuts[event['strike']] = {frozenset(pair) for pair in pairs if pair[0] != pair[1]}
+                pairs = self.links(event)
+                if pairs is None:
+                    return None
+                cuts[event['strike']] = set(map(frozenset, pairs))
             elif event['kind'] in ('heal', 'phase'):
                 cuts = {strike: links for strike, links in cuts.items()
                         if strike != event.get('strike', strike)}

@@ -44,7 +44,7 @@ std::string counted_faults(uint64_t times, const std::string& noun) {
 std::string fault_detail(const RunResult& result, const std::string& kind, uint64_t times) {
   uint64_t most_nodes = 0, one_way = 0;
   for (const StruckFault& fault : result.struck) {
-    if (fault.action.text().name != kind) continue;
+    if (fault.action.text().name != kind || fault.met_no_message) continue;
     most_nodes = std::max<uint64_t>(most_nodes, fault.affected_nodes);
     const auto* partition = fault.action.as<faults::Partition>();
     if (partition != nullptr && partition->shape == PartitionShape::one_way) ++one_way;

@@ -43,7 +43,7 @@ void Story::take(const TraceEvent& event) {
     if (is_own_line || !remarks_.insert(event.payload.as<LogLine>().text).second) return;
   }
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
-  if (!entry || repeated_results_.take(event, entry->text)) return;
+  if (!entry) return;
   if (event.kind == EventKind::deliver) entry->topic = *message_names_.emplace(entry->topic).first;
   entry->message = {};  // a parsed message can be large, and the entry has its text
   if (has_real_servers_ && event.kind == EventKind::log) entry->topic = "";
@@ -103,7 +103,7 @@ std::string verbose_line(const TraceEvent& event, const Names& names, const Stor
                          const Palette& palette) {
   std::string node = event.node.valid() ? names.node(event.node) : "";
   node.resize(std::max<size_t>(node.size(), 4), ' ');
-  std::string text = event_text(event, names);
+  std::string text = matchable_event_text(event, names);
   if (event.kind == EventKind::fact) {
     const std::string sentence = tell(fact_of(event, names.groups()));
     if (!sentence.empty()) text += "  (" + sentence + ")";

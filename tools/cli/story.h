@@ -9,7 +9,6 @@
 #include "sim/explore/counterexample/headline.h"
 #include "sim/explore/counterexample/idle_step_downs.h"
 #include "sim/run/export/timeline_summary.h"
-#include "tools/cli/repeated_results.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -36,7 +35,6 @@ class Story {
   const Names& names_;
   Headline headline_;
   IdleStepDowns idle_step_downs_;
-  RepeatedResults repeated_results_;
   Narrator narrator_;
   TimelineCondenser condenser_;
   Palette palette_;

@@ -30,11 +30,7 @@ std::optional<Moment> PlayedMoments::take(const TraceEvent& event, uint32_t step
     out = Moment{event.number,    step, event.time, event.node, enum_name(event.kind), "",
                  std::move(text), "",   1};
   }
-  // A blocked protocol reports the same fact at each retransmission.
-  const Fact before = std::exchange(latest_[event.node], event.fact);
-  if (event.kind == EventKind::fact && before.type == event.fact.type &&
-      before.words == event.fact.words)
-    return std::nullopt;
+  if (repeats_.take(event) != FactRepeat::none) return std::nullopt;
   out->fold = fold_key(event);
   return out;
 }

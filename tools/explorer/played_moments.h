@@ -1,6 +1,7 @@
 // Selects the events that a played run lists, and at which "Next event" stops.
 #pragma once
 
+#include "sim/run/export/repeated_facts.h"
 #include "tools/explorer/opened_run.h"
 
 namespace ordain::explorer {
@@ -14,8 +15,7 @@ class PlayedMoments {
 
  private:
   const OpenedRun& run_;
-  std::map<NodeId, Fact>
-      latest_;  // of each node's latest moment; without a type if that is no fact
+  RepeatedFacts repeats_;
 };
 
 }  // namespace ordain::explorer

@@ -116,7 +116,8 @@ void Session::reply(const Question& question, std::string& out) {
        }},
       {"at",
        [](Session& s, const Question& q, std::string& o) {
-         write_at(s.run(), s.step(q, "step"), o, q.yes("as_text") ? JsonUse::text : JsonUse::data);
+         write_at(s.run(), s.step(q, "step"), o,
+                  q.yes("as_text") ? JsonUse::long_text : JsonUse::data);
        }},
       {"changes",
        [](Session& s, const Question& q, std::string& o) {

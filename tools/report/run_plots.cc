@@ -61,7 +61,7 @@ void RunPlots::take_operation(const TraceEvent& event) {
     return;
   }
   const bool custom = op.function == Function::call && op.body;
-  const std::string_view name = custom ? op.body.name() : enum_name(op.function);
+  const std::string_view name = custom ? op.body.name() : shown_function(op);
   size_t function = 0;
   while (function < functions_.size() && functions_[function] != name) ++function;
   function = std::min(function, kMostPlottedFunctions);

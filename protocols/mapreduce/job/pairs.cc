@@ -64,7 +64,26 @@ void write_combined(const Job& job, const std::vector<Pair>& sorted, Writer& to)
   }
 }
 
+std::string piece_text(std::string_view piece, size_t limit) {
+  std::string out;
+  for (bool is_first = true; !piece.empty() && out.size() < limit; is_first = false) {
+    const Pair pair = take_pair(piece);
+    out.append(is_first ? "" : ", ").append(pair.key.substr(0, limit));
+    if (!pair.value.empty()) out.append(": ").append(pair.value.substr(0, limit));
+  }
+  // A value may itself be an encoded list.
+  const auto is_control = [](unsigned char c) { return c < ' '; };
+  std::replace_if(out.begin(), out.end(), is_control, ' ');
+  return out;
+}
+
 }  // namespace
+
+Bytes piece_bytes(std::string piece) {
+  Bytes out = piece.empty() ? Bytes() : Bytes(std::move(piece));
+  out.show_with(piece_text);
+  return out;
+}
 
 void Pairs::emit(std::string_view key, std::string_view value) {
   places_.push_back(
@@ -92,8 +111,7 @@ Pairs::Pieces Pairs::pieces(const Job& job, const Partition& partition) {
     for (const Pair& pair : sorted) writer.write(pair);
   }
   Pieces out{{}, writer.content};
-  for (std::string& text : writer.texts)
-    out.by_task.push_back(text.empty() ? Bytes() : Bytes(std::move(text)));
+  for (std::string& text : writer.texts) out.by_task.push_back(piece_bytes(std::move(text)));
   return out;
 }
 

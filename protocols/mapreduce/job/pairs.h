@@ -62,6 +62,8 @@ class Pairs {
 // One pair at a piece's end, and the first one of what is left of it.
 void append_pair(const Pair& pair, std::string& to);
 Pair take_pair(std::string_view& rest);
+// Returns a piece that reports show as "key: value, key: value".
+Bytes piece_bytes(std::string piece);
 // All pairs of a piece.
 void append_pairs(std::string_view piece, std::vector<Pair>& to);
 

@@ -16,16 +16,16 @@ struct Promised {
   uint64_t key = 0;
   Ballot ballot;
   BOOST_DESCRIBE_CLASS(Promised, (), (key, ballot), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "promises ballot {round}.{proposer} for k{key}",
-                                        .subject = "key"};
+  static constexpr FactMeaning kMeaning{
+      .sentence = "promises ballot {round}.{proposer} for {key}", .subject = "key", .key = "key"};
 };
 struct Refused {
   uint64_t key = 0;
   Ballot ballot;
   Ballot promised;
   BOOST_DESCRIBE_CLASS(Refused, (), (key, ballot, promised), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "rejects ballot {round}.{proposer} for k{key}",
-                                        .subject = "key"};
+  static constexpr FactMeaning kMeaning{
+      .sentence = "rejects ballot {round}.{proposer} for {key}", .subject = "key", .key = "key"};
 };
 // A proposer has changed the state that was accepted in the base ballot, and asks for the new one
 // to be accepted.
@@ -37,8 +37,9 @@ struct Proposed {
   BOOST_DESCRIBE_CLASS(Proposed, (), (key, ballot, base, state_hash), (), ())
   static constexpr FactMeaning kMeaning{
       .sentence =
-          "proposes a state of k{key} in ballot {round}.{proposer}, based on round {base_round}",
-      .subject = "key"};
+          "proposes a state of {key} in ballot {round}.{proposer}, based on round {base_round}",
+      .subject = "key",
+      .key = "key"};
 };
 struct Accepted {
   uint64_t key = 0;
@@ -46,7 +47,9 @@ struct Accepted {
   uint64_t state_hash = 0;
   BOOST_DESCRIBE_CLASS(Accepted, (), (key, ballot, state_hash), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "accepts the state of k{key} in ballot {round}.{proposer}", .subject = "key"};
+      .sentence = "accepts the state of {key} in ballot {round}.{proposer}",
+      .subject = "key",
+      .key = "key"};
 };
 // A proposer knows that a quorum has accepted its state: `changes` operations are answered.
 struct Changed {
@@ -57,16 +60,17 @@ struct Changed {
   bool one_round_trip = false;  // phase 1 had come with the change before
   BOOST_DESCRIBE_CLASS(Changed, (), (key, ballot, voters, changes, one_round_trip), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "changes k{key} in ballot {round}.{proposer}: {voters} accepted",
-      .subject = "key"};
+      .sentence = "changes {key} in ballot {round}.{proposer}: {voters} accepted",
+      .subject = "key",
+      .key = "key"};
 };
 struct BackedOff {
   uint64_t key = 0;
   uint64_t round = 0;
   Duration wait;
   BOOST_DESCRIBE_CLASS(BackedOff, (), (key, round, wait), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "backs off on k{key} after round {round}",
-                                        .subject = "key"};
+  static constexpr FactMeaning kMeaning{
+      .sentence = "backs off on {key} after round {round}", .subject = "key", .key = "key"};
 };
 
 // After a crash, for each register: what the disk had kept.
@@ -77,9 +81,10 @@ struct Recovered {
   uint64_t state_hash = 0;
   BOOST_DESCRIBE_CLASS(Recovered, (), (key, promised, accepted, state_hash), (), ())
   static constexpr FactMeaning kMeaning{.sentence =
-                                            "recovers k{key} from disk: promised round "
+                                            "recovers {key} from disk: promised round "
                                             "{promised_round}, accepted round {accepted_round}",
-                                        .subject = "key"};
+                                        .subject = "key",
+                                        .key = "key"};
 };
 // The disk lost what the server may have promised to keep: it takes no further part.
 struct Halted {

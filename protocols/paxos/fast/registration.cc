@@ -5,6 +5,7 @@
 #include "protocols/paxos/fast/server.h"
 #include "protocols/paxos/properties/probes.h"
 #include "protocols/paxos/proposal_summary.h"
+#include "protocols/paxos/state_layout.h"
 #include "protocols/paxos/tell.h"
 #include "protocols/paxos/truth.h"
 #include "sim/scenario/add_nodes.h"
@@ -102,6 +103,7 @@ void register_protocol(Registry& registry) {
   fast.key_facts = fact_types<paxos::Learned, paxos::Collided, paxos::Proposed>();
   fast.check_config = check_config;
   fast.tell = paxos::tell;
+  fast.state_layouts = {paxos::single_decree_layout()};
   fast.summary = [] { return std::make_unique<paxos::ProposalSummary>(); };
   fast.initial = 0;  // until a value is chosen
   fast.tolerates = Tolerance::everything();

@@ -8,6 +8,7 @@
 #include "protocols/paxos/multi/properties/all.h"
 #include "protocols/paxos/multi/properties/probes.h"
 #include "protocols/paxos/multi/server.h"
+#include "protocols/paxos/multi/state_layout.h"
 #include "protocols/paxos/multi/tell.h"
 #include "protocols/paxos/multi/truth.h"
 #include "sim/base/quirks/protocols.h"
@@ -251,6 +252,7 @@ void register_protocol(Registry& registry) {
   multi.check_config = check_config;
   multi.leading_roles = {"leader"};
   multi.tell = tell;
+  multi.state_layouts = {server_layout()};
   multi.declare_leader(&Elected::ballot);
   multi.tolerates = Tolerance::everything();
   multi.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {

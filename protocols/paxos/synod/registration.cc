@@ -5,6 +5,7 @@
 #include "protocols/paxos/client.h"
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/proposal_summary.h"
+#include "protocols/paxos/state_layout.h"
 #include "protocols/paxos/synod/server.h"
 #include "protocols/paxos/tell.h"
 #include "protocols/paxos/truth.h"
@@ -130,6 +131,7 @@ void register_protocol(Registry& registry) {
   paxos.check_config = check_config;
   paxos.leading_roles = {"proposer"};
   paxos.tell = tell;
+  paxos.state_layouts = {single_decree_layout()};
   paxos.summary = [] { return std::make_unique<ProposalSummary>(); };
   paxos.initial = 0;  // until a value is chosen
   paxos.tolerates = Tolerance::everything();

@@ -47,7 +47,7 @@ class Elements {
   std::string_view text() const { return text_; }
   Counts& counts() { return counts_; }
   // All that was emitted; it is over with them after that.
-  Bytes take() { return text_.empty() ? Bytes() : Bytes(std::exchange(text_, {})); }
+  Bytes take() { return mapreduce::piece_bytes(std::exchange(text_, {})); }
   void clear() { text_.clear(); }
 
  private:

@@ -175,7 +175,8 @@ Bytes result_of(const Program& program, uint32_t action, const std::vector<Bytes
   } else if (asked.kind == ActionKind::sample_keys) {
     emit_bounds(Bytes(all), partitions_to_sort(program, asked.variable), out);
   } else {
-    const Bytes merged = answer(asked, in_defined_order(program, asked, Bytes(all)));
+    const Bytes merged =
+        answer(asked, in_defined_order(program, asked, mapreduce::piece_bytes(all)));
     for_each_element(merged.view(), [&](const Element& element) { out.emit(element); });
   }
   if (asked.then.function == nullptr) return out.take();

@@ -57,8 +57,10 @@ struct KeyPlaced {
   NodeId from;
   NodeId to;
   BOOST_DESCRIBE_CLASS(KeyPlaced, (), (key, position, from, to), (), ())
-  static constexpr FactMeaning kMeaning{
-      .sentence = "places k{key} on {to}", .kind = FactKind::bookkeeping, .subject = "key"};
+  static constexpr FactMeaning kMeaning{.sentence = "places {key} on {to}",
+                                        .kind = FactKind::bookkeeping,
+                                        .subject = "key",
+                                        .key = "key"};
 };
 
 // With more than one replica: a host of the key on the ring, `place` from 1 to `of`. Keys between
@@ -70,7 +72,9 @@ struct ReplicaPlaced {
   uint64_t of = 0;
   BOOST_DESCRIBE_CLASS(ReplicaPlaced, (), (key, host, place, of), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "places replica {place} of {of} of k{key} on {host}", .subject = "key"};
+      .sentence = "places replica {place} of {of} of {key} on {host}",
+      .subject = "key",
+      .key = "key"};
 };
 
 }  // namespace ordain::placement

@@ -132,10 +132,12 @@ void Client::on(const Got& got, NodeId from, Ctx& ctx) {
   OpEvent read = event(OpPhase::ok);
   std::vector<int64_t> found;
   if (got.siblings) {
-    for (const Version& version : got.siblings.as<Siblings>().versions) {
+    const auto& versions = got.siblings.as<Siblings>().versions;
+    for (const Version& version : versions) {
       seen[key].merge(version.clock);
       ctx.fact(Found{key, version.value});
       if (story) found.push_back(version.value);
+      if (versions.size() > 1) read.display.siblings.push_back(version.value);
       read.has_value = true;
       read.value = version.value;
     }

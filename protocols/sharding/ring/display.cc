@@ -58,6 +58,8 @@ std::string display_summary(const Range& range) {
          sharding::ring_percentage(sharding::angle(range.last));
 }
 
+bool display_json(JsonWriter& out, const Range& range) { return out.label(display_summary(range)); }
+
 std::string display_summary(const Siblings& siblings) {
   std::string out;
   for (const Version& version : siblings.versions) {

@@ -64,9 +64,10 @@ struct HostsChosen {
   NodeBits hosts;
   NodeBits suspected;
   BOOST_DESCRIBE_CLASS(HostsChosen, (), (key, hosts, suspected), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "sends a write of k{key} to {hosts}",
+  static constexpr FactMeaning kMeaning{.sentence = "sends a write of {key} to {hosts}",
                                         .kind = FactKind::bookkeeping,
-                                        .subject = "key"};
+                                        .subject = "key",
+                                        .key = "key"};
 };
 
 // The same for the timeline of a story, with the owners for which some hosts may stand in.
@@ -76,7 +77,7 @@ struct WriteRouted {
   NodeBits owners;
   BOOST_DESCRIBE_CLASS(WriteRouted, (), (key, hosts, owners), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "sends k{key} to {hosts} for the owners {owners}", .subject = "key"};
+      .sentence = "sends {key} to {hosts} for the owners {owners}", .subject = "key", .key = "key"};
 };
 
 // --- what is kept
@@ -90,15 +91,18 @@ struct Held {
   uint64_t of = 0;
   BOOST_DESCRIBE_CLASS(Held, (), (key, position, value, place, of), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "holds k{key} = {value} as version {place} of {of}", .subject = "key"};
+      .sentence = "holds {key} = {value} as version {place} of {of}",
+      .subject = "key",
+      .key = "key"};
 };
 struct HintKept {
   uint64_t key = 0;
   NodeId owner;  // for whom
   BOOST_DESCRIBE_CLASS(HintKept, (), (key, owner), (), ())
-  static constexpr FactMeaning kMeaning{.sentence = "stores a hinted replica of k{key} for {owner}",
+  static constexpr FactMeaning kMeaning{.sentence = "stores a hinted replica of {key} for {owner}",
                                         .subject = "key",
-                                        .peer = "owner"};
+                                        .peer = "owner",
+                                        .key = "key"};
 };
 // Its owners have confirmed the key, and the server forgets it.
 struct HandedOver {
@@ -106,15 +110,19 @@ struct HandedOver {
   NodeBits owners;
   BOOST_DESCRIBE_CLASS(HandedOver, (), (key, owners), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "deletes its copy of k{key} after a handoff to {owners}", .subject = "key"};
+      .sentence = "deletes its copy of {key} after a handoff to {owners}",
+      .subject = "key",
+      .key = "key"};
 };
 // A read has shown that a server was behind, and it is sent what it lacks.
 struct Repaired {
   uint64_t key = 0;
   NodeId server;
   BOOST_DESCRIBE_CLASS(Repaired, (), (key, server), (), ())
-  static constexpr FactMeaning kMeaning{
-      .sentence = "sends {server} a read repair for k{key}", .subject = "key", .peer = "server"};
+  static constexpr FactMeaning kMeaning{.sentence = "sends {server} a read repair for {key}",
+                                        .subject = "key",
+                                        .peer = "server",
+                                        .key = "key"};
 };
 // The hash trees have differed, and so many keys were new to the server.
 struct Synchronised {
@@ -159,8 +167,10 @@ struct Found {
   uint64_t key = 0;
   int64_t value = 0;
   BOOST_DESCRIBE_CLASS(Found, (), (key, value), (), ())
-  static constexpr FactMeaning kMeaning{
-      .sentence = "reads k{key} = {value}", .kind = FactKind::bookkeeping, .subject = "key"};
+  static constexpr FactMeaning kMeaning{.sentence = "reads {key} = {value}",
+                                        .kind = FactKind::bookkeeping,
+                                        .subject = "key",
+                                        .key = "key"};
 };
 
 std::string display_summary(const Held& held);

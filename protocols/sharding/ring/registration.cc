@@ -11,6 +11,7 @@
 #include "protocols/sharding/ring/properties/reads.h"
 #include "protocols/sharding/ring/properties/replicas.h"
 #include "protocols/sharding/ring/server.h"
+#include "protocols/sharding/ring/state_layout.h"
 #include "protocols/sharding/ring/tell.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/scenario/add_nodes.h"
@@ -248,6 +249,7 @@ void register_protocol(Registry& registry) {
   };
   out.check_config = check_config;
   out.tell = tell;
+  out.state_layouts = {server_layout()};
   out.eventually_consistent = true;
   out.tolerates = Tolerance::everything();
   registry.add(std::move(out));

@@ -8,6 +8,7 @@
 
 #include "protocols/sharding/placement/ring.h"
 #include "protocols/sharding/ring/config.h"
+#include "sim/base/json_writer.h"
 
 namespace ordain::ring_store {
 
@@ -21,6 +22,7 @@ struct Range {
 };
 
 std::string display_summary(const Range& range);  // "12.50%..25.00%"
+bool display_json(JsonWriter& out, const Range& range);
 
 class Topology {
  public:

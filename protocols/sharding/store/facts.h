@@ -57,9 +57,10 @@ struct ShardLeft {
   uint64_t end = 0;
   BOOST_DESCRIBE_CLASS(ShardLeft, (), (number, first, end), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "hands over the shard from k{first} in configuration {number}",
+      .sentence = "hands over the shard from {first} in configuration {number}",
       .subject = "number",
-      .subject_name = "configuration"};
+      .subject_name = "configuration",
+      .key = "first"};
 };
 struct ShardArrived {
   uint64_t number = 0;
@@ -68,9 +69,10 @@ struct ShardArrived {
   uint64_t writes = 0;
   BOOST_DESCRIBE_CLASS(ShardArrived, (), (number, first, end, writes), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "installs the shard from k{first} in configuration {number}",
+      .sentence = "installs the shard from {first} in configuration {number}",
       .subject = "number",
-      .subject_name = "configuration"};
+      .subject_name = "configuration",
+      .key = "first"};
 };
 
 // By a coordinator: this is when the transaction takes place, if it commits.
@@ -89,9 +91,10 @@ struct Forwarded {
   NodeId owner;
   BOOST_DESCRIBE_CLASS(Forwarded, (), (key, owner), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "forwards the request for k{key} to its owner {owner}",
+      .sentence = "forwards the request for {key} to its owner {owner}",
       .subject = "key",
-      .peer = "owner"};
+      .peer = "owner",
+      .key = "key"};
 };
 
 }  // namespace ordain::sharded_store

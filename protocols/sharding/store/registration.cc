@@ -8,6 +8,7 @@
 #include "protocols/sharding/store/operator.h"
 #include "protocols/sharding/store/properties.h"
 #include "protocols/sharding/store/server.h"
+#include "protocols/sharding/store/state_layout.h"
 #include "protocols/sharding/store/tell.h"
 #include "protocols/sharding/store/truth.h"
 #include "sim/base/quirks/protocols.h"
@@ -191,6 +192,7 @@ void register_protocol(Registry& registry) {
   out.check_config = check_config;
   out.leading_roles = {"controller"};
   out.tell = tell;
+  out.state_layouts = {server_layout()};
   out.roles = {{"controller", "sharded_store_controller", 1}, {"shard", "sharded_store_shard"}};
   out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
     if (with_clocks(plan.config.get())) tolerance.clock_skew = tolerance.clock_drift = false;

@@ -40,6 +40,8 @@ inline constexpr Quirk healing_ignores_requested_members = ended_by("0.12");
 inline constexpr Quirk lost_votes_choose = ended_by("0.12");
 // A MapReduce worker keeps requesting map output although the master sends no more orders.
 inline constexpr Quirk fetches_outlive_jobs = ended_by("0.12");
+// The mutant mr.combiner_nonassoc also ignores "fails_at".
+inline constexpr Quirk combiner_mutant_never_fails = ended_by("0.12");
 // Leases are timed by the clock that can jump.
 inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
 // A node that crashed before its first write halts as if it had lost its disk.

@@ -156,10 +156,25 @@ std::string faults(const RuleInput& in) {
          (in.subject == TestSubject::protocol ? " (try --nemesis auto)" : "");
 }
 
+// Without a continuation, the run itself is undecided if it ends before an expectation.
+std::string unjudged_expectations(const RuleInput& in) {
+  const StoryEvidence& sum = in.evidence->story;
+  if (!in.has_continuation || sum.disturbed > 0 || in.evidence->passing_runs == 0) return "";
+  std::vector<std::string> labels;
+  for (const auto& [index, check] : sum.checks) {
+    if (check.held == 0 && check.excused == 0) labels.push_back(check.label);
+  }
+  if (labels.empty()) return "";
+  const std::string more = " and " + std::to_string(labels.size() - 1) + " more";
+  return "the continued run ended before it checked the expectation of " + labels.front() +
+         (labels.size() == 1 ? "" : more) + "; set a later /continuation/until";
+}
+
 // The saved runs of an older engine do not say what held in them.
 std::string story(const RuleInput& in) {
   const StoryEvidence& sum = in.evidence->story;
-  if (in.is_single_run || sum.runs < in.evidence->runs) return "";
+  if (in.is_single_run) return unjudged_expectations(in);
+  if (sum.runs < in.evidence->runs) return "";
   std::vector<std::string> labels;
   for (const auto& [index, check] : sum.checks) {
     if (check.held == 0) labels.push_back(check.label);

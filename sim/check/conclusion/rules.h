@@ -41,6 +41,7 @@ struct RuleInput {
   bool story_has_checks = false, story_only_waits = false;
   std::string time_beyond_faults{};  // a setting that no fault can outlast
   bool must_outlast_time = false;    // the default swarm would have, but for the cost
+  bool has_continuation = false;
 };
 
 struct RuleRow {

@@ -32,6 +32,12 @@ std::string refusal(const Operation& op, const std::string& state) {
   return impossible_answer(op) + "the state was " + state;
 }
 
+std::string refusal_in(Model model, const Operation& op, const Value& state) {
+  if (model != Model::FencedLock || state.is_nil()) return refusal(op, state.edn());
+  return client_name(op.process) + ": " +
+         fenced_lock_objection({op.f, op.key, op.argument}, op.result, state);
+}
+
 OnlineChecker::OnlineChecker(OnlineOptions options)
     : options_(std::move(options)), spec_(make_spec(options_.model, options_.initial)) {}
 
@@ -199,11 +205,7 @@ bool OnlineChecker::complete(OperationId id, const Value& result) {
   Configurations next;
   if (!object.given_up) next = closure(object, id, spec_->recorded(open.call, result));
   if (next.empty() && !object.given_up) {
-    violation_ =
-        options_.model == Model::FencedLock && possible > 0
-            ? client_name(open.client) + ": " +
-                  fenced_lock_objection({open.call.f, key, open.call.argument}, result, before)
-            : refusal(said(), before.edn());
+    violation_ = refusal_in(options_.model, said(), before);
     if (possible > 1) violation_ += " (one of " + std::to_string(possible) + " possibilities)";
   } else if (object.monitor && !object.monitor->objection().empty()) {
     violation_ = impossible_answer(said()).append(object.monitor->objection());

@@ -43,6 +43,8 @@ struct OnlineOptions {
 
 // Why the state that the operations before it leave does not allow the operation its answer.
 std::string refusal(const Operation& op, const std::string& state);
+// The same in the words of the model.
+std::string refusal_in(Model model, const Operation& op, const Value& state);
 
 class OnlineChecker {
  public:

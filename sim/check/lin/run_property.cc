@@ -170,7 +170,7 @@ void RunProperty::finish(ordain::Report& report) {
   if (judged.verdict == Verdict::Linearizable) return;
   const Explanation why = explain(history, options, judged);
   const Operation& failing = history.operations[why.failing];
-  violated(report, refusal(failing, why.state.edn()), heard_[failing.complete]);
+  violated(report, refusal_in(options_.model, failing, why.state), heard_[failing.complete]);
 }
 
 }  // namespace ordain::check::lin

@@ -105,7 +105,9 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   }
   count_fault_rules(scenario, result, aimed, out);
   count_fault_rates(scenario, result, out);
-  if (can_be_workload(scenario)) out.story = story_evidence_of(*scenario.story, result);
+  const bool continues_story = scenario.story && scenario.story->first_added > 0U;
+  if (can_be_workload(scenario) || continues_story)
+    out.story = story_evidence_of(*scenario.story, result);
   return out;
 }
 

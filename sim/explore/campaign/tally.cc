@@ -9,6 +9,7 @@
 #include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
+#include "sim/scenario/continuation.h"
 #include "sim/scenario/setting_times.h"
 #include "sim/world/driver_node.h"
 
@@ -110,6 +111,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   const bool only_driver = driver_node(scenario.nodes).valid() && scenario.nodes[0].clients == 0;
   input_.may_be_blocked = only_driver || (blocked != nullptr && blocked->flag);
   input_.story_has_checks = scenario.story && scenario.story->has_checks();
+  input_.has_continuation = has_continuation(scenario.tree);
   input_.story_only_waits = scenario.story && scenario.story->only_waits();
   input_.may_be_blocked |= input_.story_has_checks;
   if (kind != Kind::search) return;

@@ -71,7 +71,7 @@ std::vector<std::pair<TraceEvent, bool>> done_and_waiting(const World& world, No
 StepVersion version_of(const World& world, NodeId node, const std::vector<Effect>& writes,
                        const Names& names, const Narrator& narrator) {
   const auto fields_of = [&](const Payload& payload, uint16_t channel) {
-    const GroupNames inside = names.inside(channel, JsonUse::text);
+    const GroupNames inside = names.inside(channel, JsonUse::long_text);
     return to_json(payload, &inside);
   };
   StepVersion out{{}, state_of(world, node)};

@@ -188,7 +188,7 @@ std::string liveness_ending(const Violation& violation, const RunSpec& spec, Run
     out += violation.witnesses.empty() ? " never holds" : " does not keep holding";
     out += ": Ordain waited " + waited;
     if (violation.time.ns < (spec.duration + liveness.waited).ns) {
-      out += " (the trace ends at " + format_seconds(violation.time.ns) + ")";
+      out += " (events after " + format_seconds(violation.time.ns) + " are not shown)";
     }
   }
   out += "; pending: " + violation.pending;

@@ -78,7 +78,7 @@ std::string Standstill::stuck_text(Time middle) const {
     }
     const TraceEvent& first = client->first;
     const std::string request =
-        first.op.fresh ? std::string(enum_name(first.op.function)) + " for the liveness check"
+        first.op.fresh ? std::string(shown_function(first.op)) + " for the liveness check"
                        : with_story_words(operation_text(first.op), names_.groups());
     parts.push_back(
         names_.node(first.node) + "'s " + shortened(single_line(request), kLongestRequest) +

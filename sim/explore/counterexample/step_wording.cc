@@ -101,7 +101,7 @@ class StepWording {
     } else if (event.kind != EventKind::fact && event.kind != EventKind::output) {
       report("fault", event_sentence(event, names_));
     } else if (const auto entry = narrator_.entry(event, Importance::notable)) {
-      report("fact", entry->text);
+      if (repeats_.take(event) != FactRepeat::result) report("fact", entry->text);
     } else {
       const std::string words = event.fact.type != nullptr ? detail_predicate(event, names_) : "";
       add_plain_fact(subject + (words.empty() ? readable(event_text(event, names_)) : words),
@@ -139,6 +139,7 @@ class StepWording {
   const TracedStep& step_;
   const Names& names_;
   Narrator narrator_;
+  RepeatedFacts repeats_;
   bool verbatim_;
   bool is_start_;
   bool open_facts_ = false;  // the last report consists of facts without a sentence

@@ -55,13 +55,9 @@ bool stays_down(const FaultSpan& fault, const RunRecord& record) {
 // Sets the hashes by which facts are compared.
 void hash_fields(RatedEvent& item) {
   const FactType& type = *item.fact.type;
-  const std::string_view sentence = type.meaning.sentence;
   item.form = item.statement = item.apart_from_peer = type.tag;
   for (uint32_t i = 0; i < type.fields; ++i) {
-    const bool is_stated =
-        sentence.empty() || type.subject_words == 0 || (type.subject_words >> i & 1U) != 0 ||
-        sentence.find('{' + std::string(type.field_names[i]) + '}') != sentence.npos;
-    if (!is_stated) continue;
+    if (!type.is_stated(i)) continue;
     const auto add_to = [&](uint64_t& hash) { hash = mix64(hash + item.fact.words[i]); };
     add_to(item.statement);
     if (i != type.peer_word) add_to(item.apart_from_peer);
@@ -95,8 +91,8 @@ void merge_facts(const Names& names, std::vector<RatedEvent>& all) {
       next.points = 0;
     }
     if (peers.size() == 1) continue;
-    const std::string predicate =
-        declared_predicate(first.fact, names.inside(first.group, JsonUse::text), join(peers, ", "));
+    const std::string predicate = declared_predicate(
+        first.fact, names.inside(first.group, JsonUse::long_text), join(peers, ", "));
     first.event.text = names.node(first.event.node) + " " + with_story_words(predicate, groups);
   }
 }

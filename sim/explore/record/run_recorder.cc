@@ -64,7 +64,7 @@ void RunRecorder::take(const TraceEvent& event) {
     const auto& line = event.payload.as<LogLine>();
     const bool is_effect = line.remark == Remark::data_loss || line.remark == Remark::buggify;
     add({is_effect ? EntryKind::effect : EntryKind::log, event.node, now, now,
-         without_colours(head_of_line(line.text))});
+         with_generated_names(without_colours(head_of_line(line.text)), names_.groups())});
     if (phrases_.shows_messages && !is_effect && !is_story_event(event)) return;  // a program's log
   }
   const KeyEvent* described = events_.take(event, step_);

@@ -116,7 +116,12 @@ void EventWriter::note(const TraceEvent& event) {
   if (is_node_change && !fault.ends && !fault.is_exit && !is_liveness_stop(event))
     out_.field("strike", fault.strike);
   if (event.kind == EventKind::link && !fault.messages.empty()) out_.field("selects", true);
-  if (event.kind != EventKind::partition) return;
+  const bool holds_links = event.kind == EventKind::hold && fault.messages.empty();
+  if (event.kind != EventKind::partition && !holds_links) return;
+  if (holds_links) {
+    out_.key("side");
+    node_names(fault.from);
+  }
   if (!fault.to.empty()) {
     out_.key("to");
     node_names(fault.to);

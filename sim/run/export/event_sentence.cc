@@ -335,7 +335,8 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
     case EventKind::maintenance:
       return maintenance_sentence(event.payload.as<MaintenanceOrder>(), node);
     case EventKind::log:
-      return is_story_event(event) ? log_text(event) : node + " logs: " + log_text(event);
+      if (is_story_event(event)) return with_generated_names(log_text(event), names.groups());
+      return node + " logs: " + log_text(event);
     case EventKind::phase:
       if (event.a != 1) return event.a == 0 ? "the safety phase begins" : "the run ends";
       return liveness_sentence(names.groups().servers(), true, names);

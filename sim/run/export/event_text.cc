@@ -19,8 +19,16 @@ std::string message_name(const TraceEvent& event) {
   return event.payload ? std::string(event.payload.name()) : "message";
 }
 
-std::string with_payload(std::string text, const TraceEvent& event, const Names& names) {
-  const std::string fields = payload_text(event, names);
+std::string payload_as(JsonUse use, const TraceEvent& event, const Names& names, size_t limit) {
+  if (!event.payload) return "";
+  const GroupNames inside = names.inside(event.channel, use);
+  return brief(to_json(event.payload, &inside), limit);
+}
+
+std::string with_payload(std::string text, const TraceEvent& event, const Names& names,
+                         JsonUse use) {
+  constexpr size_t kLongestFields = 160;
+  const std::string fields = payload_as(use, event, names, kLongestFields);
   return fields.empty() ? text : text + ": " + fields;
 }
 
@@ -56,14 +64,14 @@ std::string output_text(const TraceEvent& event) {
   return "output " + file.name + ", " + count(file.contents.size(), "byte");
 }
 
-std::string message_text(const TraceEvent& event, const Names& names) {
+std::string message_text(const TraceEvent& event, const Names& names, JsonUse use) {
   switch (event.kind) {
     case EventKind::send:
       return with_payload("send " + message_name(event) + " to " + names.node(event.peer), event,
-                          names);
+                          names, use);
     case EventKind::deliver:
       return with_payload("deliver " + message_name(event) + " from " + names.node(event.peer),
-                          event, names);
+                          event, names, use);
     case EventKind::drop:
       return "drop " + message_on_link(event, names) + " (" + drop_cause_text(event) + ")";
     default:
@@ -72,10 +80,10 @@ std::string message_text(const TraceEvent& event, const Names& names) {
 }
 
 // "elected term=3 voters={n1 n3}".
-std::string fact_text(const TraceEvent& event, const Names& names) {
+std::string fact_text(const TraceEvent& event, const Names& names, JsonUse use) {
   const Fact& fact = event.fact;
   if (fact.type == nullptr) return "fact";
-  const GroupNames inside = names.inside(event.channel, JsonUse::text);
+  const GroupNames inside = names.inside(event.channel, use);
   std::string json = to_json(fact, &inside);
   // A native fact has no lists, so an empty one is a set.
   for (size_t at = 0; at < json.size(); ++at) {
@@ -131,9 +139,7 @@ std::string words(std::string_view snake_name) {
 }
 
 std::string payload_text(const TraceEvent& event, const Names& names, size_t limit) {
-  if (!event.payload) return "";
-  const GroupNames inside = names.inside(event.channel, JsonUse::text);
-  return brief(to_json(event.payload, &inside), limit);
+  return payload_as(JsonUse::long_text, event, names, limit);
 }
 
 namespace {
@@ -143,6 +149,14 @@ std::string call_text(const Payload& body) {
   if (!body) return "";
   const std::string fields = brief(to_json(body), kLongest);
   return " " + std::string(body.name()) + (fields.empty() ? "" : ": " + fields);
+}
+
+std::string read_result_text(const OpEvent& op) {
+  if (op.display.siblings.empty()) return op.has_value ? std::to_string(op.value) : "nil";
+  std::string out;
+  for (const int64_t value : op.display.siblings)
+    out += (out.empty() ? "[" : ", ") + std::to_string(value);
+  return out + "]";
 }
 
 }  // namespace
@@ -215,7 +229,8 @@ bool is_wipe(const TraceEvent& event) {
 
 std::string operation_text(const OpEvent& op) {
   if (const check::NamedCall* call = check::named_call(op)) return call->text;
-  const std::string name(enum_name(op.function));
+  const std::string name(shown_function(op));
+  if (op.display.is_proposal) return name + " " + std::to_string(op.new_value);
   const std::string key = " k" + std::to_string(op.key);
   const std::string value = std::to_string(op.value);
   switch (op.function) {
@@ -226,7 +241,7 @@ std::string operation_text(const OpEvent& op) {
     case Function::dequeue:
     case Function::pop:
       if (op.phase != OpPhase::ok) return name + key;
-      return name + key + " = " + (op.has_value ? value : "nil");
+      return name + key + " = " + read_result_text(op);
     case Function::acquire:
       return name + key + (op.has_value ? ", token " + value : "");
     case Function::release:
@@ -250,9 +265,16 @@ std::string event_text(const TraceEvent& event, const Names& names) {
   return unnamed_event_text(event, names) + fault_name_text(event);
 }
 
+std::string matchable_event_text(const TraceEvent& event, const Names& names) {
+  if (is_message_event(event.kind))
+    return message_text(event, names, JsonUse::text) + fault_name_text(event);
+  if (event.kind == EventKind::fact) return fact_text(event, names, JsonUse::text);
+  return event_text(event, names);
+}
+
 std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
   const bool held = event.kind == EventKind::hold && event.payload;
-  if (held || is_message_event(event.kind)) return message_text(event, names);
+  if (held || is_message_event(event.kind)) return message_text(event, names, JsonUse::long_text);
   switch (event.kind) {
     case EventKind::timer:
       return timer_text(event, names);
@@ -264,9 +286,10 @@ std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
       return output_text(event);
     case EventKind::log:
       return (is_story_event(event) ? "story: " : "log: ") +
-             single_line(without_colours(event.payload.as<LogLine>().text));
+             with_generated_names(single_line(without_colours(event.payload.as<LogLine>().text)),
+                                  names.groups());
     case EventKind::fact:
-      return fact_text(event, names);
+      return fact_text(event, names, JsonUse::long_text);
     case EventKind::operation:
       return std::string(enum_name(event.op.phase)) + " " +
              with_story_words(operation_text(event.op), names.groups());

@@ -15,6 +15,8 @@ std::string event_text(const TraceEvent& event, const Names& names);
 // Its two parts: the event itself, and ` ("rack 2 fails")` if a fault with a name caused it.
 std::string unnamed_event_text(const TraceEvent& event, const Names& names);
 std::string fault_name_text(const TraceEvent& event);
+// As event_text(), but with a message's or fact's fields as a story's conditions write them.
+std::string matchable_event_text(const TraceEvent& event, const Names& names);
 
 // What the event's message says, brief.
 std::string payload_text(const TraceEvent& event, const Names& names, size_t limit = 160);

@@ -27,7 +27,7 @@ Importance importance_at_most(const TraceEvent& event, bool shows_messages) {
 
 std::string_view topic_of(const TraceEvent& event) {
   if (event.kind == EventKind::fact) return event.fact.type->name;
-  if (event.kind == EventKind::operation) return enum_name(event.op.function);
+  if (event.kind == EventKind::operation) return shown_function(event.op);
   if (event.kind == EventKind::deliver && event.payload) return event.payload.name();
   if (is_story_event(event)) return "";
   if (is_liveness_stop(event)) return kLivenessStopTopic;
@@ -54,15 +54,15 @@ std::string field_words(std::string_view json) {
   return items.empty() ? "none" : join(items, ", ");
 }
 
-// Returns the story's word for the field's number, or null.
-const std::string* story_word_of(const Fact& fact, std::string_view field, bool is_key,
-                                 const GroupNames& names) {
+// Returns the name of a key, or the story's word for a value; otherwise "".
+std::string word_for_field(const Fact& fact, std::string_view field, const GroupNames& names) {
   for (uint32_t i = 0; i < fact.type->fields; ++i) {
     if (fact.type->field_names[i] != field) continue;
-    return is_key ? names.key_word(fact.words[i])
-                  : names.value_word(static_cast<int64_t>(fact.words[i]));
+    if (i == fact.type->key_word) return names.sentence("k" + std::to_string(fact.words[i]));
+    if (const std::string* word = names.value_word(static_cast<int64_t>(fact.words[i])))
+      return *word;
   }
-  return nullptr;
+  return "";
 }
 
 // The triggers of swarms and of endless rules would fill a timeline. A story prints its own, and a
@@ -83,6 +83,7 @@ std::string TimelineEntry::text_with_fields(size_t limit) const {
 std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance least) {
   if (event.kind == EventKind::phase && event.a == 1) liveness_from_ = event.number;
   std::optional<TimelineEntry> out = entry(event, least);
+  if (out && repeats_.take(event) == FactRepeat::result) return std::nullopt;
   if (out && shows_trigger(event)) out->text += trigger_phrase(event);
   return out;
 }
@@ -152,11 +153,9 @@ std::string declared_predicate(const Fact& fact, const GroupNames& names,
     const size_t open = rest.find('{'), close = rest.find('}', open);
     if (close == rest.npos) return single_line(out.append(rest));
     const std::string_view field = rest.substr(open + 1, close - open - 1);
-    // The placeholder "k{field}" declares a key, and a story's word replaces all of it.
-    const bool is_key = open > 1 && rest[open - 1] == 'k' && rest[open - 2] == ' ';
-    const std::string* word = story_word_of(fact, field, is_key, names);
-    out += rest.substr(0, word != nullptr && is_key ? open - 1 : open);
-    out += word != nullptr ? *word : text_of(field);
+    const std::string word = word_for_field(fact, field, names);
+    out += rest.substr(0, open);
+    out += word.empty() ? text_of(field) : word;
     rest.remove_prefix(close + 1);
   }
 }

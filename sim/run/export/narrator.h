@@ -10,6 +10,7 @@
 #include "sim/check/property.h"
 #include "sim/core/trace.h"
 #include "sim/run/export/names.h"
+#include "sim/run/export/repeated_facts.h"
 
 namespace ordain {
 
@@ -66,7 +67,7 @@ class Narrator {
       : names_(names), phrases_(std::move(phrases)) {}
 
   // Returns the event's entry, or nothing if it is less important than `least`. Requires the events
-  // in their order, because it tracks the phase.
+  // in their order, because it tracks the phase and omits repeated results.
   std::optional<TimelineEntry> take(const TraceEvent& event, Importance least = Importance::detail);
   // The same for events in any order. The phase is right for events up to the last one taken.
   std::optional<TimelineEntry> entry(const TraceEvent& event,
@@ -78,6 +79,7 @@ class Narrator {
   const Names& names_;
   FactPhrases phrases_;
   uint64_t liveness_from_ = ~uint64_t{0};  // an event number
+  RepeatedFacts repeats_;
 };
 
 // Returns the words after the node's name for a fact that timelines omit: its display_summary(), or

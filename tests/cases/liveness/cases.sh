@@ -96,7 +96,7 @@ case_steps_after_healing() { # slow
   }
   steps
   grep -q 'n1 restarts .* healed n1.* receives [A-Za-z]* from c1.* cycle ' words
-  grep -q 'never holds: Ordain waited 100s after healing (the trace ends at 10.002s)' words
+  grep -q 'never holds: Ordain waited 100s after healing (events after 10.002s are not shown)' words
   [[ $(grep -c '^ *failure  ' stdout) == 1 ]]
   steps --set /liveness/bound=5s
   grep -q 'misses the deadline, 5s after healing' words

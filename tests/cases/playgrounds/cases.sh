@@ -63,10 +63,12 @@ case_recomputed_partition() {
 # A run and a campaign say that a continuation cancels checks.
 case_cancelled_checks() {
   cut=(raft/stale_leader --seed 1 --set /liveness=true --set /continuation/until=1s)
-  exits 0 "$ORDAIN" run "${cut[@]}"
+  exits 4 "$ORDAIN" run "${cut[@]}"
+  tr -s ' \n' ' ' <stdout | grep -q 'ended before it checked the expectation'
   grep -q 'does not cover expectations or liveness' stdout
-  exits 0 "$ORDAIN" run "${cut[@]}" --format json
+  exits 4 "$ORDAIN" run "${cut[@]}" --format json
   holds "r['cancelled_checks'] == ['expectations', 'liveness']"
+  exits 0 "$ORDAIN" run raft/stale_leader --seed 1 --set /continuation/until=30s
   exits 0 "$ORDAIN" fuzz raft/leader_crash --runs 2 --seed 1 --set /continuation/until=3s
   tr -s ' \n' ' ' <stderr | grep -q 'can cancel the liveness check'
 }

@@ -46,3 +46,42 @@ case_stop_is_no_partition() {
   grep -q 'receiver stopped' calm.shiviz.log
   [[ $(grep -c partition calm.shiviz.log) == 0 ]]
 }
+
+# Makes a story fail at its end, and leaves the merged log of its page in the file `log`.
+merged_log() {
+  exits 1 "$ORDAIN" run "$@" --report page.html \
+    --set '/events/-={"expect": {"fact": "halted"}, "timeout": "100ms"}'
+  sed -n '/id=log/,/<\/ol>/p' page.html | grep -v 'will drop' | sed 's/<[^>]*>//g' >log
+  if grep -E -m 3 '[0-9]{9}|\\u00|(first|last)=#' log; then fail "$1 has internals"; fi
+}
+
+# A page shows durations, ranges, pairs and generated values, but conditions still match numbers.
+case_shown_values() {
+  merged_log sessions.json
+  grep -q 'expiry=1.544s' log
+  exits 0 "$ORDAIN" run sessions.json --verbose
+  grep -q 'value=1544796495' stdout
+  grep -q '1 dropped message' stdout
+  merged_log siblings.json
+  grep -qE 'range=[0-9.]+%' log
+  grep -qE 'put \w+ = auto[0-9]' log
+  grep -qE 'get Cart = \[(Tea, Milk|Milk, Tea)\]' log
+  merged_log mapreduce/short_story --seed 1
+  grep -qE 'pairs=[^ ]+: [0-9]' log
+  merged_log rdd/short_story --seed 1
+}
+
+# A proposal is no cas, and a coordinator that also takes part decides once.
+case_operations_and_decisions() {
+  merged_log paxos/red_and_blue --seed 1
+  grep -q 'propose red ok' log
+  echo '{"protocol": "2pc", "nodes": 1, "events": [{"transaction": {"write": {"a": 1}}}]}' >one.json
+  merged_log one.json --seed 1
+  [[ $(grep -c 'n1 decides to commit' log) == 1 ]]
+}
+
+# Only the cut to the leader meets a message.
+case_idle_cuts() {
+  exits 0 "$ORDAIN" run idle_cuts.json --format json
+  holds "(r['faults']['partition'], r['faults']['hold']) == (1, 0)"
+}

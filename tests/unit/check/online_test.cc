@@ -20,6 +20,36 @@ OnlineChecker one_of_two_writes_returns(uint64_t steps) {
   return checker;
 }
 
+struct LockCheckedAtEnd : PropertyOf<LockCheckedAtEnd, RunProperty> {
+  LockCheckedAtEnd()
+      : PropertyOf(
+            OnlineOptions{.model = Model::FencedLock, .steps_at_first = 0, .steps_each = 0}) {}
+  Said said_by(const OpRecord& record) const override {
+    const OpEvent& op = record.op;
+    return {op.phase, "acquire", Value(0), op.phase == OpPhase::ok ? Value(op.value) : Value()};
+  }
+};
+
+TEST(FinalSearch, DescribesALockInWords) {
+  LockCheckedAtEnd property;
+  ordain::Report report;
+  for (const uint32_t token : {1U, 2U}) {
+    for (const OpPhase phase : {OpPhase::invoke, OpPhase::ok}) {
+      OpRecord record;
+      record.client = NodeId(token);
+      record.op.phase = phase;
+      record.op.number = 1;
+      record.op.value = token;
+      property.on_operation(record, report);
+    }
+  }
+  ASSERT_TRUE(report.violations().empty());
+  property.finish(report);
+  ASSERT_EQ(report.violations().size(), 1U);
+  EXPECT_TRUE(report.violations()[0].reason.ends_with("but the lock was held with token 1"))
+      << report.violations()[0].reason;
+}
+
 TEST(OnlineLinearizability, GivesUpWhenItHasTakenItsSteps) {
   EXPECT_TRUE(one_of_two_writes_returns(3).gave_up());
   EXPECT_TRUE(one_of_two_writes_returns(3).ok());  // it does not know of a violation

@@ -265,7 +265,7 @@ TEST(RaftLeaderElectedInCore, SaysWhoRefusedItsVoteAndWhy) {
   told.fact(n1, TermAdvanced{4}).fact(n2, VoteRefused{4, n1, Refusal::log_behind});
   EXPECT_EQ(told.property.pending(),
             "the healthy quorum has reached term 4 and has no leader; most recently, n2 denies "
-            "n1's RequestVote for term 4: its own log rules out the vote");
+            "n1's RequestVote for term 4: its own log is more up-to-date");
 }
 
 TEST(RaftStories, ALeaderThatRemovedItselfMeetsNoHigherTerm) {

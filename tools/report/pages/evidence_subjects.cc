@@ -11,15 +11,20 @@ namespace ordain::report {
 namespace {
 
 PageSubject subject_of_key(uint64_t key, const Names& names) {
-  return {{"key", with_short_keys(with_story_words("k" + std::to_string(key), names.groups()))}};
+  return {{"key", with_story_words("k" + std::to_string(key), names.groups())}};
+}
+
+// The key of a fact that a scenario declares may be any JSON value.
+bool has_numbered_key(const FactType& type) {
+  return type.key_word < type.fields && type.formats[type.key_word] != nullptr;
 }
 
 PageSubject subject_of_fact(const Fact& fact, uint16_t group, const Names& names) {
   const std::optional<FactSubject> subject = fact.subject();
   if (!subject) return {};
-  if (subject->name == "key" && fact.type->formats[0] != nullptr)
+  if (has_numbered_key(*fact.type) && fact.type->subject_words == 1U << fact.type->key_word)
     return subject_of_key(subject->value, names);
-  const GroupNames inside = names.inside(group, JsonUse::text);
+  const GroupNames inside = names.inside(group, JsonUse::long_text);
   const std::string json = to_json(fact, &inside);
   const bool is_one_member = fact.type->meaning.subject.find(' ') == std::string_view::npos;
   PageSubject out;
@@ -35,15 +40,11 @@ PageSubject subject_of_fact(const Fact& fact, uint16_t group, const Names& names
   return out;
 }
 
-// The placeholder "k{field}" in a fact's sentence declares a key.
 std::vector<PageSubject> subject_and_keys(const Fact& fact, uint16_t group, const Names& names) {
   std::vector<PageSubject> out;
   out.push_back(subject_of_fact(fact, group, names));
-  for (uint32_t i = 0; i < fact.type->fields; ++i) {
-    const std::string placeholder = " k{" + std::string(fact.type->field_names[i]) + "}";
-    if (fact.type->meaning.sentence.find(placeholder) != std::string_view::npos)
-      out.push_back(subject_of_key(fact.words[i], names));
-  }
+  if (has_numbered_key(*fact.type))
+    out.push_back(subject_of_key(fact.words[fact.type->key_word], names));
   return out;
 }
 

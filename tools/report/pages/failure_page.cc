@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -69,6 +70,28 @@ RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& sa
   return page;
 }
 
+// The replicas of a site hold its state, so they also take its names.
+std::vector<StateLayout> state_layouts(const Registry& registry, const Scenario& scenario) {
+  std::vector<StateLayout> out;
+  std::set<std::string> known;
+  for (const ScenarioGroup& group : scenario.groups) {
+    if (!known.insert(group.protocol).second) continue;
+    for (const StateLayout& layout : registry.find(group.protocol)->state_layouts) {
+      if (!group.of_groups) {
+        out.push_back(layout);
+        continue;
+      }
+      for (StateLayout& replica : out) {
+        replica.items.insert(replica.items.end(), layout.items.begin(), layout.items.end());
+        replica.words.insert(replica.words.end(), layout.words.begin(), layout.words.end());
+        if (!replica.routine.empty() && !layout.routine.empty()) replica.routine += '|';
+        replica.routine += layout.routine;
+      }
+    }
+  }
+  return out;
+}
+
 // Repeats the run, and adds the protocol's evidence to the page that `describe` makes of it.
 // `events` is the length of the run, or 0 for a page with all details.
 std::string repeat_for_page(const Registry& registry, const PreparedRun& prepared, uint64_t events,
@@ -97,6 +120,7 @@ std::string repeat_for_page(const Registry& registry, const PreparedRun& prepare
   page.tasks = summary.tasks(run.record->end);
   if (!runs_programs) {
     page.states = state_samples(prepared, run, page.steps, control);
+    page.layouts = state_layouts(registry, prepared.scenario);
     if (page.states.empty())
       page.notes.emplace_back("The servers' states are too large for this page.");
   }
@@ -144,7 +168,10 @@ RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps) {
   page.violation = violation;
   page.headline = record.headline;
   page.reason = violation.reason;
-  page.labels = {violation.property + " is violated at " + format_seconds(violation.time.ns)};
+  // Liveness fails at no single moment, and the run may have waited beyond the end of its trace.
+  const bool has_moment = violation.kind != ViolationKind::liveness;
+  page.labels = {violation.property + " is violated" +
+                 (has_moment ? " at " + format_seconds(violation.time.ns) : "")};
   if (!record.property_about.empty()) {
     page.notes = {"The property " + violation.property + ": " + record.property_about};
   }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/state_layout.h"
 #include "sim/explore/record/run_record.h"
 #include "tools/report/pages/evidence_subjects.h"
 #include "tools/report/pages/page_parts.h"
@@ -44,6 +45,7 @@ struct RunPage {
   std::vector<SummaryLine> summary{};
   std::vector<RoleSpan> tasks{};
   std::vector<PageSubject> subjects{};
+  std::vector<StateLayout> layouts{};
 };
 
 // Returns a sentence that can stand for the violation. `steps` may be empty.

@@ -7,7 +7,8 @@
  * @typedef {{path: string, field: string, item?: string, values: Json[]}} Field
  * @typedef {{now: string, before: string, initial: string}} Cell
  * @typedef {Field & {cells: Cell[], changed: boolean, differs: boolean, named: boolean}} Row
- * @typedef {{has: string[], main: RegExp, items?: Record<string, (item: Json, i: number, state: Json) => string>}} Layout
+ * @typedef {{collection: string, prefix: string, member: string, first: number, offset: string}} ItemName
+ * @typedef {{has: string, main: RegExp, routine: RegExp, items: ItemName[], words: [string, string][]}} Layout
  */
 
 /** @type {{nodes: string[], samples: Sample[]}} */
@@ -17,42 +18,10 @@ let selection;  // from pages.js
 const SMALL_STATE = 16, MOST_ITEMS = 8, MOST_ROWS = 2000, SHORT = 44, LONGEST = 160;
 const FIRST_LIVENESS_KEY = 2 ** 40, LIVENESS_KEYS = 2 ** 24;  // liveness_keys.h
 
-/** @type {(pair: Json) => string} */
-const byKey = ([key]) => (typeof key === 'number' ? `k${key}` : key);
-/** @type {Layout['items']} */
-const SITE_ITEMS = {values: byKey, by_key: byKey, fates: ([, fate]) => fate.txn, shards: shard => `from k${shard.first}`};
-// For each bundled server: fields that identify it, the fields that its paper describes, and the
-// names of the items in its collections. Any other server needs no layout; see chosen().
+// What the protocols declare (state_layout.h). A server needs no layout; see chosen().
 /** @type {Layout[]} */
-const LAYOUTS = [
-  {has: ['current_term', 'lease_forfeited'],
-   main: /^(role|current_term|voted_for|votes|log|commit_index|last_applied|configuration|snapshot\.(last_\w+|configuration)|progress\.\w+\.(next|match)_index|transfer_to|reads|halted)\b/,
-   items: {...SITE_ITEMS, log: (_, i, state) => `index ${(state.snapshot?.last_index ?? 0) + i + 1}`}},
-  {has: ['slot_out', 'commanders', 'pulses'],
-   main: /^(role|promised|ballot|adopted|log|slot_in|slot_out|configurations|snapshot\.slot|lease_\w+|waiting|lost)\b/,
-   items: {...SITE_ITEMS, log: (entry, i, state) => `slot ${entry?.slot ?? (state.snapshot?.slot ?? 0) + i + 1}`}},
-  {has: ['acceptor', 'learner', 'omega'], main: /^(acceptor\.|proposer\.(?!met)|learner\.(tallies|learned))/},
-  {has: ['site', 'log', 'doubts'], main: /^(?!log|site\.(seen|coordinated|versions))/, items: SITE_ITEMS},
-  {has: ['transactions', 'move'], main: /^(move|open|sent)|\.(values|placement|arriving|locks|doubts)/, items: SITE_ITEMS},
-  {has: ['ring', 'handed_over'], main: /^(ring|ready|store|peers\.suspected)/,
-   items: {store: ([, held]) => byKey([held.key])}},
-  {has: ['seats', 'maps'], main: /^(round|finished|\w+_counters|clones)|\.(tasks|lost)/,
-   items: {tasks: (_, i) => `task ${i}`, seats: (_, i) => `n${i + 2}`}},
-  {has: ['seats', 'stages'], main: /^(ended|tallies|cut|directory\.(shuffled|kept))|\.(tasks|lost)/,
-   items: {tasks: (_, i) => `partition ${i}`, stages: (_, i) => `stage ${i}`, seats: (_, i) => `n${i + 2}`}},
-  {has: ['orders', 'fetching'], main: /^(maps|reduces|attempts|results|fetching)/},
-];
-// The bundled servers' bookkeeping, which changes in most steps.
-const ROUTINE = /(hash|heard(_at)?|election_timeout|issued|reported|version|took|timed|idle|completed|directory|ready_since|moved|coordinated|versions|log|_record|pings\w*|\.met)$/;
-// The textbook's words for the bundled servers' fields.
-/** @type {[RegExp, string][]} */
-const WORDS = [
-  [/^(transactions\.)?(site\.)?/, ''], [/^fates/, 'outcome'], [/^shares/, 'work'], [/^doubts/, 'in doubt'],
-  [/^(ballots|leads)/, 'coordinating'], [/^locks\.by_key/, 'lock'], [/^placement\.shards/, 'owner'],
-  [/^placement\.number/, 'configuration'], [/^seats/, 'worker'], [/^tallies/, 'accumulators'],
-  [/^slot_out/, 'next slot to execute'], [/^slot_in/, 'next free slot'],
-  [/^stages\[(.*)\]\.tasks\[(.*)\]/, '$2 of $1'], [/^(map|reduce)s\.tasks\[(.*)\]/, '$1 $2'],
-];
+const LAYOUTS = JSON.parse(document.getElementById('ordain-layouts').textContent).map((/** @type {Json} */ layout) =>
+  ({...layout, main: new RegExp(layout.main), routine: new RegExp(`(${layout.routine || '^'})$`)}));
 
 // ---- Values as text ----
 
@@ -106,10 +75,17 @@ for (const {changes} of samples) {
 
 // ---- Rows ----
 
+/** @type {(name: ItemName, item: Json, key: Json, position: number, state: Json) => string} */
+function itemName({prefix, member, first, offset}, item, key, position, state) {
+  const skipped = offset.split('.').reduce((value, step) => value?.[step], state) ?? 0;
+  const id = item?.[member] ?? key ?? skipped + first + position;
+  return typeof id === 'number' ? prefix + id : textOf(id);
+}
+
 // Splits the same field of several states into rows, so that equal keys and positions line up.
 /** @type {(field: Field, states: Json[], layout?: Layout) => Field[]} */
 function split({path, field, item, values}, states, layout) {
-  const nested = values.filter(isNested), name = layout?.items?.[field.split('.').at(-1)];
+  const nested = values.filter(isNested), name = layout?.items.find(({collection}) => collection === field.split('.').at(-1));
   const isList = nested.some(Array.isArray), whole = [{path: path || 'state', field, item, values}];
   if (nested.length === 0 || values.some(value => value && !isNested(value))) return whole;
   const hasMainPart = !layout?.main.test(field) && nested.some(value =>
@@ -120,8 +96,10 @@ function split({path, field, item, values}, states, layout) {
   const parts = values.map((value, column) => {
     if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
     const hasKeys = isMap(value);
-    return new Map(value.map((each, i) => [name?.(each, i, states[column]) ?? (hasKeys ? textOf(each[0]) : String(i)),
-                                           hasKeys ? each[1] : each]));
+    return new Map(value.map((each, i) => {
+      const [key, part] = hasKeys ? each : [undefined, each];
+      return [name ? itemName(name, part, key, i, states[column]) : textOf(hasKeys ? key : i), part];
+    }));
   });
   const keys = [...new Set(parts.flatMap(part => [...part.keys()]))];
   if (isList) keys.sort(new Intl.Collator('en', {numeric: true}).compare);
@@ -143,7 +121,7 @@ function isNamed({path, item}, cells) {
 /** @type {(states: Json[], layout?: Layout) => Row[]} */
 function rowsOf(states, layout) {
   return split({path: '', field: '', values: states}, states, layout).map(row => {
-    if (layout) for (const [pattern, words] of WORDS) row.path = row.path.replace(pattern, words);
+    if (layout) for (const [pattern, words] of layout.words) row.path = row.path.replace(new RegExp(pattern), words);
     const texts = row.values.map(value => textOf(value).replace(`txn=${row.item} `, ''));
     const cells = Array.from({length: texts.length / 3},
                              (_, i) => ({now: texts[3 * i], before: texts[3 * i + 1], initial: texts[3 * i + 2]}));
@@ -155,7 +133,7 @@ function rowsOf(states, layout) {
 /** @type {(row: Row, layout?: Layout) => boolean} */
 function matters(row, layout) {
   if (!layout) return row.named || row.changed || row.differs;
-  if (!layout.main.test(row.field)) return (row.named || row.changed) && !ROUTINE.test(row.field);
+  if (!layout.main.test(row.field)) return (row.named || row.changed) && !layout.routine.test(row.field);
   return !row.field.endsWith('self') && (row.path.endsWith(']') || !isBlank(row.values));
 }
 
@@ -165,7 +143,7 @@ function matters(row, layout) {
 function chosen(rows, layout) {
   if (rows.length <= SMALL_STATE) return rows;
   const main = rows.filter(row => matters(row, layout));
-  const others = rows.filter(row => !main.includes(row) && !(layout && ROUTINE.test(row.field)));
+  const others = rows.filter(row => !main.includes(row) && !layout?.routine.test(row.field));
   const spare = [...others.filter(row => row.differs),
                  ...others.filter(row => !layout && row.cells.some(cell => cell.now !== cell.initial))];
   const shown = new Set([...main, ...spare.slice(0, Math.max(SMALL_STATE - main.length, 0))]);
@@ -212,7 +190,7 @@ function drawRow(body, row, ups, showsAll) {
 /** @type {(box: Element, servers: {name: string, up: boolean, states: Json[]}[], showsAll: boolean) => void} */
 function drawTable(box, servers, showsAll) {
   const states = servers.flatMap(server => server.states);
-  const layout = LAYOUTS.find(({has}) => has.every(key => states[0]?.[key] !== undefined));
+  const layout = LAYOUTS.find(({has}) => states[0]?.[has] !== undefined);
   /** @type {(row: Row) => boolean} */
   const isOwnName = row => row.cells.every(({now, initial}, i) => now === servers[i].name && now === initial);
   const all = rowsOf(states, layout), rows = showsAll ? all : chosen(all.filter(row => !isOwnName(row)), layout);

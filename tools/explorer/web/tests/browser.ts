@@ -79,7 +79,8 @@ export async function digests(page: Page): Promise<{page: string; command: strin
   await settled(page);
   const command = await copied(page, 'Copy command');
   const line = `${command.replace(/(^|\| )ordain /, '$1"$$0" ')} --format json`;
-  const out = execFileSync('sh', ['-c', `${line} || [ $? -eq 1 ]`, kProgram], {
+  // A played run may fail, or end before the story's expectations.
+  const out = execFileSync('sh', ['-c', `${line} || case $? in 1|4) ;; *) exit 2 ;; esac`, kProgram], {
     cwd: kRoot, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'],
   });
   await page.locator('h1 button').click();

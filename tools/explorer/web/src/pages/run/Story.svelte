@@ -50,7 +50,8 @@
   {#if saved && saved.plan === experiment.plan}
     <p>
       <code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.
-      {#if experiment.now.not_acted.length}An entry did not act, so it may call the run undecided.{/if}
+      {#if experiment.now.not_acted.length}An entry did not act, so it may call the run undecided.
+      {:else if experiment.now.cancelled_checks?.includes('expectations')}It calls the run undecided if an expectation is still to come.{/if}
     </p>
   {/if}
   <div class="share">
