@@ -8,7 +8,7 @@ namespace ordain::paxos {
 inline StateLayout single_decree_layout() {
   return {.has = "omega",
           .main = R"(^(acceptor\.|proposer\.(?!met)|learner\.(tallies|learned)))",
-          .routine = R"(heard(_at)?|coordinated|\.met)"};
+          .routine = R"(heard(_at)?|coordinated|^halt|\.met)"};
 }
 
 }  // namespace ordain::paxos

@@ -253,7 +253,7 @@ struct LeaderYielded {
   Duration silence;
   BOOST_DESCRIBE_CLASS(LeaderYielded, (), (candidate, silence), (), ())
   static constexpr FactMeaning kMeaning{
-      .sentence = "is the leader, but supports the candidate {candidate}",
+      .sentence = "is the leader, but does not ignore the candidate {candidate}",
       .subject = "candidate",
       .peer = "candidate"};
 };

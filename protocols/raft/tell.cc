@@ -108,7 +108,7 @@ std::string tell_administration(const Fact& fact) {
         return "(the operator) asks again to " + tell_request(asked.command, asked.server);
       },
       [](const LeaderYielded& yielded) {
-        return "is the leader, but supports the candidate " + name_of(yielded.candidate);
+        return "is the leader, but does not ignore the candidate " + name_of(yielded.candidate);
       },
       [](const AdminEnded& ended) {
         return std::string("(the operator) ") + (ended.done ? "completes" : "abandons") + " its " +
@@ -131,7 +131,7 @@ std::string tell_with_mutants(const FactEvent& event, const std::vector<std::str
   if (!event.fact.is<VoteRefused>() || !is_listed("rx.retire_too_early", mutants)) return "";
   const auto refused = event.fact.as<VoteRefused>();
   if (refused.reason != Refusal::log_behind) return "";
-  return tell_refused(refused) + ", or no longer lists it as a voter";
+  return tell_refused(refused) + ", or it is not a voter in its own configuration";
 }
 
 std::string tell(const FactEvent& event) {

@@ -58,7 +58,7 @@ std::string LivelockDetector::describe_at(Time now) const {
   for (const auto& [node, kind] : most->first) {
     nodes.push_back(name_of(NodeId(node)) + " " + std::string(kind));
   }
-  return std::string("livelock: the same state (").append(join(nodes, ", ")) + ") recurred " +
+  return std::string("livelock: the same facts (").append(join(nodes, ", ")) + ") recurred " +
          std::to_string(visits.count - 1) + " times in " +
          format_seconds((visits.last - visits.first).ns);
 }

@@ -23,7 +23,7 @@ class LivelockDetector {
   void on_fact(const FactEvent& event);
   void on_progress() { visits_.clear(); }
 
-  // "livelock: the same state (n1 became_candidate, n2 voted) came back 41 times in 9.8s", or ""
+  // "livelock: the same facts (n1 became_candidate, n2 voted) came back 41 times in 9.8s", or ""
   // when none came back `kOften` times.
   std::string describe() const;
   // The same at the deadline `now`, but "" if the nodes have long stopped reporting: that is a

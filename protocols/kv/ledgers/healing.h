@@ -57,9 +57,9 @@ class CatchingUp {
   const std::vector<NodeId>& behind() const { return behind_; }
   // The first index that it lacks; requires that it is behind.
   uint64_t next_of(NodeId server) const { return applied_.values()[server.value] + 1; }
-  // "3 of 7"; requires that it is behind.
+  // "3 but needs 7"; requires that it is behind.
   std::string how_far(NodeId server) const {
-    return std::to_string(applied_.values()[server.value]) + " of " + std::to_string(goal_);
+    return std::to_string(applied_.values()[server.value]) + " but needs " + std::to_string(goal_);
   }
 
  private:

@@ -29,7 +29,7 @@ TEST(Livelock, IsAStateThatComesBackWhileNumbersGrow) {
     detector.on_fact(event(Asked{round}, 0, static_cast<int64_t>(round) * 100));
     detector.on_fact(event(Refused{round}, 0, static_cast<int64_t>(round) * 100 + 50));
   }
-  EXPECT_EQ(detector.describe(), "livelock: the same state (n1 asked) recurred 19 times in 1.900s");
+  EXPECT_EQ(detector.describe(), "livelock: the same facts (n1 asked) recurred 19 times in 1.900s");
 }
 
 TEST(Livelock, IsNoneOnceTheNodesHaveLongStopped) {

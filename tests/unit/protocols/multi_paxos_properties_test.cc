@@ -330,7 +330,7 @@ TEST(MultiPaxosCoreConverges, NeedsEveryServerOfTheCoreToExecuteWhatAnyHadChosen
   told.fact(n2, Applied{1, 0, 0, c1, 1});
   told.property->on_heal({n1, n2, n3, c1});
   EXPECT_EQ(told.property->pending(),
-            "n2 has executed up to slot 1 of 3, n3 has executed up to slot 0 of 3");
+            "n2 has executed up to slot 1 but needs 3, n3 has executed up to slot 0 but needs 3");
   told.fact(n2, Applied{3, 0, 0, c1, 1}).fact(n3, SnapshotInstalled{4, 0});
   EXPECT_TRUE(told.property->reached());
 }

@@ -241,9 +241,9 @@ TEST(RaftCoreConverges, NeedsEveryServerOfTheCoreToApplyWhatAnyHadApplied) {
   told.fact(n5, Applied{2, 0, 0, c1, 1}).fact(n1, Applied{2, 0, 0, c1, 1});
   told.fact(n2, Applied{1, 0, 0, c1, 1});
   told.property.on_heal({n1, n2, c1});
-  EXPECT_EQ(
-      told.property.pending(),
-      "n2 has applied up to index 1 of 2 (no leader has retried after a rejection since healing)");
+  EXPECT_EQ(told.property.pending(),
+            "n2 has applied up to index 1 but needs 2 (no leader has retried after a rejection "
+            "since healing)");
   told.fact(n2, Applied{2, 0, 0, c1, 1});
   EXPECT_TRUE(told.property.reached());
 }
@@ -254,9 +254,10 @@ TEST(RaftCoreConverges, SaysWhatKeepsAServerBehind) {
   told.fact(n1, Applied{5, 0, 0, c1, 1}).fact(n1, BackedOff{n2, 4});
   told.property.on_heal({n1, n2});
   told.fact(n1, BackedOff{n2, 3}).fact(n1, BackedOff{n2, 2});
-  EXPECT_EQ(told.property.pending(),
-            "n2 has applied up to index 0 of 5 (n1 has retried after a rejection 2 times since "
-            "healing, most recently from index 2)");
+  EXPECT_EQ(
+      told.property.pending(),
+      "n2 has applied up to index 0 but needs 5 (n1 has retried after a rejection 2 times since "
+      "healing, most recently from index 2)");
 }
 
 TEST(RaftLeaderElectedInCore, SaysWhoRefusedItsVoteAndWhy) {

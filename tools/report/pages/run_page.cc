@@ -206,7 +206,7 @@ class RunPageWriter {
         std::max_element(links.begin(), links.end(),
                          [](const auto& a, const auto& b) { return a.second < b.second; });
     const bool stands_out = most != links.end() && most->second > 1;
-    return "The network dropped " + count(lost, "message") + " in all" +
+    return count(lost, "message") + " did not arrive" +
            (stands_out ? ", " + std::to_string(most->second) + " of them" + most->first : "") + ".";
   }
 
