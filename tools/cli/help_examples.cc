@@ -91,6 +91,8 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain serve my_course --port 8000  your own folder
   ordain serve --listen 0.0.0.0       share on the network; only you can save
   ordain serve store --bin ./node     open the runs of `ordain test`
+  ordain serve my_lab                 play your solution of a lab
+  ordain serve -w echo --bin ./node   play your own program
   ordain serve --write public         write static files for any web host
   ordain serve --write course.html    write one file that opens from disk
 )"},

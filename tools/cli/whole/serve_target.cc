@@ -35,7 +35,7 @@ std::string run_fragment(const std::string& file) {
   return out + "&engine=" + std::string(kEngineVersion);
 }
 
-ServeTarget single_file_target(const std::string& path) {
+ServeTarget single_file_target(const Registry& registry, const std::string& path) {
   std::error_code error;
   if (!fs::exists(path, error) && !path.ends_with(".json")) {
     throw InputError(path, Problem{"", "there is no such folder or file", "", ""});
@@ -43,7 +43,8 @@ ServeTarget single_file_target(const std::string& path) {
   const std::string text = read_text_file(path, kMaxFileBytes);
   const std::string name = fs::canonical(path, error).filename();
   if (!explorer::is_scenario_file(name) || name.starts_with('.') ||
-      !explorer::resembles_scenario(text)) {
+      !explorer::resembles_scenario(explorer::Shelf(path, &registry).completed(text, name))) {
+    if (explorer::is_scenario_file(name)) read_json(text, path);  // reports a syntax error
     throw InputError(path, Problem{"", "the explorer cannot open this file by itself",
                                    "it must be a scenario or repro called NAME.json",
                                    "for a lesson, serve the folder that also has its scenarios"});
@@ -79,7 +80,7 @@ ServeTarget serve_target(const Registry& registry, const std::string& word) {
   if (word.empty()) return {scenarios_folder()};
   std::error_code error;
   if (fs::is_directory(word, error)) return folder_target(word);
-  if (!may_be_scenario_name(word)) return single_file_target(shipped_file(word));
+  if (!may_be_scenario_name(word)) return single_file_target(registry, shipped_file(word));
   const std::string bundled = bundled_folder(), lesson = lesson_called(registry, word);
   if (!bundled.empty() && !lesson.empty()) {
     return {bundled, "#/lesson?file=lessons/" + lesson + ".md"};
@@ -92,7 +93,7 @@ ServeTarget serve_target(const Registry& registry, const std::string& word) {
   }
   const NamedScenario named = find_named_scenario(registry, word);
   if (named.files.empty())
-    return single_file_target(keep_piped_scenario(api::load(registry, word)));
+    return single_file_target(registry, keep_piped_scenario(api::load(registry, word)));
   return {bundled, run_fragment(named.files.front().substr(bundled.size() + 1))};
 }
 

@@ -19,6 +19,7 @@
 #include "tools/cli/page_file.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/terminal.h"
+#include "tools/cli/whole/serve_program.h"
 #include "tools/cli/whole/serve_target.h"
 #include "tools/explorer/server/http.h"
 #include "tools/explorer/server/machine_access.h"
@@ -26,12 +27,13 @@
 #include "tools/explorer/server/result_pages.h"
 #include "tools/explorer/server/site.h"
 #include "tools/files/scenario_files.h"
-#include "tools/programs/executable.h"
 
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kServeNotes = R"(Press Ctrl-C to stop the server.)";
+constexpr const char* kServeNotes =
+    R"(In a lab's folder, it builds your code and opens it as a playground. After an
+edit, the button Rerun repeats your story. Press Ctrl-C to stop the server.)";
 
 constexpr uint16_t kPort = 8090;
 
@@ -42,11 +44,14 @@ struct ServeVerb {
   std::string target;
   std::vector<std::string> allowed_hosts;
   ProgramOptions program;
+  std::string lab_folder, workload;
 
   void execute() const;
 
  private:
-  void serve(const std::string& page, const ServeTarget& served) const;
+  std::optional<grader::Lab> find_lab(const ServeTarget& served) const;
+  std::shared_ptr<explorer::ServedProgram> choose_program(ServeTarget& served) const;
+  void serve(const std::string& page, ServeTarget served) const;
 };
 
 bool knows_more_than_the_page() {
@@ -59,16 +64,20 @@ std::string server_url(const std::string& address, uint16_t port) {
   return "http://" + host + ":" + std::to_string(port) + "/";
 }
 
-// A browser cannot load a library, so the server simulates if the folder has a scenario for one.
-bool has_library_scenario(const std::string& folder) {
+bool has_scenario_of(const std::string& folder, bool (*is_wanted)(const Protocol&)) {
   std::error_code error;
   if (!std::filesystem::exists(folder, error)) return false;
-  const std::string index = explorer::Shelf(folder).index();
+  const std::string index = explorer::Shelf(folder, &builtin_registry()).index();
   const std::vector<Protocol>& protocols = builtin_registry().protocols();
   return std::any_of(protocols.begin(), protocols.end(), [&](const Protocol& protocol) {
-    return runs_library(protocol) &&
+    return is_wanted(protocol) &&
            index.find("\"protocol\":" + to_json(protocol.name)) != index.npos;
   });
+}
+
+// A browser cannot load a library, so the server simulates if the folder has a scenario for one.
+bool has_library_scenario(const std::string& folder) {
+  return has_scenario_of(folder, runs_library);
 }
 
 bool simulates_on_server(const std::string& scenarios) {
@@ -76,25 +85,37 @@ bool simulates_on_server(const std::string& scenarios) {
          has_library_scenario(api::ReproOptions().folder);
 }
 
-// Jobs run in folders of their own, so they get absolute paths.
-std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
-  std::vector<std::string> out;
-  if (!program.cluster.empty()) out = {"--cluster", std::filesystem::absolute(program.cluster)};
-  for (const std::string& variable : program.variables) out.insert(out.end(), {"--var", variable});
-  if (program.bin.empty()) return out;
-  for (const std::string& word : programs::absolute_arguments({program.bin, program.arguments})) {
-    out.insert(out.end(), {out.empty() ? "--bin" : "--arg", word});
-  }
-  for (const std::string& variable : program.environment)
-    out.insert(out.end(), {"--env", variable});
-  return out;
+// A served file never selects a lab, not even by its place: it may come from someone else.
+std::optional<grader::Lab> ServeVerb::find_lab(const ServeTarget& served) const {
+  if (!lab_folder.empty()) return named_lab(lab_folder);
+  if (!workload.empty() || !program.cluster.empty()) return std::nullopt;
+  if (folder.empty()) return lab_in(".");
+  if (std::error_code ignored; std::filesystem::exists(folder + "/lab.json", ignored))
+    return lab_in(folder);
+  const auto runs_programs = [](const Protocol& protocol) { return protocol.runs_programs; };
+  return has_scenario_of(served.scenarios, runs_programs) ? lab_in(".") : std::nullopt;
 }
 
-void ServeVerb::serve(const std::string& page, const ServeTarget& served) const {
+// Also makes the program's playground the first page, unless the user has named another.
+std::shared_ptr<explorer::ServedProgram> ServeVerb::choose_program(ServeTarget& served) const {
+  const std::optional<grader::Lab> lab = find_lab(served);
+  bool opens_playground = !workload.empty();
+  if (lab) {
+    const std::string own = std::filesystem::path(lab->file(".")).lexically_normal();
+    if (folder.empty() && program.bin.empty()) served.scenarios = own;
+    std::error_code ignored;
+    opens_playground = folder.empty() || std::filesystem::equivalent(folder, own, ignored);
+  }
+  if (opens_playground && served.fragment.empty()) served.fragment = "#/play";
+  return served_program(program, lab, workload);
+}
+
+void ServeVerb::serve(const std::string& page, ServeTarget served) const {
+  const auto own_program = choose_program(served);
   const std::string& scenarios = served.scenarios;
   Registry registry = builtin_registry();
   explorer::HttpLimits limits;
-  const bool runs_program = program.names_programs();
+  const bool runs_program = own_program || program.names_programs();
   bind_programs(program, registry, {scenarios});
   if (runs_program) limits.threads = 1;  // only the thread that has started a process can trace it
   const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
@@ -109,7 +130,8 @@ void ServeVerb::serve(const std::string& page, const ServeTarget& served) const 
         explorer::Site::Options{page, scenarios, platform::own_executable(), "",
                                 runs_program || simulates_on_server(scenarios),
                                 api::ReproOptions().folder, options_for_jobs(program), access,
-                                std::filesystem::equivalent(scenarios, bundled_folder(), ignored)},
+                                std::filesystem::equivalent(scenarios, bundled_folder(), ignored),
+                                own_program},
         registry);
   }
   const auto answer = [&](const explorer::Request& request) {
@@ -176,9 +198,9 @@ void add_serve_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("serve", "Start the explorer, a web UI for scenarios");
   verb->footer(kServeNotes);
   auto options = std::make_shared<ServeVerb>();
-  verb->add_option(
-          "WHAT", options->folder,
-          "a system, a lesson's name, a scenario, a repro or a folder; default: ./scenarios")
+  verb->add_option("WHAT", options->folder,
+                   "a system, a lesson's name, a scenario, a repro, a lab or a folder; default: "
+                   "the lab in this folder, or ./scenarios")
       ->option_text(" ");
   verb->add_option("--port,-p", options->port,
                    "the port, or 0 for any free one; default: " + std::to_string(kPort))
@@ -194,6 +216,14 @@ void add_serve_verb(CLI::App& app, int& status) {
                    "write a static folder or one .html file; do not serve")
       ->option_text("PATH");
   add_program_options(*verb, options->program);
+  verb->add_option("--workload,-w", options->workload,
+                   "open the program as a playground with this workload's requests, such as lin-kv")
+      ->needs("--bin")
+      ->option_text("NAME");
+  verb->add_option("--lab", options->lab_folder,
+                   "build and run the code in this lab's folder; default: the working directory")
+      ->excludes("--workload", "--cluster", "--write")
+      ->option_text("FOLDER");
   verb->callback([options, &status] {
     options->execute();
     status = 0;

@@ -6,6 +6,9 @@
 //   DELETE /cores/NAME                       nobody asks any more
 //
 // NAME is the page's to choose, so that two pages have different ones.
+//
+// A session keeps its build of the user's program. A request with "rebuild": true goes to a new
+// session with a new build, which replaces the old session unless the request fails.
 #pragma once
 
 #include <list>
@@ -14,6 +17,7 @@
 #include <utility>
 
 #include "tools/explorer/server/exchange.h"
+#include "tools/explorer/server/served_program.h"
 #include "tools/explorer/session.h"
 
 namespace ordain::explorer {
@@ -22,7 +26,9 @@ class Cores {
  public:
   static constexpr size_t kMost = 8;  // then the one that was asked least lately is forgotten
 
-  explicit Cores(const Registry& registry) : registry_(registry) {}  // not owned
+  // The registry is not owned. With a program, sessions use the registries of its builds.
+  explicit Cores(const Registry& registry, std::shared_ptr<ServedProgram> program = nullptr)
+      : registry_(registry), program_(std::move(program)) {}
 
   // `path` as it stands behind "/cores/".
   Reply answer(const std::string& path, const Request& request) {
@@ -33,15 +39,22 @@ class Cores {
  private:
   // Deferred work keeps its session alive, and has it to itself.
   struct Shared {
-    explicit Shared(const Registry& registry) : session(registry) {}
+    Shared(const Registry& registry, std::shared_ptr<ServedProgram> served)
+        : program(std::move(served)), session(std::make_unique<Session>(registry)) {}
+    std::string answer(const std::string& question);
+    std::string answer_with(std::shared_ptr<const ProgramBuild> next, const std::string& question);
+
     std::mutex mutex;
-    Session session;
+    std::shared_ptr<ServedProgram> program;
+    std::shared_ptr<const ProgramBuild> build;
+    std::unique_ptr<Session> session;
   };
   std::shared_ptr<Shared> session(const std::string& name);
-  Reply with_session(const std::string& name, std::function<Reply(Session&)> work);
+  Reply with_session(const std::string& name, std::function<Reply(Shared&)> work);
   static Reply columns(const Session& session, const std::string& span);
 
   const Registry& registry_;
+  std::shared_ptr<ServedProgram> program_;
   std::list<std::pair<std::string, std::shared_ptr<Shared>>>
       sessions_;  // the last that was asked first
 };

@@ -5,7 +5,9 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/scenario.h"
 #include "tools/explorer/server/public_files.h"
+#include "tools/files/lab_facts.h"
 
 namespace ordain::explorer {
 namespace {
@@ -29,10 +31,10 @@ std::string expected(const Value& scenario) {
 }
 
 // Empty where the text is no scenario: whoever edits it sees why, the others need not.
-std::string entry(const Folder& folder, const std::string& file) {
+std::string entry(const Shelf& shelf, const std::string& file) {
   std::string out;
   try {
-    const std::string text = folder.read_text(file).value_or("");
+    const std::string text = shelf.text(file).value_or("");
     const Value scenario = read_json(text, file);
     const std::string protocol = text_of(scenario, "protocol"), name = text_of(scenario, "name");
     if (protocol.empty() || !resembles_scenario(text)) return "";
@@ -71,9 +73,27 @@ bool is_scenario_file(const std::string& path) {
   return path.ends_with(".json") && !path.ends_with("schema.json") && path != "index.json";
 }
 
-Shelf::Shelf(const fs::path& root)
+Shelf::Shelf(const fs::path& root, const Registry* registry)
     : only_file_(single_file_name(root)),
-      folder_(only_file_.empty() ? root : fs::canonical(root).parent_path()) {}
+      folder_(only_file_.empty() ? root : fs::canonical(root).parent_path()),
+      registry_(registry) {}
+
+std::optional<std::string> Shelf::text(const std::string& file) const {
+  const std::optional<std::string> written = folder_.read_text(file);
+  return written ? completed(*written, file) : written;
+}
+
+std::string Shelf::completed(const std::string& text, const std::string& file) const {
+  if (registry_ == nullptr || !is_scenario_file(file)) return text;
+  try {
+    Value tree = read_json(text, file);
+    const std::string written = write_value_inline(tree);
+    read_lab_facts(tree, folder_.root() / file, *registry_);
+    return write_value_inline(tree) == written ? text : write_scenario(tree);
+  } catch (const InputError&) {
+    return text;  // the page reports the error
+  }
+}
 
 std::vector<std::string> Shelf::candidates() const {
   if (!only_file_.empty()) {
@@ -132,7 +152,7 @@ std::vector<std::string> Shelf::files() const {
 std::optional<std::string> Shelf::read(const std::string& file) const {
   if (!file.ends_with(".json") && !file.ends_with(".md")) return std::nullopt;
   if (!only_file_.empty() && file != only_file_ && !saved_.contains(file)) return std::nullopt;
-  std::optional<std::string> text = folder_.read_text(file);
+  std::optional<std::string> text = this->text(file);
   if (!text || file.ends_with("scenario.schema.json") || file.ends_with("trace.schema.json"))
     return text;
   const bool is_public = file.ends_with(".json")
@@ -148,7 +168,7 @@ const std::string& Shelf::entry_of(const std::string& file) {
   const uint64_t size = fs::file_size(path, error);
   Known& known = known_[file];
   if (known.time != time || known.size != size) {
-    known = {time, size, entry(folder_, file)};
+    known = {time, size, entry(*this, file)};
   }
   return known.entry;
 }

@@ -6,14 +6,16 @@
 #include <set>
 #include <vector>
 
+#include "sim/scenario/protocol.h"
 #include "tools/explorer/server/folder.h"
 
 namespace ordain::explorer {
 
 class Shelf {
  public:
-  // If `root` is a file, its neighbours stay private. Throws InputError.
-  explicit Shelf(const std::filesystem::path& root);
+  // If `root` is a file, its neighbours stay private. With a registry, which is not owned, a
+  // lab's scenarios are served with the keys that they take from their lab. Throws InputError.
+  explicit Shelf(const std::filesystem::path& root, const Registry* registry = nullptr);
 
   const Folder& folder() const { return folder_; }
   // Of each scenario: file, name, about, protocol and what it expects, as a JSON list.
@@ -23,6 +25,9 @@ class Shelf {
   std::vector<std::string> files() const;
   // Like Folder::read_text(), but returns nothing for a file that is not published.
   std::optional<std::string> read(const std::string& file) const;
+  // Return the text that read() would give, even if the file is not published.
+  std::optional<std::string> text(const std::string& file) const;
+  std::string completed(const std::string& text, const std::string& file) const;
   // Lets read() return a file that the editor has saved, however incomplete it is.
   void note_saved(const std::string& file) { saved_.insert(file); }
 
@@ -38,6 +43,7 @@ class Shelf {
 
   std::string only_file_;  // "" for a whole folder
   Folder folder_;
+  const Registry* registry_;
   std::map<std::string, Known> known_;
   std::set<std::string> saved_;
 };

@@ -2,6 +2,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
 #include "sim/base/text_encoding.h"
 #include "sim/base/utf8.h"
 #include "sim/scenario/json_reader.h"
@@ -69,11 +70,12 @@ std::string type_of(const std::string& path) {
 Site::Site(const Options& options, const Registry& registry)
     : guard_(options.access, options.machine),
       page_(options.page),
-      shelf_(options.scenarios),
+      shelf_(options.scenarios, options.served_program ? &registry : nullptr),
       findings_(options.findings),
-      work_(options.program, registry, options.program_options),
-      is_bundled_(options.is_bundled) {
-  if (options.own_protocols) cores_.emplace(registry);
+      work_(options.program, registry, options.program_options, options.served_program),
+      is_bundled_(options.is_bundled),
+      program_json_(options.served_program ? options.served_program->json() : "null") {
+  if (options.own_protocols) cores_.emplace(registry, options.served_program);
 }
 
 Reply Site::start(const Request& request) {
@@ -94,6 +96,9 @@ Reply Site::read(const std::string& path, const Request& request) {
   } else if (path == "folder.json") {
     if (!guard_.is_owner(request)) return owner_only("see the folder's path");
     text = is_bundled_ ? "null" : folder_json(shelf_.folder().root());
+  } else if (path == "program.json") {
+    if (!guard_.is_owner(request)) return owner_only("run the program");
+    text = program_json_;
   } else if (path.starts_with(kFindings)) {
     if (!guard_.is_owner(request)) return owner_only("see saved failures");
     const std::string file = path.substr(kFindings.size());
@@ -122,13 +127,15 @@ Reply Site::read(const std::string& path, const Request& request) {
 Reply Site::save(const std::string& path, const Request& request) {
   if (!guard_.is_owner(request)) return owner_only("save files");
   if (!is_scenario_file(path)) return failed(403, "only scenarios can be saved: NAME.json");
+  if (lower_case("/" + path).ends_with("/lab.json"))
+    return failed(403, "a page cannot save lab.json, which names a program; choose another name");
   std::string saved;  // as read() will serve it
   try {
-    const std::optional<std::string> now = shelf_.folder().read_text(path);
+    const std::optional<std::string> now = shelf_.text(path);
     const bool meant = now ? request.if_match == version_of(*now) : request.if_none_match == "*";
     if (!meant) return failed(412, path + " has changed since you opened it");
     read_json(request.body, path);
-    saved = decode_text(request.body, path);
+    saved = shelf_.completed(decode_text(request.body, path), path);
   } catch (const InputError& error) {
     return unprocessable(error);
   }

@@ -5,6 +5,7 @@
 //   GET    /scenarios/...    index.json lists them; each is its text, with its version
 //   PUT    /scenarios/...    saves one, unless it has changed since the version that was edited
 //   GET    /folder.json      the path of that folder, for commands; null for the bundled scenarios
+//   GET    /program.json     describes the user's program (served_program.h); null without one
 //   GET    /findings/...     index.json lists what campaigns found; each is a scenario that fails
 //   POST   /cores/...        runs for a page whose own core does not know all protocols: cores.h
 //   POST   /tasks            see work.h; GET and DELETE /tasks/N
@@ -31,10 +32,11 @@ class Site {
     std::string machine;                  // its name on the network
     bool own_protocols = false;           // which the page's core does not know
     std::filesystem::path findings = {};  // where campaigns save failures
-    // The options that name the user's program, for jobs. No request supplies or sees them.
+    // The options that name the user's program, for jobs. No request supplies them.
     std::vector<std::string> program_options = {};
     Access access = {};       // further names, and the owner's token
     bool is_bundled = false;  // commands name such scenarios without their folder
+    std::shared_ptr<ServedProgram> served_program = nullptr;
   };
   Site(const Options& options, const Registry& registry);  // throws InputError
 
@@ -55,6 +57,7 @@ class Site {
   Work work_;
   std::optional<Cores> cores_;
   bool is_bundled_;
+  std::string program_json_;
 };
 
 std::string type_of(const std::string& path);  // by its ending, as Content-Type has it

@@ -95,17 +95,21 @@ Reply Work::start_job(const std::string& text) {
                                       question.texts("settings"));
     Errand errand = errand_of(question, scenario);
     errand.scenario = write_scenario(scenario.tree);
-    return [this, errand = std::move(errand), scenario = std::move(scenario)] {
-      return launch(errand, scenario);
+    const bool needs_build = served_ && registry_.find(scenario.protocol)->runs_programs;
+    const auto build = needs_build ? served_->latest() : nullptr;
+    return [this, build, errand = std::move(errand), scenario = std::move(scenario)] {
+      return launch(errand, scenario, build);
     };
   });
 }
 
-Reply Work::launch(Errand errand, const Scenario& scenario) {
+Reply Work::launch(Errand errand, const Scenario& scenario,
+                   const std::shared_ptr<const ProgramBuild>& build) {
   if (!make_room()) return failed(429, "too many jobs are running; stop one first");
   errand.program = program_;
   if (registry_.find(scenario.protocol)->runs_programs) {
-    errand.words.insert(errand.words.end(), program_options_.begin(), program_options_.end());
+    const std::vector<std::string>& options = build ? build->job_options : program_options_;
+    errand.words.insert(errand.words.end(), options.begin(), options.end());
   }
   const std::string number = std::to_string(++begun_);
   try {
@@ -113,6 +117,7 @@ Reply Work::launch(Errand errand, const Scenario& scenario) {
   } catch (const InputError& error) {
     return unprocessable(error);
   }
+  if (build) built_files_.emplace(number, build->files);
   if (errand.in_time) hands_.emplace(number, ByHand(scenario, registry_));
   return {201, kJson, "{\"work\":\"" + number + "\"}", "", true};
 }
@@ -132,6 +137,7 @@ Reply Work::stop(const std::string& number) {
 
 Work::Jobs::iterator Work::forget(Jobs::iterator job) {
   hands_.erase(job->first);
+  built_files_.erase(job->first);
   return jobs_.erase(job);
 }
 

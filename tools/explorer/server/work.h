@@ -21,17 +21,21 @@
 #include "tools/explorer/by_hand.h"
 #include "tools/explorer/server/exchange.h"
 #include "tools/explorer/server/job.h"
+#include "tools/explorer/server/served_program.h"
 
 namespace ordain::explorer {
 
 class Work {
  public:
-  // The registry is not owned. Jobs on scenarios that run programs get `program_options`.
+  // The registry is not owned. Jobs on scenarios that run programs get `program_options`,
+  // or those of the latest build of `served`.
   Work(std::filesystem::path program, const Registry& registry,
-       std::vector<std::string> program_options = {})
+       std::vector<std::string> program_options = {},
+       std::shared_ptr<ServedProgram> served = nullptr)
       : program_(std::move(program)),
         registry_(registry),
-        program_options_(std::move(program_options)) {}
+        program_options_(std::move(program_options)),
+        served_(std::move(served)) {}
 
   Reply begin(const std::string& question) { return completed(start_job(question)); }
   Reply look(const std::string& number);
@@ -47,7 +51,8 @@ class Work {
 
  private:
   using Jobs = std::map<std::string, std::unique_ptr<Job>>;
-  Reply launch(Errand errand, const Scenario& scenario);
+  Reply launch(Errand errand, const Scenario& scenario,
+               const std::shared_ptr<const ProgramBuild>& build);
   Reply inject(const std::string& number, const ByHand& hand, const std::string& line);
   bool make_room();
   Jobs::iterator forget(Jobs::iterator job);
@@ -55,6 +60,8 @@ class Work {
   std::filesystem::path program_;
   const Registry& registry_;
   std::vector<std::string> program_options_;
+  std::shared_ptr<ServedProgram> served_;
+  std::map<std::string, std::shared_ptr<const void>> built_files_;  // that each job runs
   Jobs jobs_;
   std::map<std::string, ByHand> hands_;  // of runs for real
   uint64_t begun_ = 0;

@@ -12,12 +12,12 @@
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
-#include "tools/programs/executable.h"
 #include "tools/programs/grader/build_submission.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/give_feedback.h"
 #include "tools/programs/grader/grading_order.h"
+#include "tools/programs/grader/lab_program.h"
 #include "tools/programs/grader/language_versions.h"
 #include "tools/programs/grader/review.h"
 #include "tools/programs/grader/student_program.h"
@@ -272,13 +272,7 @@ Marks grade_submission(const Registry& registry, const Lab& lab, GradeOptions op
     std::erase_if(prepared.products, [&](const auto& name) { return is_listed(name, sources); });
     programs::ProgramCommand& command = options.program;
     prepared.built = &submission;
-    if (const std::vector<std::string>& run = language->run; !run.empty()) {
-      const std::filesystem::path folder = workspace.folder();
-      command.bin = run[0].find('/') == std::string::npos
-                        ? workspace.find_tool(run[0])
-                        : (folder / run[0]).lexically_normal().string();
-      command.arguments = programs::with_absolute_paths({run.begin() + 1, run.end()}, folder);
-    }
+    set_run_command(*language, workspace, command);
     // The lab's folder may have the teacher's solution.
     for (const std::string& name : student_files(lab))
       command.hidden_paths.push_back(lab.file(name));

@@ -1,0 +1,111 @@
+#include "tools/cli/whole/serve_program.h"
+
+#include <filesystem>
+
+#include "protocols/builtin.h"
+#include "protocols/maelstrom/registration.h"
+#include "tools/cli/whole/serve_playground.h"
+#include "tools/files/typed_command.h"
+#include "tools/files/warnings.h"
+#include "tools/programs/executable.h"
+#include "tools/programs/grader/driver_program.h"
+#include "tools/programs/grader/lab_program.h"
+#include "tools/programs/grader/student_program.h"
+
+namespace ordain::cli {
+namespace {
+
+using explorer::ProgramBuild;
+using explorer::ServedProgram;
+
+// A new launcher has no process of the old code.
+ProgramBuild bind_again(const ProgramOptions& options) {
+  ProgramBuild out{nullptr, "", options_for_jobs(options), builtin_registry()};
+  bind_programs(options, out.registry);
+  return out;
+}
+
+ProgramBuild build_lab(grader::LabProgram& program, const std::string& driver) {
+  const auto [workspace, command] = program.build();
+  const grader::StudentProgram student = grader::prepare_student_program(command, "");
+  ProgramBuild out{workspace, workspace->folder() + "/",
+                   options_for_jobs({command.bin, command.arguments, {}, "", {}, driver}),
+                   builtin_registry()};
+  bind_programs({}, out.registry);
+  out.registry.replace(maelstrom::protocol(
+      student.launcher, driver.empty() ? nullptr : grader::driver_launcher(driver)));
+  return out;
+}
+
+std::string path_in_lab(const grader::Lab& lab, const std::string& file) {
+  return std::filesystem::path(lab.file(file)).lexically_normal();
+}
+
+// Returns "" if the lab does not tell what its students call their program.
+std::string options_in_commands(ProgramOptions options, const std::optional<grader::Lab>& lab) {
+  if (options.bin.empty()) {
+    const grader::Language* language = grader::find_language(lab->language);
+    if (language == nullptr || lab->own_language) return "";
+    options.bin = std::filesystem::path(".") / path_in_lab(*lab, language->program());
+  }
+  const grader::StudentProgram named{{options.bin, options.arguments, options.environment}, {}, ""};
+  return (options.driver.empty() ? "" : " --driver " + shell_word(options.driver)) + named.words();
+}
+
+}  // namespace
+
+grader::Lab named_lab(const std::string& path) {
+  grader::Lab lab = grader::read_lab(path, builtin_registry());
+  if (first_test_of_program(lab) != nullptr) return lab;
+  throw InputError("--lab", Problem{"", "this lab has no program that a playground can run", "",
+                                    lab.has_clusters() ? "use --cluster FILE" : "leave it out"});
+}
+
+std::optional<grader::Lab> lab_in(const std::string& folder) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(folder + "/lab.json", ignored)) return std::nullopt;
+  try {
+    grader::Lab lab = grader::read_lab(folder, builtin_registry());
+    if (first_test_of_program(lab) != nullptr) return lab;
+  } catch (const InputError& error) {
+    report_warning(std::string("the lab's program is not served: ") + error.what());
+  }
+  return std::nullopt;
+}
+
+std::shared_ptr<ServedProgram> served_program(ProgramOptions options,
+                                              const std::optional<grader::Lab>& lab,
+                                              const std::string& workload) {
+  if (options.bin.empty() && !lab) return nullptr;
+  if (lab && lab->driver && options.driver.empty())
+    options.driver = path_in_lab(*lab, lab->driver->program);
+  ServedProgram::Description description{workload, "", options_in_commands(options, lab)};
+  if (lab) {
+    description.title = lab->title.empty() ? lab->name : lab->title;
+    description.playground = playground_of_lab(*lab, builtin_registry());
+  } else if (!workload.empty()) {
+    description.playground = playground_of_workload(workload, builtin_registry());
+  }
+  if (!options.bin.empty())
+    return std::make_shared<ServedProgram>(description, [options] { return bind_again(options); });
+  const auto program = std::make_shared<grader::LabProgram>(*lab);
+  return std::make_shared<ServedProgram>(
+      description, [program, options] { return build_lab(*program, options.driver); });
+}
+
+std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
+  std::vector<std::string> out;
+  if (!program.cluster.empty()) out = {"--cluster", std::filesystem::absolute(program.cluster)};
+  for (const std::string& variable : program.variables) out.insert(out.end(), {"--var", variable});
+  if (program.bin.empty()) return out;
+  for (const std::string& word : programs::absolute_arguments({program.bin, program.arguments})) {
+    out.insert(out.end(), {out.empty() ? "--bin" : "--arg", word});
+  }
+  for (const std::string& variable : program.environment)
+    out.insert(out.end(), {"--env", variable});
+  if (!program.driver.empty())
+    out.insert(out.end(), {"--driver", std::filesystem::absolute(program.driver)});
+  return out;
+}
+
+}  // namespace ordain::cli
