@@ -6,3 +6,8 @@
 case_owner_and_files() {
   python3 serve.py "$ORDAIN"
 }
+
+# A lab's code is built again on request, and only the command line chooses it.
+case_own_program() {
+  python3 own_program.py "$ORDAIN"
+}

@@ -10,6 +10,7 @@ export interface AskPlay {
   seed?: string; // as in `open`
   settings?: string[];
   challenge?: boolean;
+  rebuild?: boolean; // the user's program first; see tools/explorer/server/cores.h
   entries?: Entry[]; // replace the user's entries; as in `StoryLine.entry`, with "at"
   until_ns?: number; // at least the last entry's time; default: the scenario's end, or a playground's last entry
 }

@@ -27,6 +27,7 @@ export class Experiment {
   until = $state<number>(); // ns, if the run has been played beyond its plan's end
   before = $state.raw<Moment[] | null>(null); // the key events without any change
   failed = $state.raw<Failed | null>(null);
+  needsBuild = false; // the next run that opens uses the user's current code
   private trace?: GrowingRun;
 
   constructor(readonly core: Core, private readonly isChallenge = false) {}
@@ -76,8 +77,9 @@ export class Experiment {
   }
 
   private play({scenario, seed, changes}: Plan, until_ns?: number, entries?: Entry[]): Promise<Played & Offer> {
-    const settings = changes.map(c => c.setting);
-    return this.replacing(() => this.core.ask({do: 'play', scenario, seed, settings, entries, until_ns, challenge: this.isChallenge}));
+    const settings = changes.map(c => c.setting), rebuild = this.needsBuild || undefined;
+    this.needsBuild = false;
+    return this.replacing(() => this.core.ask({do: 'play', scenario, seed, settings, entries, until_ns, rebuild, challenge: this.isChallenge}));
   }
   // Holds back the views' requests until it is known whether their run still exists.
   private async replacing<T extends Played>(ask: () => Promise<T>): Promise<T> {

@@ -30,7 +30,15 @@ export interface Inside {
   open?: string | {scenario: string; seed?: string}; // what it shows first, as an address says it
 }
 
+// The user's program, which the server's command line has named.
+export interface OwnProgram {
+  title: string;
+  playground: string; // a scenario's text, or ""
+  options: string; // that name it in a command: " --bin node.py"; "" if they are unknown
+}
+
 export class Library {
+  program?: OwnProgram | null;
   entries: Entry[] = [];
   serves = false; // `ordain serve` on this machine: it saves scenarios, and has long work done
   private folder?: string | null; // as a command names it: "course/"; null if bundled. Only the server's owner knows it
@@ -50,7 +58,9 @@ export class Library {
     const answer = await fetch('scenarios/index.json').catch(() => null);
     if (answer?.ok) this.entries = (await answer.json()) as Entry[];
     this.serves = !!answer?.headers.has('Ordain-Serves');
-    if (this.serves) this.folder ??= await fetch('folder.json').then(path => (path.ok ? path.json() : undefined));
+    if (!this.serves) return;
+    const read = (file: string) => fetch(file).then(reply => (reply.ok ? reply.json() : undefined));
+    [this.folder, this.program] = await Promise.all([read('folder.json'), read('program.json')]);
   }
 
   // The newest first. Only this server's own machine sees them.

@@ -10,6 +10,7 @@
   import Header from '../ui/Header.svelte';
   import type {PageProps} from '.';
   import Layout from './run/Layout.svelte';
+  import ProgramError from './run/ProgramError.svelte';
   import {addressOf, visit, type Visit} from './run/visit';
 
   const {about, library}: PageProps = $props();
@@ -50,8 +51,13 @@
 {#if failed}
   <main class="failed">
     <h1>Cannot open this run</h1>
-    <p>{failed.place ? `${failed.place}: ` : ''}{failed.error}</p>
-    {#if failed.suggestion}<p>{failed.suggestion}</p>{/if}
+    {#if library.program}
+      <ProgramError {failed} />
+      <button class="act strong" onclick={() => location.reload()}>Rerun</button>
+    {:else}
+      <p>{failed.place ? `${failed.place}: ` : ''}{failed.error}</p>
+      {#if failed.suggestion}<p>{failed.suggestion}</p>{/if}
+    {/if}
     <p class="ways">
       {#if place.changes.length}<a href={writePlace({...place, changes: []})}>Open it without the changes</a>{/if}
       {#if failed.place && (place.scenario ?? place.text)}<a href={writePlace(place, 'edit')}>Edit the scenario</a>{/if}
@@ -62,11 +68,11 @@
   {#key shown}<Layout visit={shown} {library} />{/key}
 {:else}
   <Header />
-  <p class="waiting" role="status">Simulating…</p>
+  <p class="waiting" role="status">{library.program ? 'Building and running' : 'Simulating'}…</p>
 {/if}
 
 <style>
-  .failed { max-width: 60ch; padding: 72px var(--gap); margin: auto; }
+  .failed { max-width: 80ch; padding: 72px var(--gap); margin: auto; }
   h1 { font-size: 25px; line-height: 32px; font-weight: 580; margin-bottom: 10px; }
   p { margin-top: 8px; }
   .ways { display: flex; flex-wrap: wrap; gap: 8px 20px; }

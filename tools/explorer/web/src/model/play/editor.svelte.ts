@@ -76,6 +76,18 @@ export class Editor {
     return this.edit(() => this.experiment.open(plan, until).then(() => time));
   }
 
+  // Repeats the story with the user's current code. The story is the same, so this makes no version.
+  rerun(): Promise<boolean> {
+    const {explorer, experiment} = this, {focus} = explorer;
+    return explorer.attempt(async () => {
+      await explorer.player.stop();
+      const shown = focus.time >= focus.end ? Infinity : focus.time;
+      experiment.needsBuild = true;
+      await experiment.open(experiment.plan!, this.until);
+      await explorer.enter(experiment.opened.violations.length ? undefined : shown);
+    });
+  }
+
   undo(): Promise<boolean> {
     return this.move('earlier');
   }

@@ -9,9 +9,10 @@
   const systems = $derived([...new Set(library.entries.map(({protocol}) => protocol))].filter(name => ![...kWithout, ...except].includes(name)).sort());
 </script>
 
-{#if systems.length}
+{#if systems.length || library.program?.playground}
   <nav aria-label="Playgrounds">
     <h2>{except.length ? 'More playgrounds' : 'Playgrounds'}</h2>
+    {#if library.program?.playground}<a class="act strong" href={writeAddress('play', {})}>Your code: {library.program.title}</a>{/if}
     {#each systems as system (system)}<a class="act" href={writeAddress('play', {system})}>{protocolTitle(system)}</a>{/each}
   </nav>
 {/if}

@@ -26,6 +26,7 @@
   import {runKeys} from './keys';
   import {addressOf, type Visit} from './visit';
   import Recorded from './Recorded.svelte';
+  import Rerun from './Rerun.svelte';
   import Seed from './Seed.svelte';
   import Settings from './Settings.svelte';
   import Setup from './Setup.svelte';
@@ -39,7 +40,8 @@
   const close = () => (dialog = null), commands = runKeys(explorer, () => (dialog = 'keys'));
   const link = () => new URL(addressOf(visit), location.href).href;
   const {opened} = $derived(focus.run!), {isPlayground} = $derived(explorer);
-  const system = $derived((isPlayground && kSystems.find(one => one.system === opened.protocol)?.title) || protocolTitle(opened.protocol));
+  const program = $derived(opened.protocol === 'maelstrom' ? library.program : undefined);
+  const system = $derived(program?.title || (isPlayground && kSystems.find(one => one.system === opened.protocol)?.title) || protocolTitle(opened.protocol));
   const subject = $derived([opened.protocol, 'scenario'].includes(opened.name) ? '' : `: ${title(opened.name)}`);
   const name = $derived(isPlayground ? `${system} ${challenge ? 'challenge' : 'playground'}` : system + subject);
   const {stage: Stage, below: Below} = $derived(explorer.family);
@@ -50,7 +52,7 @@
 <svelte:head><title>{name} – Ordain</title></svelte:head>
 <svelte:window onkeydown={event => handle(event, commands)} />
 
-<div class="page">
+<div class={['page', {program}]}>
   <Header>
     <h1>
       {#if challenge}{name}
@@ -70,7 +72,7 @@
       {#if opened.recording}<Copy what="link" text={link} note={linkNote()} />{/if}
       {#if !isPlayground}<span class="roomy"><CopyCommand {explorer} {library} /></span>
       {:else if !challenge && experiment.offer.settings.length + experiment.offer.bugs.length}
-        <button class="act" onclick={() => (dialog = 'settings')}>Settings<span class="roomy">&nbsp;and bugs</span></button>
+        <button class="act" onclick={() => (dialog = 'settings')}>Settings{#if !program}<span class="roomy">&nbsp;and bugs</span>{/if}</button>
       {/if}
       <button class="tool roomy" aria-label="Keyboard shortcuts" onclick={() => (dialog = 'keys')}>?</button>
     {/snippet}
@@ -81,6 +83,7 @@
     <div class="controls"><ClockBar {explorer} /></div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <section class="state" aria-label="State" tabindex="0">
+      {#if program}<Rerun {explorer} />{/if}
       {#if narrates}<Sentence {explorer} />{/if}
       {#if Stage && !ownStage}<div class="picture"><Stage {explorer} /></div>{/if}
       {#if Below}<div class="below"><Below {explorer} /></div>{/if}
@@ -97,7 +100,7 @@
         {/if}
         <Recorded {explorer} /><Panel {explorer} />
       </aside>
-      {#if !opened.recording}<Story {explorer} {link} edit={() => (dialog = 'edit')} />{/if}
+      {#if !opened.recording}<Story {explorer} {link} options={program?.options} edit={() => (dialog = 'edit')} />{/if}
     </div>
   </main>
 </div>
@@ -114,6 +117,7 @@
       'head head head' auto 'stage state side' minmax(0, 1fr) 'time time side' auto 'clock clock side' auto
       / minmax(0, 50fr) minmax(0, 47fr) minmax(296px, 31fr);
   }
+  .program { grid-template-columns: minmax(0, 40fr) minmax(0, 58fr) minmax(296px, 30fr); } /* for its variables */
   main { display: contents; }
   .page > :global(header) { min-height: 46px; column-gap: 10px; }
   h1 { flex: none; font: inherit; font-weight: 600; max-width: 100%; }

@@ -9,7 +9,7 @@
   import Entries from '../../ui/Entries.svelte';
   import {save} from '../../ui/save';
 
-  const {explorer, link, edit}: {explorer: Explorer; link: () => string; edit: () => void} = $props();
+  const {explorer, link, edit, options = ''}: {explorer: Explorer; options?: string; link: () => string; edit: () => void} = $props();
   const {experiment, editor, focus} = explorer;
   const {story, settings, offer} = $derived(experiment);
   let picker: HTMLInputElement, saved = $state.raw<{file: string; digest: string; plan: Plan | null}>();
@@ -49,7 +49,7 @@
   {/if}
   {#if saved && saved.plan === experiment.plan}
     <p>
-      <code>ordain run {saved.file}</code> repeats this run, with the digest <output>{saved.digest}</output>.
+      <code>ordain run {saved.file}{options}</code> repeats this run, with the digest <output>{saved.digest}</output>.
       {#if experiment.now.not_acted.length}An entry did not act, so it may call the run undecided.{/if}
     </p>
   {/if}

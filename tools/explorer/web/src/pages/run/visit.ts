@@ -37,6 +37,7 @@ export async function visit(explorer: Explorer, page: string, asked: URLSearchPa
     if (!(await explorer.open(plan, step))) throw experiment.failed;
   };
   editor.lastingFaults = true;
+  experiment.needsBuild = !!library.program;
   if (lesson) {
     out.challenge = await loadChallenge(library, lesson, experiment.core);
     await open(await planOfText(out.challenge.scenario));
@@ -49,7 +50,8 @@ export async function visit(explorer: Explorer, page: string, asked: URLSearchPa
     await open(meant);
     if (page === 'play' && step === undefined) await focus.toTime(focus.end);
   } else if (!lesson) {
-    await open({...await planOfText(await playgroundOf(asked.get('system') ?? kFirstSystem, library, experiment.core)), seed, changes});
+    const system = asked.get('system'), own = !system && library.program?.playground;
+    await open({...await planOfText(own || await playgroundOf(system ?? kFirstSystem, library, experiment.core)), seed, changes});
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) explorer.player.toggle();
   }
   await explorer.restore(place);

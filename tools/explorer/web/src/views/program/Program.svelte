@@ -1,20 +1,34 @@
-<!-- The logs and facts that a user's program reports, and the last lines of one server's standard error. -->
+<!-- The variables, logs and facts that a user's program reports, and the last lines of one server's standard error. -->
 <script lang="ts">
   import {listOf} from '../../core/lists';
   import type {Explorer} from '../../model/explorer.svelte';
+  import Tabs from '../../ui/panel/Tabs.svelte';
   import type {Fields} from '../family';
   import Logs from '../raft/Logs.svelte';
   import Reports from './Reports.svelte';
+  import {reportedVariables} from './variables';
+  import Variables from './Variables.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
-  const state = $derived(explorer.focus.at!.nodes.find(n => n.node === explorer.subject)?.state as Fields | undefined);
-  const lines = $derived(listOf(state?.last_log_lines).items);
+  const fields = $derived(explorer.focus.at!.nodes.find(n => n.node === explorer.subject)?.state as Fields | undefined);
+  const lines = $derived(listOf(fields?.last_log_lines).items);
+  const hasVariables = $derived(explorer.focus.at!.nodes.some(reportedVariables));
+  const tabs = $derived([{name: 'variables', title: 'Variables'}, {name: 'reports', title: `${explorer.family.log ? 'Logs' : 'Facts'} and output`}]);
+  let tab = $state('variables');
 </script>
 
-<Reports {explorer} />
-{#if explorer.family.log}<Logs {explorer} />{/if}
-<h2>Standard error of {explorer.subject}</h2>
-<pre>{lines.length ? lines.join('\n') : '(nothing so far)'}</pre>
+{#snippet reports()}
+  <Reports {explorer} />
+  {#if explorer.family.log}<Logs {explorer} />{/if}
+  <h2>Standard error of {explorer.subject}</h2>
+  <pre>{lines.length ? lines.join('\n') : '(nothing so far)'}</pre>
+{/snippet}
+
+{#if hasVariables}
+  <Tabs {tabs} chosen={tab} choose={name => (tab = name)}>
+    {#if tab === 'variables'}<Variables {explorer} />{:else}{@render reports()}{/if}
+  </Tabs>
+{:else}{@render reports()}{/if}
 
 <style>
   h2 { margin-top: 14px; }
