@@ -117,7 +117,9 @@
       'head head head' auto 'stage state side' minmax(0, 1fr) 'time time side' auto 'clock clock side' auto
       / minmax(0, 50fr) minmax(0, 47fr) minmax(296px, 31fr);
   }
-  .program { grid-template-columns: minmax(0, 40fr) minmax(0, 58fr) minmax(296px, 30fr); } /* for its variables */
+  .program { grid-template-columns: minmax(0, 40fr) minmax(0, 57fr) minmax(296px, 31fr); } /* for its variables */
+  .program :global(.sentence) { min-height: 64px; }
+  .program :global(.say) { font-size: 14px; line-height: 19px; }
   main { display: contents; }
   .page > :global(header) { min-height: 46px; column-gap: 10px; }
   h1 { flex: none; font: inherit; font-weight: 600; max-width: 100%; }

@@ -15,7 +15,7 @@
 
 {#snippet row({moment, text}: Line)}
   <button class={['event', {key: moment.weight > 1}]} tabindex="-1" title={moment.why} onclick={() => player.toStep(moment.step)}
-    ><span>{seconds(moment.time_ns)}</span> {sentence(text).replace(' -> ', ' → ')}</button
+    ><span>{seconds(moment.time_ns)}</span> {sentence(text.split('\n')[0]).replace(' -> ', ' → ')}</button
   >
 {/snippet}
 

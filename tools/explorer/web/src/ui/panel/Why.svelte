@@ -22,7 +22,7 @@
       <li>
         <button aria-current={i === reached ? 'step' : undefined} onclick={() => player.toStep(moment.step)}>
           <span class="num">{i + 1}</span>
-          <span>{sentence(moment.text)}.</span>
+          <span>{sentence(moment.text.split('\n')[0])}.</span>
         </button>
       </li>
     {/each}
