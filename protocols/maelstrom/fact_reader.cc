@@ -193,7 +193,7 @@ void FactReader::vote(uint64_t term, NodeId candidate) {
 }
 
 void FactReader::append(const Fields& fields) {
-  constexpr size_t kShownBytes = 80;
+  constexpr size_t kShownBytes = 200;
   const uint64_t index = fields.number("index", 1);
   Entry entry{fields.number("term"), fields.entry_hash(), {}};
   if (index <= log_.base) return;  // a log file may begin before its snapshot ends

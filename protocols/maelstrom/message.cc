@@ -21,8 +21,9 @@ std::string quoted_line(const std::string& line) {
   return out;
 }
 
-// Writes the value, and leaves out the member `omitted` of an object.
-void write_tree(JsonWriter& out, const Value& value, const Value* omitted = nullptr) {
+}  // namespace
+
+void write_tree(JsonWriter& out, const Value& value, const Value* omitted) {
   switch (value.kind) {
     case Value::Kind::null:
       return out.null();
@@ -47,8 +48,6 @@ void write_tree(JsonWriter& out, const Value& value, const Value* omitted = null
       return out.end_object();
   }
 }
-
-}  // namespace
 
 std::string Roster::name(NodeId node) const {
   if (node.value < servers && node.value < names.size()) return names[node.value];

@@ -38,6 +38,8 @@ struct Roster {
 const Value& member(const Value& object, std::string_view key);
 // Returns the value if it is an integer of at most 64 bits.
 std::optional<int64_t> integer_of(const Value& value);
+// Writes the value, and leaves out the member `omitted` of an object.
+void write_tree(JsonWriter& out, const Value& value, const Value* omitted = nullptr);
 
 // One line of JSON: an object with `src`, `dest` and `body`.
 class Message {

@@ -7,6 +7,7 @@
 #include "protocols/maelstrom/driver_rules.h"
 #include "protocols/maelstrom/properties.h"
 #include "protocols/maelstrom/server.h"
+#include "protocols/maelstrom/server_table.h"
 #include "protocols/maelstrom/service.h"
 #include "protocols/maelstrom/topology.h"
 #include "sim/base/decimal.h"
@@ -334,8 +335,7 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
         typed_body("topology").with("topology", topology_map(settings->topology, server.roster)));
   }
   std::vector<std::unique_ptr<NodeTable>> out;
-  out.push_back(std::make_unique<TypedNodes<Server>>(std::make_shared<const ServerConfig>(server),
-                                                     plan.servers));
+  out.push_back(make_server_table(server, plan.servers));
   if (plan.clients > 0) out.push_back(std::make_unique<TypedNodes<Client>>(settings, plan.clients));
   out.push_back(
       std::make_unique<TypedNodes<Service>>(settings, static_cast<uint32_t>(kServices.size())));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/datum.h"
 #include "protocols/maelstrom/requests.h"
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/program_host.h"
@@ -136,6 +137,12 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
 }
 
 void Server::on_kill(Ctx& ctx) { host_.kill(ctx); }
+
+void Server::on_action(const ActionCall& call, Ctx& ctx) {
+  feed({kIntroducer, own_name(ctx),
+        typed_body("ordain_fire").with("name", Value::string(call.name))},
+       ctx);
+}
 
 void Server::introduce(Value body, Ctx& ctx) {
   awaited_ = member(body, "type").text;
@@ -321,10 +328,15 @@ void Server::encode(Encoder& out) const {
   out.word(held_.size() + held_from_peers_.size());
 }
 
-void Server::write_json(JsonWriter& out) const {
+void Server::write_json(JsonWriter& out, const Inspection& inspection) const {
   out.begin_object();
   out.field("initialized", initialized_);
   facts_.write_state(out);
+  if (!inspection.variables.is(Value::Kind::null)) {
+    out.key("variables");
+    write_tree(out, inspection.variables);
+  }
+  if (inspection.timers) out.field("timers", inspection.timer_names());
   out.field("last_log_lines", host_.tail().lines());
   out.end_object();
 }

@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "protocols/maelstrom/fact_reader.h"
+#include "protocols/maelstrom/inspection.h"
 #include "protocols/maelstrom/server_config.h"
 #include "sim/check/property.h"
+#include "sim/core/action_call.h"
 #include "sim/core/fact_meaning.h"
 #include "sim/core/node_table.h"
 #include "sim/program/host.h"
@@ -44,9 +46,12 @@ class Server {
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx) { host_.end_stalls(ctx); }
   void on_kill(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);  // fires a named timer; see ProgramTimers
 
   void encode(Encoder& out) const;
-  void write_json(JsonWriter& out) const;
+  void write_json(JsonWriter& out, const Inspection& inspection = {}) const;
+  const hosting::Host& host() const { return host_; }
+  bool is_initialized() const { return initialized_; }
   std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
 
  private:

@@ -60,11 +60,27 @@ class Replayed {
     if (cache_->at != last_) replay();
     return *cache_->instance;
   }
+  // Returns what `copy` makes of that instance, whose state it must not change.
+  template <class Copy>
+  auto copy_instance(const Copy& copy) {
+    instance();
+    return copy(*cache_->instance);
+  }
+  // Requires steps() > 0.
+  Replayed before_last_step() const {
+    Replayed out = *this;
+    out.last_ = last_->before;
+    return out;
+  }
   // Replays now, to test determinism.
   void recheck() { replay(); }
 
   bool started() const { return last_ != nullptr; }
   uint64_t steps() const { return last_ ? last_->number : 0; }
+  // Copies return the same pointer until one takes a step. Null unless started().
+  std::shared_ptr<const Input> last_input() const {
+    return last_ ? std::shared_ptr<const Input>(last_, &last_->input) : nullptr;
+  }
   // Calls the driver's diverged() unless both have just given the same output.
   void expect_same_output(const Replayed& other) const { check(*last_, other.last_->output); }
 

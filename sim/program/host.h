@@ -94,6 +94,7 @@ class Host {
   // Call it when the faults end. Stalled threads then continue at once.
   void end_stalls(Ctx& ctx) const;
 
+  const std::string& name() const { return options_.name; }
   bool is_running() const { return running_; }
   bool has_restarted() const { return restarted_; }
   bool has_disk_fault() const { return saw_disk_fail_ || files_.is_damaged(); }

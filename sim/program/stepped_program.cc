@@ -5,6 +5,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/rng.h"
+#include "sim/core/scratch_copy.h"
 #include "sim/program/host_resources.h"
 
 namespace ordain::hosting {
@@ -66,8 +67,21 @@ ProgramOutput SteppedProgram::step(ProgramInput input, Ctx& ctx) {
                 hash_bytes(input.text.data(), input.text.size());
   if (cold_twin_.started()) cold_twin_.step({input});
   ProgramOutput output = program_.step({std::move(input), ends_boot});
+  has_ended_ = output.end != ProgramEnd::running;
   if (cold_twin_.started()) program_.expect_same_output(cold_twin_);
   return output;
+}
+
+SteppedProgram::ScratchCopy SteppedProgram::scratch_copy() const {
+  if (!program_.started()) return {};
+  Replayed<ProgramDriver> earlier;
+  if (has_ended_) earlier = program_.before_last_step();
+  Replayed<ProgramDriver>& source = has_ended_ ? earlier : program_;
+  const std::shared_ptr<const ProgramInput> last = source.last_input();
+  return {source.copy_instance(scratch_copy_of),
+          {.now = std::max(last->now, ProgramLauncher::kHeadStart),
+           .wall_offset = last->wall_offset,
+           .syncs_done = last->syncs_done}};
 }
 
 }  // namespace ordain::hosting

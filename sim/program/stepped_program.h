@@ -30,6 +30,15 @@ class SteppedProgram {
     ctx.set_timer(timer, Duration{output.wake_at - ProgramLauncher::kHeadStart} - uptime(ctx));
   }
 
+  struct ScratchCopy {
+    std::unique_ptr<Program> program{};  // null if there is none to copy
+    ProgramInput idle{};                 // an input with which nothing happens
+  };
+  // See scratch_copy.h. A program that has ended is copied as it was before its last step.
+  ScratchCopy scratch_copy() const;
+  // Identifies the program's state among the copies of a run.
+  std::shared_ptr<const void> last_step() const { return program_.last_input(); }
+
   uint64_t steps() const { return program_.steps(); }
   int64_t now() const { return now_; }  // on the program's monotonic clock
   uint64_t input_hash() const { return input_hash_; }
@@ -40,14 +49,14 @@ class SteppedProgram {
   void pick_thread_order(Ctx& ctx);
   Duration uptime(const Ctx& ctx) const { return ctx.monotonic() - started_; }
 
-  Replayed<ProgramDriver> program_;
+  mutable Replayed<ProgramDriver> program_;  // a scratch copy may renew its cached process
   Replayed<ProgramDriver> cold_twin_;
   LocalTime started_;  // on the node's monotonic clock
   int64_t now_ = ProgramLauncher::kHeadStart;
   uint64_t thread_seed_ = 0;
   uint64_t input_hash_ = 0;
   uint64_t boot_ = 0;  // identifies the shared boot while it lasts
-  bool shuffles_threads_ = false;
+  bool shuffles_threads_ = false, has_ended_ = false;
 };
 
 }  // namespace ordain::hosting

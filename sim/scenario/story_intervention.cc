@@ -4,6 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/names.h"
 #include "sim/scenario/story_action.h"
+#include "sim/world/program_timers.h"
 
 namespace ordain {
 namespace {
@@ -27,7 +28,11 @@ Intervention read_fired_timer(const At& at, const At& timer, const std::vector<N
   } else {
     reading.problem(at, R"("fire" needs "node")", R"({"fire": "election", "node": "n1"})");
   }
-  if (out.node.valid()) codec::read_choice(timer, nodes[out.node.value].timers, reading);
+  if (out.node.valid() && !nodes[out.node.value].has_program_timers) {
+    codec::read_choice(timer, nodes[out.node.value].timers, reading);
+  } else if (!timer.value.is(Value::Kind::string)) {
+    reading.expected(timer, "a timer's name");
+  }
   if (const Value* key = at.value.find("key")) {
     out.number = parse_u64(key->text);
     if (!out.number) reading.expected({*key, &at, "/key"}, "a whole number");
@@ -42,8 +47,10 @@ std::vector<NamedNode> named_nodes(const Scenario& scenario, const Registry& reg
   std::vector<NamedNode> out;
   for (const auto& table : cast.tables) {
     const NodeKind kind = node_kind(*table);
-    for (uint32_t i = 0; i < kind.count; ++i)
-      out.push_back({cast.groups.name(NodeId(static_cast<uint32_t>(out.size()))), kind.timers});
+    for (uint32_t i = 0; i < kind.count; ++i) {
+      out.push_back({cast.groups.name(NodeId(static_cast<uint32_t>(out.size()))), kind.timers,
+                     ProgramTimers::of(*table) != nullptr});
+    }
   }
   return out;
 }

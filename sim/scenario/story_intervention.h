@@ -9,6 +9,7 @@ namespace ordain {
 struct NamedNode {
   std::string name;
   std::vector<std::string> timers;
+  bool has_program_timers = false;  // whose names only the run reveals
 };
 
 // Builds the scenario's nodes, which include those that only the protocol knows.

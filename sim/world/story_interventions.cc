@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/world/message_faults.h"
+#include "sim/world/program_timers.h"
 #include "sim/world/story_director.h"
 
 namespace ordain {
@@ -93,7 +94,10 @@ std::string StoryDirector::obstacle(const Intervention& change) const {
   if (change.kind == Kind::fire) {
     if (find_timer(change) || !world_.is_up(change.node))
       return why_not_running(world_, change.node);
-    return node + "'s " + change.timer + " timer is not set";
+    const ProgramTimers* program = ProgramTimers::of(world_.table(change.node));
+    if (program == nullptr) return node + "'s " + change.timer + " timer is not set";
+    const std::string reason = program->why_cannot_fire(world_.slot(change.node), change.timer);
+    return reason.empty() ? why_not_running(world_, change.node) : node + reason;
   }
   if (change.kind == Kind::restore_link) {
     const Cuts& cuts = world_.network_.cuts();
@@ -127,7 +131,12 @@ StoryDirector::Obstacle StoryDirector::begin_intervention(Firing& firing) {
   }
   narrate(index, change.node, text);
   if (change.kind == Kind::fire) {
-    world_.arm(change.node, find_timer(change).value_or(0), world_.now());
+    if (const std::optional<uint32_t> place = find_timer(change)) {
+      world_.arm(change.node, *place, world_.now());
+    } else {
+      const ActionCall call{change.timer};
+      world_.act(change.node, &call);
+    }
   } else if (change.kind == Kind::end) {
     end_faults(change.entry);
   } else if (change.kind == Kind::cancel) {
@@ -190,6 +199,11 @@ void StoryDirector::end_faults(uint32_t index) {
 
 // Returns the place of the matching timer that is due first. The end of a task is no such timer.
 std::optional<uint32_t> StoryDirector::find_timer(const Intervention& change) const {
+  const ProgramTimers* program = ProgramTimers::of(world_.table(change.node));
+  if (program != nullptr && world_.is_up(change.node) &&
+      program->why_cannot_fire(world_.slot(change.node), change.timer).empty()) {
+    return std::nullopt;  // a program's timer hides its host's timer of the same name
+  }
   const std::vector<TimerSlot>& timers = world_.timers(change.node).slots();
   std::optional<uint32_t> out;
   for (uint32_t place = 0; place < timers.size(); ++place) {

@@ -12,8 +12,13 @@ namespace {
 
 // Whether the node's own code ran, or its memory was lost.
 bool is_step(const TraceEvent& event, const Scenario& scenario) {
-  if (is_story_event(event))
-    return scenario.story->entries.at(event.a).kind == StoryEntry::Kind::action;
+  if (is_story_event(event)) {
+    const StoryEntry& entry = scenario.story->entries.at(event.a);
+    const auto& change = entry.intervention.example;
+    const bool fires = change && change->kind == Intervention::Kind::fire;
+    return entry.kind == StoryEntry::Kind::action ||
+           (fires && scenario.nodes.subject() == TestSubject::workload);
+  }
   return event.kind == EventKind::start || event.kind == EventKind::deliver ||
          event.kind == EventKind::timer || event.kind == EventKind::crash;
 }

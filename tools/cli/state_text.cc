@@ -117,7 +117,18 @@ std::string field_lines(const Palette& palette, std::string head, const std::str
   return out;
 }
 
-std::string fields_text(const ordered_json& state, const Palette& palette) {
+// A program has already cut its values short, and its zeros may matter.
+std::string variable_text(const ordered_json& value) {
+  if (!value.is_structured()) return value.dump();
+  std::string out;
+  for (const auto& [key, item] : value.items())
+    out += (out.empty() ? "" : ", ") + (value.is_object() ? single_line(key) + ": " : "") +
+           variable_text(item);
+  return value.is_object() ? "{" + out + "}" : "[" + out + "]";
+}
+
+std::string fields_text(const ordered_json& state, const Palette& palette,
+                        std::string (*text_of)(const ordered_json&) = field_text) {
   if (!state.is_object()) return wrapped(palette, field_text(state), "  ");
   size_t column = 0;
   for (const auto& [key, value] : state.items()) column = std::max(column, key.size() + 4);
@@ -125,9 +136,17 @@ std::string fields_text(const ordered_json& state, const Palette& palette) {
   for (const auto& [key, value] : state.items()) {
     std::string head = "  " + key;
     head.resize(column, ' ');
-    out += field_lines(palette, palette.paint(Colour::dim, head), field_text(value), column);
+    out += field_lines(palette, palette.paint(Colour::dim, head), text_of(value), column);
   }
   return out;
+}
+
+// Removes a program's variables from its state, and returns them as a section.
+std::string take_variables(ordered_json& state, const Palette& palette) {
+  if (!state.contains("variables") || !state["variables"].is_object()) return "";
+  const std::string lines = fields_text(state["variables"], palette, variable_text);
+  state.erase("variables");
+  return lines.empty() ? "" : "\nIts variables:\n" + lines;
 }
 
 std::string step_text(const NodeState& state, const Names& names, const Palette& palette) {
@@ -199,7 +218,9 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                                "(Inside {}, fields that are 0, false or empty are omitted. Times "
                                "without a unit are in nanoseconds.)"),
                  "  ");
-  out += fields_text(now, palette) + folder_text(state, palette) + step_text(state, names, palette);
+  const std::string variables = state.folder ? take_variables(now, palette) : "";
+  out += fields_text(now, palette) + variables + folder_text(state, palette) +
+         step_text(state, names, palette);
   if (state.before.empty()) return out;
   std::vector<std::string> changes;
   if (folder_before != nullptr && state.folder)
@@ -210,8 +231,9 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
   }
   out += changes.empty()
              ? "\nThe step changed " +
-                   std::string(state.folder ? "no file. Ordain does not see a program's memory.\n"
-                                            : "nothing.\n")
+                   std::string(state.folder && variables.empty()
+                                   ? "no file. Ordain does not see a program's memory.\n"
+                                   : "nothing.\n")
              : "\nThe step changed:\n";
   for (const std::string& change : changes) out += hanging(palette, "  ", change, 4);
   return out;

@@ -1,6 +1,7 @@
 #include <span>
 
 #include "sim/core/group_names.h"
+#include "sim/world/program_timers.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/cuts_in_force.h"
 
@@ -9,19 +10,16 @@ namespace {
 
 constexpr size_t kLongest = 200;  // list in a state, such as a log: more than a page shows of it
 
-void write_timers(const World& world, NodeId node, const Names& names, JsonWriter& out) {
+void write_timers(const std::vector<ShownTimer>& timers, const std::string& node, JsonWriter& out) {
   out.key("timers");
   out.begin_array();
-  for (const TimerSlot& timer : world.timers(node).slots()) {
-    if (!timer.armed()) continue;
+  for (const ShownTimer& timer : timers) {
     out.begin_object();
-    out.field("timer", names.timer(node, timer.name));
+    out.field("timer", timer.name);
     out.field("key", std::to_string(timer.key));
     out.field("set_ns", timer.set.ns);
-    out.field("due_ns", timer.deadline.ns);
-    if (timer.state == TimerSlot::State::armed) {
-      out.field("override", "clock " + names.node(node) + "#" + std::to_string(timer.nth));
-    }
+    out.field("due_ns", timer.due.ns);
+    if (timer.nth) out.field("override", "clock " + node + "#" + std::to_string(*timer.nth));
     out.end_object();
   }
   out.end_array();
@@ -50,17 +48,19 @@ void write_disk(const Durable& disk, JsonWriter& out) {
 
 }  // namespace
 
-void write_node(const World& world, NodeId node, const Names& names, std::string& text,
-                JsonUse use) {
+void write_node(const World& world, NodeId node, const Names& names, std::string& text, JsonUse use,
+                ProgramDetail detail) {
   const GroupNames inside(world.groups(), world.groups().of(node), use);
   JsonWriter out(text, &inside, kLongest);
   out.begin_object();
   out.field("node", names.node(node));
   out.field("up", world.is_up(node));
   out.field("paused", world.is_paused(node));
-  write_timers(world, node, names, out);
+  write_timers(shown_timers(world, node, names, detail), names.node(node), out);
   out.key("state");
-  world.table(node).write_json(world.slot(node), out);
+  const NodeTable& table = world.table(node);
+  const bool omits = detail == ProgramDetail::omitted && ProgramTimers::of(table) != nullptr;
+  (omits ? table.inner_table(node) : table).write_json(world.slot(node), out);
   if (!world.is_up(node) && world.groups().subject() == TestSubject::protocol) {
     if (const Durable* disk = world.disk_contents(node)) write_disk(*disk, out);
   }

@@ -257,16 +257,16 @@ class Writer {
 
   Value timers(NodeId node) const {
     Value out = Value::array();
-    for (const TimerSlot& timer : world_.timers(node).slots()) {
-      if (timer.state != TimerSlot::State::armed || world_.is_paused(node)) continue;
-      const Value name = Value::string(names_.timer(node, timer.name));
+    for (const ShownTimer& timer : shown_timers(world_, node, names_)) {
+      if (!timer.can_fire || world_.is_paused(node)) continue;
+      const Value name = Value::string(timer.name);
       Value entry =
           Value::object().with("fire", name).with("node", Value::string(names_.node(node)));
       if (timer.key != 0) entry.set("key", Value::number(std::to_string(timer.key)));
       out.items.push_back(Value::object()
                               .with("timer", name)
                               .with("set_ns", Value::number(timer.set.ns))
-                              .with("due_ns", Value::number(timer.deadline.ns))
+                              .with("due_ns", Value::number(timer.due.ns))
                               .with("entry", std::move(entry)));
     }
     return out;

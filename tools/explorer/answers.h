@@ -7,6 +7,7 @@
 
 #include "sim/explore/cause/why.h"
 #include "tools/explorer/opened_run.h"
+#include "tools/explorer/shown_timers.h"
 
 namespace ordain::explorer {
 
@@ -38,7 +39,7 @@ void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& ou
               const std::set<NodeId>* only, JsonUse use = JsonUse::data);
 // Appends one item of write_at's "nodes".
 void write_node(const World& world, NodeId node, const Names& names, std::string& out,
-                JsonUse use = JsonUse::data);
+                JsonUse use = JsonUse::data, ProgramDetail detail = ProgramDetail::shown);
 // Writes write_at's member "requests", if the world has a story.
 void write_requests(const World& world, JsonWriter& out);
 // Leaves out the operations that completed before `first_event`.

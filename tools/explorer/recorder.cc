@@ -17,6 +17,7 @@ namespace {
 constexpr size_t kLeastEventBytes = 100;
 constexpr size_t kBodiesPerRecording = 200;  // a larger share leaves a message without its body
 constexpr size_t kComparedPerByte = 32;      // bounds the time for large states that change little
+constexpr uint32_t kInspectedSteps = 500;    // the last ones, which have the variables of programs
 
 // The steps of a run after `first`, and the states before them. Step 0 has its events, too.
 class RecordedSteps {
@@ -51,7 +52,7 @@ class RecordedSteps {
       start_ = world.now();
     }
     std::set<NodeId> touched;
-    bool everything = step == first_;
+    bool everything = step == first_ || step + kInspectedSteps == run_.timeline().steps();
     for (const TraceEvent& event : world.trace().events()) {
       if (!before_first && fits()) take_event(event, step);
       if (event.node.valid()) touched.insert(event.node);
@@ -83,7 +84,9 @@ class RecordedSteps {
 
   void take_node(const World& world, NodeId node, uint32_t step) {
     std::string now;
-    write_node(world, node, run_.names(), now);
+    const bool is_late = step + kInspectedSteps >= run_.timeline().steps();
+    write_node(world, node, run_.names(), now, JsonUse::data,
+               is_late ? ProgramDetail::shown : ProgramDetail::omitted);
     compared_ += now.size();
     if (now.size() > most_bytes_ / 4 / run_.nodes()) {
       now.erase(now.find(",\"state\":")).append(R"(,"state":{"state":"too large to record"}})");

@@ -13,6 +13,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"
+#include "sim/core/scratch_copy.h"
 #include "sim/explore/repeated_runs.h"
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
@@ -72,7 +73,7 @@ void warn_of_real_randomness(const std::string& file) {
 }
 
 // A program that keeps the temporary folder alive, and limits the forks that copies of runs make.
-class LaunchedProgram final : public Program, public runner::HasFootprint {
+class LaunchedProgram final : public Program, public runner::HasFootprint, public HasScratchCopy {
  public:
   LaunchedProgram(std::shared_ptr<const NodeFolders> folders, std::unique_ptr<Program> process)
       : folders_(std::move(folders)), process_(std::move(process)) {}
@@ -92,6 +93,7 @@ class LaunchedProgram final : public Program, public runner::HasFootprint {
     if (out) out->counted_in_ = forks;
     return out;
   }
+  std::unique_ptr<Program> scratch_copy() override { return scratch_copy_of(*process_); }
   std::unique_ptr<LaunchedProgram> fork() {
     std::unique_ptr<Program> other = process_->copy();
     if (!other) return nullptr;

@@ -9,6 +9,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/core/node_error.h"
+#include "sim/core/scratch_copy.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/program/boot_sharing.h"
 #include "sim/program/program_driver.h"
@@ -146,7 +147,7 @@ class StepCache final : public RepeatedRuns::Cache {
   pid_t owner_ = getpid();
 };
 
-class CachedProgram final : public Program, public hosting::BootingProgram {
+class CachedProgram final : public Program, public hosting::BootingProgram, public HasScratchCopy {
  public:
   CachedProgram(std::shared_ptr<StepCache> cache, std::shared_ptr<StepTree> tree, StoredStep& at,
                 std::unique_ptr<Program> process = nullptr)
@@ -180,6 +181,11 @@ class CachedProgram final : public Program, public hosting::BootingProgram {
   std::unique_ptr<Program> copy() override {
     if (only_supplies_copies_) return process_->copy();
     return at_ != nullptr ? std::make_unique<CachedProgram>(cache_, tree_, *at_) : nullptr;
+  }
+
+  std::unique_ptr<Program> scratch_copy() override {
+    if (!process_ && catch_up()) process_.reset();  // it has reached a limit
+    return process_ ? scratch_copy_of(*process_) : nullptr;
   }
 
   void end_boot() override { leaves_tree_ = at_ != nullptr && holds_only_boot(); }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/core/node_error.h"
+#include "sim/core/scratch_copy.h"
 #include "sim/program/page_cache.h"
 
 namespace ordain::grader {
@@ -27,7 +28,7 @@ void measure_output(const ProgramOutput& output, hosting::PageCache& files, Prog
   }
 }
 
-class MeteredProgram final : public Program {
+class MeteredProgram final : public Program, public HasScratchCopy {
  public:
   MeteredProgram(std::unique_ptr<Program> program, hosting::PageCache files,
                  std::shared_ptr<ProgramMeter> meter)
@@ -44,6 +45,7 @@ class MeteredProgram final : public Program {
     std::unique_ptr<Program> other = program_->copy();
     return other ? std::make_unique<MeteredProgram>(std::move(other), files_, meter_) : nullptr;
   }
+  std::unique_ptr<Program> scratch_copy() override { return scratch_copy_of(*program_); }
 
  private:
   std::unique_ptr<Program> program_;

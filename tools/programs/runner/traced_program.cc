@@ -251,6 +251,15 @@ std::unique_ptr<Program> TracedProgram::copy() try {
   throw BrokenMachine(error.what());
 }
 
+// A user waits for its answer, so an endless loop is ended sooner.
+std::unique_ptr<Program> TracedProgram::scratch_copy() {
+  std::unique_ptr<Program> out = copy();
+  if (!out) return nullptr;
+  Limits& limits = static_cast<TracedProgram&>(*out).machine_.limits;
+  limits.cpu_between_calls = kSecond;
+  return out;
+}
+
 bool TracedProgram::ignores_files(const FileImage& files) {
   if (!may_be_copied(machine_) || machine_.folder.change_log().count() > 0) return false;
   return std::none_of(files.names.begin(), files.names.end(), [&](const auto& entry) {

@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 
+#include "sim/core/scratch_copy.h"
 #include "tools/programs/runner/footprint.h"
 #include "tools/programs/runner/machine.h"
 #include "tools/programs/runner/restart_model.h"
@@ -14,7 +15,10 @@
 
 namespace ordain::runner {
 
-class TracedProgram final : public Program, public HasFootprint, public RestartModel {
+class TracedProgram final : public Program,
+                            public HasFootprint,
+                            public RestartModel,
+                            public HasScratchCopy {
  public:
   TracedProgram(const Command& command, const ProgramStart& start, const Limits& limits = {});
   explicit TracedProgram(const Machine& machine);  // for copy(); takes all but the real process
@@ -24,6 +28,7 @@ class TracedProgram final : public Program, public HasFootprint, public RestartM
 
   ProgramOutput step(const ProgramInput& input) override;
   std::unique_ptr<Program> copy() override;
+  std::unique_ptr<Program> scratch_copy() override;
   Footprint footprint() override;
 
   bool ignores_files(const FileImage& files) override;

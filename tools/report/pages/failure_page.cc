@@ -95,7 +95,7 @@ std::string repeat_for_page(const Registry& registry, const PreparedRun& prepare
         subjects.of(*page.violation, prepared.spec.groups[page.violation->group], run.names);
   page.summary = summary.lines();
   page.tasks = summary.tasks(run.record->end);
-  if (!runs_programs) {
+  if (!runs_programs || shows_variables(prepared)) {
     page.states = state_samples(prepared, run, page.steps, control);
     if (page.states.empty())
       page.notes.emplace_back("The servers' states are too large for this page.");

@@ -10,8 +10,8 @@
  * @typedef {{has: string[], main: RegExp, items?: Record<string, (item: Json, i: number, state: Json) => string>}} Layout
  */
 
-/** @type {{nodes: string[], samples: Sample[]}} */
-const {nodes, samples} = JSON.parse(document.getElementById('ordain-states').textContent);
+/** @type {{nodes: string[], samples: Sample[], of_programs?: boolean}} */
+const {nodes, samples, of_programs: ofPrograms} = JSON.parse(document.getElementById('ordain-states').textContent);
 /** @type {{moment: number[], subjects: RegExp[], steps: {to: number[], node: string, text: string}[]}} */
 let selection;  // from pages.js
 const SMALL_STATE = 16, MOST_ITEMS = 8, MOST_ROWS = 2000, SHORT = 44, LONGEST = 160;
@@ -60,9 +60,9 @@ const WORDS = [
 const isNested = value => typeof value === 'object' && value !== null;
 /** @type {(value: Json) => boolean} */
 const isBlank = value => (isNested(value) ? Object.values(value).every(isBlank) : !value || value === 'none');
-// JSON has a map as a list of pairs.
+// A protocol's JSON has a map as a list of pairs.
 /** @type {(list: Json[]) => boolean} */
-const isMap = list => list.every(item => Array.isArray(item) && item.length === 2) &&
+const isMap = list => !ofPrograms && list.every(item => Array.isArray(item) && item.length === 2) &&
   new Set(list.map(([key]) => JSON.stringify(key))).size === list.length;
 
 // Abbreviates hashes and names the liveness check's keys, as with_short_numbers() in state_changes.h does.
@@ -76,6 +76,7 @@ const withShortNumbers = text => text.replace(/\d{16,}/g, digits => `#${digits.s
 /** @type {(value: Json, isInner?: boolean) => string} */
 function textOf(value, isInner = false) {
   if (value === undefined) return '';
+  if (ofPrograms && value === '') return '""';
   if (!isNested(value)) return String(value ?? 'none').replace(/\p{Cc}+/gu, ' ');
   if (Array.isArray(value)) {
     const items = isMap(value) ? value.map(([key, item]) => `${textOf(key, true)}: ${textOf(item, true)}`) :
@@ -83,6 +84,7 @@ function textOf(value, isInner = false) {
     return `[${items.join(', ')}]`;
   }
   const members = Object.entries(value);
+  if (ofPrograms) return `{${members.map(([key, member]) => `${key}: ${textOf(member, true)}`).join(', ')}}`;
   const text = members.filter(([, member]) => !isBlank(member) || (member === 0 && members.length <= 4))
     .map(([key, member]) => (member === true ? key : `${key}=${textOf(member, true)}`)).join(' ');
   return isInner || !text ? `{${text}}` : text;
@@ -91,6 +93,15 @@ function textOf(value, isInner = false) {
 // Keeps the digits of numbers that a double cannot hold.
 /** @type {(text: string) => Json} */
 const parse = text => JSON.parse(text.replace(/"(?:[^"\\]|\\.)*"|-?\d{16,}/g, word => (word[0] === '"' ? word : `"${word}"`)));
+
+// A program's variables replace what its facts imply.
+/** @type {(state: Json) => Json} */
+function programState(state) {
+  if (!state) return state;
+  const {variables, timers} = state;
+  const implied = {...state, initialized: undefined, last_log_lines: undefined, timers: undefined};
+  return {...isNested(variables) ? variables : implied, '(timers)': timers};
+}
 
 /** @type {Server[][]} */
 const snapshots = [];
@@ -116,6 +127,7 @@ function split({path, field, item, values}, states, layout) {
     Object.keys(value).some(key => layout?.main.test(`${field}.${key}`)));
   const isShort = nested.every(value => textOf(value).length <= SHORT);
   const isItem = path.endsWith(']') || (layout && isList && !name && !nested.flat().some(isNested));
+  if (ofPrograms && path && field.split('.').length > 2) return whole;
   if (path && !hasMainPart && (isItem || (isShort && !(name && isList)))) return whole;
   const parts = values.map((value, column) => {
     if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
@@ -163,7 +175,7 @@ function matters(row, layout) {
 // state_excerpts() in step_fields.h does, and fills up with those that have changed since the start.
 /** @type {(rows: Row[], layout?: Layout) => Row[]} */
 function chosen(rows, layout) {
-  if (rows.length <= SMALL_STATE) return rows;
+  if (ofPrograms || rows.length <= SMALL_STATE) return rows;
   const main = rows.filter(row => matters(row, layout));
   const others = rows.filter(row => !main.includes(row) && !(layout && ROUTINE.test(row.field)));
   const spare = [...others.filter(row => row.differs),
@@ -212,7 +224,7 @@ function drawRow(body, row, ups, showsAll) {
 /** @type {(box: Element, servers: {name: string, up: boolean, states: Json[]}[], showsAll: boolean) => void} */
 function drawTable(box, servers, showsAll) {
   const states = servers.flatMap(server => server.states);
-  const layout = LAYOUTS.find(({has}) => has.every(key => states[0]?.[key] !== undefined));
+  const layout = ofPrograms ? undefined : LAYOUTS.find(({has}) => has.every(key => states[0]?.[key] !== undefined));
   /** @type {(row: Row) => boolean} */
   const isOwnName = row => row.cells.every(({now, initial}, i) => now === servers[i].name && now === initial);
   const all = rowsOf(states, layout), rows = showsAll ? all : chosen(all.filter(row => !isOwnName(row)), layout);
@@ -236,7 +248,7 @@ add(tools, 'h2', {textContent: 'State'});
 const caption = add(tools, 'i'), toggle = add(tools, 'button', {textContent: 'All fields', ariaPressed: 'false'});
 const box = add(section, 'div', {className: 'card', tabIndex: 0, role: 'group', ariaLabel: 'State'});
 add(section, 'p', {className: 'key', textContent: '▶ marks what may bear on the violation, and a frame what this step changed. ' +
-  'A server that is down shows its last state. Empty parts of a value are omitted.'});
+  'A server that is down shows its last state.' + (ofPrograms ? '' : ' Empty parts of a value are omitted.')});
 
 function draw() {
   const [selectedEvent] = selection.moment;
@@ -248,6 +260,7 @@ function draw() {
     (selectedEvent >= next && index < samples.length - 1 ? '; the page has no state for the selected moment' : '');
   const servers = nodes.map((name, node) => {
     const states = [index, previous, 0].map(i => parse(snapshots[i][node].text));
+    if (ofPrograms) return {name, up: snapshots[index][node].up, states: states.map(programState), kind: ''};
     return {name, up: snapshots[index][node].up, states, kind: `${name.replace(/[^.]*$/, '')} ${Object.keys(states[0] ?? {})}`};
   });
   const known = servers.filter(server => server.states[0] !== null);

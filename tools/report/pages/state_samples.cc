@@ -4,6 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/explore/record/run_record.h"
+#include "sim/world/program_timers.h"
 #include "tools/api/text_delta.h"
 
 namespace ordain::report {
@@ -66,6 +67,7 @@ void write_changed_states(const World& world, std::vector<SampledNode>& nodes, J
 // Takes a sample at the start, and after each step that has one of the events.
 void write_samples(const PreparedRun& prepared, std::vector<SampledNode> nodes,
                    const std::set<uint64_t>& events, const api::Control& control, JsonWriter& out) {
+  if (prepared.scenario.nodes.subject() != TestSubject::protocol) out.field("of_programs", true);
   out.key("nodes");
   out.begin_array();
   for (const SampledNode& node : nodes) out.string(prepared.scenario.nodes.name(node.id));
@@ -98,6 +100,20 @@ void write_samples(const PreparedRun& prepared, std::vector<SampledNode> nodes,
 }
 
 }  // namespace
+
+bool shows_variables(const PreparedRun& prepared) {
+  constexpr Time kAfterStart{milliseconds(50).ns};
+  if (prepared.scenario.nodes.subject() != TestSubject::workload) return false;
+  Run run(prepared.spec, prepared.scenario.seed, {});
+  const World& world = run.world();
+  while (world.now() < kAfterStart && run.step()) {
+  }
+  for (const NodeId node : world.groups().servers()) {
+    const ProgramTimers* program = ProgramTimers::of(world.table(node));
+    if (program != nullptr && program->program_timers(world.slot(node))) return true;
+  }
+  return false;
+}
 
 std::string state_samples(const PreparedRun& prepared, const api::RunOutcome& run,
                           const NumberedSteps& steps, const api::Control& control) {

@@ -15,4 +15,7 @@ namespace ordain::report {
 std::string state_samples(const PreparedRun& prepared, const api::RunOutcome& run,
                           const NumberedSteps& steps, const api::Control& control);
 
+// Returns whether the servers run a program that answers when it is asked for its variables.
+bool shows_variables(const PreparedRun& prepared);
+
 }  // namespace ordain::report

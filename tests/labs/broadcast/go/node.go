@@ -84,5 +84,6 @@ func main() {
 	On(r.Node, "add", r.onOperation)
 	On(r.Node, "gossip", r.onGossip)
 	On(r.Node, "gossip_ok", r.onGossipOK)
+	r.Show(r)
 	r.Run(r.flush)
 }

@@ -53,6 +53,7 @@ func main() {
 	}
 	On(node, "forward", s.onForward)
 	On(node, "result", s.onResult)
+	node.Show(s.raft, s)
 	node.Run(s.raft.Start)
 }
 

@@ -47,6 +47,12 @@ class Raft : public Node {
     heartbeat_timeout();
   }
 
+  Json variables() const override {
+    return {{"term", term_},   {"voted_for", voted_for_},   {"leader_id", leader_id},
+            {"base", base_},   {"entries", entries_},       {"commit_index", commit_index_},
+            {"votes", votes_}, {"next_index", next_index_}, {"match_index", match_index_}};
+  }
+
   std::string leader_id;
 
  private:

@@ -150,5 +150,6 @@ func main() {
 	On(s.Node, "copy", s.onCopy)
 	On(s.Node, "get", func(m Message, body Entry) { s.read(m, body.Key, 0) })
 	On(s.Node, "read", s.onRead)
+	s.Show(s)
 	s.Run(func() {})
 }

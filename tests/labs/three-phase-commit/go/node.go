@@ -160,5 +160,6 @@ func main() {
 	handle("state_request", (*Transaction).onStateRequest)
 	handle("state", (*Transaction).onAnswer)
 	handle("recover", (*Transaction).onRecover)
+	site.Show(&struct{ transactions any }{transactions})
 	site.Run(func() {})
 }

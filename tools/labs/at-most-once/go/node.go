@@ -42,5 +42,6 @@ func main() {
 		On(kv.Node, kind, kv.call)
 	}
 	On(kv.Node, "request", kv.onRequest)
+	kv.Show(kv)
 	kv.Run(kv.start)
 }

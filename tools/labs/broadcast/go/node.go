@@ -77,5 +77,6 @@ func main() {
 	On(r.Node, "gossip", r.onGossip)
 	On(r.Node, "add", r.onAdd)
 	On(r.Node, "merge", r.onMerge)
+	r.Show(r)
 	r.Run(r.start)
 }

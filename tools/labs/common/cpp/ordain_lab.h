@@ -17,6 +17,7 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <csignal>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
@@ -75,6 +76,10 @@ class Node {
   // Runs at every start and restart, before any handler. Override it.
   virtual void start() {}
 
+  // Override it to see variables on Ordain's pages: `return {{"term", term_}, {"log", log_}};`
+  // Ordain calls it only in a copy of the process, which it then discards.
+  virtual Json variables() const { return nullptr; }
+
   // These three are set before start() is called.
   const std::string& id() const { return id_; }                           // such as "n0"
   const std::vector<std::string>& node_ids() const { return node_ids_; }  // the same on each server
@@ -122,7 +127,7 @@ class Node {
   // Calls `callback` once, after the delay. Replaces the timer of the same name. The callback runs
   // after your function has returned, so it must capture local variables by value.
   void set_timer(const std::string& name, Duration delay, std::function<void()> callback) {
-    alarms_[name] = {std::chrono::steady_clock::now() + delay, std::move(callback)};
+    alarms_[name] = {std::chrono::steady_clock::now() + delay, std::move(callback), delay};
   }
 
   void cancel_timer(const std::string& name) { alarms_.erase(name); }
@@ -166,6 +171,9 @@ class Node {
 
   // Handles messages and timers until standard input ends.
   void run() {
+    // Ordain sends this signal only while a handler waits in a system call.
+    static const Node* const running = this;
+    std::signal(SIGURG, [](int) { running->answer_ordain(true); });
     std::string unread;
     std::array<char, 1 << 14> block{};
     while (true) {
@@ -186,6 +194,7 @@ class Node {
   struct Alarm {
     std::chrono::steady_clock::time_point deadline;
     std::function<void()> callback;
+    Duration delay{};
   };
 
   static uint64_t run_seed() {
@@ -236,6 +245,11 @@ class Node {
       }
       start();
       reply(message, "init_ok");
+    } else if (message.src == "c0" && message.type == "ordain_inspect") {
+      answer_ordain(message["variables"].get<bool>());
+    } else if (message.src == "c0" && message.type == "ordain_fire") {
+      const auto alarm = alarms_.extract(message["name"].get<std::string>());
+      if (alarm) alarm.mapped().callback();
     } else if (const auto found = handlers_.find(message.type); found != handlers_.end()) {
       found->second(message);
     } else if (message.body.contains("msg_id")) {
@@ -250,6 +264,54 @@ class Node {
       cancel_timer("rpc " + std::to_string(msg_id));
       callback.mapped()(response);
     }
+  }
+
+  void answer_ordain(bool with_variables) const {
+    using std::chrono::nanoseconds;
+    const auto now = std::chrono::steady_clock::now();
+    Json state = Json::object();
+    for (const auto& [name, alarm] : alarms_) {
+      Json& timer = state["timers"].emplace_back();
+      timer["name"] = name;
+      timer["left_ns"] = nanoseconds(alarm.deadline - now).count();
+      timer["length_ns"] = nanoseconds(alarm.delay).count();
+    }
+    try {
+      const Json whole = with_variables ? variables() : Json();
+      for (const auto& variable : whole.items()) {
+        int room = 10'000;
+        state["variables"][variable.key()] = outline_for_ordain(variable.value(), 1, room);
+      }
+    } catch (const std::exception& error) {
+      state["variables"] = std::string("not shown: variables() threw ") + error.what();
+    }
+    log("ordain-state " + state.dump(-1, ' ', false, Json::error_handler_t::replace));
+  }
+
+  // Cuts a value to about `room` characters. A collection keeps its last items.
+  static Json outline_for_ordain(const Json& value, int level, int& room) {
+    constexpr size_t kMostItems = 100, kLongestText = 200;
+    constexpr int kMostLevels = 8;
+    const auto text = [&](const std::string& whole) {
+      room -= static_cast<int>(std::min(whole.size(), kLongestText));
+      return whole.size() > kLongestText ? whole.substr(0, kLongestText) + "..." : whole;
+    };
+    room -= 4;
+    if (value.is_string()) return text(value.get<std::string>());
+    if (!value.is_structured()) return value;
+    if (level > kMostLevels) return "...";
+    Json items = Json::object();
+    size_t left = value.size();
+    for (auto item = value.end(); left > 0 && items.size() < kMostItems && room > 0; --left) {
+      --item;
+      const std::string label = text(value.is_array() ? std::to_string(left - 1) : item.key());
+      items[label] = outline_for_ordain(*item, level + 1, room);
+    }
+    if (left > 0) items["..."] = std::to_string(left) + " more";
+    if (left > 0 || value.is_object()) return items;
+    Json list = Json::array();
+    for (size_t i = 0; i < value.size(); ++i) list.push_back(items[std::to_string(i)]);
+    return list;
   }
 
   std::string id_;

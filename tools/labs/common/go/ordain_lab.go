@@ -13,6 +13,8 @@ import (
 	"io"
 	"math/rand"
 	"os"
+	"reflect"
+	"sort"
 	"time"
 )
 
@@ -54,12 +56,14 @@ type Node struct {
 	timers    []namedTimer
 	lastMsgID int
 	folder    *os.File
+	shown     []any
 }
 
 type namedTimer struct {
 	name     string
 	deadline time.Time
 	callback func()
+	delay    time.Duration
 }
 
 // NewNode returns a node without handlers. It seeds math/rand from the run, so a seed gives the
@@ -123,7 +127,7 @@ func (n *Node) RPC(dest, kind string, body any, timeout time.Duration, callback 
 // SetTimer calls callback once, after the delay. It replaces the timer of the same name.
 func (n *Node) SetTimer(name string, delay time.Duration, callback func()) {
 	n.CancelTimer(name)
-	n.timers = append(n.timers, namedTimer{name, time.Now().Add(delay), callback})
+	n.timers = append(n.timers, namedTimer{name, time.Now().Add(delay), callback, delay})
 }
 
 // CancelTimer removes the timer of this name, if there is one.
@@ -174,6 +178,10 @@ func (n *Node) Report(fact string, fields any) {
 	n.Log("ordain-fact %s", toJSON(withField(fields, "fact", fact)))
 }
 
+// Show makes Ordain's pages show the current fields of these structs, including unexported ones.
+// Call it once, with pointers.
+func (n *Node) Show(structs ...any) { n.shown = append(n.shown, structs...) }
+
 // Run handles messages and timers until standard input ends. At every start and restart, it calls
 // start before any handler.
 func (n *Node) Run(start func()) {
@@ -191,7 +199,7 @@ func (n *Node) Run(start func()) {
 		n.Reply(m, "init_ok", nil)
 	})
 	inbox := make(chan Message, 64)
-	go readMessages(inbox)
+	go readMessages(n, inbox)
 	for {
 		next := n.nextTimer()
 		alarm := time.NewTimer(time.Until(next.deadline))
@@ -210,7 +218,7 @@ func (n *Node) Run(start func()) {
 }
 
 func (n *Node) nextTimer() namedTimer {
-	next := namedTimer{"no timer", time.Now().Add(time.Hour), func() {}}
+	next := namedTimer{"no timer", time.Now().Add(time.Hour), func() {}, time.Hour}
 	for _, timer := range n.timers {
 		if timer.deadline.Before(next.deadline) {
 			next = timer
@@ -223,6 +231,8 @@ func (n *Node) dispatch(m Message) {
 	switch handler := n.handlers[m.Type]; {
 	case m.InReplyTo != 0:
 		n.finishRPC(m.InReplyTo, m)
+	case m.Src == "c0" && m.Type == "ordain_fire":
+		n.fireForOrdain(m)
 	case handler != nil:
 		handler(m)
 	case m.MsgID != 0:
@@ -240,7 +250,7 @@ func (n *Node) finishRPC(msgID int, reply Message) {
 	}
 }
 
-func readMessages(inbox chan<- Message) {
+func readMessages(n *Node, inbox chan<- Message) {
 	for input := json.NewDecoder(os.Stdin); ; {
 		var envelope struct {
 			Src  string
@@ -254,6 +264,10 @@ func readMessages(inbox chan<- Message) {
 		must(err)
 		m := Message{Src: envelope.Src, Body: envelope.Body}
 		m.Decode(&m)
+		if m.Src == "c0" && m.Type == "ordain_inspect" {
+			n.answerOrdain(m) // here, since a handler may be waiting for the disk
+			continue
+		}
 		inbox <- m
 	}
 }
@@ -279,4 +293,195 @@ func must(err error) {
 	if err != nil {
 		panic(err)
 	}
+}
+
+func (n *Node) fireForOrdain(m Message) {
+	var request struct{ Name string }
+	m.Decode(&request)
+	for _, timer := range n.timers {
+		if timer.name == request.Name {
+			n.CancelTimer(timer.name)
+			timer.callback()
+			return
+		}
+	}
+}
+
+// Ordain asks only a copy of the process, which it then discards.
+func (n *Node) answerOrdain(m Message) {
+	var request struct{ Variables bool }
+	m.Decode(&request)
+	now, timers := time.Now(), []Body{}
+	for _, timer := range n.timers {
+		left := timer.deadline.Sub(now)
+		timers = append(timers, Body{"name": timer.name, "left_ns": left, "length_ns": timer.delay})
+	}
+	state := Body{"timers": timers}
+	if request.Variables && len(n.shown) > 0 {
+		outline := labOutline{roots: append([]any{n}, n.shown...)}
+		state["variables"] = outline.variables()
+	}
+	n.Log("ordain-state %s", toJSON(state))
+}
+
+const labMostItems, labMostLevels, labLongestText, labRoom = 100, 8, 200, 10000
+
+// labOutline turns variables into short JSON. It calls none of your methods, not even String.
+type labOutline struct {
+	roots []any           // the node, and the structs that are shown
+	path  []reflect.Value // the pointers that lead to the current value
+	room  int             // the characters that the current variable may still take
+}
+
+func (o *labOutline) variables() Body {
+	out := Body{}
+	for _, root := range o.roots[1:] {
+		if value := reflect.Indirect(reflect.ValueOf(root)); value.Kind() == reflect.Struct {
+			o.addFields(out, value, 0)
+		}
+	}
+	return out
+}
+
+func (o *labOutline) addFields(out Body, value reflect.Value, level int) Body {
+	for i := 0; i < value.NumField(); i++ {
+		if level == 0 {
+			o.room = labRoom
+		}
+		if !o.hides(value.Field(i)) {
+			o.add(out, value.Type().Field(i).Name, o.of(value.Field(i), level+1))
+		}
+	}
+	return out
+}
+
+func (o *labOutline) hides(field reflect.Value) bool {
+	if field.Kind() == reflect.Interface {
+		field = field.Elem()
+	}
+	for _, root := range o.roots {
+		if field.Kind() == reflect.Pointer && o.isSame(field, reflect.ValueOf(root)) {
+			return true
+		}
+	}
+	return field.Kind() == reflect.Func
+}
+
+func (o *labOutline) isSame(pointer, other reflect.Value) bool {
+	return other.IsValid() && pointer.Type() == other.Type() && pointer.Pointer() == other.Pointer()
+}
+
+func (o *labOutline) add(out Body, label string, value any) {
+	for _, taken := out[label]; taken; _, taken = out[label] {
+		label += "'"
+	}
+	o.room -= len(label)
+	out[label] = value
+}
+
+func (o *labOutline) of(value reflect.Value, level int) any {
+	o.room -= 4
+	switch kind := value.Kind(); {
+	case kind == reflect.Invalid:
+		return nil
+	case kind == reflect.Bool:
+		return value.Bool()
+	case value.Type() == reflect.TypeOf(time.Second):
+		return time.Duration(value.Int()).String()
+	case value.CanInt():
+		return value.Int()
+	case value.CanUint():
+		return value.Uint()
+	case value.CanFloat() && -1e308 < value.Float() && value.Float() < 1e308:
+		return value.Float()
+	case value.CanFloat():
+		return fmt.Sprint(value.Float())
+	case kind == reflect.String:
+		return o.text(value.String())
+	case kind == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8:
+		return o.text(string(value.Bytes()))
+	case kind == reflect.Interface:
+		return o.of(value.Elem(), level)
+	case level > labMostLevels || o.room < -labRoom:
+		return "..."
+	case kind == reflect.Pointer:
+		return o.target(value, level)
+	case kind == reflect.Struct && value.Type() != reflect.TypeOf(time.Time{}):
+		return o.addFields(Body{}, value, level)
+	case kind == reflect.Slice || kind == reflect.Array:
+		return o.list(value, level)
+	case kind == reflect.Map:
+		return o.table(value, level)
+	}
+	return "<" + value.Type().String() + ">"
+}
+
+func (o *labOutline) text(text string) string {
+	if len(text) > labLongestText {
+		text = text[:labLongestText] + "..."
+	}
+	o.room -= len(text)
+	return text
+}
+
+func (o *labOutline) target(pointer reflect.Value, level int) any {
+	for _, earlier := range o.path {
+		if o.isSame(pointer, earlier) {
+			return "<cycle>"
+		}
+	}
+	o.path = append(o.path, pointer)
+	defer func() { o.path = o.path[:len(o.path)-1] }()
+	return o.of(pointer.Elem(), level)
+}
+
+func (o *labOutline) list(value reflect.Value, level int) any {
+	items := o.lastItems(value.Len(), level, func(i int) (string, reflect.Value) {
+		return fmt.Sprint(i), value.Index(i)
+	})
+	if items["..."] != nil {
+		return items
+	}
+	whole := make([]any, len(items))
+	for i := range whole {
+		whole[i] = items[fmt.Sprint(i)]
+	}
+	return whole
+}
+
+func (o *labOutline) table(value reflect.Value, level int) Body {
+	type row struct {
+		label string
+		value reflect.Value
+	}
+	var rows []row
+	for each, room := value.MapRange(), o.room; len(rows) < labRoom && each.Next(); o.room = room {
+		key := o.of(each.Key(), level+1)
+		label, isText := key.(string)
+		if !isText {
+			label = o.text(string(toJSON(key)))
+		}
+		rows = append(rows, row{label, each.Value()})
+	}
+	sort.Slice(rows, func(i, j int) bool { // shorter labels first, which orders numbers
+		a, b := rows[i].label, rows[j].label
+		return len(a) < len(b) || len(a) == len(b) && a < b
+	})
+	unread := value.Len() - len(rows)
+	return o.lastItems(value.Len(), level, func(i int) (string, reflect.Value) {
+		return rows[i-unread].label, rows[i-unread].value
+	})
+}
+
+func (o *labOutline) lastItems(size, level int, item func(int) (string, reflect.Value)) Body {
+	out := Body{}
+	for left := size; left > 0; left-- {
+		if len(out) == labMostItems || o.room <= 0 {
+			out["..."] = fmt.Sprint(left, " more")
+			break
+		}
+		label, value := item(left - 1)
+		o.add(out, label, o.of(value, level+1))
+	}
+	return out
 }

@@ -34,6 +34,7 @@ func main() {
 	On(node, "write", s.onWrite)
 	On(node, "cas", s.onCas)
 	On(node, "forward", s.onForward)
+	node.Show(s.raft, s)
 	node.Run(s.raft.Start)
 }
 

@@ -8,10 +8,11 @@ func main() {
 	node.Run(func() {
 		machine := newMachine(node)
 		if node.ID != CoordinatorID {
-			NewWorker(machine)
+			node.Show(NewWorker(machine), machine)
 			return
 		}
 		coordinator := NewCoordinator(machine)
+		node.Show(coordinator, machine)
 		On(node, "lab_submit", func(_ Message, body struct{ Job Job }) {
 			coordinator.Submit(body.Job)
 		})

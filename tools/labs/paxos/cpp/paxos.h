@@ -36,6 +36,9 @@ class Paxos : public Node {
     // Part 3: get the command chosen in some slot.
   }
 
+  // Ordain's pages show these. List your own, as in {{"promised", promised_}, {"next", next_}}.
+  Json variables() const override { return {}; }
+
  private:
   // main.cc implements these two methods, and your code calls them.
 

@@ -49,6 +49,7 @@ func main() {
 		s.txns[name] = request
 		s.paxos.Submit(name + " " + string(toJSON(body["txn"])))
 	})
+	s.node.Show(s.paxos, s)
 	s.node.Run(s.paxos.Start)
 }
 

@@ -32,6 +32,9 @@ class Raft : public Node {
     // Part 2: append the command, and replicate it.
   }
 
+  // Ordain's pages show these. Add your own, as in {"term", term_}.
+  Json variables() const override { return {{"leader_id", leader_id}}; }
+
   std::string leader_id;  // the leader, or "" if it is not known; main.cc reads this
 
  private:

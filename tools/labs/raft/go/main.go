@@ -32,6 +32,7 @@ func main() {
 	c.raft = NewRaft(node, c)
 	On(node, "generate", c.onGenerate)
 	On(node, "forward", c.onForward)
+	node.Show(c.raft, c)
 	node.Run(c.raft.Start)
 }
 

@@ -52,5 +52,6 @@ func main() {
 	On(s.Node, "view", s.onView)
 	On(s.Node, "put", s.onPut)
 	On(s.Node, "get", s.onGet)
+	s.Show(s)
 	s.Run(s.start)
 }

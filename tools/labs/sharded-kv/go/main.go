@@ -32,7 +32,9 @@ func main() {
 		if node.ID == controllerID {
 			startController(node, replica.Groups, replica.configs[0])
 		} else {
-			replica.serve(NewServer(replica))
+			server := NewServer(replica)
+			node.Show(server, replica)
+			replica.serve(server)
 		}
 	})
 }

@@ -60,5 +60,6 @@ func main() {
 	On(s.Node, "state_request", s.onStateRequest)
 	On(s.Node, "state", s.onState)
 	On(s.Node, "recover", s.onRecover)
+	s.Show(s)
 	s.Run(s.start)
 }

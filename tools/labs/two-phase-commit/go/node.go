@@ -63,5 +63,6 @@ func main() {
 	On(s.Node, "decision_request", s.onDecisionRequest)
 	On(s.Node, "prepare", s.onPrepare)
 	On(s.Node, "decision", s.onDecision)
+	s.Show(s)
 	s.Run(s.start)
 }

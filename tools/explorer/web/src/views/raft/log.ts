@@ -30,7 +30,7 @@ export function logOf(state: Json): Log {
   const {before, items} = listOf(whole.entries);
   const entries = (items as Fields[]).map(e => ({
     tone: Number(e.term), text: String(e.term), id: String(e.term),
-    caption: e.entry ? undefined : lengthOf((e.configuration as Fields | undefined)?.outgoing) ? 'joint' : captionOf(e.command as Fields | undefined),
+    caption: typeof e.entry === 'string' ? reportedCaption(e.entry) : lengthOf((e.configuration as Fields | undefined)?.outgoing) ? 'joint' : captionOf(e.command as Fields | undefined),
     says: () => `${e.entry ?? says(e.command as Fields | undefined)}, term ${e.term}`,
   }));
   const compacted = Number(whole.base ?? whole.base_index ?? 0);
@@ -50,6 +50,25 @@ export function captionOf(command: Fields | undefined): string {
   if (what === 'none') return 'no-op';
   if (what === 'get' || what === 'read') return `get ${keyName(key)}`;
   return what === 'put' || what === 'write' ? `${keyName(key)}=${next || value}` : String(what);
+}
+
+// A program reports any JSON value as its command. One that contains a request of lin-kv reads like
+// a command of the bundled Raft, and any other is abbreviated.
+function reportedCaption(json: string): string {
+  const kLongest = 9;
+  let request: Fields | undefined;
+  try {
+    JSON.parse(json, (_, value: Fields | null) => {
+      if (value?.key !== undefined && ['read', 'write', 'cas'].includes(value.type as string)) request = value;
+      return value;
+    });
+  } catch {
+    // A long command is cut short.
+  }
+  if (json === 'null') return 'no-op';
+  const text = request ? captionOf({function: request.type, key: request.key, value: request.value ?? 0})
+    : json.replace(/"[^"]*": |["{}[\]]/g, '');
+  return text.length > kLongest ? `${text.slice(0, kLongest - 1)}…` : text;
 }
 
 export function says(command: Fields | undefined): string {

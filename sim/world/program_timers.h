@@ -1,0 +1,32 @@
+// The named timers inside a node's program. The world itself has only one timer for all of them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/core/node_table.h"
+
+namespace ordain {
+
+struct ProgramTimer {
+  std::string name;
+  LocalTime due;  // on the node's clock
+  Duration length;
+};
+
+// An optional interface of a NodeTable. Its act() fires the timer that ActionCall::name names.
+class ProgramTimers {
+ public:
+  static const ProgramTimers* of(const NodeTable& table) {
+    return dynamic_cast<const ProgramTimers*>(&table);
+  }
+
+  virtual ~ProgramTimers() = default;
+  // For display only. Returns nothing if the program does not list its timers.
+  virtual std::optional<std::vector<ProgramTimer>> program_timers(uint32_t slot) const = 0;
+  // Returns the words that follow the node's name, or "" if the timer can fire now.
+  virtual std::string why_cannot_fire(uint32_t slot, const std::string& timer) const = 0;
+};
+
+}  // namespace ordain

@@ -1,0 +1,14 @@
+import {expect, test} from 'vitest';
+import {logOf} from './log';
+
+test.each([
+  ['{"client": "c1", "type": "write", "key": 3, "value": 7}', 'k3=7'],
+  ['{"Client": "c1", "Operation": {"type": "read", "key": 3}}', 'get k3'],
+  ['"c1#2#9f3a11c0"', 'c1#2#9f3…'],
+  ['{"op": "add", "n": 2}', 'add, 2'],
+  ['["an entry that is cut sh...', 'an entry…'],
+  ['null', 'no-op'],
+  ['', ''],
+])('the cell of a program\'s entry %s reads "%s"', (entry, caption) => {
+  expect(logOf({log: {base: 0, entries: [{term: 1, entry}]}}).entries[0]?.caption).toBe(caption);
+});
