@@ -185,7 +185,7 @@ file(GLOB labs RELATIVE ${PROJECT_SOURCE_DIR}/tools/labs CONFIGURE_DEPENDS ${PRO
 list(TRANSFORM labs REPLACE "/.*" "")
 foreach(lab ${labs})
   add_test(NAME labs.${lab}
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> samples --lab ${lab} --lang python)
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> samples stories --lab ${lab} --lang python)
   set_tests_properties(labs.${lab} PROPERTIES LABELS labs TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
 add_subdirectory(compat)

@@ -83,6 +83,11 @@ void schedule_cue(Client::Ctx& ctx) {
 // A restarted client skips the rounds that have begun, and so repeats no number, id or value.
 void Client::on_start(Ctx& ctx) {
   const Settings& settings = ctx.config();
+  if (settings.is_story_client(ctx.self())) {
+    msg_id_ = uptime_of(ctx).ns / microseconds(100).ns;
+    number_ = static_cast<uint64_t>(msg_id_);
+    return;
+  }
   if (settings.rate_per_1000s > 0) {
     while (round_start(settings, rounds_) < uptime_of(ctx) && draw_slot(settings, rounds_, ctx))
       ++rounds_;
@@ -103,7 +108,12 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
     if (awaited_.empty()) invoke_final(ctx);
     return;
   }
-  const std::string server = ctx.config().roster.name(ctx.config().server_of(ctx.self()));
+  if (action_ && (call_.is_answered || !reply_lacked_id_)) return request_call(ctx);
+  time_out(ctx);
+}
+
+void Client::time_out(Ctx& ctx) {
+  const std::string server = ctx.config().roster.name(server_);
   if (reply_lacked_id_) {
     throw NodeError("well_formed",
                     "the field \"in_reply_to\" of " + server + "'s reply to " + awaited_ +
@@ -117,6 +127,7 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
 }
 
 void Client::on_liveness_phase(Ctx& ctx) {
+  on_action_timeout(ctx);
   ctx.cancel_timer(Timer::next_operation);
   const Settings& settings = ctx.config();
   if (!settings.is_thorough()) return await_convergence(ctx);
@@ -159,12 +170,15 @@ void Client::await_convergence(Ctx& ctx) {
 }
 
 void Client::on(const Message& reply, NodeId from, Ctx& ctx) {
+  if (from == ctx.config().roster.driver()) return take_driver_reply(reply, ctx);
   if (awaited_.empty()) return;
   const std::optional<int64_t> id = integer_of(member(reply.body(), "in_reply_to"));
-  if (!id && from == ctx.config().server_of(ctx.self()) && reply.type() == awaited_ + "_ok") {
+  if (!id && from == server_ && reply.type() == awaited_ + "_ok") {
     reply_lacked_id_ = true;
   }
-  if (id != msg_id_) return;
+  const bool is_late_result =
+      action_ && id >= first_attempt_ && id < msg_id_ && reply.type() != "error";
+  if (id != msg_id_ && !is_late_result) return;
   call_.servers = {ctx.config().roster.name(from)};
   call_.is_answered = true;
   if (reply.type() == "error") return take_error(reply.body(), ctx);
@@ -176,6 +190,7 @@ void Client::on(const Message& reply, NodeId from, Ctx& ctx) {
 // Skips the slots whose rounds are over.
 void Client::schedule_next(Ctx& ctx) {
   const Settings& settings = ctx.config();
+  if (settings.is_story_client(ctx.self())) return;
   const Duration now = uptime_of(ctx);
   while ((slot_ = draw_slot(settings, rounds_, ctx))) {
     const uint64_t number = rounds_ * settings.roster.clients + ctx.self().value - ctx.servers();
@@ -203,13 +218,9 @@ void Client::invoke_final(Ctx& ctx) {
   if (final_reads_ == 0) {  // rewinds every log, which takes no request
     // Another client may be one round ahead.
     const uint64_t rounds = std::max(rounds_ + 1, closing_.rounds);
-    call_ = {.f = "assign",
-             .value = Datum::vector(kafka_keys_before(settings, rounds)),
-             .is_final = true};
-    offsets_ = assigned_offsets(call_.value, {}, {});
-    ++number_;
-    record(OpPhase::invoke, ctx);
-    record(OpPhase::ok, ctx);
+    std::vector<Datum> logs = kafka_keys_before(settings, rounds);
+    logs.insert(logs.end(), story_logs_.begin(), story_logs_.end());
+    assign_locally({.f = "assign", .value = Datum::vector(std::move(logs)), .is_final = true}, ctx);
   }
   invoke({.f = "poll",
           .value = Datum::vector({Datum::vector({Datum::keyword("poll")})}),
@@ -217,11 +228,27 @@ void Client::invoke_final(Ctx& ctx) {
          ctx);
 }
 
+void Client::assign_locally(check::NamedCall call, Ctx& ctx) {
+  call_ = std::move(call);
+  offsets_ = assigned_offsets(call_.value, {}, {});
+  ++number_;
+  record(OpPhase::invoke, ctx);
+  record(OpPhase::ok, ctx);
+}
+
 void Client::invoke(check::NamedCall call, Ctx& ctx) {
   call_ = std::move(call);
   polled_ = {};
   ++number_;
+  // An operation that may go to another server is a session of its own.
+  if (action_ || finished_servers_ > 0) call_.thread = number_;
   record(OpPhase::invoke, ctx);
+  request_call(ctx);
+}
+
+void Client::request_call(Ctx& ctx) {
+  call_.error = {};
+  call_.is_answered = false;
   Value body = request_body(ctx.config().workload, call_);
   if (call_.f == "poll") body.set("offsets", offsets_object(offsets_));
   request(std::move(body), ctx);
@@ -229,12 +256,13 @@ void Client::invoke(check::NamedCall call, Ctx& ctx) {
 
 void Client::request(Value body, Ctx& ctx) {
   const Settings& settings = ctx.config();
-  const NodeId server = settings.server_of(ctx.self());
+  server_ = next_server(ctx);
   awaited_ = member(body, "type").text;
   reply_lacked_id_ = false;
   body.set("msg_id", Value::number(++msg_id_));
-  ctx.send(server, Message(settings.roster.name(ctx.self()), settings.roster.name(server),
-                           std::move(body)));
+  ctx.send(server_, Message(settings.roster.name(ctx.self()), settings.roster.name(server_),
+                            std::move(body)));
+  if (action_) return await_action_reply(ctx);
   const Duration least = call_.is_final ? settings.final_timeout : Duration{};
   ctx.set_timer(Timer::request_timeout, std::max(least, settings.request_timeout()));
 }
@@ -244,7 +272,7 @@ void Client::take_result(const Datum& result, Ctx& ctx) {
   if (awaited_ == "poll") {
     polled_ = result.is_nil() ? Datum::map({}) : result;
     const LogOffsets highest = highest_offsets(polled_);
-    if (!highest.empty()) {
+    if (!highest.empty() && !action_) {
       return request(typed_body("commit_offsets").with("offsets", offsets_object(highest)), ctx);
     }
   }
@@ -260,7 +288,8 @@ void Client::take_result(const Datum& result, Ctx& ctx) {
   if (call_.f == "assign" && ctx.config().is_thorough() && !result.items().empty()) {
     call_.value = result;  // the committed offsets
   }
-  complete(OpPhase::ok, ctx);
+  call_.error = {};
+  complete(OpPhase::ok, ctx, result);
 }
 
 void Client::take_error(const Value& body, Ctx& ctx) {
@@ -269,6 +298,7 @@ void Client::take_error(const Value& body, Ctx& ctx) {
       {Datum::keyword(error.name), std::string_view(shortened(member(body, "text").text, 200))});
   if (!error.definite) return give_up(std::move(described), ctx);
   call_.error = std::move(described);
+  if (retries_after(error.code, ctx)) return;
   // This error is the only way to say that a register is empty, so it is an observation.
   const bool found_nothing =
       error.code == kKeyDoesNotExist && call_.f == "read" && !call_.key.is_nil();
@@ -282,12 +312,13 @@ void Client::give_up(Datum error, Ctx& ctx) {
            ctx);
 }
 
-void Client::complete(OpPhase phase, Ctx& ctx) {
+void Client::complete(OpPhase phase, Ctx& ctx, const Datum& result) {
   awaited_.clear();
   ctx.cancel_timer(Timer::request_timeout);
   call_.exact = phase == OpPhase::ok && call_.f == "read" && call_.value.is_nil();
   record(phase, ctx);
   has_failed_ |= phase != OpPhase::ok;
+  if (action_) return report_action(phase, result, ctx);
   if (stage_ == Stage::closing) return continue_closing(phase, ctx);
   if (stage_ == Stage::generating) return schedule_next(ctx);
   if (call_.is_final) return continue_final_reads(phase, ctx);
@@ -306,12 +337,21 @@ void Client::record(OpPhase phase, Ctx& ctx) {
 // A final read is repeated until it succeeds, and a final poll until it finds nothing new.
 void Client::continue_final_reads(OpPhase phase, Ctx& ctx) {
   const bool ok = phase == OpPhase::ok;
-  if (ok && call_.f == "read") return finish(ctx);
+  if (ok && call_.f == "read") return finish_server(ctx);
   const bool progressed = ok && !highest_offsets(polled_).empty();
   fruitless_reads_ = progressed ? 0 : fruitless_reads_ + 1;
-  if (++final_reads_ == kMostFinalPolls || fruitless_reads_ == kFinalAttempts) return finish(ctx);
+  if (++final_reads_ == kMostFinalPolls || fruitless_reads_ == kFinalAttempts)
+    return finish_server(ctx);
   const Duration pause = ok && ctx.config().is_thorough() ? kEmptyPollPause : kFinalRetryPause;
   ctx.set_timer(Timer::final_read, progressed ? Duration{} : pause);
+}
+
+// A story may have fewer clients than servers, so each reads a set or a counter at all of them.
+void Client::finish_server(Ctx& ctx) {
+  const bool reads_all = ctx.config().is_story_client(ctx.self()) && call_.f == "read";
+  if (!reads_all || ++finished_servers_ == ctx.servers()) return finish(ctx);
+  fruitless_reads_ = 0;
+  ctx.set_timer(Timer::final_read, {});
 }
 
 void Client::finish(Ctx& ctx) {

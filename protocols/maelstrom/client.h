@@ -1,4 +1,5 @@
-// A client of any workload. It keeps to one server and has one operation open at a time.
+// A client of any workload. It has one operation open at a time, and keeps to one server except
+// for the actions of a story.
 #pragma once
 
 #include <map>
@@ -7,6 +8,7 @@
 #include <variant>
 
 #include "protocols/maelstrom/generator.h"
+#include "sim/core/action_call.h"
 #include "sim/core/fact_meaning.h"
 
 namespace ordain::maelstrom {
@@ -46,6 +48,8 @@ class Client {
   void on(const Message& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
 
   void encode(Encoder& out) const;
   void write_json(JsonWriter& out) const;
@@ -60,14 +64,26 @@ class Client {
   void invoke_slot(Ctx& ctx);
   void invoke_final(Ctx& ctx);
   void invoke(check::NamedCall call, Ctx& ctx);
+  void assign_locally(check::NamedCall call, Ctx& ctx);
+  void request_call(Ctx& ctx);
   void request(Value body, Ctx& ctx);
   void take_result(const Datum& result, Ctx& ctx);
   void take_error(const Value& body, Ctx& ctx);
+  void time_out(Ctx& ctx);
   void give_up(Datum error, Ctx& ctx);
-  void complete(OpPhase phase, Ctx& ctx);
+  void complete(OpPhase phase, Ctx& ctx, const Datum& result = {});
   void record(OpPhase phase, Ctx& ctx);
   void continue_final_reads(OpPhase phase, Ctx& ctx);
+  void finish_server(Ctx& ctx);
   void finish(Ctx& ctx);
+
+  // These are in client_story.cc.
+  NodeId next_server(Ctx& ctx) const;
+  void await_action_reply(Ctx& ctx);
+  bool retries_after(int64_t error, Ctx& ctx);
+  void take_driver_reply(const Message& reply, Ctx& ctx);
+  void report_action(OpPhase phase, const Datum& reply, Ctx& ctx);
+  void end_action(ActionResult result, Ctx& ctx);
 
   Stage stage_ = Stage::generating;
   uint64_t rounds_ = 0;       // that have been drawn
@@ -86,6 +102,12 @@ class Client {
   // Of kafka: the offset to poll from for each assigned key, and the result of the open poll.
   std::map<std::string, int64_t> offsets_;
   Datum polled_;
+
+  NodeId server_;                             // of the last request
+  std::shared_ptr<const ActionCall> action_;  // null unless one is in progress
+  int64_t first_attempt_ = 0;                 // the msg_id of its first request
+  uint32_t finished_servers_ = 0;             // whose final reads are done
+  std::set<Datum> story_logs_;                // to which its actions have sent
 };
 
 }  // namespace ordain::maelstrom

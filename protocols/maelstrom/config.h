@@ -71,6 +71,8 @@ struct Config {
   Duration final_timeout{};
   Value parameters = Value::object();  // for the driver
   ProgramLimits limits{};
+  Value driver_actions{};                // as written; null: it has none
+  std::vector<std::string> tolerates{};  // empty: by workload
 
   const hosting::DeclaredDriver* driver() const {
     return declarations && declarations->driver ? &*declarations->driver : nullptr;
@@ -81,14 +83,19 @@ struct Config {
 struct Settings : Config {
   Workload workload = Workload::lin_kv;
   Roster roster{};
-  uint64_t operations = 0;    // at most, in the safety phase
-  Duration start{};           // of the first operation, at the earliest
-  std::set<uint64_t> only{};  // the numbers of the operations to invoke; empty: all
+  uint64_t operations = 0;     // at most, in the safety phase
+  Duration start{};            // of the first operation, at the earliest
+  std::set<uint64_t> only{};   // the numbers of the operations to invoke; empty: all
+  uint32_t story_clients = 0;  // the last of the clients
+  bool is_scripted = false;    // a story alone decides which operations there are
 
   bool is_thorough() const { return workload_version >= 2; }
   uint32_t keys() const { return key_count.value_or(workload == Workload::lin_kv ? 2 : 10); }
   Duration request_timeout() const {
     return timeout.value_or(seconds(workload == Workload::lin_kv ? 1 : 5));
+  }
+  bool is_story_client(NodeId client) const {
+    return client.value >= roster.servers + roster.clients - story_clients;
   }
   NodeId server_of(NodeId client) const { return NodeId(client.value % roster.servers); }
 };

@@ -84,7 +84,7 @@ void Driver::carry_out(const ProgramOutput& output, Ctx& ctx) {
       Message message = Message::parse(std::move(line));
       if (message.dest() == kIntroducer) continue;
       const std::optional<NodeId> to = roster.find(message.dest());
-      if (!to || to->value >= roster.servers) {
+      if (!to || (to->value >= roster.servers && !roster.is_client(*to))) {
         throw malformed("sent a message to " + to_json(shortened(message.dest(), 40)) +
                             ", but the servers are " + roster.server_range(),
                         "unknown_dest");

@@ -29,6 +29,8 @@ void write_tree(JsonWriter& out, const Value& value, const Value* omitted = null
     case Value::Kind::boolean:
       return out.boolean(value.flag);
     case Value::Kind::number:
+      if (const std::optional<uint64_t> number = parse_u64(value.text))
+        return out.unsigned_integer(*number);  // it may stand for a story's word
       return out.number(value.text);
     case Value::Kind::string:
       return out.string(value.text);

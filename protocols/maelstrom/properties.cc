@@ -31,8 +31,10 @@ bool runs_workload(const Settings& settings) {
   return settings.workload == kWorkload;
 }
 
-// Without clients, a driver or a declared deadline decides whether a run has shown enough.
+// A story decides whether a run has shown enough. Without clients, so does a driver or a declared
+// deadline.
 bool needs_operations(const Settings& settings) {
+  if (settings.is_scripted) return false;
   if (settings.roster.clients > 0 || !settings.declarations) return true;
   const auto& rules = settings.declarations->invariants;
   const auto has_deadline = [](const hosting::Invariant& rule) { return rule.during_faults; };
@@ -86,6 +88,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   bool wants_operations() const override { return applies_; }
   void on_operation(const OpRecord& record, Report& report) override {
     recording_.add(record);
+    has_success_ |= record.op.phase == OpPhase::ok;
     if (checks_prefixes() && prefixes_.is_due_after(record.op)) apply(TestRule::prefix, report);
   }
   void on_lifecycle(NodeId /*node*/, Lifecycle change, const FactEvent& /*place*/,
@@ -93,6 +96,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
     if (settings_.host.rules.has(quirk::short_crashes_overlooked)) return;
     if (change == Lifecycle::crashed) recording_.add_fault();
   }
+  void on_heal(const std::vector<NodeId>& /*core*/) override { has_healed_ = true; }
   bool measures_time() const override { return applies_ && row_->rule == TestRule::availability; }
 
   std::string pending() const override {
@@ -104,6 +108,9 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
 
   void finish(Report& report) override {
     if (!applies_ || (measures_time() && !report.violations().empty())) return;
+    if (settings_.is_scripted && !has_success_ && !has_final_reads(settings_.workload) &&
+        !measures_time())
+      return;
     apply(row_->rule, report);
   }
 
@@ -114,8 +121,12 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   }
   void apply(TestRule rule, Report& report) const {
     try {
-      recording_.report(judge_test(rule, recording_.history(test_plan(settings_))), name(), report,
-                        settings_.host.rules);
+      const auto ruling = judge_test(rule, recording_.history(test_plan(settings_)));
+      // A story need not use every function, and has final reads only after healing.
+      const bool needs_results =
+          !settings_.is_scripted || (has_healed_ && has_final_reads(settings_.workload));
+      if (ruling.lacks_results && !needs_results) return;
+      recording_.report(ruling, name(), report, settings_.host.rules);
     } catch (const InputError& error) {
       report.undecided(name(), error.problems().front().message);
     }
@@ -124,6 +135,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   const HistoryCheck* row_;
   Settings settings_;
   bool applies_;
+  bool has_healed_ = false, has_success_ = false;
   check::verdict::Recording recording_;
   check::verdict::PrefixSchedule prefixes_;
   std::set<NodeId> finished_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/actions.h"
 #include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/driver.h"
 #include "protocols/maelstrom/driver_rules.h"
@@ -12,9 +13,13 @@
 #include "sim/base/decimal.h"
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/strings.h"
 #include "sim/check/verdict/check_isolation.h"
+#include "sim/fault/story.h"
 #include "sim/program/declared_invariant.h"
 #include "sim/program/limits_table.h"
+#include "sim/scenario/common_tolerance.h"
+#include "sim/scenario/program_actions.h"
 #include "sim/scenario/server_names.h"
 
 namespace ordain {
@@ -121,21 +126,29 @@ Field declaration_field(const char* key, const char* about) {
 }
 
 Field driver_field() {
-  Field out = declaration_field("driver", "the facts and rules of a lab's driver; null: no driver");
+  Field out = declaration_field("driver",
+                                "the facts, rules and actions of a lab's driver; null: no driver");
   out.schema = [](const Limits&) {
     return Value::object().with("type", Value::strings({"object", "null"}));
   };
   out.read = [read = out.read](const At& at, void* config, const Limits& limits, Reading& reading) {
     read(at, config, limits, reading);
+    if (const Value* declared = at.value.find("actions")) {
+      read_driver_actions({*declared, &at, "/actions"}, reading);
+      static_cast<Config*>(config)->driver_actions = *declared;
+    }
     if (at.value.find("program") == nullptr && at.value.find("files") == nullptr) return;
     reading.problem(at, "a scenario never names a program or its files", "", "use --driver FILE");
   };
   out.write = [](const void* config) {
     const hosting::DeclaredDriver* driver = static_cast<const Config*>(config)->driver();
     if (driver == nullptr) return Value{};
-    return Value::object()
-        .with("facts", Value::strings(driver->facts))
-        .with("rules", Value::strings(driver->rules));
+    Value written = Value::object()
+                        .with("facts", Value::strings(driver->facts))
+                        .with("rules", Value::strings(driver->rules));
+    const Value& declared = static_cast<const Config*>(config)->driver_actions;
+    if (!declared.keys.empty()) written.set("actions", declared);
+    return written;
   };
   return out;
 }
@@ -197,6 +210,9 @@ std::shared_ptr<const AnyTable> config_table() {
                                "the fields of the programs' own facts, or \"../lab.json\" for a "
                                "lab's facts and invariants"))
       .field(declaration_field("invariants", "the invariants on those facts, by name"))
+      .field("tolerates", &Config::tolerates,
+             "the faults that `explore` and the default swarm inject: loss, duplication, "
+             "long_delays, partitions, pauses, crashes; default: by workload")
       .field(driver_field())
       .field(parameters_field())
       .object("limits", &Config::limits, hosting::program_limits_table(),
@@ -217,7 +233,8 @@ std::vector<WorkloadEntry> workload_entries() {
   std::vector<WorkloadEntry> out;
   out.reserve(kWorkloadNames.size());
   for (size_t i = 0; i < kWorkloadNames.size(); ++i)
-    out.push_back({std::string(kWorkloadNames[i]), kWorkloadTexts[i], options});
+    out.push_back({std::string(kWorkloadNames[i]), kWorkloadTexts[i], options,
+                   workload_actions(static_cast<Workload>(i))});
   return out;
 }
 
@@ -239,6 +256,9 @@ Settings settings_of(const ClusterPlan& plan) {
   out.node_names = continued_names(out.node_names, plan.servers);
   out.roster = {plan.servers, plan.clients, out.node_names, out.driver() != nullptr};
   out.operations = plan.operations;
+  out.story_clients = plan.story_clients;
+  out.is_scripted = plan.story && plan.operations == 0 &&
+                    (plan.story_clients > 0 || is_playground(plan) || plan.story->has_checks());
   out.host.rules = plan.rules();
   if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
     out.start = options->start;
@@ -247,11 +267,21 @@ Settings settings_of(const ClusterPlan& plan) {
   return out;
 }
 
+std::vector<std::string> tolerable_faults() {
+  return {"loss", "duplication", "long_delays", "partitions", "pauses", "crashes"};
+}
+
 std::vector<Problem> check_config(const ClusterPlan& plan) {
   const std::vector<std::string> known = check::verdict::consistency_model_names();
   const std::vector<std::string>& models = plan.config_as<Config>().consistency_models;
   const std::string allowed = "one of: " + join(known, ", ");
-  std::vector<Problem> out;
+  std::vector<Problem> out = check_story(plan, settings_of(plan).workload);
+  for (const std::string& fault : plan.config_as<Config>().tolerates) {
+    if (is_listed(fault, tolerable_faults())) continue;
+    out.push_back({"/tolerates", "unknown kind of fault " + to_json(shortened(fault, 40)),
+                   "some of: " + join(tolerable_faults(), ", "),
+                   did_you_mean(fault, tolerable_faults())});
+  }
   const std::vector<std::string> names = settings_of(plan).node_names;
   std::vector<std::string> reserved(kServices.begin(), kServices.end());
   if (plan.config_as<Config>().driver() != nullptr) {
@@ -358,6 +388,12 @@ void adjust_tolerance(const ClusterPlan& plan, Tolerance& tolerance) {
   tolerance.duplication = workload == Workload::echo || is_set(workload);
   tolerance.loss = tolerance.long_delays = may_time_out && !retries_are_unsafe;
   tolerance.pauses = may_time_out;
+  if (settings.tolerates.empty()) return;
+  for (const default_swarm::Kind& kind : default_swarm::kKinds) {
+    if (is_listed(std::string(kind.name), tolerable_faults()))
+      tolerance.*kind.tolerated = is_listed(std::string(kind.name), settings.tolerates);
+  }
+  if (tolerance.crashes) tolerance.max_down = MaxDown::kUnlimited;
 }
 
 std::string tell(const FactEvent& event) {
@@ -414,6 +450,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
                           "invariants",
                           "driver",
                           "parameters",
+                          "tolerates",
                           "final_timeout"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr,

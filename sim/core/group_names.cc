@@ -22,7 +22,8 @@ NodeId node_of(std::string_view word, const Group& group) {
 
 std::string GroupNames::sentence(std::string_view text) const {
   // Protocols with services name their nodes themselves, and quote the output of programs.
-  if (group_.naming.from_zero || !group_.naming.services.empty()) return std::string(text);
+  if (group_.naming.from_zero || !group_.naming.services.empty())
+    return with_story_words(std::string(text), groups_);
   std::string out;
   for (size_t at = 0; at < text.size();) {
     size_t end = at;

@@ -14,6 +14,32 @@ std::optional<int64_t> value_named(const ActionResult& result, const std::string
   return std::nullopt;
 }
 
+// Returns the values without names from this position on, which are the elements of a list.
+std::vector<int64_t> elements_from(const ActionResult& result, size_t position) {
+  std::vector<int64_t> out;
+  for (; position < result.named.size() && result.named[position].name.empty(); ++position)
+    out.push_back(result.named[position].value.value_or(0));
+  return out;
+}
+
+std::vector<int64_t> list_named(const ActionResult& result, const std::string& name) {
+  for (size_t i = 0; i < result.named.size(); ++i) {
+    if (result.named[i].name != name) continue;
+    return result.named[i].value ? std::vector<int64_t>{} : elements_from(result, i + 1);
+  }
+  return {};
+}
+
+// Returns the names of an object's members, without the elements of its lists.
+std::vector<std::string> member_names(const ActionResult& result) {
+  std::vector<std::string> out;
+  for (size_t i = 0; i < result.named.size(); ++i) {
+    out.push_back(result.named[i].name);
+    if (!result.named[i].value) i += elements_from(result, i + 1).size();
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string StorySpec::pointer(size_t index) const {
@@ -41,10 +67,14 @@ bool meets_expectation(const StoryEntry& entry, const ActionResult& result) {
   const ActionResult& expected = entry.expected.value();
   if (expected.status != result.status) return false;
   if (!entry.expects_data) return true;
-  const auto is_met = [&](const NamedValue& one) {
-    return one.value == value_named(result, one.name);
+  const auto is_met = [&](const std::string& name) {
+    return value_named(expected, name) == value_named(result, name) &&
+           list_named(expected, name) == list_named(result, name);
   };
-  return std::all_of(expected.named.begin(), expected.named.end(), is_met) &&
+  if (entry.returns == ActionReturns::values && result.values.empty())
+    return expected.values.empty() && expected.named == result.named;
+  const std::vector<std::string> names = member_names(expected);
+  return std::all_of(names.begin(), names.end(), is_met) &&
          std::is_permutation(expected.values.begin(), expected.values.end(), result.values.begin(),
                              result.values.end());
 }
@@ -56,18 +86,26 @@ std::string result_text(const StorySpec& story, const StoryEntry& entry,
   const auto text = [&](std::optional<int64_t> value) {
     return value ? std::string(story.words.translate(std::to_string(*value))) : "null";
   };
-  std::vector<std::string> parts;
+  const auto list_text = [&](const std::vector<int64_t>& list) {
+    std::vector<std::string> items(list.size());
+    std::transform(list.begin(), list.end(), items.begin(), text);
+    return list.empty() ? "null" : "[" + join(items, ", ") + "]";
+  };
   if (entry.returns == ActionReturns::values) {
-    for (const int64_t value : result.values) parts.push_back(text(value));
-    if (parts.empty()) return "null";
-    return parts.size() == 1 ? parts.front() : "[" + join(parts, ", ") + "]";
+    if (result.values.size() == 1) return text(result.values.front());
+    if (!result.values.empty() || result.named.empty()) return list_text(result.values);
+    const std::string& other = result.named.front().name;  // a program's value that has no number
+    return other.empty() ? list_text(elements_from(result, 0)) : other;
   }
-  for (const NamedValue& each : entry.expects_data ? entry.expected.value().named : result.named) {
+  std::vector<std::string> parts;
+  for (const std::string& name :
+       member_names(entry.expects_data ? entry.expected.value() : result)) {
     if (parts.size() == kMostNamed && !entry.expects_data) {
       parts.emplace_back("...");
       break;
     }
-    parts.push_back(each.name + " = " + text(value_named(result, each.name)));
+    const std::optional<int64_t> value = value_named(result, name);
+    parts.push_back(name + " = " + (value ? text(value) : list_text(list_named(result, name))));
   }
   return result.status + (parts.empty() ? "" : " with " + join(parts, ", "));
 }

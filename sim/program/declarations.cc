@@ -137,7 +137,7 @@ class DeclarationReader {
 
   // The lab reads "program" and "files".
   void read_driver(const At& at) {
-    check_keys(at, {"program", "files", "facts", "rules"});
+    check_keys(at, {"program", "files", "facts", "rules", "actions"});
     DeclaredDriver& driver = out_.driver.emplace();
     read_optional(at, "facts", driver.facts);
     read_optional(at, "rules", driver.rules);

@@ -27,6 +27,7 @@ class GroupReader {
     read_clients();
     if (text_.events.value != nullptr && protocol_ != nullptr) {
       if (parties_ == 0) rules_of_tree(at_.value).store_in(plan());  // its actions may ask for them
+      if (protocol_->subject() == TestSubject::workload) preview_config();
       read_story_entries({text_.events.at(), protocol_, text_.clients.value, text_.parties,
                           text_.playground.value, rules_of_tree(at_.value)},
                          plan(), reading_);
@@ -55,6 +56,7 @@ class GroupReader {
   const WorkloadEntry& default_workload() const;
   void read_clients();
   void read_workload(const At& at, const Clients& defaults);
+  void preview_config();
   void read_config();
   void check_config();
   void read_mutants();
@@ -105,17 +107,19 @@ void GroupReader::check_size(const At& at, uint32_t servers, const char* what) {
                        std::to_string(protocol_->max_servers));
 }
 
-// Returns the first workload that has one of the story's actions, or else the first of all.
+// Returns the first workload that has the most of the story's actions.
 const WorkloadEntry& GroupReader::default_workload() const {
   const Value* playground = text_.playground.value;
   const Value* entries = playground != nullptr ? playground->find("actions") : text_.events.value;
   if (entries == nullptr) return protocol_->workloads.front();
-  for (const WorkloadEntry& workload : protocol_->workloads) {
-    for (const Value& entry : entries->items) {
-      if (action_in(entry, workload.actions) != nullptr) return workload;
-    }
-  }
-  return protocol_->workloads.front();
+  const auto matches = [&](const WorkloadEntry& workload) {
+    return std::count_if(entries->items.begin(), entries->items.end(), [&](const Value& entry) {
+      return action_in(entry, workload.actions) != nullptr;
+    });
+  };
+  return *std::max_element(
+      protocol_->workloads.begin(), protocol_->workloads.end(),
+      [&](const WorkloadEntry& a, const WorkloadEntry& b) { return matches(a) < matches(b); });
 }
 
 void GroupReader::read_clients() {
@@ -162,6 +166,13 @@ void GroupReader::read_workload(const At& at, const Clients& defaults) {
     plan().workload_config = std::move(config);
   }
   table->check_keys(at, options, reading_);
+}
+
+// A program's story depends on the names of its servers, and on the actions of its driver.
+void GroupReader::preview_config() {
+  if (!protocol_->config || text_.config.value == nullptr) return;
+  Reading reported_later;
+  plan().config = protocol_->config->parse(text_.config.at(), reported_later);
 }
 
 void GroupReader::read_config() {

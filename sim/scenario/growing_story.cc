@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/fault_vocabulary.h"
+#include "sim/scenario/program_actions.h"
 
 namespace ordain {
 namespace {
@@ -129,7 +130,7 @@ void GrowingStory::read_rule(Reading& reading) {
 void GrowingStory::check_action(const At& at, Reading& reading) const {
   ClusterPlan plan = scenario_.groups.back().plan;
   const StoryEntry& last = story_->entries.back();
-  if (last.is_added && action_in(at.value, all_actions(*protocol_))->needs_new_value) {
+  if (last.is_added && action_in(at.value, actions_of(*protocol_, plan))->needs_new_value) {
     const bool is_number =
         !last.arguments.empty() && !story_->words.find_value(last.arguments.back().text);
     const auto is_same = [&](const StoryEntry& other) { return has_same_arguments(last, other); };

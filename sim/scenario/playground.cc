@@ -70,8 +70,12 @@ PlaygroundText read_playground(const Value& playground, const Protocol& protocol
 }
 
 std::vector<Value> example_entries(const Protocol& protocol) {
+  return example_entries(all_actions(protocol));
+}
+
+std::vector<Value> example_entries(const ActionList& actions) {
   std::vector<Value> out;
-  for (const auto& action : all_actions(protocol)) {
+  for (const auto& action : actions) {
     try {
       Value entry = read_json(action->example, action->name);
       if (entry.find(action->name) == nullptr) continue;

@@ -30,6 +30,7 @@ PlaygroundText read_playground(const Value& playground, const Protocol& protocol
 
 // Returns the example of each action, without its expectation and its receiver.
 std::vector<Value> example_entries(const Protocol& protocol);
+std::vector<Value> example_entries(const ActionList& actions);
 // Returns a playground that offers those examples. Throws InputError.
 Value default_playground(const std::string& protocol, const Registry& registry);
 

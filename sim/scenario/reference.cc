@@ -3,6 +3,7 @@
 #include "sim/base/strings.h"
 #include "sim/scenario/documents.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/program_actions.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/scenario/systems.h"
@@ -216,7 +217,7 @@ std::string field_list(const FactType& fact) {
 
 ReferenceRows action_rows(const Protocol& protocol) {
   ReferenceRows out;
-  for (const auto& action : all_actions(protocol)) {
+  for (const auto& action : listed_actions(protocol)) {
     std::string about = action->about;
     for (const NamedEntry& option : action->options)
       about += "; `" + option.name + "`: " + option.about;

@@ -10,6 +10,7 @@
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/playground.h"
+#include "sim/scenario/program_actions.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/story_intervention.h"
 #include "sim/scenario/story_reader.h"
@@ -239,6 +240,11 @@ bool is_independent_fault(Value entry) {
          has(entry, "reset");
 }
 
+ActionList actions_in_tree(const Value& tree, const Protocol& protocol) {
+  ActionList own = driver_actions(tree.at_pointer("/config/driver"));
+  return own.empty() ? all_actions(protocol) : own;
+}
+
 // Released scenarios use "events" for a protocol's own key, or as a synonym of "faults".
 void rewrite_events(Value& tree, const Protocol& protocol, std::vector<Ambiguity>& ambiguities) {
   if (protocol.config && protocol.config->find("events") != nullptr) {
@@ -252,7 +258,7 @@ void rewrite_events(Value& tree, const Protocol& protocol, std::vector<Ambiguity
       std::all_of(list->items.begin(), list->items.end(), is_independent_fault)) {
     return rename_key(tree, {"events"}, "faults");
   }
-  rewrite_faults(list, "/events/", ambiguities, all_actions(protocol));
+  rewrite_faults(list, "/events/", ambiguities, actions_in_tree(tree, protocol));
 }
 
 void rename_operations(Value& object, const Protocol& protocol) {
@@ -351,7 +357,7 @@ void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambi
     if (has(tree, "playground")) adopt_entered_input(tree, *protocol);
     if (Value* added = tree.find("continuation")) {
       rewrite_faults(member(*added, "events", Kind::array), "/continuation/events/", ambiguities,
-                     all_actions(*protocol));
+                     actions_in_tree(tree, *protocol));
     }
     if (has_unknown_key(tree, *scenario_text::top_table())) rewrite_top_keys(tree, *protocol);
     if (Value* clients = tree.find("clients")) rename_operations(*clients, *protocol);

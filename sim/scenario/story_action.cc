@@ -7,6 +7,8 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/program_actions.h"
+#include "sim/scenario/server_names.h"
 
 namespace ordain {
 namespace {
@@ -59,6 +61,7 @@ class StoryActionReader final : public ActionReader {
   }
   void set_text(std::string text) override { entry_.text = std::move(text); }
   void set_performer(Performer performer) override { entry_.performer = performer; }
+  void expect_lists() { expects_lists_ = true; }
 
   uint64_t key(const At& at) override {
     const std::string& text = at.value.text;
@@ -158,7 +161,11 @@ class StoryActionReader final : public ActionReader {
     while (last != words_.keys.rend() && numbered_keys_.contains(last->first)) ++last;
     uint64_t out = last == words_.keys.rend() ? 0 : last->first + 1;
     while (numbered_keys_.contains(out)) ++out;
-    if (!entry_.is_added) return out;
+    // Nothing would tell a program's wrong result from a background client's write.
+    const bool needs_own_keys = source_.protocol->runs_programs && plan_.operations > 0 &&
+                                source_.clients != nullptr &&
+                                source_.clients->find("operations") != nullptr;
+    if (!entry_.is_added) return needs_own_keys ? std::max(out, kMostKeys) : out;
     // The word must not rename a key of the run so far.
     for (const StoryEntry& entry : story_.entries) {
       if (!entry.keys.empty()) out = std::max(out, *entry.keys.rbegin() + 1);
@@ -171,21 +178,29 @@ class StoryActionReader final : public ActionReader {
            single_line(word.text) == word.text;
   }
 
+  uint32_t first_number() const { return naming_.from_zero ? 0 : 1; }
+
   NodeId find_server(const std::string& name) const {
     for (uint32_t i = 0; i < source_.parties.size(); ++i) {
       if (source_.parties[i] == name) return NodeId(i);
     }
-    if (!source_.parties.empty() || !name.starts_with('n')) return kNoNode;
-    const uint64_t number = parse_u64(name.substr(1)).value_or(0) - 1;
+    for (uint32_t i = 0; i < naming_.servers.size(); ++i) {
+      if (naming_.servers[i] == name) return NodeId(i);
+    }
+    if (!source_.parties.empty() || !naming_.servers.empty() || !name.starts_with('n'))
+      return kNoNode;
+    const uint64_t number = parse_u64(name.substr(1)).value_or(UINT32_MAX) - first_number();
     return number < plan_.servers ? NodeId(static_cast<uint32_t>(number)) : kNoNode;
   }
 
   NodeId named_server(const At& at, std::vector<std::string> others) {
     if (const NodeId found = find_server(at.value.text); found.valid()) return found;
     others.insert(others.begin(), source_.parties.begin(), source_.parties.end());
+    others.insert(others.begin(), naming_.servers.begin(), naming_.servers.end());
     const std::string suggestion = reading_.suggest(at.value.text, others);
-    if (source_.parties.empty()) {
-      others.insert(others.begin(), "n1 to n" + std::to_string(plan_.servers));
+    if (source_.parties.empty() && naming_.servers.empty()) {
+      others.insert(others.begin(), "n" + std::to_string(first_number()) + " to n" +
+                                        std::to_string(first_number() + plan_.servers - 1));
     }
     reading_.problem(at, "expected a server, got " + describe(at.value),
                      "one of: " + join(others, ", "), suggestion);
@@ -208,6 +223,13 @@ class StoryActionReader final : public ActionReader {
     return late.role || late.entry ? kNoNode : named_server(at, names);
   }
 
+  void read_list(const At& at, ActionResult& out) {
+    if (!at.value.is(Value::Kind::array) && !at.value.is(Value::Kind::null))
+      return expected(at, "a list");
+    for (size_t i = 0; i < at.value.items.size(); ++i)
+      out.named.push_back({"", value(at.element(i))});
+  }
+
   ActionResult expectation(const At& at) {
     const Value& given = at.value;
     std::vector<std::string> statuses = action_.statuses;
@@ -218,14 +240,20 @@ class StoryActionReader final : public ActionReader {
     }
     ActionResult out{entry_.success};
     entry_.expects_data = true;
-    if (takes_values && given.is(Value::Kind::array)) {
+    if (takes_values && expects_lists_) {
+      read_list(at, out);
+    } else if (takes_values && given.is(Value::Kind::array)) {
       for (size_t i = 0; i < given.items.size(); ++i) out.values.push_back(value(at.element(i)));
     } else if (takes_values) {
       if (!given.is(Value::Kind::null)) out.values.push_back(value(at));
     } else if (action_.returns == ActionReturns::named && !given.keys.empty()) {
       for (size_t i = 0; i < given.items.size(); ++i) {
         out.named.push_back({given.keys[i].name});
-        if (!given.items[i].is(Value::Kind::null)) out.named.back().value = value(at.key(i));
+        if (expects_lists_) {
+          read_list(at.key(i), out);
+        } else if (!given.items[i].is(Value::Kind::null)) {
+          out.named.back().value = value(at.key(i));
+        }
       }
     } else {
       const char* more = action_.returns == ActionReturns::named ? R"(, or {"KEY": VALUE})" : "";
@@ -246,6 +274,9 @@ class StoryActionReader final : public ActionReader {
   NumberedKeys& numbered_keys_;
   Reading& reading_;
   At at_, argument_;
+  NodeNaming naming_ =
+      source_.protocol->runs_programs ? naming_of(*source_.protocol, plan_) : NodeNaming{};
+  bool expects_lists_ = false;
 };
 
 }  // namespace
@@ -254,6 +285,8 @@ void read_story_action(const StorySource& source, const ClusterPlan& plan, const
                        StorySpec& story, NumberedKeys& numbered_keys, Reading& reading) {
   StoryActionReader(source, plan, action, story, numbered_keys, reading).read();
 }
+
+void expect_ordered_lists(ActionReader& in) { dynamic_cast<StoryActionReader&>(in).expect_lists(); }
 
 std::string plain_json(const Value& value) {
   constexpr size_t kLongest = 80;

@@ -8,6 +8,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/playground.h"
+#include "sim/scenario/program_actions.h"
 #include "sim/scenario/story_action.h"
 
 namespace ordain {
@@ -55,7 +56,7 @@ class EntryListReader {
         numbered_keys_(numbered_keys),
         reading_(reading),
         story_(story) {
-    if (source.protocol != nullptr) actions_ = all_actions(*source.protocol);
+    if (source.protocol != nullptr) actions_ = actions_of(*source.protocol, plan);
     if (!story.first_added && source.clients != nullptr &&
         source.clients->find("operations") != nullptr) {
       background_ = plan.clients - plan.story_clients;
@@ -196,11 +197,13 @@ class EntryListReader {
 
   void check_workload(const At& at, const ActionSpec& action) {
     if (action_in(at.value, source_.protocol->actions) != nullptr) return;
+    bool is_of_workload = false;  // and not of a driver
     std::vector<std::string> suitable;
     for (const WorkloadEntry& workload : source_.protocol->workloads) {
       if (action_in(at.value, workload.actions) != nullptr) suitable.push_back(workload.name);
+      for (const auto& own : workload.actions) is_of_workload |= own.get() == &action;
     }
-    if (is_listed(plan_.workload, suitable)) return;
+    if (!is_of_workload || is_listed(plan_.workload, suitable)) return;
     reading_.problem(at, "the workload " + plan_.workload + " has no action " + action.name, "",
                      "set /clients/workload to " + join(suitable, " or ") +
                          (story_.first_added ? ", which gives another run" : ""));

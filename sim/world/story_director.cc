@@ -15,6 +15,42 @@ StoryProgress& own_progress(std::shared_ptr<StoryProgress>& progress) {
   return *progress;
 }
 
+// A program's client cannot repeat a write, so it gets the most promising server first: one that it
+// can reach and that reaches the most running servers, and of those the leader.
+std::vector<NodeId> servers_by_promise(const World& world, NodeId client, NodeId leader) {
+  std::vector<NodeId> out = world.groups().servers();
+  const auto reaches = [&](NodeId from, NodeId to) {
+    const Cuts& cuts = world.network().cuts();
+    return world.is_up(to) && !world.is_paused(to) && !cuts.dropped(from, to) &&
+           !cuts.dropped(to, from);
+  };
+  std::map<NodeId, std::pair<ptrdiff_t, bool>> promise;
+  for (const NodeId server : out) {
+    if (!reaches(client, server)) continue;
+    const auto is_peer = [&](NodeId other) { return reaches(server, other); };
+    promise[server] = {std::count_if(out.begin(), out.end(), is_peer), server == leader};
+  }
+  std::stable_sort(out.begin(), out.end(),
+                   [&](NodeId a, NodeId b) { return promise[a] > promise[b]; });
+  // A write to a server that is down would never be answered.
+  while (out.size() > 1 && promise[out.back()].first < promise[out.front()].first) out.pop_back();
+  return out;
+}
+
+bool depends_on_election(const StoryEntry& entry) {
+  std::vector<TargetKind> roles{entry.to.role.value_or(TargetKind::all)};
+  for (const ServerRefs* part : {&entry.fault.refs, &entry.intervention.refs}) {
+    for (const ServerRef& ref : part->refs) roles.push_back(ref.role.kind);
+  }
+  if (const FaultRule* rule = entry.fault.example.get()) {
+    for (const Target* end : {rule->action.target(), rule->action.other()}) {
+      if (end != nullptr) roles.push_back(end->kind);
+    }
+  }
+  return is_listed(TargetKind::leader, roles) || is_listed(TargetKind::follower, roles) ||
+         is_listed(TargetKind::followers, roles);
+}
+
 }  // namespace
 
 void StoryDirector::install(World& world, std::shared_ptr<const StorySpec> spec) {
@@ -142,6 +178,12 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
   const Obstacle obstacle = begin(progress_.firings[position]);  // it may end the firing
   progress_.entries[index].obstacle = obstacle.text;
   if (obstacle.text.empty()) return true;
+  if (world_.groups().subject() == TestSubject::workload &&
+      awaits_first_leader(TargetKind::follower) && depends_on_election(story_.entries[index])) {
+    progress_.entries[index].obstacle =
+        R"(no leader is known, because the program has not reported the fact "elected"; )"
+        "report it, or name a server";
+  }
   Firing& firing = progress_.firings[position];
   SIM_ASSERT(!firing.has_begun);
   if (!is_last_chance && !obstacle.is_final) {
@@ -225,6 +267,8 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
   narrate(index, node,
           entry.text + (call.subject != entry.call.subject ? " (" + name(call.subject) + ")" : "") +
               (call.to.valid() ? ", sent to " + name(call.to) : ""));
+  if (world_.groups().subject() == TestSubject::workload && entry.performer == Performer::client)
+    call.subjects = servers_by_promise(world_, node, world_.leaders_[group_].node);
   world_.act(node, &call);  // it may end the firing
   return {};
 }

@@ -70,6 +70,21 @@ def designs():
                   f" {submission.cpu_seconds:.0f} CPU s", flush=True)
 
 
+def stories():
+    """Runs each lab's example stories, which the reference passes and the skeleton does not."""
+    for submission in filter(lambda each: each.language, submissions()):
+        files = sorted(set(submission.folder.glob("stories/*.json"))
+                       - {submission.folder / "stories/playground.json"})
+        assert len(files) == 2, str(submission)
+        command = [options.ordain, "run", *files, *submission.driver()]
+        unsolved = subprocess.run([*command, *submission.program()], cwd=submission.folder,
+                                  capture_output=True, check=False)
+        assert unsolved.returncode == 1, (str(submission), unsolved)
+        if solved(submission):
+            run([*command, *submission.program()], submission.folder)
+            print(f"{submission}: the example stories pass", flush=True)
+
+
 def samples():
     """Grades one test of each reference solution, with crashes if the lab has them."""
     chosen = list(submissions())
@@ -245,7 +260,7 @@ def gradescope():
 
 if __name__ == "__main__":
     checks = {each.__name__: each for each in (references, samples, skeletons, bugs, repeats, cpu,
-                                               no_solutions, gradescope, designs, points)}
+                                               no_solutions, gradescope, designs, points, stories)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ordain", type=os.path.abspath)
     parser.add_argument("checks", nargs="+", choices=checks)

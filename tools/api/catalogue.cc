@@ -9,6 +9,7 @@
 #include "sim/scenario/actions.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/named_faults.h"
+#include "sim/scenario/program_actions.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/scenario_files.h"
 
@@ -84,7 +85,7 @@ std::string action_description(const ActionSpec& action) {
 Value action_entries(const Registry& registry) {
   return of_protocols(registry, [](std::vector<Value>& out, const Protocol& protocol) {
     if (protocol.role_only) return;
-    for (const auto& action : all_actions(protocol)) {
+    for (const auto& action : listed_actions(protocol)) {
       Value& added = out.emplace_back(entry(action->name, action_description(*action)));
       added.set("protocol", Value::string(protocol.name));
       added.set("example", Value::string(action->example));

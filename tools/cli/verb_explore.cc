@@ -39,11 +39,12 @@ Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 3 internal error, 4 undecided, 130 interrupted.)";
 
 constexpr const char* kWhyProgramsAreNotExplored =
-    "a program cannot be model-checked, because its states cannot be compared; use `fuzz` or `test "
-    "--runs` with --bin";
+    "a program cannot be model-checked, because its states cannot be compared; explore a story, or "
+    "use `fuzz` or `test --runs`";
 
 struct ExploreVerb {
   ScenarioOptions scenario;
+  ProgramOptions program;
   OutputOptions output;
   std::vector<std::pair<std::string, std::string>> bounds;  // key of "explore", value
   std::string repro;
@@ -121,8 +122,11 @@ void ExploreVerb::write_page(std::optional<OutputFile>& file,
 }
 
 int ExploreVerb::execute() const {
-  const BoundProgram none(kWhyProgramsAreNotExplored);
+  const BoundProgram bound(program, {scenario.path});
   Scenario loaded = load();
+  if (!loaded.story &&
+      (program.names_programs() || bound_registry().find(loaded.protocol)->runs_programs))
+    throw InputError(loaded.source, Problem{"", kWhyProgramsAreNotExplored, "", ""});
   refuse_other_options(loaded);
   if (!seed.empty()) loaded.seed = parse_seed(seed);
   std::optional<OutputFile> page_file;
@@ -160,7 +164,7 @@ int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& p
   if (!time.empty()) options.budget.time = read_duration("--time", time);
   options.on_start = [this](const Scenario& explored) { print_header(explored); };
   options.control = display.control();
-  const api::ExploreStoryOutcome outcome = api::explore_story(builtin_registry(), loaded, options);
+  const api::ExploreStoryOutcome outcome = api::explore_story(bound_registry(), loaded, options);
   display.finish();
   const Palette palette = output.palette();
   const std::string summary = loaded.name + ": " + outcome.conclusion.summary;
@@ -236,7 +240,7 @@ void add_explore_verb(CLI::App& app, int& status) {
                    "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");
   verb->add_option("--report", options->page, "write the failure's HTML page")->option_text("FILE");
-  refuse_program_option(*verb, kWhyProgramsAreNotExplored);
+  add_program_options(*verb, options->program);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -16,15 +16,17 @@ void write_action_request(const StoryProgress::Request& request, const StoryEntr
   if (request.to.valid()) out.field("to", story_server_name(world.groups(), request.to));
   if (!request.end) return;
   out.field("ok", result.status == entry.success);
-  out.field("result", result.named.empty() ? result_text(story, entry, result) : result.status);
+  const bool has_items = !result.named.empty() && world.groups().subject() == TestSubject::protocol;
+  out.field("result", has_items ? result.status : result_text(story, entry, result));
   if (result.server.valid()) out.field("server", story_server_name(world.groups(), result.server));
+  if (!has_items) return;
   std::vector<std::string> items;
   for (const auto& [name, value] : result.named) {
     if (items.size() == kMostItems) break;
     items.push_back(name + " = " +
                     std::string(story.words.translate(value ? std::to_string(*value) : "null")));
   }
-  if (!items.empty()) out.field("items", items);
+  out.field("items", items);
 }
 
 void write_workload_request(const StoryProgress::Request& request, const Groups& groups,

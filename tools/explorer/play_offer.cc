@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
+#include "sim/scenario/program_actions.h"
 
 namespace ordain::explorer {
 namespace {
@@ -63,7 +64,8 @@ PlayOffer offer_of(const GrowingStory& story) {
   PlayOffer out;
   if (story.protocol() == nullptr) return out;
   const Scenario& scenario = story.scenario();
-  const ActionList actions = all_actions(*story.protocol());
+  out.specs = actions_of(*story.protocol(), scenario.groups.back().plan);
+  const ActionList& actions = out.specs;
   if (!scenario.story->first_added) {
     Reading unused;
     out.controls = read_playground(*scenario.tree.find("playground"), *story.protocol(),
@@ -73,7 +75,7 @@ PlayOffer offer_of(const GrowingStory& story) {
           {action_in(entry, actions), entry, scenario.story->offered[out.actions.size()]});
     return out;
   }
-  for (Value& entry : example_entries(*story.protocol())) {
+  for (Value& entry : example_entries(actions)) {
     const ActionSpec* spec = action_in(entry, actions);
     std::optional<StoryEntry> read = story.preview(entry);
     if (!read) continue;

@@ -16,6 +16,7 @@ struct OfferedAction {
 struct PlayOffer {
   PlaygroundText controls;
   std::vector<OfferedAction> actions;
+  ActionList specs;  // to which `actions` point
 
   // Returns whether the entry has another input text than the cluster is built for.
   bool changes_input(const Value& entry) const;

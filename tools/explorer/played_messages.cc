@@ -16,10 +16,10 @@ class MessageEntries {
               [](const auto& a, const auto& b) { return a.order < b.order; });
   }
 
-  // A selector misses held messages, and a program's types are not those of its payloads. Such
+  // A selector misses held messages, and a cluster's types are not those of its payloads. Such
   // messages keep their `id`.
   Value of(const MessageInFlight& message, const Value& id) const {
-    const bool is_selected = !message.is_held && nodes_.subject() == TestSubject::protocol;
+    const bool is_selected = !message.is_held && nodes_.subject() != TestSubject::cluster;
     const Value named = is_selected ? selector(message) : id;
     Value out = Value::object().with("drop", Value::object().with("drop", named));
     if (message.is_held) return std::move(out).with("release", release(message, id));

@@ -2,7 +2,9 @@
 
 #include <filesystem>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/scenario.h"
 #include "tools/files/read_file.h"
 
 namespace ordain {
@@ -28,6 +30,43 @@ void copy_declarations(const Value& lab, Value& config) {
   config.set("driver", std::move(driver));
 }
 
+// Returns "" unless the file at `path` is in the folder of a lab with a playground, or in
+// "stories".
+std::string playground_of_lab(const std::string& path) {
+  const std::filesystem::path folder = std::filesystem::path(path).parent_path();
+  for (const std::filesystem::path& stories : {folder, folder / "stories"}) {
+    std::error_code ignored;
+    if (std::filesystem::is_regular_file(stories / "../lab.json", ignored) &&
+        std::filesystem::is_regular_file(stories / "playground.json", ignored))
+      return stories / "playground.json";
+  }
+  return "";
+}
+
+// The members of "config", "network" and "clients" are inherited one by one.
+void inherit_keys(const Value& base, Value& story) {
+  for (size_t i = 0; i < base.keys.size(); ++i) {
+    const std::string& key = base.keys[i].name;
+    Value* own = story.find(key);
+    if (own == nullptr) {
+      story.set(key, base.items[i]);
+    } else if (own->is(Value::Kind::object) && is_listed(key, {"config", "network", "clients"})) {
+      inherit_keys(base.items[i], *own);
+    }
+  }
+}
+
+void complete_lab_story(Value& story, const std::string& path, const Registry& registry) {
+  const std::string file = playground_of_lab(path);
+  if (file.empty()) return;
+  Value base = read_json(read_text_file(file, kMaxFileBytes), file);
+  if (base.find("protocol") != nullptr) read_lab_facts(base, file, registry);
+  read_scenario(base, file, registry);  // so that its errors name its own file
+  for (const char* key : {"name", "about", "playground", "expect", "fault_semantics"})
+    base.erase(key);
+  inherit_keys(base, story);
+}
+
 }  // namespace
 
 void copy_lab_facts(const Value& lab, Value& scenario) {
@@ -35,6 +74,9 @@ void copy_lab_facts(const Value& lab, Value& scenario) {
 }
 
 void read_lab_facts(Value& scenario, const std::string& path, const Registry& registry) {
+  const auto has = [&](const char* key) { return scenario.find(key) != nullptr; };
+  if (has("events") && !has("protocol") && !has("system") && !has("groups"))
+    complete_lab_story(scenario, path, registry);
   const Value* name = scenario.find("protocol");
   const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
   if (protocol == nullptr || !protocol->runs_programs || !refers_to_lab(scenario)) return;

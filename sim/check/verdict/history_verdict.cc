@@ -21,7 +21,8 @@ void name_servers(const TestPlan& plan, History& history) {
   if (plan.workload.empty()) return;
   for (const auto& [process, client] : history.names) {
     const uint64_t number = client.empty() ? 0 : parse_u64(client.substr(1)).value_or(0);
-    if (number > 0) history.servers[process] = plan.server_name((number - 1) % plan.servers);
+    if (number > 0)
+      history.servers.try_emplace(process, plan.server_name((number - 1) % plan.servers));
   }
 }
 

@@ -58,6 +58,7 @@ History Recording::history(const TestPlan& plan) const {
     all.labels.push_back(std::move(value));
     return static_cast<uint32_t>(all.labels.size() - 1);
   };
+  std::map<int64_t, std::string> servers;  // of the processes that a story sends anywhere
   for (const OpRecord& record : records_) {
     const NamedCall& call = *named_call(record.op);
     ClientProcesses& processes = clients.at(record.client);
@@ -66,6 +67,8 @@ History Recording::history(const TestPlan& plan) const {
     // A workload's findings name servers and times instead of lines.
     if (plan.workload.empty()) event.line = static_cast<uint32_t>(all.events.size());
     event.process = static_cast<int64_t>(processes.of(record.op));
+    if (!plan.workload.empty() && call.thread > 0 && !call.servers.empty())
+      servers[event.process] = call.servers.back();
     event.f = call.f;
     event.value = call.history_value();
     event.time = record.time.ns;
@@ -76,6 +79,7 @@ History Recording::history(const TestPlan& plan) const {
     if (!call.response.empty()) event.response = label(std::string_view(call.response));
   }
   History out = assemble(std::move(all), reading);
+  out.servers.insert(servers.begin(), servers.end());
   out.options_are_keys = plan.workload.empty();
   for (const auto& [first, last] : spans_) {
     out.is_between_faults.push_back(records_[first].is_between_faults &&

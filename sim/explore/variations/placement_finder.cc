@@ -37,6 +37,9 @@ bool is_drop_of(const TraceEvent& drop, const TraceEvent& send) {
          drop.a == send.a;
 }
 
+// A program's page cache decides what a crash loses, and no trigger names its handlers.
+bool has_programs(const World& world) { return world.groups().subject() != TestSubject::protocol; }
+
 }  // namespace
 
 PlacementFinder::PlacementFinder(std::vector<FaultKind> kinds, const Variation& earlier)
@@ -58,6 +61,7 @@ Steering PlacementFinder::steering() {
 }
 
 void PlacementFinder::on_step(World& world, const HandlerStep& step) {
+  if (has_programs(world)) return;
   const NodeId server = step.node;
   if (is_after_story(world) || !world.groups().is_server(server) || !world.is_up(server)) return;
   const std::string name(step.name());
@@ -105,6 +109,10 @@ void PlacementFinder::follow(World& world) {
     const TraceEvent& event = events[i];
     note_event(world, event);
     if (event.kind != EventKind::send || event.node == event.peer) continue;
+    // The links of a program's clients, services and driver are reliable.
+    const Groups& nodes = world.groups();
+    if (has_programs(world) && !(nodes.is_server(event.node) && nodes.is_server(event.peer)))
+      continue;
     if (i + 1 < events.size() && is_drop_of(events[i + 1], event)) continue;
     Placement here{{instant_, order_of_event(event.number)},
                    event.node,
@@ -118,7 +126,7 @@ void PlacementFinder::follow(World& world) {
   for (auto& [server, state] : active_) {
     const Barrier* unit = world.barrier(server);
     state = {world.is_up(server), is_within_max_down(world, server),
-             unit != nullptr ? unit->disk.unsynced() : 0};
+             unit != nullptr && !has_programs(world) ? unit->disk.unsynced() : 0};
   }
 }
 

@@ -26,8 +26,8 @@ void require_variable(const Scenario& story, const Registry& registry) {
   refuse_continuation(story, "exploration");
   if (!story.story) refuse("/events", "the scenario has no story", "add an action to \"events\"");
   for (const ScenarioGroup& group : story.groups) {
-    if (registry.find(group.protocol)->runs_programs)
-      refuse("/protocol", "only the stories of C++ protocols can be explored", "use `fuzz`");
+    if (registry.find(group.protocol)->clients_are_programs)
+      refuse("/protocol", "the story of a cluster file cannot be explored", "use `fuzz`");
   }
   if (story.tree.find("explore") != nullptr) {
     refuse("/explore", "the bounds of model checking do not apply to a story",

@@ -156,3 +156,51 @@ case_selected_messages() {
   grep -q 'n0 pauses' stdout
   grep -q 'faults/1: .*selected no message' stderr
 }
+
+# The verdicts of generated stories agree with a model, for each workload.
+case_generated_stories() { # slow
+  exits 0 "$python" generated_stories.py "$ORDAIN" 3
+}
+
+story() { echo "{\"protocol\": \"maelstrom\", \"seed\": 1, ${2:-\"nodes\": 1}, \"events\": [$1]}" >story.json; }
+on_story() { "$ORDAIN" "$1" story.json "${@:3}" --bin "$python" -- -SB any_workload.py "$2" "${bug:-none}"; }
+
+# A failing story is reported in its own words, and can be fuzzed and shrunk.
+case_story_finds_lost_write() { # slow
+  story '{"put": {"x": "red"}}, {"get": "y"}, {"put": {"x": "blue"}}, {"get": "x"}'
+  exits 0 on_story fuzz lin-kv --runs 3 --jobs 1
+  bug=forgetful exits 1 on_story run lin-kv
+  says 'get x -> red from n0'
+  bug=forgetful exits 0 on_story shrink lin-kv --out small.json
+  if grep -q '"y"' small.json; then fail "the needless get is kept"; fi
+}
+
+# `explore` injects the faults that the scenario lists: this store survives no restart.
+case_explored_story() { # slow
+  story '{"put": {"x": 1}}, {"wait": "2s"}, {"get": "x"}'
+  exits 0 on_story explore lin-kv --faults 1 --jobs 1
+  exits 1 on_story explore lin-kv --faults 1 --jobs 1 --set '/config/tolerates=["crashes"]'
+  says 'n0 crashes'
+}
+
+# A client avoids a crashed server, and a violation names the servers that were asked.
+case_servers_of_a_story() {
+  story '{"crash": "n0"}, {"generate": true}, {"generate": true, "to": "n2"}' '"nodes": 3'
+  exits 1 on_story run unique-ids
+  says 'n2 generated the id 1, which n1 had generated'
+  story '{"put": {"x": 1}}, {"crash": "leader"}'
+  exits 4 on_story run lin-kv
+  says 'has not reported the fact "elected"'
+}
+
+# A story that could accuse a correct program is refused.
+case_unsound_stories() {
+  story '{"append": {"x": 1}}, {"append": {"x": 1}}'
+  exits 2 on_story run txn-list-append
+  says 'choose another value'
+  story '{"generate": true, "expect": 1}' '"nodes": 1, "clients": {"operations": 5}'
+  exits 2 on_story run unique-ids
+  says 'may change this result'
+  story '{"put": {"x": 9}}, {"wait": "5s"}, {"get": "x", "expect": 9}' '"nodes": 1, "clients": {"operations": 30}'
+  exits 0 on_story run lin-kv
+}

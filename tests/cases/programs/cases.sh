@@ -73,7 +73,7 @@ case_needs_bin() {
   exits 0 "$ORDAIN" validate saved.json
   exits 2 "$ORDAIN" run "$SCENARIOS/raft/leader_crash.json" --bin node.py
   says 'leave out --bin'
-  exits 2 "$ORDAIN" explore saved.json
+  exits 2 "$ORDAIN" explore saved.json --bin node.py
   says 'cannot be model-checked'
   exits 2 "$ORDAIN" live saved.json
   says 'only in virtual time'

@@ -91,6 +91,10 @@ class Driver(Node):
         """Ends the faults, and then the run as soon as no other property is pending."""
         self.report("driver_finished", {})
 
+    def answer(self, action: Message, status: str = "ok", value: object = None) -> None:
+        """Ends a story's action, which has arrived at the method `action_NAME`."""
+        self.reply(action, "result", {"status": status, "value": value})
+
     def request(self, dest: str, kind: str, body: dict[str, Any] | None,
                 callback: Callable[[ServerMessage], None], timeout: float = 1.0) -> None:
         """Like `rpc`, but sends the request again after each timeout. The callback gets the
@@ -118,8 +122,10 @@ class Driver(Node):
             self.report("driver_subject", {"field": subject[0], "value": subject[1]})
 
     def _dispatch(self, message: Message) -> None:
-        if message.src != _ORDAIN:
+        if message.src in self.node_ids:
             self._dispatch_from_server(ServerMessage(message.src, message.body))
+        elif message.src != _ORDAIN:
+            getattr(self, "action_" + message.type)(message)
         elif message.type == "crashed":
             self.crashed(message["server"])
         elif message.type == "healed":

@@ -2,7 +2,7 @@
 
 All work passes through this program, so no verdict depends on a node's claim. Its parameters:
 
-jobs              a plan for each job, as in jobs.py, with these optional keys:
+jobs              a plan for each job that no story submits, as in jobs.py, with these optional keys:
   seconds           how long the first attempts of some tasks take: {"map1.0": [5, 5]}
   evict             partitions to evict when an attempt is about to fetch them, once for each entry
   parallel          whether every worker must start on each large dataset at once
@@ -21,6 +21,8 @@ from ordain_driver import Driver, ServerMessage
 TYPE_CHECKING = False  # importing `typing` would slow down every run
 if TYPE_CHECKING:
     from typing import Any
+
+    from ordain_lab import Message
 
 COORDINATOR = "n0"
 OUTPUT_FOLDER = "out/"
@@ -41,15 +43,24 @@ class Cluster(Driver):
         self.workers = [node for node in self.node_ids if node != COORDINATOR]
         self.jobs = Jobs()
         self.finished_jobs = 0
-        self.plans: list[dict[str, Any]] = self.parameters["jobs"]
+        self.plans: list[dict[str, Any]] = self.parameters.get("jobs", [])
         self.has_faults = True
         self.up: dict[str, ServerMessage] = {}  # the boot message of each node that is up
         self.attempts: dict[str, list[Attempt]] = {}  # by task
         self.running: dict[str, Attempt] = {}  # by worker
         self.files: dict[str, Attempt] = {}  # the writer of each file
-        self.submit(self.plans[0])
+        self.action: Message | None = None  # that has submitted the current job
+        if self.plans:
+            self.submit(self.plans[0])
 
     # Jobs
+
+    def action_submit(self, action: Message) -> None:
+        if self.finished_jobs < max(self.jobs.count, len(self.plans)):
+            return self.answer(action, "busy")
+        self.action = action
+        self.plans.append({"maps": action["submit"], "reduces": action.body.get("reduces", 1)})
+        self.submit(self.plans[-1])
 
     def submit(self, plan: dict[str, Any]) -> None:
         for attempt in self.all_attempts():
@@ -108,7 +119,11 @@ class Cluster(Driver):
         self.finished_jobs = job
         self.cancel_timer("deadline")
         self.report("finished", {"job": job})
-        if job < len(self.plans):
+        if self.action:
+            self.answer(self.action)
+            self.action = None
+            self.await_rest()
+        elif job < len(self.plans):
             self.set_timer("job", SECONDS_BETWEEN_JOBS, lambda: self.submit(self.plans[job]))
         elif job == len(self.plans):
             self.heal()

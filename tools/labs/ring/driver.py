@@ -17,6 +17,7 @@ then breaks rule 2. No audit follows, so a mistake in retransmission does not co
 from __future__ import annotations
 
 import random
+import time
 from functools import partial
 
 from ordain_driver import Driver, ServerMessage
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Generator
     from typing import Any, TypeVar
 
+    from ordain_lab import Message
     from placement import Violations
 
     T = TypeVar("T")
@@ -319,5 +321,83 @@ def version_text(version: int) -> str:
     return f"version {version}" if version else "no version"
 
 
+class WithStories(Cluster):
+    """With the parameter `members`, the first view, a story's actions replace the rounds."""
+
+    parameter_names = Cluster.parameter_names + " members"
+
+    def run_rounds(self) -> Task[None]:
+        return self.run_story() if "members" in self.parameters else super().run_rounds()
+
+    def run_story(self) -> Task[None]:
+        self.copies, self.keys = self.parameters["copies"], []
+        self.open: list[tuple[dict[str, Any], Message]] = []  # each request's body and action
+        self.settled_at = 0.0
+        self.has_faults = True
+        self.announce(self.parameters["members"], [], 0)
+        for server in self.node_ids:
+            self.send_views(server, self.epoch)
+        while self.has_faults:
+            yield BUSY
+        yield SETTLING
+        if self.keys and not self.lost_stores:
+            yield from self.audit()
+
+    def healed(self) -> None:
+        self.has_faults = False
+
+    def crashed(self, server: str) -> None:
+        if "members" in self.parameters:
+            self.request(server, "inspect", {}, self.restarted, MOMENT * 4)
+            if self.have_view <= {server}:  # no server is left to repeat them at
+                self.unanswered.clear()
+        super().crashed(server)
+        if "members" in self.parameters:
+            self.stores[server] = {}
+
+    def restarted(self, reply: ServerMessage) -> None:
+        self.down.discard(reply.src)
+
+    def action_put(self, action: Message) -> None:
+        key, word = action["put"]
+        version = len(self.versions) + 1
+        value = f"{word}#{version}"  # the checks identify a put by its value
+        self.versions[key, value] = version
+        self.ask(action, {"key": key, "value": value, "version": version})
+
+    def action_get(self, action: Message) -> None:
+        if (unsettled := self.settled_at - time.monotonic()) > 0:
+            self.set_timer(action.src, unsettled + MOMENT, partial(self.action_get, action))
+        else:
+            self.ask(action, {"key": action["get"]})
+
+    def action_join(self, action: Message) -> None:
+        self.change_view(action, {*self.views[-1], action["join"]})
+
+    def action_leave(self, action: Message) -> None:
+        self.change_view(action, set(self.views[-1]) - {action["leave"]})
+
+    def change_view(self, action: Message, members: set[str]) -> None:
+        if len(members) < self.copies:
+            return self.answer(action, "refused")
+        self.announce(sorted(members), [], 0)
+        self.settled_at = time.monotonic() + SETTLING
+        self.answer(action)
+
+    def ask(self, action: Message, body: dict[str, Any]) -> None:
+        if " " in body["key"] or not self.have_view:
+            return self.answer(action, "refused")
+        self.keys = sorted({*self.keys, body["key"]})
+        self.open.append((body, action))
+        self.submit(action.type, body, [action["to"]])
+
+    def answered(self, number: int, least: int, reply: ServerMessage) -> None:
+        if "members" in self.parameters and number in self.unanswered:
+            action = next(each for body, each in self.open if body is self.unanswered[number][2])
+            value = reply.body.get("value")
+            self.answer(action, "ok", value.rsplit("#", 1)[0] if isinstance(value, str) else value)
+        super().answered(number, least, reply)
+
+
 if __name__ == "__main__":
-    Cluster().run()
+    WithStories().run()

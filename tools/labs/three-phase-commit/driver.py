@@ -24,6 +24,8 @@ TYPE_CHECKING = False  # importing `typing` would slow down every run
 if TYPE_CHECKING:
     from typing import Any
 
+    from ordain_lab import Message
+
 COMPANION = 100
 PAUSE = 0.3  # seconds between transactions
 LEAST_TIMEOUT = 0.1
@@ -203,5 +205,43 @@ class Commit(Driver):
         return None
 
 
+class WithStories(Commit):
+    """Without the parameter `transactions`, a story's actions begin the transactions."""
+
+    def start(self) -> None:
+        super().start()
+        self.queued: list[Message] = []  # a transaction begins only while all sites are running
+        self.actions: dict[int, Message] = {}  # of the undecided transactions
+        self.has_faults = True
+
+    def action_transaction(self, action: Message) -> None:
+        self.queued.append(action)
+        self.review()
+
+    def healed(self) -> None:
+        self.has_faults = False
+        if "transactions" not in self.parameters:
+            self.review()
+
+    def begin_next(self) -> None:
+        if "transactions" in self.parameters:
+            super().begin_next()
+        elif not self.has_faults:
+            self.finish()
+
+    def review(self) -> None:
+        while self.queued and len(self.running) == len(self.node_ids):
+            self.cancel_timer("begin")
+            self.planned += 1
+            action = self.actions[self.planned] = self.queued.pop(0)
+            self.begin(self.planned, {"coordinator": action["to"], "no": [action.body.get("no")]})
+        super().review()
+
+    def record(self, txn: Transaction, site: str, outcome: str) -> None:
+        super().record(txn, site, outcome)
+        if action := self.actions.pop(txn.id, None):
+            self.answer(action, "committed" if outcome == "commit" else "aborted")
+
+
 if __name__ == "__main__":
-    Commit().run()
+    WithStories().run()

@@ -147,6 +147,7 @@ auto lab_driver_table() {
       .field("files", &LabDriver::files, "its further modules and data")
       .field(declaration_field("facts"))
       .field(declaration_field("rules"))
+      .field(declaration_field("actions"))
       .share();
 }
 
