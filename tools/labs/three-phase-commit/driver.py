@@ -58,25 +58,32 @@ class Commit(Driver):
         self.cancel_timer("companion")
         for txn in self.recent:
             self.check_crashes(txn, txn.down, f"transaction {txn.id} is decided")
-        plans = self.parameters["transactions"][self.planned:]
-        if not plans:
+        if self.planned == len(self.parameters["transactions"]):
             self.report("checked", {})
             return self.finish()
         self.recent = self.recent[-1:]
-        for plan in plans[:2 if plans[0].get("with_next") else 1]:
-            self.planned += 1
-            self.begin(self.planned, plan)
-        if "next_after" in plans[0]:
-            self.set_timer("companion", plans[0]["next_after"] / 1000, self.begin_early)
-        elif "companions" in self.parameters and not plans[0].get("with_next"):
+        plans = self.begin_together()
+        if "next_after" in plans[-1]:
+            self.set_timer("companion", plans[-1]["next_after"] / 1000, self.begin_early)
+        elif "companions" in self.parameters and len(plans) == 1:
             delay = random.choice(self.parameters["companions"]) / 1000
             self.set_timer("companion", delay, self.begin_companion)
+
+    def begin_together(self) -> list[dict[str, Any]]:
+        """Begins the next transactions that `with_next` joins. Returns their plans."""
+        plans = []
+        for plan in self.parameters["transactions"][self.planned:]:
+            plans.append(plan)
+            self.planned += 1
+            self.begin(self.planned, plan)
+            if not plan.get("with_next"):
+                break
+        return plans
 
     def begin_early(self) -> None:
         if len(self.running) == len(self.node_ids):
             self.cancel_timer("begin")
-            self.planned += 1
-            self.begin(self.planned, self.parameters["transactions"][self.planned - 1])
+            self.begin_together()
 
     def begin_companion(self) -> None:
         if len(self.running) == len(self.node_ids):
