@@ -28,7 +28,7 @@ Value playground_like(const Scenario& test, const Registry& registry) {
   for (const WorkloadEntry& workload : registry.find(test.protocol)->workloads) {
     if (name == nullptr || workload.name != name->text) continue;
     out.set("clients", Value::object().with("workload", *name));
-    // actions.items = example_entries(workload.actions);
+    actions.items = example_entries(workload.actions);
   }
   out.find("playground")->set("actions", std::move(actions));
   return out;

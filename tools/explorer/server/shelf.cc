@@ -89,7 +89,9 @@ std::string Shelf::completed(const std::string& text, const std::string& file) c
     Value tree = read_json(text, file);
     const std::string written = write_value_inline(tree);
     read_lab_facts(tree, folder_.root() / file, *registry_);
-    return write_value_inline(tree) == written ? text : write_scenario(tree);
+    if (write_value_inline(tree) == written) return text;
+    if (tree.find("name") == nullptr) tree.set("name", Value::string(fs::path(file).stem()));
+    return write_scenario(tree);
   } catch (const InputError&) {
     return text;  // the page reports the error
   }

@@ -20,7 +20,8 @@
   const end = $derived(Math.max(0, ...[...logs.values()].map(log => log.first + log.entries.length - 1)));
   const tracks = $derived(!!explorer.family.log!.progress);
   const settled = $derived(explorer.family.log!.settled ?? 'committed');
-  const captions = $derived(!!focus.run!.opened.key_names); // a story has few commands, and each matters
+  // A story has few commands, and each matters. So do those of the user's program.
+  const captions = $derived(!!focus.run!.opened.key_names || focus.run!.opened.protocol === 'maelstrom');
   const fitting = (pitch: number) => Math.floor((width - kName - (tracks ? kIndexes : 0)) / pitch);
   const columns = $derived(Math.max(1, fitting(captions ? 46 : 36), Math.min(kWanted, fitting(captions ? 31 : 22))));
   // A partition may leave several leaders: the selected one counts, or else that of the highest term.
