@@ -39,8 +39,8 @@ std::vector<NodeId> servers_by_promise(const World& world, NodeId client, NodeId
 
 bool depends_on_election(const StoryEntry& entry) {
   std::vector<TargetKind> roles{entry.to.role.value_or(TargetKind::all)};
-  for (const ServerRefs* part : {&entry.fault.refs, &entry.intervention.refs}) {
-    for (const ServerRef& ref : part->refs) roles.push_back(ref.role.kind);
+  for (const auto* refs : {&entry.fault.refs, &entry.intervention.refs}) {
+    for (const ServerRef& ref : *refs) roles.push_back(ref.role.kind);
   }
   if (const FaultRule* rule = entry.fault.example.get()) {
     for (const Target* end : {rule->action.target(), rule->action.other()}) {

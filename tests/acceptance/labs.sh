@@ -8,6 +8,7 @@ labs() { tests/labs/check.py "$ordain" "$@"; }
 line 'each reference solution gets full marks' labs references --secrets "$(share 3)"
 line 'each solution of another design gets full marks' labs designs
 line 'each skeleton scores 0' labs skeletons
+line 'each reference solution passes its example stories' labs stories
 line 'each typical bug loses points, and its hint names the rule' labs bugs --share "$part"
 line 'a lazy solution gets at most 40 points, and a small mistake keeps most' \
   labs points --share "$part"
