@@ -1,11 +1,11 @@
 #include "tools/cli/whole/serve_playground.h"
 
-#include <ordain/load.h>
-
 #include <filesystem>
 
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/playground.h"
+#include "tools/files/lab_facts.h"
+#include "tools/files/read_file.h"
 #include "tools/programs/harness_flags.h"
 
 namespace ordain::cli {
@@ -45,10 +45,11 @@ const grader::LabTest* first_test_of_program(const grader::Lab& lab) {
 
 std::string playground_of_lab(const grader::Lab& lab, const Registry& registry) {
   const std::string file = lab.file("stories/playground.json");
-  std::error_code ignored;
-  return write_scenario(std::filesystem::exists(file, ignored)
-                            ? api::load(registry, file).tree
-                            : playground_like(first_test_of_program(lab)->scenario, registry));
+  if (std::error_code ignored; !std::filesystem::exists(file, ignored))
+    return write_scenario(playground_like(first_test_of_program(lab)->scenario, registry));
+  Value tree = read_json(read_text_file(file, kMaxFileBytes), file);
+  read_lab_facts(tree, file, registry);
+  return write_scenario(read_scenario(std::move(tree), file, registry).tree);
 }
 
 std::string playground_of_workload(const std::string& workload, const Registry& registry) {
