@@ -227,7 +227,8 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
     changes = folder_changes(*folder_before, *state.folder);
   for (const FieldChange& change :
        state_changes(has_names ? state.named_before : state.before, json, kMostBytes)) {
-    changes.push_back(change.text());
+    const bool repeats_log = !variables.empty() && change.path.starts_with("last_log_lines");
+    if (!repeats_log) changes.push_back(change.text());
   }
   out += changes.empty()
              ? "\nThe step changed " +

@@ -28,5 +28,6 @@ vars(node).update(
     huge=list(range(100_000)), text="x" * 1_000_000, number=1 << 100_000, nan=float("nan"),
     markup="</script><b>\x1b[2J\ud800", role=Role.LEADER, entry=Entry(1, None), votes={"b", "a"},
     keys={1: 0, "1": 0, (1, 2): 0}, stream=iter([1]))
-node.set_timer("exit", float(3600), lambda: sys.exit(1))
+vars(node)["on_echo"] = lambda request: node.reply(request, "echo_ok", {"echo": request["echo"]})
+node.set_timer("exit", 3600, lambda: sys.exit(1))
 node.run()

@@ -270,11 +270,16 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   page.command = command_of("replay") + shell_word(context_.shown_path(example.repro)) +
                  context_.replay_words(test);
   example.page_text = report::run_page_html(page, run);
+  example.page_with_variables = [this, &test, page, run]() mutable {
+    report::add_variables(grading_.registry_of(test), run, {grading_.control.stop}, page);
+    return report::run_page_html(page, run);
+  };
   example.page = path + ".html";
 }
 
 void Examples::save(Example& example) const {
   if (example.repro.empty()) return example.page.clear();
+  until_stopped(grading_, [&] { example.page_text = example.page_with_variables(); });
   std::error_code ignored;
   std::filesystem::create_directories(options_.folder, ignored);
   const FolderLock lock(options_.folder);

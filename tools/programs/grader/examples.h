@@ -19,7 +19,9 @@ struct Example {
   std::string size{};        // "2 faults, 1 operation, 3 nodes", if it was shrunk
   bool lacks_crash = false;  // the test crashes a node, but this run fails without a crash
   std::vector<ExcerptLine> lines{};
-  std::string repro{}, page{};      // paths; empty if they are not saved
+  std::string repro{}, page{};  // paths; empty if they are not saved
+  // Returns the page with the servers' variables. Only the example that is saved is worth that.
+  std::function<std::string()> page_with_variables{};
   bool may_shrink_further = false;  // the run is still long
   std::string repro_text{}, page_text{};
   std::string subject{};  // "key k7", if `lines` has only the events of that

@@ -69,6 +69,13 @@ RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& sa
   return page;
 }
 
+void add_state_samples(const PreparedRun& prepared, const api::RunOutcome& run,
+                       const api::Control& control, RunPage& page) {
+  page.states = state_samples(prepared, run, page.steps, control);
+  if (page.states.empty())
+    page.notes.emplace_back("The servers' states are too large for this page.");
+}
+
 // Repeats the run, and adds the protocol's evidence to the page that `describe` makes of it.
 // `events` is the length of the run, or 0 for a page with all details.
 std::string repeat_for_page(const Registry& registry, const PreparedRun& prepared, uint64_t events,
@@ -95,10 +102,10 @@ std::string repeat_for_page(const Registry& registry, const PreparedRun& prepare
         subjects.of(*page.violation, prepared.spec.groups[page.violation->group], run.names);
   page.summary = summary.lines();
   page.tasks = summary.tasks(run.record->end);
-  if (!runs_programs || shows_variables(prepared)) {
-    page.states = state_samples(prepared, run, page.steps, control);
-    if (page.states.empty())
-      page.notes.emplace_back("The servers' states are too large for this page.");
+  if (runs_programs) {
+    add_variables(registry, run, control, page);
+  } else {
+    add_state_samples(prepared, run, control, page);
   }
   return run_page_html(page, run);
 }
@@ -151,6 +158,15 @@ RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps) {
   return page;
 }
 
+void add_variables(const Registry& registry, const api::RunOutcome& run,
+                   const api::Control& control, RunPage& page) {
+  // An undecided run may have reached a limit, which would take seconds again.
+  if (run.scenario.nodes.subject() != TestSubject::workload || !run.result.undecided.empty())
+    return;
+  const PreparedRun prepared{run.scenario, make_run_spec(run.scenario, registry)};
+  if (shows_variables(prepared)) add_state_samples(prepared, run, control, page);
+}
+
 std::string page_of_run(const Registry& registry, const PreparedRun& prepared, NumberedSteps steps,
                         const std::string& command, const api::Control& control,
                         std::string plots) {
@@ -176,6 +192,7 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
   RunPage page = describe_saved_run(registry, saved, run);
   if (software.empty()) software = saved_packages(run.scenario);
   if (!software.empty()) page.notes.push_back("Programs: " + software);
+  add_variables(registry, run, {}, page);
   page.stacks = std::move(stacks);
   for (const api::NodeExcerpt& each : saved.last_states) {
     const char* start = each.kind == "stall" ? "In Python, " : "At the end, ";

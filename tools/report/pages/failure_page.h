@@ -21,6 +21,11 @@ bool save_result_page(const std::string& path, const std::string& text);
 // Describes a run by its conclusion and its violation. Requires run.record.
 RunPage describe_run(const api::RunOutcome& run, NumberedSteps steps);
 
+// Repeats the run for the page's states, if its servers are programs that show their variables.
+// Requires run.record. Throws Interrupted.
+void add_variables(const Registry& registry, const api::RunOutcome& run,
+                   const api::Control& control, RunPage& page);
+
 // Repeats the run, and returns a page that links no other file. It finds the steps if
 // `steps` is empty. `command` replays the run. Throws Interrupted.
 std::string page_of_run(const Registry& registry, const PreparedRun& prepared, NumberedSteps steps,

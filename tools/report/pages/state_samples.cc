@@ -11,6 +11,7 @@ namespace ordain::report {
 namespace {
 
 constexpr size_t kMostSampledSteps = 128, kMostSampledNodes = 16, kSampleBytes = 400'000;
+constexpr size_t kMostSampledProgramSteps = 64;  // each copies a process
 
 struct SampledNode {
   NodeId id;
@@ -103,7 +104,6 @@ void write_samples(const PreparedRun& prepared, std::vector<SampledNode> nodes,
 
 bool shows_variables(const PreparedRun& prepared) {
   constexpr Time kAfterStart{milliseconds(50).ns};
-  if (prepared.scenario.nodes.subject() != TestSubject::workload) return false;
   Run run(prepared.spec, prepared.scenario.seed, {});
   const World& world = run.world();
   while (world.now() < kAfterStart && run.step()) {
@@ -119,7 +119,9 @@ std::string state_samples(const PreparedRun& prepared, const api::RunOutcome& ru
                           const NumberedSteps& steps, const api::Control& control) {
   const std::vector<SampledNode> nodes = nodes_to_sample(run.names.groups(), steps);
   const std::vector<uint64_t> ranked = events_to_sample(*run.record, steps);
-  for (size_t most = kMostSampledSteps; most > 0; most /= 8) {
+  const bool of_programs = prepared.scenario.nodes.subject() != TestSubject::protocol;
+  for (size_t most = of_programs ? kMostSampledProgramSteps : kMostSampledSteps; most > 0;
+       most /= 8) {
     std::set<uint64_t> events;
     for (size_t i = 0; i < std::min(most, ranked.size()); ++i) {
       events.insert({ranked[i], std::max<uint64_t>(ranked[i], 1) - 1});  // and the step before
