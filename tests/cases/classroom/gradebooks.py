@@ -1,48 +1,20 @@
-"""Tests the scripts that match a class and fill in a gradebook. Usage: gradebooks.py SCRIPT
+"""Tests the scripts that match a class and fill in a gradebook. Usage: gradebooks.py SCRIPTS
 
 In an export, <TEXT> marks what the script must insert. Nothing else may change.
 """
-import contextlib
-import io
-import json
 import re
-import runpy
-import sys
+from functools import partial
 from pathlib import Path
 
+from roster_scripts import match_and_fill, row
 
-def row(student, number, score, name=None):
-    """Returns an entry with its mark. One without a name has the form of the export's system."""
-    reading = {"student": student, "id": str(number), "upload": "9001", "likely": True}
-    return {"stem": name or f"{student}_{number}", "login": number if name else "", "is_work": True,
-            "readings": [] if name else [reading], "score": "" if score is None else str(score)}
-
-
-def run(script):
-    with contextlib.redirect_stdout(io.StringIO()) as out:
-        runpy.run_path(str(Path(sys.argv[1]).with_name(script)))
-    return json.loads(out.getvalue() or "0")
-
-
-def match_and_fill(rows):
-    Path("rows.json").unlink(missing_ok=True)
-    run("gradebook.py")
-    for each in rows:
-        for reading in each["readings"]:
-            reading["system"] = json.loads(Path("roster.json").read_text())["system"]
-    Path("entries.json").write_text(json.dumps(rows))
-    Path("rows.json").write_text(json.dumps([
-        {"name": each["stem"], "score": each["score"], "owners": match[0], "doubt": match[2]}
-        for each, match in zip(rows, run("match.py"))]))
-    return run("gradebook.py")
+moodle = partial(row, system="Moodle")
 
 
 def fills(export, rows, encoding="utf-8", column="", error=None, **expected):
     Path("export").write_bytes(re.sub("<[^>]*>", "", export).encode(encoding))
-    Path("request.json").write_text(json.dumps(
-        {"names": ["raft", "Replicated log"], "column": column, "most": "6", "files": ["node.py"]}))
     try:
-        report = match_and_fill(rows)
+        report = match_and_fill(rows, column)
     except SystemExit as refusal:
         assert error and error in str(refusal), (export, refusal)
         return
@@ -75,16 +47,17 @@ fills("name,mark\na,1\n", ROWS, error="grading worksheet")
 fills('''Identifier,"Full name",Status,Grade,"Maximum Grade","Last modified (grade)"
 "Participant 1","D'Élève A_B",Submitted,<50.00>,100.00,-
 "Participant 2","Other Course",Submitted,,100.00,-
-''', [row("DE\u0301le\u0300ve A B", 1, 3), row("Student Two", 2, 6)], missing=["Other Course"])
+''', [moodle("DE\u0301le\u0300ve A B", 1, 3), moodle("Student Two", 2, 6)],
+      missing=["Other Course"])
 fills('''Identifier,Status,Grade,Maximum grade
 Participant 1,,<6.00>,6.00
-''', [row("Participant", 1, 6)])
+''', [moodle("Participant", 1, 6)])
 fills('''ID,Name,Status,Gruppe,Bewertung,Bestwertung,Geändert
 Teilnehmer/in1,One,,Team_1,<"20,00">,"20,00",-
 Teilnehmer/in2,Two,,Team_1,<"20,00">,"20,00",-
 Teilnehmer/in3,Three,,Team 2,,"20,00",-
 Teilnehmer/in4,Four,,Team 3,<"10,00">,"20,00",-
-''', [row("Team 1", 3, 6), row("Team 3-Four", 4, 3)], missing=["Three"])
+''', [moodle("Team 1", 3, 6), moodle("Team 3-Four", 4, 3)], missing=["Three"])
 
 ROSTER = '''"identifier","github_username","github_id","name"<,raft>
 "s1","ann","1",""<,>
@@ -104,7 +77,7 @@ for title in ("Midterm exam", "Reading quiz: Raft paper", "Lab 3: KV Raft"):
     fills(ONE.format(title), ROWS, column=title)
 fills(CANVAS.replace(": Raft", "").replace("Quiz", "Raft quiz"), ROWS, error='"Lab 2 (12)"')
 fills("ID;Name;Status;Bewertung;Bestwertung;Geändert\nTeilnehmer/in1;One;;<12.00>;24;-\n",
-      [row("One", 1, 3)])
+      [moodle("One", 1, 3)])
 fills("username<,raft>\nann<,>\nbob<,6.00>\ncy<,6.00>\ndi<,>\n", [
     row("", "", 6, f"hw-{name}") for name in ("bob", "cy", "mary-ann", "ann_di")], review=[
     'hw-mary-ann may belong to "ann", or to a longer login; rename it',
@@ -112,6 +85,11 @@ fills("username<,raft>\nann<,>\nbob<,6.00>\ncy<,6.00>\ndi<,>\n", [
 fills("username<,raft>\nann<,6.00>\nbob<,6.00>\ncy<,>\ndi<,6.00>\n",
       [row("", "", 6, f"hw_{name}") for name in ("ann", "bob", "zed_with_cy", "late_di")],
       review=['hw_zed_with_cy may belong to "cy", or to "zed"; rename it'])
+fills("username<,raft>\nli<,>\n", [row("", "", 6, "li_wei")],
+      review=['li_wei may belong to "li", or to a longer login; rename it'])
+fills("username,name<,raft>\nli,Wei Li<,6.00>\n", [row("", "", 6, "li_wei")])
+fills("username<,raft>\nli<,6.00>\nbo<,6.00>\n",
+      [row("", "", 6, "li_consensus"), row("", "", 6, "bo_consensus")])
 
 # The teacher's spreadsheet has sorted the rows, and changed the separator and the numbers.
 Path("earlier-computed").write_text("id,raft\n007,6.00\nb,3.00\nc,\n")

@@ -54,13 +54,12 @@ Value Gradebook::run(const Workspace& workspace, const std::string& script) cons
   return result.output.empty() ? Value() : read_json(result.output, "the gradebook's report");
 }
 
-void Gradebook::match(std::vector<ClassEntry>& entries) const {
+void Gradebook::match(std::vector<ClassEntry>& entries) {
   Value list = Value::array();
   for (const ClassEntry& entry : entries) list.items.push_back(entry_value(entry));
-  Files files = inputs_;
-  files["entries.json"] = write_value_inline(list);
+  inputs_["entries.json"] = write_value_inline(list);
   const Workspace workspace(options_.each.user);
-  workspace.write(files);
+  workspace.write(inputs_);
   run(workspace, "gradebook.py");
   const Value matches = run(workspace, "match.py");
   for (size_t i = 0; i < entries.size(); ++i) {

@@ -16,7 +16,8 @@ class Gradebook {
   Gradebook(const Lab& lab, const ClassOptions& options, Hundredths max_score);
 
   // Sets each entry's match. An entry with an owner keeps only the reading that names the owner.
-  void match(std::vector<ClassEntry>& entries) const;
+  void match(std::vector<ClassEntry>& entries);
+  // Requires an earlier match(), whose entries show whether the export is Moodle's.
   // `computed` is a file with the previous FilledGradebook::computed. The cells in which the
   // previous gradebook differs from it are the teacher's, and stay.
   FilledGradebook fill(const ClassTable& table, const std::vector<ClassMember>& members,

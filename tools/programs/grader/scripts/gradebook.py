@@ -13,12 +13,14 @@ import json
 import re
 import sys
 import unicodedata
+from collections import Counter
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from pathlib import Path
 from typing import Any
 
 REQUEST = json.loads(Path("request.json").read_bytes())
+ENTRIES = json.loads(Path("entries.json").read_bytes())
 MOST_TITLE_LINES = 10
 EMPTY = ("", "-")
 # The headings of a roster's columns, without spaces and punctuation.
@@ -153,11 +155,27 @@ def canvas(heading: Row, rows: list[Row]) -> Sheet | None:
         for row in rows if row.get(user) not in ("", heading.get(user))], [])
 
 
+def is_in_moodle_download(rows: list[Row]) -> bool:
+    """Returns whether Moodle has named an entry after a participant or a group of these rows."""
+    labels = {re.sub(r"\d", "", row.get(0)) for row in rows}  # "Teilnehmer/in"
+    by_number = {re.sub(r"\D", "", row.get(0)): row for row in rows}
+    if len(labels) != 1 or len(by_number) != len(rows):
+        return False
+    cells = Counter(text for row in rows for text in set(map(plain, row.texts()[2:])))
+    for reading in (each for entry in ENTRIES for each in entry["readings"]):
+        if reading["system"] != "Moodle":
+            continue
+        row, name = by_number.get(reading["id"]), set(words(reading["student"]))
+        if row and any(set(words(text) or [""]) <= name for text in (row.get(1), *labels)):
+            return True
+        if name and cells[plain(reading["student"])] > 1:
+            return True
+    return False
+
+
 def moodle_maximum(heading: Row, rows: list[Row]) -> int | None:
     """Finds the last column with one number for all. A spreadsheet may have cut "24,00" to "24"."""
-    labels = {re.sub(r"\d", "", row.get(0)) for row in rows}  # "Teilnehmer/in"
-    if (len(heading.cells) <= 5 or re.search(r"\d", heading.get(0)) or len(labels) != 1
-            or 0 in heading.matching(LOGINS) or re.fullmatch(r"[a-z]+|[ -~]{,2}", min(labels))):
+    if len(heading.cells) <= 5 or re.search(r"\d", heading.get(0)) or 0 in heading.matching(LOGINS):
         return None
     return max((at for at in range(3, len(heading.cells))
                 if len({row.get(at) for row in rows}) == 1 and all(heading.texts()[:at + 1])
@@ -168,12 +186,20 @@ def moodle_maximum(heading: Row, rows: list[Row]) -> int | None:
 
 
 def moodle(heading: Row, rows: list[Row]) -> Sheet | None:
-    """The headings are in the teacher's language, but their order is fixed."""
+    """Requires Moodle's English headings and ids, or a download with Moodle's names.
+
+    Translated headings have a fixed order.
+    """
     user = heading.find("Identifier") or 0
     rows = [row for row in rows if re.fullmatch(r"\D+\d+", row.get(user))]
     column = heading.find("Grade")
-    most = heading.find("Maximum grade", "Scale") or moodle_maximum(heading, rows)
-    if most is None or not rows or heading.find("github_username") is not None:
+    most = heading.find("Maximum grade", "Scale")
+    is_english = heading.find("Identifier") is not None and most is not None and any(
+        re.fullmatch(r"Participant \d+", row.get(user)) for row in rows)
+    if not is_english and not is_in_moodle_download(rows):
+        return None
+    most = most or moodle_maximum(heading, rows)
+    if most is None:
         return None
     column = most - 1 if column is None else column
     if REQUEST["column"]:
@@ -237,13 +263,27 @@ class Export:
         Path(path).write_bytes(self.start + text.encode(*self.encoding))
 
 
+def column_counts(rows: list[Row]) -> tuple[int, int]:
+    """Returns the width of the heading with an id or a login, or else 0, and the median width."""
+    headings = [row for row in rows[:MOST_TITLE_LINES] if row.matching(IDS, LOGINS)]
+    widths = sorted(len(row.cells) for row in rows if any(row.cells)) or [0]
+    return len(headings[0].cells) if headings else 0, widths[(len(widths) - 1) // 2]
+
+
+def choose_separator(text: str) -> str:
+    """Takes the one that gives the most columns. In a tie, the commas are part of the cells."""
+    counts = {separator: column_counts(split_rows(text, separator)) for separator in "\t;,"}
+    best = max(counts, key=lambda separator: counts[separator])
+    return best if max(counts[best]) > 1 else ","
+
+
 def read_sheet(text: str) -> tuple[str, list[Row], Sheet]:
-    for separator in ",;\t":
-        rows = split_rows(text, separator)
-        for system in (canvas, moodle, roster):
-            for at, heading in enumerate(rows[:MOST_TITLE_LINES]):
-                if sheet := system(heading, rows[at + 1:]):
-                    return separator, rows, sheet
+    separator = choose_separator(text)
+    rows = split_rows(text, separator)
+    for system in (canvas, moodle, roster):
+        for at, heading in enumerate(rows[:MOST_TITLE_LINES]):
+            if sheet := system(heading, rows[at + 1:]):
+                return separator, rows, sheet
     sys.exit("it is not a CSV file of Canvas's gradebook or Moodle's grading worksheet (enable "
              '"Offline grading worksheet" in the assignment), and has no column "id", "login", '
              '"username" or "email"')

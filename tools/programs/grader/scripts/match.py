@@ -19,7 +19,9 @@ REQUEST, ROSTER, ENTRIES = (json.loads(Path(f"{name}.json").read_bytes())
 STUDENTS: list[dict[str, Any]] = ROSTER["students"]
 WORD = r"[^\W_]+"
 NUMBER = r"\d{4,}"
-LABEL = r"(lab|hw|homework|assignment|project|late|final|v)?\d*"  # a word that is no login
+# The words that are no part of a login.
+LABEL = (r"(lab|hw|pa|mp|homework|assignment|project|submission|solution|attempt|try|late|final"
+         r"|fixed|new|old|backup|v)?\d*")
 DATE = r"(?<!\d)20\d\d([-_.])(0\d|1[012])\1[0-3]\d([-_. T]+\d\d([-_.:]\d\d){1,2})?(?!\d)"
 
 
@@ -55,6 +57,10 @@ def has_name(owners: Owners, text: str) -> bool:
         "".join(name[at:] + name[:at]) for at in range(len(name))))
 
 
+def known_words(owners: Owners) -> Words:
+    return words(" ".join([*REQUEST["names"], *REQUEST["files"], STUDENTS[owners[0]]["full_name"]]))
+
+
 def decide(found: dict[Owners, str], reading: int | None = None) -> Match:
     if len(found) > 1:
         names = [STUDENTS[owners[0]]["name"] for owners in list(found)[:5]]
@@ -88,6 +94,9 @@ class Roster:
                                      for key in found.values() if "_" in key}
 
     def hits(self, name: Words) -> list[Hit]:
+        # A spreadsheet removes the leading zeros of the roster's numbers.
+        name = tuple(word.lstrip("0") if re.fullmatch(NUMBER, word) and (word,) not in self.keys
+                     else word for word in name)
         return [Hit(at, at + size, owners, key)
                 for size in self.sizes for at in range(len(name) - size + 1)
                 for owners, key in self.keys.get(name[at:at + size], {}).items()]
@@ -131,10 +140,51 @@ class Name:
         self.words = words(text)
         self.gaps = re.split(WORD, folded(text))  # the text before each word, and after the last
         self.hits = roster.hits(self.words)
+        self.is_lab_file = False
         for file in REQUEST["files"]:  # ann_node.py is not the work of the login "node"
             end = words(Path(file).stem)
             if self.words[-len(end):] == end:
+                self.is_lab_file = True
                 self.hits = [hit for hit in self.hits if hit.start < len(self.words) - len(end)]
+
+    def neighbours(self, hit: Hit) -> set[str]:
+        """Returns the words beside the hit that could form a longer login with it."""
+        known = known_words(hit.owners)
+        return {self.words[at] for at, gap in ((hit.start - 1, hit.start), (hit.end, hit.end))
+                if 0 <= at < len(self.words) and self.gaps[gap] in ("_", "-", ".", " ")
+                and self.words[at] not in known and not re.fullmatch(LABEL, self.words[at])}
+
+
+class Neighbours:
+    """Decides whether li_wei.py is li's, or may be from a student whom the roster lacks.
+
+    It is li's if most of the class has the word "wei" too, or if li_node.py shows that "li_" is a
+    prefix of file names.
+    """
+
+    def __init__(self, names: list[Name]) -> None:
+        users: dict[str, set[Owners]] = defaultdict(set)
+        uses: Counter[str] = Counter()
+        self.lab_files: dict[Owners, list[set[str]]] = defaultdict(list)  # their neighbours
+        for name in names:
+            uses.update({word for hit in name.hits for word in name.neighbours(hit)})
+            for hit in name.hits:
+                for word in name.neighbours(hit):
+                    users[word].add(hit.owners)
+                if name.is_lab_file:
+                    self.lab_files[hit.owners].append(name.neighbours(hit))
+        self.usual = {word for word, owners in users.items()
+                      if len(owners) > 1 and 2 * uses[word] > len(names)}
+
+    def may_be_longer(self, name: Name, hit: Hit) -> bool:
+        unknown = name.neighbours(hit) - self.usual
+        if not unknown or re.search(r"\d", hit.key):
+            return False
+        files = self.lab_files[hit.owners]
+        is_further_file = (unknown <= set(name.words[hit.end:])
+                           and any(each <= self.usual for each in files)
+                           and not any(each & unknown for each in files))
+        return not is_further_file
 
 
 class Pattern:
@@ -154,6 +204,7 @@ class Pattern:
                               if name.words[:hit.start] == self.before] for name in work])
         self.gap = "".join(gap)  # the usual text after the id
         self.is_alone = len(work) == 1
+        self.neighbours = Neighbours(work)
 
     @staticmethod
     def usual(names: list[list[tuple[Words, Owners]]]) -> tuple[Words, int]:
@@ -188,8 +239,7 @@ class Pattern:
             return decide(found)
         hit = hits[0]
         # Among lab-bob and lab-cy, lab-mary-ann may be from a student whom the roster lacks.
-        own = words(" ".join([*REQUEST["names"], *REQUEST["files"],
-                              STUDENTS[hit.owners[0]]["full_name"]]))
+        own = known_words(hit.owners)
         left, right = (
             start <= at < (end if has_end else len(name.words))
             and name.gaps[gap] in roster.joiners and name.words[at] not in own
@@ -197,13 +247,16 @@ class Pattern:
         is_usual = self.is_regular and has_end and name.entry["is_work"]
         is_longer = (left and (is_usual or self.students > 1)
                      or right and (is_usual or self.gap not in ("", name.gaps[hit.end])))
+        longer = Match(doubt=f'may belong to "{hit.key}", or to a longer login; rename it')
         if is_longer and has_start and len(hits) == 1 and not hit.key.isdigit():
-            return Match(doubt=f'may belong to "{hit.key}", or to a longer login; rename it')
+            return longer
         # Among hw_ann and hw_bob, hw_zed_with_cy has an unknown login in the usual place.
         first = name.words[start] if has_start and hit.start > start else ""
         if (self.students > 1 and not hit.key.isdigit() and first not in own
                 and not re.fullmatch(LABEL, first)):
             return Match(doubt=f'may belong to "{hit.key}", or to "{first}"; rename it')
+        if all(self.neighbours.may_be_longer(name, each) for each in hits):
+            return longer
         return decide(found, next((at for at, each in enumerate(name.entry["readings"])
                                    if each["likely"] and (each["id"] == hit.key or hit.end
                                                           <= len(words(each["student"])))), None))
