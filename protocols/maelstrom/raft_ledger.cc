@@ -252,17 +252,17 @@ Breach RaftLedger::compact(uint64_t index, uint64_t term, bool from_disk, NodeId
           "snapshot"};
 }
 
-std::string RaftLedger::pending(std::string_view goal) const {
+RaftLedger::Obstacle RaftLedger::obstacle(std::string_view goal) const {
   uint64_t term = 0;
   for (const Server& server : servers_) term = std::max(term, server.term);
   const auto leader = std::find_if(servers_.begin(), servers_.end(), [&](const Server& server) {
     return server.elected && server.term == term;
   });
   if (leader == servers_.end()) {
-    return leaders_.empty() ? "no server has ever reported that it was elected"
-                            : "term " + to_string(term) + " has no leader";
+    return {leaders_.empty() ? "no server has ever reported that it was elected"
+                             : "term " + to_string(term) + " has no leader"};
   }
-  if (goal == "leader_elected") return "";
+  if (goal == "leader_elected") return {};
   // Until it has an entry of its own term, a leader cannot tell what else is committed.
   const uint64_t due =
       leader->log.last_term() == term ? goal_ : std::min(goal_, leader->commit_index);
@@ -270,12 +270,14 @@ std::string RaftLedger::pending(std::string_view goal) const {
     const Server& server = servers_[i];
     const uint64_t goal_term = commits_.at(goal_).term;
     if (!server.log.holds(goal_, goal_term))
-      return roster_.name(NodeId(i)) + " lacks the committed " + entry_name(goal_, goal_term);
+      return {roster_.name(NodeId(i)) + " lacks the committed " + entry_name(goal_, goal_term),
+              NodeId(i)};
     if (server.last_applied >= due) continue;
-    return roster_.name(NodeId(i)) + " has applied " + to_string(server.last_applied) + " of " +
-           to_string(due) + " committed entries";
+    return {roster_.name(NodeId(i)) + " has applied " + to_string(server.last_applied) + " of " +
+                to_string(due) + " committed entries",
+            NodeId(i)};
   }
-  return "";
+  return {};
 }
 
 }  // namespace ordain::maelstrom

@@ -31,9 +31,17 @@ class RaftLedger {
   void crash(NodeId node);
   void heal() { goal_ = commits_.empty() ? 0 : commits_.rbegin()->first; }
   // Returns what this goal still waits for, or "".
-  std::string pending(std::string_view goal) const;
+  std::string pending(std::string_view goal) const { return obstacle(goal).text; }
+  // Names the server that lags behind, if there is a leader.
+  GoalSubject pending_subject() const { return {obstacle({}).server}; }
 
  private:
+  struct Obstacle {
+    std::string text{};
+    NodeId server{};
+  };
+  Obstacle obstacle(std::string_view goal) const;
+
   struct Entry {
     uint64_t term = 0;
     uint64_t hash = 0;

@@ -297,7 +297,47 @@ case_moodle_and_github_downloads() { # slow
 # Each mark reaches its student's cell in the system's scale, and no other byte of the export
 # changes.
 case_gradebooks() {
-  python3 gradebooks.py "$SCENARIOS/../tools/programs/grader/scripts/gradebook.py"
+  python3 gradebooks.py "$SCENARIOS/../tools/programs/grader/scripts"
+}
+
+# Whatever a roster's separator and other columns are, each mark goes to its author in a new column.
+case_generated_rosters() {
+  python3 generated_rosters.py "$SCENARIOS/../tools/programs/grader/scripts" 0 \
+    "$((${ORDAIN_THOROUGH:-0} ? 1000 : 40))"
+}
+
+# What happens to a build decides whose fault its failure is. The compiler's words do not.
+case_cause_of_a_failed_build() {
+  mkdir bin class
+  touch class/ann.go
+  builds() {
+    printf '#!/bin/sh\n[ "$1" = list ] && echo %s && exit\n%s\necho "%s"; exit 1' "${3:-}" "$2" \
+      "$words" >bin/go
+    chmod 755 bin/go
+    rm -rf grades
+    PATH=$PWD/bin:$PATH class "$1" --user "$EUID"
+  }
+  for words in 'syntax error' 'out of memory; no space left on device; No such file'; do
+    builds 0 :
+    column status build_failed
+  done
+  words='syntax error'
+  builds 4 '(echo >/dev/full)'; says 'machine: no space'
+  builds 4 "sh -c 'kill -9 \$\$'"; says 'was killed'
+  builds 4 'python3 -S -c "import mmap; mmap.mmap(-1, 1 << 60)"'; says 'machine: cannot allocate'
+  builds 4 : example.org/raft; says 'lacks a library: example.org/raft'
+}
+
+# A missing header or a later standard needs review. A line that only mentions them scores 0.
+case_cause_of_a_failed_cpp_build() { # slow
+  mkdir -p class/{a,b,c}
+  echo '#include <absent/raft.h>' >class/a/node.cc
+  echo 'consteval int zero() { return 0; } int main() { return zero(); }' >class/b/node.cc
+  echo '#include "my log.h"' >class/c/node.cc
+  echo 'int main() { return "No such file, out of memory, -std=c++20" }' >'class/c/my log.h'
+  class 4
+  column score '||0'
+  says 'lacks a library: absent/raft.h.*newer standard'
 }
 
 # A 0 that may come from packaging is left for review, with its reason.
@@ -320,13 +360,8 @@ case_unearned_zero() { # slow
 
 # A lack of space on the grader's machine costs no points.
 case_full_temporary_folder() { # slow
-  mkdir class small bin
+  mkdir class small
   cp ids.py class/a.py
-  printf '#!/bin/sh\n[ "$1" = list ] || { echo "write: no space left on device"; exit 1; }' >bin/go
-  chmod 755 bin/go
-  touch node.go
-  exits 4 env PATH="$PWD/bin:$PATH" "$ORDAIN" grade ids_lab.json --submission node.go --user "$EUID"
-  says 'no space'
   how=-m
   unshare -m true 2>/dev/null || how=-rm
   host=(unshare "$how" bash

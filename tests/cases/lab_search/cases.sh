@@ -152,6 +152,25 @@ case_events_of_a_stuck_transaction() {
   says 'decision from n. to n. is lost'
 }
 
+# If a leader never lowers nextIndex, the feedback ends with its exchange with the lagging server.
+case_exchange_with_a_lagging_server() { # slow
+  solved raft
+  edit lab/raft.py 'elif not message["success"] and' 'elif False and'
+  for seed in $(seq "$((${ORDAIN_THOROUGH:-0} ? 4 : 1))"); do
+    echo '{"protocol": "maelstrom", "nodes": 3, "seed": '"$seed"', "duration": "3s",
+      "config": {"reports": "raft", "counter": true, "rate": 5, "start_seeds": 1, "timeout": "200ms"},
+      "clients": {"count": 3, "workload": "unique-ids", "operations": 30},
+      "faults": [{"at": "1s", "partition": {"isolate": "follower"}, "for": "1500ms"}],
+      "liveness": {"bound": "2s"}}' >lag.json
+    echo '{"lab": 1, "name": "lag", "tests": [{"name": "lag", "points": 1, "scenario": "lag.json"}]}' \
+      >lab.json
+    exits 1 "$ORDAIN" run lag.json --trace run.ndjson --bin python3 lab/node.py
+    exits 1 "$ORDAIN" grade lab.json --jobs 1 --no-shrink --bin python3 lab/node.py
+    says 'times. n. receives append_entries_reply from n. term=[0-9]+ success=false'
+    python3 recount_exchange.py stdout run.ndjson
+  done
+}
+
 # An invariant's feedback shows one of two overlapping transactions, with its late message. A
 # missing message is named, and correct code passes that repro.
 case_events_of_a_transaction() { # slow

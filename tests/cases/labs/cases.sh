@@ -39,8 +39,28 @@ case_feedback() { # slow
   holds "len(r['tests'][0]['feedback'].splitlines()) < 23
     and 'no program exits' in r['tests'][0]['feedback']"
   holds "all(len(l) <= 78 and l.isprintable()
-    for l in r['tests'][0]['feedback'].splitlines() if not l.startswith(('replay', 'regrade')))"
+    for l in r['tests'][0]['feedback'].splitlines() if not l.startswith(('replay', 'regrade', 'open')))"
   never_says "$PWD"
+}
+
+# Each broken rule gets one report, on its smallest run, and lists its other tests.
+case_grouped_feedback() { # slow
+  "$python" generated_groups.py "$((${ORDAIN_THOROUGH:-0} ? 20 : 1))"
+}
+
+# The command that opens a failure names the program only if it is not the lab folder's own.
+case_open_command() { # slow
+  exits 0 "$ORDAIN" lab new at-most-once --lang python --out lab
+  opens() {
+    exits 1 "$ORDAIN" grade --test 1 --no-shrink "${@:2}"
+    grep -qxE "  open    ordain serve feedback/[^ ]*json$1" stdout || fail "no /$1/ in the command"
+  }
+  printf '#!/bin/sh\nexit 1' | tee lab/node.py >other
+  chmod 755 other
+  opens ' --lab lab' lab --bin lab/node.py
+  opens ' --bin other' lab --bin other
+  cd lab
+  opens '' lab.json --bin node.py
 }
 
 # A short trace has the witness and the blamed node's crash. A missed minimum has each server's

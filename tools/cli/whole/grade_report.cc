@@ -1,12 +1,12 @@
 #include "tools/cli/whole/grade_report.h"
 
 #include <algorithm>
-#include <set>
 
 #include "sim/explore/campaign/junit.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/result_line.h"
+#include "tools/programs/grader/failure_groups.h"
 
 namespace ordain::cli {
 namespace {
@@ -14,6 +14,7 @@ namespace {
 using grader::GradedTest;
 using grader::hundredths_text;
 using grader::Marks;
+using grader::RuleKind;
 using grader::TestStatus;
 
 std::string practice_note(const Marks& marks) {
@@ -64,7 +65,8 @@ std::string test_row(const GradedTest& graded, const Palette& palette) {
                         : status == TestStatus::failed ? Colour::red
                                                        : Colour::yellow;
   const size_t used = std::min(2 + word.size() + points.size(), kNameColumn - 1);
-  const std::string note = graded.finding.rule == "needs" ? ": " + graded.finding.reason : "";
+  const std::string note =
+      graded.finding.rule.kind == RuleKind::needs ? ": " + graded.finding.reason : "";
   return hanging(palette,
                  "  " + palette.paint(colour, word) + std::string(kNameColumn - used, ' ') + points,
                  numbered_name(graded) + note, kNameColumn);
@@ -80,6 +82,23 @@ std::string feedback_block(const GradedTest& graded, const Palette& palette) {
     out += c;
   }
   return out;
+}
+
+// A failed build or an ungraded test has no run that could differ from test to test.
+std::string other_tests_line(const Marks& marks, const grader::FailureGroup& group,
+                             const Palette& palette) {
+  const GradedTest& shown = marks.tests[group.smallest];
+  if (group.others.empty() || !is_graded(shown) || shown.finding.rule.kind == RuleKind::build) {
+    return "";
+  }
+  std::vector<std::string> numbers;
+  numbers.reserve(group.others.size());
+  for (const size_t i : group.others)
+    numbers.push_back(std::to_string(marks.tests[i].test->number));
+  const std::string label = "  also    ";
+  const std::string tests = numbers.size() == 1 ? "test " + numbers.front() + " breaks"
+                                                : "tests " + join(numbers, ", ") + " break";
+  return hanging(palette, label, tests + " this rule; --test N explains one test", label.size());
 }
 
 void write_points(JsonWriter& out, std::string_view key, grader::Hundredths points) {
@@ -103,7 +122,7 @@ void write_graded_test(JsonWriter& out, const GradedTest& graded) {
   write_points(out, "max_score", graded.test->points);
   out.field("status", finding.status);
   out.field("visibility", graded.test->visibility);
-  write_text_or_null(out, "rule", finding.rule);
+  write_text_or_null(out, "rule", finding.rule.name);
   out.field("seeds_run", finding.visible.run + finding.hidden.run);
   out.field("seeds_failed", finding.visible.failed + finding.hidden.failed);
   out.field("feedback", graded.feedback);
@@ -162,9 +181,10 @@ std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette
 
 std::string shrinking_note(const Marks& marks, const Palette& palette) {
   std::vector<std::string> tests;
-  for (const GradedTest& graded : marks.tests) {
+  for (const grader::FailureGroup& group : grader::group_failures(marks)) {
+    const GradedTest& graded = marks.tests[group.smallest];
     if (!graded.finding.worth_shrinking) continue;
-    tests.push_back(std::to_string(graded.test->number) + " (" + graded.finding.rule + ")");
+    tests.push_back(std::to_string(graded.test->number) + " (" + graded.finding.rule.name + ")");
   }
   if (tests.empty()) return "";
   return wrapped(palette, std::string("Shrinking the ") +
@@ -176,12 +196,9 @@ std::string shrinking_note(const Marks& marks, const Palette& palette) {
 std::string marks_details(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
   std::string feedback, table, notes;
   for (const std::string& note : marks.notes) notes += hanging(palette, "note: ", note, 6);
-  std::set<std::string> shown;  // a failed build is the same for every test
-  for (const GradedTest& graded : marks.tests) {
-    if (graded.feedback.empty() || graded.finding.rule == "needs") continue;
-    const bool has_no_run = graded.finding.rule == "build" || !is_graded(graded);
-    if (has_no_run && !shown.insert(graded.feedback).second) continue;
-    feedback += feedback_block(graded, palette);
+  for (const grader::FailureGroup& group : grader::group_failures(marks)) {
+    feedback += feedback_block(marks.tests[group.smallest], palette) +
+                other_tests_line(marks, group, palette);
   }
   for (const auto& [name, part] : marks_by_part(marks)) {
     table += "\n";
@@ -218,7 +235,7 @@ std::string marks_junit(const grader::Lab& lab, const Marks& marks) {
       JunitCase one{graded.test->name, "", "", ""};
       if (!is_graded(graded)) one.skipped = graded.feedback;
       if (graded.finding.status == TestStatus::failed) {
-        one.failure = graded.finding.rule + ": " + points_text(graded) + " points";
+        one.failure = graded.finding.rule.name + ": " + points_text(graded) + " points";
         one.details = graded.feedback;
       }
       suite.cases.push_back(std::move(one));

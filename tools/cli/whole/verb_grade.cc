@@ -140,6 +140,7 @@ int grade_and_print(GradeArguments& arguments) {
   if (!options.examples.folder.empty()) tried.emplace(options.examples.folder);
   if (!tried && output.format != "gradescope") options.examples.folder = "feedback";
   options.for_student = options.examples.folder.empty();
+  options.shows_each_test = output.format != "text";
   const Palette palette = output.palette();
   options.on_verdict = [&](const grader::Marks& scores) {
     if (output.format != "text") return;

@@ -44,7 +44,7 @@ struct SyscallInfo {
   uint8_t stop = 0;
   uint32_t architecture = 0;
   uint64_t instruction = 0, stack = 0;
-  int64_t number = 0;
+  int64_t number = 0;  // at the exit of a call: its result
   std::array<uint64_t, 6> arguments{};
 };
 
@@ -250,42 +250,101 @@ long trace_request(long request, pid_t thread, long address, long data) {
   return syscall(SYS_ptrace, request, long{thread}, address, data);
 }
 
-bool report_call(pid_t thread, TracedProcesses& processes, const FileObserver& observer) {
+struct ThreadEvents {
+  std::function<bool(pid_t thread, const SyscallInfo&)> on_call;  // false ends the tracing
+  std::function<void(pid_t thread, int status)> on_end;
+};
+
+bool report_call(pid_t thread, const ThreadEvents& events) {
   SyscallInfo info;
   if (trace_request(kGetSyscallInfo, thread, sizeof info, reinterpret_cast<long>(&info)) < 0) {
     return errno == ESRCH;
   }
-  return info.stop != SyscallInfo::kEntry ||
-         (info.architecture == kOwnArchitecture &&
-          TracedCall(thread, info, processes, observer).report());
+  return info.architecture == kOwnArchitecture && events.on_call(thread, info);
 }
 
-}  // namespace
-
 // A seccomp filter would be faster, but a daemon could not outlive the tracer.
-std::optional<int> trace_files(pid_t child, const std::function<void()>& release,
-                               const FileObserver& observer) {
+std::optional<int> trace_threads(pid_t child, const std::function<void()>& release,
+                                 const ThreadEvents& events) {
   constexpr long kOptions = PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
                             PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC;
   constexpr int kCallStop = SIGTRAP | 0x80, kGroupStop = 128;
   const bool is_attached = trace_request(PTRACE_SEIZE, child, 0, kOptions) == 0 &&
                            trace_request(PTRACE_INTERRUPT, child, 0, 0) == 0;
-  TracedProcesses processes(child);
   release();
   if (!is_attached) return std::nullopt;
   for (;;) {
     int status = 0;
     const pid_t thread = waitpid(-1, &status, __WALL | __WNOTHREAD);
     if (thread < 0 && errno != EINTR) return std::nullopt;
-    if (thread > 0 && !WIFSTOPPED(status)) processes.end_thread(thread, status);
+    if (thread > 0 && !WIFSTOPPED(status)) events.on_end(thread, status);
     if (thread == child && !WIFSTOPPED(status)) return status;
     if (thread < 0 || !WIFSTOPPED(status)) continue;
     const int signal = WSTOPSIG(status), event = status >> 16;
-    if (signal == kCallStop && !report_call(thread, processes, observer)) return std::nullopt;
+    if (signal == kCallStop && !report_call(thread, events)) return std::nullopt;
     const bool stays_stopped = event == kGroupStop && signal != SIGTRAP;
     trace_request(stays_stopped ? PTRACE_LISTEN : PTRACE_SYSCALL, thread, 0,
                   signal == kCallStop || event != 0 ? 0 : signal);
   }
+}
+
+// Other calls return EAGAIN and ENOMEM in their normal use.
+bool is_shortage(int64_t call, int64_t result) {
+  bool starts_thread = call == SYS_clone || call == kClone3;
+#if defined(SYS_vfork)
+  starts_thread |= call == SYS_vfork || call == SYS_fork;
+#endif
+  switch (result) {
+    case -EAGAIN:
+      return starts_thread;
+    case -ENOMEM:
+      return starts_thread || call == SYS_mmap || call == SYS_mprotect || call == SYS_execve;
+    case -ENOSPC:
+    case -EDQUOT:
+    case -EFBIG:
+    case -EMFILE:
+    case -ENFILE:
+    case -EIO:
+      return true;
+    default:
+      return false;
+  }
+}
+
+}  // namespace
+
+std::optional<int> trace_files(pid_t child, const std::function<void()>& release,
+                               const FileObserver& observer) {
+  TracedProcesses processes(child);
+  ThreadEvents events;
+  events.on_call = [&](pid_t thread, const SyscallInfo& info) {
+    return info.stop != SyscallInfo::kEntry ||
+           TracedCall(thread, info, processes, observer).report();
+  };
+  events.on_end = [&](pid_t thread, int status) { processes.end_thread(thread, status); };
+  return trace_threads(child, release, events);
+}
+
+std::optional<int> trace_shortages(pid_t child, const std::function<void()>& release,
+                                   std::string& shortage) {
+  std::map<pid_t, int64_t> calls;  // the latest one of each thread
+  ThreadEvents events;
+  events.on_call = [&](pid_t thread, const SyscallInfo& info) {
+    if (info.stop == SyscallInfo::kEntry) {
+      calls[thread] = info.number;
+    } else if (shortage.empty() && calls[thread] != SYS_rt_sigreturn &&  // it returns any register
+               is_shortage(calls[thread], info.number)) {
+      shortage = std::strerror(static_cast<int>(-info.number));
+    }
+    return true;
+  };
+  events.on_end = [&](pid_t /*thread*/, int status) {
+    const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+    if (shortage.empty() && (signal == SIGKILL || signal == SIGXCPU)) {
+      shortage = "a process was killed, as at a limit of memory or time";
+    }
+  };
+  return trace_threads(child, release, events);
 }
 
 }  // namespace ordain::clusters
@@ -295,6 +354,13 @@ std::optional<int> trace_files(pid_t child, const std::function<void()>& release
 std::optional<int> ordain::clusters::trace_files(pid_t /*child*/,
                                                  const std::function<void()>& release,
                                                  const FileObserver& /*observer*/) {
+  release();
+  return std::nullopt;
+}
+
+std::optional<int> ordain::clusters::trace_shortages(pid_t /*child*/,
+                                                     const std::function<void()>& release,
+                                                     std::string& /*shortage*/) {
   release();
   return std::nullopt;
 }

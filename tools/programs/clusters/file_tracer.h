@@ -1,4 +1,4 @@
-// Reports the files that a native command and its descendants use.
+// Reports the files that a native command and its descendants use, or the resources that they lack.
 #pragma once
 
 #include <sys/types.h>
@@ -39,5 +39,10 @@ using FileObserver =
 // The calling thread must end afterwards, which detaches all processes.
 std::optional<int> trace_files(pid_t child, const std::function<void()>& release,
                                const FileObserver& observer);
+
+// Like trace_files(), but sets `shortage` to the first failure that this machine has caused: a
+// system call that lacked memory, space or another resource, or a process that was killed.
+std::optional<int> trace_shortages(pid_t child, const std::function<void()>& release,
+                                   std::string& shortage);
 
 }  // namespace ordain::clusters

@@ -1,28 +1,10 @@
 #include "tools/programs/grader/build_submission.h"
 
-#include <cerrno>
-#include <cstring>
-
 #include "sim/base/strings.h"
 #include "sim/base/utf8.h"
 
 namespace ordain::grader {
 namespace {
-
-// Returns the error of this machine that a compiler has reported, or "". A compiler removes its
-// files when it fails, so the disk may have room again.
-std::string machine_error(const std::string& output) {
-  if (without_blanks(output).empty()) return "the compiler failed without a message";
-  const std::string log = lower_case(output);
-  std::vector<std::string> signs{"out of memory", "killed signal", "signal: killed"};
-  for (const int code : {ENOSPC, EDQUOT, ENOMEM, EIO, EMFILE, EAGAIN, EROFS, EFBIG}) {
-    signs.push_back(lower_case(std::strerror(code)));
-  }
-  for (const std::string& sign : signs) {
-    if (log.find(sign) != log.npos) return "the build failed on the grader's machine: " + sign;
-  }
-  return "";
-}
 
 Finding missing_requirement(const std::string& name) {
   return ungraded("the grader needs " + name + ", installed for all users");
@@ -38,14 +20,21 @@ std::optional<Finding> build_submission(const Submission& submission, const Work
     return missing_requirement(is_usual ? language.requirement : tool);
   }
   if (language.build.empty()) return std::nullopt;
-  const ToolResult result = workspace.run(language.build_command(submission.sources));
+  const std::vector<std::string> command = with_sources(language.build, submission.sources);
+  ToolResult result = workspace.run(command);
+  // A compiler's message cannot show the cause, because it quotes the student's text.
+  if (result.end == ToolResult::End::failed) result = workspace.run_traced(command);
   if (result.end == ToolResult::End::succeeded) return std::nullopt;
   if (result.end == ToolResult::End::stopped) return ungraded("the build did not finish");
   if (!language.probe.empty() && workspace.run(language.probe).end != ToolResult::End::succeeded) {
     return missing_requirement(language.requirement);
   }
-  const std::string error = machine_error(result.output);
-  return error.empty() ? build_failure(result.output) : ungraded(error);
+  if (!result.shortage.empty()) {
+    return ungraded("the build failed on the grader's machine: " + lower_case(result.shortage));
+  }
+  if (without_blanks(result.output).empty())
+    return ungraded("the compiler failed without a message");
+  return build_failure(result.output);
 }
 
 // Compilers report the first error first.
@@ -59,7 +48,7 @@ Finding build_failure(const std::string& log) {
     out += start[i];
     lines += start[i] == '\n' ? 1 : 0;
   }
-  return failure("build", out);
+  return failure(RuleKind::build, out);
 }
 
 }  // namespace ordain::grader

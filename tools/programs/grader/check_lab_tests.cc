@@ -14,6 +14,7 @@
 #include "tools/files/read_file.h"
 #include "tools/process/lies_in.h"
 #include "tools/programs/grader/cluster_tests.h"
+#include "tools/programs/grader/finding.h"
 #include "tools/programs/grader/lab_checks.h"
 
 namespace ordain::grader {
@@ -37,7 +38,7 @@ class LabTestChecker : LabChecker {
       check_test(lab_.tests[i], "/tests/" + std::to_string(i));
     }
     if (!all_loaded_) return;  // the names of the rules come from the scenarios' protocols
-    for (const auto& [name, text] : grader_rules()) rules_.insert(name);
+    for (const GraderRule& each : grader_rules()) rules_.insert(each.rule.name);
     const std::vector<std::string> rules(rules_.begin(), rules_.end());
     check_keys("/rules", "rule", rules);
     for (size_t i = 0; i < lab_.tests.size(); ++i) {

@@ -61,8 +61,8 @@ void ClassRow::set_marks(const Marks& marks) {
     const bool is_open = finding.status == TestStatus::not_graded;
     open += is_open ? 1 : 0;
     test_scores.push_back(is_open ? "" : hundredths_text(finding.score));
-    if (finding.rule == "build") status = RowStatus::build_failed;
-    if (cause.empty() && (is_open || finding.rule == "build")) cause = finding.reason;
+    if (finding.rule.kind == RuleKind::build) status = RowStatus::build_failed;
+    if (cause.empty() && (is_open || finding.rule.kind == RuleKind::build)) cause = finding.reason;
   }
   if (open > 0) status = open < marks.tests.size() ? RowStatus::incomplete : RowStatus::not_graded;
   if (status != RowStatus::not_graded) score = hundredths_text(marks.score());

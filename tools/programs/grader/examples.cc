@@ -22,6 +22,7 @@
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/programs/grader/feedback.h"
+#include "tools/programs/grader/final_exchange.h"
 #include "tools/programs/grader/subject_excerpt.h"
 #include "tools/report/pages/failure_page.h"
 
@@ -45,7 +46,7 @@ void describe_lost_points(const Grading& grading, const LabTest& test, const Fin
                           Scenario& scenario) {
   const std::string hint = text_of_rule(grading, test, finding.rule).hint;
   scenario.about = "This run fails the test " + to_json(test.name) + " by the rule `" +
-                   finding.rule + "`: " + finding.reason +
+                   finding.rule.name + "`: " + finding.reason +
                    ". Only `ordain grade` checks this rule, so a replay does not report it." +
                    (hint.empty() ? "" : " " + hint);
   scenario.tree.set("about", Value::string(scenario.about));
@@ -87,6 +88,21 @@ void narrow_to_subject(const PreparedRun& run, const Violation& violation,
   example.lines = subject_excerpt(*subject, violation, events, Names(run.scenario.nodes, {}));
 }
 
+// Keeps the steps of the server for which a goal waits, and the events of the whole cluster. The
+// messages that it repeats replace the steps after the healing.
+void narrow_to_server(NodeId server, const FinalExchange& exchange, const Names& names,
+                      NumberedSteps run, Example& example) {
+  std::vector<ExcerptLine> lines = exchange.lines(server, names);
+  if (lines.empty()) return;
+  example.subject = names.node(server);
+  std::erase_if(run.steps, [&](const NumberedStep& step) {
+    return step.number > run.count - run.after_healing ||
+           (!step.node.empty() && step.node != example.subject);
+  });
+  for (ExcerptLine& line : excerpt_of(run, {}, kExcerptLines)) lines.push_back(std::move(line));
+  example.lines = std::move(lines);
+}
+
 // Uses only the example's run and the feedback's texts, so the page reveals no hidden run.
 void word_for_students(const Grading& grading, const LabTest& test, const Finding& finding,
                        report::RunPage& page) {
@@ -100,7 +116,7 @@ void word_for_students(const Grading& grading, const LabTest& test, const Findin
     return;
   }
   page.headline = page.steps.ending = finding.reason;
-  page.labels = {finding.rule};
+  page.labels = {finding.rule.name};
   if (!finding.only_grader_checks()) return;
   page.notes.emplace_back("Only `ordain grade` checks this rule, so a replay does not report it.");
 }
@@ -167,7 +183,7 @@ Example Examples::make(const LabTest& test, const Finding& finding) {
 
 void Examples::shrink(const LabTest& test, const Finding& finding, Example& example) {
   if (options_.no_shrink || !example.may_shrink_further) return;
-  const bool is_first = shrunk_rules_.insert(finding.rule).second;
+  const bool is_first = shrunk_rules_.insert(finding.rule.name).second;
   if (shrink_work_ >= (is_first ? kAllShrinkWork : kShrinkWork)) return;
   until_stopped(grading_, [&] {
     Scenario scenario =
@@ -218,7 +234,9 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   const auto keep = [&](const TraceEvent& event) {
     if (may_concern_subject(event, prepared.scenario.nodes)) events.push_back(event);
   };
+  FinalExchange exchange;
   options.on_event = [&](const TraceEvent& event) {
+    exchange.take(event, prepared.scenario.nodes);
     if (has_driver) keep(event);
     if (event.kind == EventKind::timer &&
         (scenario.nodes.is_server(event.node) || event.node == driver_node(scenario.nodes))) {
@@ -244,6 +262,11 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
   example.lines = excerpt_of(steps, witness_facts(shown, facts), kExcerptLines);
+  example.steps = steps.count;
+  if (scenario.protocol == "maelstrom" && shown.subject.node.valid()) {
+    narrow_to_server(shown.subject.node, exchange, Names(prepared.scenario.nodes, {}), steps,
+                     example);
+  }
   // Messages are large, so without a driver only a second run keeps them, if they are needed.
   const bool names_subject =
       !has_driver && scenario.protocol == "maelstrom" && pending_subject_of(shown);
@@ -254,14 +277,19 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
     api::run(registry, prepared, again);
   }
   if (has_driver || names_subject) narrow_to_subject(prepared, shown, events, example);
-  if (options_.folder.empty()) return;
+  if (!options_.folder.empty()) add_files(test, scenario, finding, run, std::move(steps), example);
+}
+
+void Examples::add_files(const LabTest& test, const Scenario& scenario, const Finding& finding,
+                         const api::RunOutcome& run, NumberedSteps steps, Example& example) const {
   Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
   repro.erase("$schema");
-  ProgramLauncher* launcher = launcher_of(registry, scenario.protocol);
+  ProgramLauncher* launcher = launcher_of(grading_.registry_of(test), scenario.protocol);
   if (launcher != nullptr) record_processor(repro);
   if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);
-  const std::string name = unused_name(
-      options_.folder, std::to_string(test.number) + "-" + safe_file_name(finding.rule), repro);
+  const std::string name =
+      unused_name(options_.folder,
+                  std::to_string(test.number) + "-" + safe_file_name(finding.rule.name), repro);
   const std::string path = std::filesystem::path(options_.folder) / name;
   example.repro = path + ".json";
   example.repro_text = write_scenario(repro);

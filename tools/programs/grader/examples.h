@@ -4,6 +4,9 @@
 // budget of the program's steps, most of which goes to the first failure of a rule.
 #pragma once
 
+#include <ordain/run.h>
+
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -22,7 +25,8 @@ struct Example {
   std::string repro{}, page{};      // paths; empty if they are not saved
   bool may_shrink_further = false;  // the run is still long
   std::string repro_text{}, page_text{};
-  std::string subject{};  // "key k7", if `lines` has only the events of that
+  std::string subject{};            // "key k7", if `lines` has only the events of that
+  std::optional<uint64_t> steps{};  // empty if the run was not repeated
 };
 
 struct ExampleOptions {
@@ -49,6 +53,8 @@ class Examples {
   bool shrink_into(const LabTest& test, Scenario& scenario, Example& example);
   void replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
               Example& example);
+  void add_files(const LabTest& test, const Scenario& scenario, const Finding& finding,
+                 const api::RunOutcome& run, NumberedSteps steps, Example& example) const;
   bool write(const std::string& path, const std::string& text) const;
 
   const Grading& grading_;

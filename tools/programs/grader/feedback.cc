@@ -159,8 +159,10 @@ Lines command_lines(const Grading& grading, const FeedbackContext& context, cons
   } else if (test.runs_program() && example.may_shrink_further) {
     append_labelled(out, "shorten", {command_of("shrink") + repro + context.replay_words(test)});
   }
-  if (example.page.empty()) return out;
-  append_labelled(out, "page", {shell_word(context.shown_path(example.page))});
+  if (!example.page.empty()) {
+    append_labelled(out, "page", {shell_word(context.shown_path(example.page))});
+  }
+  append_labelled(out, "open", {command_of("serve") + repro + context.serve_words(test)});
   return out;
 }
 
@@ -171,10 +173,11 @@ void append_trace(Lines& out, const Example& example, size_t room) {
   if (!example.size.empty()) source += shrunk + example.size;
   if (!example.subject.empty()) source += ", events of " + example.subject;
   source += example.size.empty() && example.subject.empty() ? ", key events:" : ":";
-  append_labelled(out, "trace", {clipped(source, kTextWidth)});
+  const Lines heading = broken_into_lines(source, 2);
+  append_labelled(out, "trace", heading);
   std::vector<ExcerptLine> lines = example.lines;
-  while (lines.size() >= room && !lines.back().is_key) lines.pop_back();
-  std::sort(lines.begin(), lines.end(), [](auto& a, auto& b) { return a.event < b.event; });
+  while (heading.size() + lines.size() > room && !lines.back().is_key) lines.pop_back();
+  std::stable_sort(lines.begin(), lines.end(), [](auto& a, auto& b) { return a.event < b.event; });
   for (const ExcerptLine& line : lines) {
     out.push_back(clipped(single_line(line.text), kFeedbackWidth));
   }
@@ -198,18 +201,25 @@ std::string FeedbackContext::replay_words(const LabTest& test) const {
   return test.runs_program() ? program_words : "";
 }
 
-RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule) {
+std::string FeedbackContext::serve_words(const LabTest& test) const {
+  return lab_words && test.runs_program() && test.cluster.empty() ? *lab_words : replay_words(test);
+}
+
+RuleText text_of_rule(const Grading& grading, const LabTest& test, const Rule& rule) {
   RuleText out, fallback;
-  if (grading.lab.rules.contains(rule)) out = grading.lab.rules.at(rule);
-  if (grader_rules().contains(rule)) fallback = grader_rules().at(rule);
+  if (grading.lab.rules.contains(rule.name)) out = grading.lab.rules.at(rule.name);
+  for (const GraderRule& each : grader_rules()) {
+    if (each.rule == rule) fallback = each.text;
+  }
   if (const Protocol* protocol = grading.registry_of(test).find(test.scenario.protocol)) {
     for (const PropertyEntry& property : all_properties(*protocol, test.scenario.group().plan)) {
-      if (property.name == rule) fallback.title = property.about;
+      if (rule.kind == RuleKind::property && property.name == rule.name)
+        fallback.title = property.about;
     }
   }
   if (out.title.empty()) out.title = fallback.title;
   if (out.hint.empty()) out.hint = fallback.hint;
-  if (test.hints.contains(rule)) out.hint = test.hints.at(rule);
+  if (test.hints.contains(rule.name)) out.hint = test.hints.at(rule.name);
   return out;
 }
 
@@ -217,8 +227,8 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
                           const LabTest& test, const Finding& finding, const Example* example) {
   RuleText rule = text_of_rule(grading, test, finding.rule);
   // The test's own hint is about its crashes, so it would mislead.
-  if (example != nullptr && example->lacks_crash && grading.lab.rules.contains(finding.rule)) {
-    rule.hint = grading.lab.rules.at(finding.rule).hint;
+  if (example != nullptr && example->lacks_crash && grading.lab.rules.contains(finding.rule.name)) {
+    rule.hint = grading.lab.rules.at(finding.rule.name).hint;
   }
   Lines out, seeds, end;
   if (finding.status == TestStatus::not_graded) {
@@ -226,7 +236,7 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
   } else {
     const std::string title = rule.title.empty() ? "" : ": " + rule.title;
     const std::string source = rule.source.empty() ? "" : " (" + rule.source + ")";
-    append_labelled(out, "rule", broken_into_lines(finding.rule + title + source, 2));
+    append_labelled(out, "rule", broken_into_lines(finding.rule.name + title + source, 2));
     append_labelled(seeds, "seeds", broken_into_lines(seeds_text(finding, grading.shows(test)), 1));
     append_labelled(end, "hint", broken_into_lines(rule.hint, 4));
   }

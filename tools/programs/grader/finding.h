@@ -16,6 +16,35 @@ namespace ordain::grader {
 
 BOOST_DEFINE_ENUM_CLASS(TestStatus, passed, failed, not_graded)
 
+// A property of the run, or one of the grader's own rules.
+enum class RuleKind : uint8_t {
+  property,
+  progress,
+  limits,
+  needs,
+  build,
+  answer,
+  expose,
+  catches,
+  false_alarm
+};
+
+// A lab's property may have the name of one of the grader's rules, so code compares the kind.
+struct Rule {
+  RuleKind kind = RuleKind::property;
+  std::string name{};  // as in lab.json and the reports; empty if no rule is broken
+
+  bool operator==(const Rule&) const = default;
+};
+
+struct GraderRule {
+  Rule rule;
+  RuleText text;
+};
+
+// Returns the rules that the grader checks itself, beside the protocols' properties.
+const std::vector<GraderRule>& grader_rules();
+
 struct SeedTally {
   uint64_t planned = 0;
   uint64_t run = 0;
@@ -26,7 +55,7 @@ struct SeedTally {
 // of that run into a message, a fact or an error.
 struct Finding {
   TestStatus status = TestStatus::passed;
-  std::string rule{};
+  Rule rule{};
   std::string reason{};
   Hundredths score = 0;
   std::string example{};     // the text of a scenario whose seed shows the failure
@@ -36,14 +65,15 @@ struct Finding {
   std::string caveat{};  // why a pass shows less than the test intends
 
   // Returns whether the rule is a bound of the test, of which a replay knows nothing.
-  bool only_grader_checks() const { return rule == "progress" || rule == "limits"; }
+  bool only_grader_checks() const {
+    return rule.kind == RuleKind::progress || rule.kind == RuleKind::limits;
+  }
 };
 
-inline Finding failure(std::string rule, std::string reason) {
-  return {TestStatus::failed, std::move(rule), std::move(reason)};
-}
+// Requires one of the grader's own rules.
+Finding failure(RuleKind kind, std::string reason);
 inline Finding ungraded(std::string reason) {
-  return {TestStatus::not_graded, "", std::move(reason)};
+  return {TestStatus::not_graded, {}, std::move(reason)};
 }
 
 // Returns false for the facts that Ordain itself reports in a program's run.

@@ -1,15 +1,28 @@
 #include "tools/programs/grader/give_feedback.h"
 
 #include <filesystem>
+#include <map>
 
 #include "tools/files/path_claims.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/grader/cluster_tests.h"
+#include "tools/programs/grader/failure_groups.h"
 #include "tools/programs/grader/feedback.h"
 #include "tools/programs/grader/saved_feedback.h"
 
 namespace ordain::grader {
 namespace {
+
+// The tests share a budget, so the smallest failure of each rule comes first.
+std::vector<size_t> shrinking_order(const GradeOptions& options, const Marks& marks) {
+  std::vector<size_t> out, others;
+  for (const FailureGroup& group : group_failures(marks)) {
+    out.push_back(group.smallest);
+    others.insert(others.end(), group.others.begin(), group.others.end());
+  }
+  if (options.shows_each_test) out.insert(out.end(), others.begin(), others.end());
+  return out;
+}
 
 // Every failure gets its trace before any is shrunk, so that an interrupt loses no feedback.
 void add_feedback(const Grading& grading, const FeedbackContext& context,
@@ -17,36 +30,61 @@ void add_feedback(const Grading& grading, const FeedbackContext& context,
   ExampleOptions how = options.examples;
   how.lists_files = !context.has_course_secret;
   Examples examples(grading, context, std::move(how));
-  std::vector<std::pair<GradedTest*, std::optional<Example>>> failures;
-  for (GradedTest& graded : marks.tests) {
-    if (graded.finding.status != TestStatus::passed) failures.emplace_back(&graded, std::nullopt);
-  }
-  uint64_t done = 0;
-  for (auto& [graded, example] : failures) {
-    grading.control.report({"tests explained", done++, failures.size()});
-    if (!graded->finding.example.empty()) example = examples.make(*graded->test, graded->finding);
+  std::map<size_t, Example> made;  // by index of the test
+  for (size_t i = 0; i < marks.tests.size(); ++i) {
+    GradedTest& graded = marks.tests[i];
+    if (graded.finding.example.empty()) continue;
+    grading.control.report({"tests explained", i, marks.tests.size()});
+    made[i] = examples.make(*graded.test, graded.finding);
+    graded.steps = made[i].steps;
   }
   if (options.on_verdict) options.on_verdict(marks);
-  done = 0;
-  for (auto& [graded, example] : failures) {
-    grading.control.report({"failures shrunk", done++, failures.size()});
-    if (example) {
-      examples.shrink(*graded->test, graded->finding, *example);
-      examples.save(*example);
-      graded->repro = example->repro;
-      graded->page = example->page;
-    }
-    graded->feedback = feedback_text(grading, context, *graded->test, graded->finding,
-                                     example ? &*example : nullptr);
+  const std::vector<size_t> order = shrinking_order(options, marks);
+  uint64_t done = 0;
+  for (const size_t i : order) {
+    grading.control.report({"failures shrunk", done++, order.size()});
+    if (made.contains(i)) examples.shrink(*marks.tests[i].test, marks.tests[i].finding, made[i]);
   }
+  for (size_t i = 0; i < marks.tests.size(); ++i) {
+    GradedTest& graded = marks.tests[i];
+    if (graded.finding.status == TestStatus::passed) continue;
+    Example* example = made.contains(i) ? &made[i] : nullptr;
+    if (example != nullptr) {
+      examples.save(*example);
+      graded.repro = example->repro;
+      graded.page = example->page;
+    }
+    graded.feedback = feedback_text(grading, context, *graded.test, graded.finding, example);
+  }
+}
+
+bool is_same_entry(const std::string& one, const std::string& other) {
+  std::error_code ignored;
+  return std::filesystem::equivalent(one, other, ignored);
+}
+
+// Returns whether building the lab's folder gives the program that was graded.
+bool grades_lab_folder(const Lab& lab, const GradeOptions& options) {
+  const programs::ProgramCommand& command = options.program;
+  if (!is_same_entry(lab.path, lab.file("lab.json")) || !command.environment.empty()) return false;
+  if (!options.submission.empty()) return is_same_entry(options.submission, lab.file("."));
+  const Language* language = find_language(lab.language);
+  return language != nullptr && command.arguments.empty() &&
+         is_same_entry(command.bin, lab.file(language->program()));
+}
+
+std::optional<std::string> lab_words(const Lab& lab, const GradeOptions& options) {
+  if (options.for_student) return "";
+  if (!grades_lab_folder(lab, options)) return std::nullopt;
+  if (is_same_entry(".", lab.file("."))) return "";
+  return " --lab " + shell_word(std::filesystem::path(lab.path).parent_path().string());
 }
 
 // Returns the folder, with its slash, from which a replay can run a program that the grader has
 // built.
 std::string replay_folder(const Lab& lab, const GradeOptions& options) {
   if (options.for_student || options.examples.folder.empty()) return "";
-  std::error_code ignored;
-  if (std::filesystem::equivalent(options.submission, lab.file("."), ignored)) return lab.file("");
+  if (is_same_entry(options.submission, lab.file("."))) return lab.file("");
   return program_copy(options.examples.folder, lab.name, resolved_path(options.submission)) + "/";
 }
 
@@ -55,6 +93,7 @@ FeedbackContext feedback_context(const Lab& lab, const GradeOptions& options,
                                  const std::optional<StudentProgram>& program) {
   FeedbackContext out;
   out.for_student = options.for_student;
+  out.lab_words = lab_words(lab, options);
   if (program) {
     out.program_folder = program->folder();
     out.program_words = program->words();

@@ -31,6 +31,7 @@ struct GradeOptions {
   api::Control control{};
   bool for_student = false;  // the feedback's commands run in the student's own lab folder
   std::function<void(const Marks&)> on_verdict{};  // gets the scores before any run is shrunk
+  bool shows_each_test = true;  // otherwise, only the first run of each FailureGroup is shrunk
 };
 
 struct GradedTest {
@@ -38,6 +39,7 @@ struct GradedTest {
   Finding finding{};
   std::string feedback{};  // empty if it passed
   std::string repro{}, page{};
+  std::optional<uint64_t> steps{};  // of the failing run before shrinking, if it may be shown
 };
 
 struct Marks {
@@ -45,6 +47,7 @@ struct Marks {
   bool practice = false;             // a test used the practice secret
   std::string isolation_warning;     // the program could have read something that is hidden
   std::vector<std::string> notes{};  // about the submission's files and runs
+  std::string missing_import{};      // a package or header that a failed build did not find
 
   Hundredths score() const;
   Hundredths max_score() const;

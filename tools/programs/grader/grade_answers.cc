@@ -30,7 +30,7 @@ bool is_secret_seed(const Grading& grading, const LabTest& test, uint64_t seed) 
 
 // Returns a failure that the run shows, or that only names the file if its seed is hidden.
 Finding failure_in(const Grading& grading, const LabTest& test, const api::RunOutcome& run,
-                   const std::string& rule, const std::string& reason) {
+                   RuleKind rule, const std::string& reason) {
   const Scenario& scenario = run.scenario;
   if (is_secret_seed(grading, test, scenario.seed)) {
     return failure(rule, scenario.source + " breaks this rule on a hidden seed");
@@ -46,15 +46,15 @@ Finding check_without_mutant(const Grading& grading, const LabTest& test, const 
   for (const uint64_t seed : answer.seeds()) {
     const api::RunOutcome run = run_answer(grading, answer.prepare(correct, seed));
     if (const Violation* violation = run.violation()) {
-      return failure_in(grading, test, run, "false_alarm",
+      return failure_in(grading, test, run, RuleKind::false_alarm,
                         "even without a mutant, " + violation_sentence(*violation));
     }
     if (run.result.undecided_cause.kind == UndecidedKind::event_limit) {
-      return failure_in(grading, test, run, "limits",
+      return failure_in(grading, test, run, RuleKind::limits,
                         "the run has more than " + count(test.limits.events, "event"));
     }
     if (run.result.verdict == Verdict::undecided) {
-      return failure_in(grading, test, run, "answer", run.result.undecided);
+      return failure_in(grading, test, run, RuleKind::answer, run.result.undecided);
     }
   }
   return {};
@@ -63,23 +63,24 @@ Finding check_without_mutant(const Grading& grading, const LabTest& test, const 
 Finding check_exposure(const Grading& grading, const LabTest& test, const api::RunOutcome& run) {
   const ExposeTask& task = test.expose.value();
   const std::vector<Violation>& violations = run.result.violations;
-  const auto fails = [&](const char* rule, const std::string& reason) {
+  const auto fails = [&](RuleKind rule, const std::string& reason) {
     return failure_in(grading, test, run, rule, reason);
   };
   if (violations.empty()) {
-    return fails("expose", run.mutants.empty()
-                               ? "no property is violated"
-                               : "no property is violated; " + run.mutants[0].text(run.names));
+    return fails(RuleKind::expose, run.mutants.empty() ? "no property is violated"
+                                                       : "no property is violated; " +
+                                                             run.mutants[0].text(run.names));
   }
   const auto is_wanted = [&](const Violation& each) { return each.property == task.violates; };
   if (!task.violates.empty() && std::none_of(violations.begin(), violations.end(), is_wanted)) {
-    return fails("expose", "the run violates " + violations[0].property + ", not " + task.violates);
+    return fails(RuleKind::expose,
+                 "the run violates " + violations[0].property + ", not " + task.violates);
   }
   const uint64_t faults = shrinking::size_of(run.result, 0).faults;
   if (!task.max_faults || faults <= *task.max_faults) return {};
-  return fails("limits", "the run violates " + violations[0].property + " with " +
-                             count(faults, "fault") + ", and the limit is " +
-                             std::to_string(*task.max_faults) + "; try `ordain shrink`");
+  return fails(RuleKind::limits, "the run violates " + violations[0].property + " with " +
+                                     count(faults, "fault") + ", and the limit is " +
+                                     std::to_string(*task.max_faults) + "; try `ordain shrink`");
 }
 
 // The answer passes if one of its seeds exposes the mutant. Feedback is about its own seed.
@@ -137,7 +138,7 @@ Finding try_catch(const Grading& grading, const LabTest& test, const std::string
     std::erase_if(missed, [&](const auto& each) { return catches_mutant(grading, answer, each); });
     return out;
   } catch (const InputError& error) {
-    return failure("answer", error.what());
+    return failure(RuleKind::answer, error.what());
   }
 }
 
@@ -153,7 +154,7 @@ Finding grade_expose(const Grading& grading, const LabTest& test) {
   try {
     out = try_expose(grading, test);
   } catch (const InputError& error) {
-    out = failure("answer", error.what());
+    out = failure(RuleKind::answer, error.what());
   }
   if (out.status == TestStatus::passed) out.score = test.points;
   return without_hidden_details(grading, test, std::move(out));
@@ -166,7 +167,7 @@ Finding grade_catch(const Grading& grading, const LabTest& test) {
     const std::string reason = "the folder " + task.answers + " has " +
                                count(files.size(), ".json file") + ", and the lab allows 1 to " +
                                std::to_string(task.max_scenarios);
-    return without_hidden_details(grading, test, failure("answer", reason));
+    return without_hidden_details(grading, test, failure(RuleKind::answer, reason));
   }
   std::vector<std::string> missed = grading.secret.mutants(test);
   const size_t total = missed.size();
@@ -176,7 +177,7 @@ Finding grade_catch(const Grading& grading, const LabTest& test) {
     Finding found = try_catch(grading, test, files[i], missed);
     if (found.status != TestStatus::passed && refused++ == 0) out = std::move(found);
   }
-  if (missed.empty()) return {TestStatus::passed, "", "", test.points};
+  if (missed.empty()) return {TestStatus::passed, {}, "", test.points};
   const size_t caught = total - missed.size();
   const std::string tally =
       "the scenarios catch " + std::to_string(caught) + " of " + count(total, "mutant");
@@ -184,7 +185,8 @@ Finding grade_catch(const Grading& grading, const LabTest& test) {
     out.reason = tally + ", with " + count(refused, "file") + " disqualified. " + out.reason;
   } else {
     const bool names_them = task.hidden == 0 || grading.reveal;
-    out = failure("catch", tally + (names_them ? "; they miss " + join(missed, ", ") : ""));
+    out =
+        failure(RuleKind::catches, tally + (names_them ? "; they miss " + join(missed, ", ") : ""));
   }
   out.score = test.points * static_cast<int64_t>(caught) / static_cast<int64_t>(total);
   return without_hidden_details(grading, test, std::move(out));

@@ -36,10 +36,11 @@ Finding grade_one_test(const Grading& grading, const LabTest& test) {
 std::string encode_finding(const Finding& finding) {
   WireWriter out;
   for (const std::string* text :
-       {&finding.rule, &finding.reason, &finding.example, &finding.caveat}) {
+       {&finding.rule.name, &finding.reason, &finding.example, &finding.caveat}) {
     out.text(*text);
   }
   out.number(static_cast<uint64_t>(finding.status));
+  out.number(static_cast<uint64_t>(finding.rule.kind));
   out.number(static_cast<uint64_t>(finding.score));
   out.number(finding.fingerprint);
   out.number(finding.worth_shrinking ? 1 : 0);
@@ -52,8 +53,10 @@ std::string encode_finding(const Finding& finding) {
 Finding decode_finding(const std::string& bytes) {
   WireReader in(bytes);
   Finding out;
-  for (std::string* text : {&out.rule, &out.reason, &out.example, &out.caveat}) *text = in.text();
+  for (std::string* text : {&out.rule.name, &out.reason, &out.example, &out.caveat})
+    *text = in.text();
   out.status = static_cast<TestStatus>(in.number());
+  out.rule.kind = static_cast<RuleKind>(in.number());
   out.score = static_cast<Hundredths>(in.number());
   out.fingerprint = in.number();
   out.worth_shrinking = in.number() != 0;
@@ -105,7 +108,7 @@ class TestSchedule {
       const GradedTest& needed = *finished_.at(name);
       const std::string label = grading_.shows(*needed.test) ? to_json(name) : "a hidden test";
       if (needed.finding.status == TestStatus::failed) {
-        return failure("needs", "not run, since it needs " + label);
+        return failure(RuleKind::needs, "not run, since it needs " + label);
       }
       if (needed.finding.status == TestStatus::not_graded) {
         out = ungraded("it needs " + label + ", which was not graded");

@@ -21,21 +21,6 @@ std::string hundredths_text(Hundredths amount) {
   return out.ends_with('0') ? out.substr(0, out.size() - 1) : out;
 }
 
-const std::map<std::string, RuleText>& grader_rules() {
-  static const std::map<std::string, RuleText> rules{
-      {"progress", {"Points for safety require progress in every run", "", ""}},
-      {"limits", {"Every run must stay within the test's limits", "", ""}},
-      {"needs", {"An earlier test must pass first", "", ""}},
-      {"build", {"The submission must compile", "", ""}},
-      {"answer", {"The answer must be a scenario that the lab allows", "", ""}},
-      {"expose", {"The mutant must violate a property", "", ""}},
-      {"catch", {"Each mutant must violate a property in one of the scenarios", "", ""}},
-      {"false_alarm",
-       {"A scenario must pass without the mutant", "",
-        "Which of its faults is beyond what the protocol promises to tolerate?"}}};
-  return rules;
-}
-
 std::string Lab::file(const std::string& relative) const {
   return (std::filesystem::path(path).parent_path() / relative).string();
 }

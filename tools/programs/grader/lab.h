@@ -29,9 +29,6 @@ struct RuleText {
   std::string hint;
 };
 
-// Returns the rules that the grader checks itself, beside the protocols' properties.
-const std::map<std::string, RuleText>& grader_rules();
-
 using FactCounts = std::map<std::string, uint64_t>;
 
 struct Minimums {

@@ -52,8 +52,7 @@ const std::vector<NewerFeatures>& newer_features() {
       {"go",
        "",
        {"requires go1.", "undefined: [a-z]*.[A-Z]", "(type *.[A-Z]* has no field or method [A-Z]"},
-       {}},
-      {"cpp", "", {"-std=c++2", "from C++2", "no member named 'contains'"}, {}}};
+       {}}};
   return all;
 }
 

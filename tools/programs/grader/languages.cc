@@ -95,9 +95,10 @@ Language language_of_files(const Lab& lab) {
 
 }  // namespace
 
-std::vector<std::string> Language::build_command(const std::vector<std::string>& files) const {
+std::vector<std::string> with_sources(const std::vector<std::string>& command,
+                                      const std::vector<std::string>& files) {
   std::vector<std::string> out;
-  for (const std::string& word : build) {
+  for (const std::string& word : command) {
     if (out.empty() || !word.starts_with("*.")) {
       out.push_back(word);
       continue;
@@ -143,7 +144,9 @@ const std::vector<Language>& languages() {
        .probe = {"go", "list", "-buildvcs=false", "fmt"},
        .requirement = "Go 1.18 or later",
        .typed_build = "go build -o node",
-       .packages = {"golang-go:/usr/bin/go"}},
+       .packages = {"golang-go:/usr/bin/go"},
+       .list_imports = {"go", "list", "-buildvcs=false", "-e", "-deps", "-f",
+                        "{{if not .Dir}}{{.ImportPath}}{{end}}"}},
       {.name = "cpp",
        .sources = {".cc", ".cpp", ".cxx"},
        .headers = {".h", ".hpp", ".hh"},
@@ -153,7 +156,10 @@ const std::vector<Language>& languages() {
        .probe = {"c++", "-std=c++17", "-M", "-include", "nlohmann/json.hpp", "-xc++", "/dev/null"},
        .requirement = "a C++17 compiler and nlohmann/json",
        .typed_build = "c++ -std=c++17 -O1 -o node *.cc",
-       .packages = {"g++:/usr/bin/c++", "nlohmann-json3-dev:/usr/include/nlohmann/json.hpp"}}};
+       .packages = {"g++:/usr/bin/c++", "nlohmann-json3-dev:/usr/include/nlohmann/json.hpp"},
+       .list_imports = {"c++", "-std=c++17", "-w", "-M", "-MG", "-MT", ".", "*.cc", "*.cpp",
+                        "*.cxx"},
+       .newer_build = {"c++", "-std=c++2a", "-w", "-o", "node", "*.cc", "*.cpp", "*.cxx"}}};
   return all;
 }
 
@@ -180,6 +186,8 @@ std::shared_ptr<const Language> define_language(const Lab& lab) {
     for (std::string& word : typed) word = word.starts_with("*.") ? word : shell_quoted(word);
     out.typed_build = join(typed, " ");
     out.probe.clear();
+    out.list_imports.clear();
+    out.newer_build.clear();
   }
   return std::make_shared<const Language>(std::move(out));
 }

@@ -23,14 +23,20 @@ struct Language {
   std::string requirement;            // "Go 1.19 or later"
   std::string typed_build;            // the handouts' command; empty for an interpreted language
   std::vector<std::string> packages;  // for apt: "NAME:FILE", where FILE shows that it is there
+  // Commands in the form of `build`, which find the cause of its failure. They may be empty.
+  std::vector<std::string> list_imports{};  // prints missing imports, and perhaps paths of others
+  std::vector<std::string> newer_build{};   // succeeds if a later standard accepts the program
 
   bool is_compiled() const { return !typed_build.empty(); }
   std::string program() const { return is_compiled() ? "node" : main_file; }
-  std::vector<std::string> build_command(const std::vector<std::string>& files) const;
   std::vector<std::string> tools() const;  // the programs in PATH that `build` and `run` start
   bool is_source(const std::string& path) const;
   bool is_source_or_header(const std::string& path) const;
 };
+
+// Replaces each "*.EXT" in the command.
+std::vector<std::string> with_sources(const std::vector<std::string>& command,
+                                      const std::vector<std::string>& files);
 
 const std::vector<Language>& languages();
 std::vector<std::string> language_names();

@@ -1,5 +1,7 @@
 #include "tools/programs/grader/review.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <set>
 #include <sstream>
 
@@ -17,16 +19,32 @@ void withhold_scores(const std::vector<GradedTest*>& tests, const std::string& w
   marks.notes.insert(marks.notes.begin(), why);
 }
 
-// Returns the compiler's line about a package or header that this machine lacks, or "".
-std::string missing_library(const std::string& compiler_output) {
-  std::istringstream lines(compiler_output);
-  for (std::string line; std::getline(lines, line);) {
-    for (const char* sign : {"No such file", "file not found", "no required module",
-                             "cannot find package", " is not in ", " does not exist"}) {
-      if (line.find(sign) != line.npos) return "the build lacks a library: " + single_line(line);
+// Returns a package or header that this machine lacks, or "". The list may be a rule for make.
+std::string missing_import(const Submission& submission, const Workspace& workspace) {
+  const std::vector<std::string>& command = submission.language->list_imports;
+  if (command.empty()) return "";
+  const ToolResult list = workspace.run(with_sources(command, submission.sources));
+  if (list.end != ToolResult::End::succeeded) return "";
+  std::istringstream names(list.output);
+  for (std::string name; names >> name;) {
+    if (name == "\\" || name.ends_with(':')) continue;
+    for (std::string rest; name.ends_with('\\') && names >> rest;) {
+      name.replace(name.size() - 1, 1, " " + rest);
     }
+    std::error_code ignored;
+    if (!exists(std::filesystem::path(workspace.folder()) / name, ignored)) return name;
   }
   return "";
+}
+
+bool needs_newer_standard(const Submission& submission, const Workspace& workspace) {
+  const std::vector<std::string>& command = submission.language->newer_build;
+  return !command.empty() &&
+         workspace.run(with_sources(command, submission.sources)).end == ToolResult::End::succeeded;
+}
+
+bool failed_to_build(const GradedTest* graded) {
+  return graded->finding.rule.kind == RuleKind::build;
 }
 
 // Returns "" if any test shows that the program ran. A failure at the start is not worth shrinking.
@@ -34,9 +52,9 @@ std::string start_failure(const std::vector<GradedTest*>& failed) {
   std::string reason;
   for (const GradedTest* graded : failed) {
     const Finding& finding = graded->finding;
-    if (finding.rule == "needs") continue;
-    if (finding.rule == "build") return missing_library(finding.reason);
-    if (!is_listed(finding.rule, {"no_crash", "initializes"}) || finding.worth_shrinking) return "";
+    if (finding.rule.kind == RuleKind::needs) continue;
+    if (!is_listed(finding.rule.name, {"no_crash", "initializes"}) || finding.worth_shrinking)
+      return "";
     if (reason.empty()) reason = finding.reason.substr(0, finding.reason.find('\n'));
   }
   return reason.empty() ? "the program may not have started; --reveal shows its error"
@@ -58,12 +76,18 @@ void explain_losses(const Lab& lab, const Submission& submission, const Workspac
   }
   if (!workspace.has_room()) return withhold_scores(failed, kWorkspaceIsFull, marks);
   if (submission.language == nullptr || submission.instead_of_run) return;
+  if (std::ranges::any_of(failed, failed_to_build)) {
+    if (needs_newer_standard(submission, workspace)) {
+      return withhold_scores(failed, "the program needs a newer standard than the lab's", marks);
+    }
+    marks.missing_import = missing_import(submission, workspace);
+  }
   std::set<std::string> seen;
   for (const GradedTest* graded : failed) {
     const Finding& finding = graded->finding;
     if (!seen.insert(finding.reason).second) continue;
     const std::string why = version_doubt(lab, *submission.language, workspace, finding.reason,
-                                          finding.rule == "build");
+                                          failed_to_build(graded));
     if (!why.empty()) return withhold_scores(failed, why, marks);
   }
 }
@@ -77,7 +101,10 @@ void hold_doubtful_losses(const Lab& lab, const Submission& submission, Marks& m
   }
   if (failed.empty()) return;
   if (submission.may_have_later_version) return withhold_scores(failed, submission.doubt, marks);
-  for (const std::string& why : {submission.doubt, start_failure(failed)}) {
+  const std::string cause = marks.missing_import.empty()
+                                ? start_failure(failed)
+                                : "the build lacks a library: " + single_line(marks.missing_import);
+  for (const std::string& why : {submission.doubt, cause}) {
     if (!why.empty()) withhold_scores(failed, why, marks);
   }
 }

@@ -78,9 +78,10 @@ std::string runaway_text(ProgramEnd end) {
 Finding abandoned_run(const RunResult& result, const RunCounts& counts, uint64_t most_events) {
   const UndecidedKind kind = result.undecided_cause.kind;
   if (kind == UndecidedKind::out_of_memory) return ungraded("the grader ran out of memory");
-  if (kind != UndecidedKind::event_limit) return failure("limits", result.undecided);
-  return failure("limits", "the run reached its limit of " + count(most_events, "event") + " at " +
-                               format_seconds(result.virtual_time.ns) + counts.commonest_message());
+  if (kind != UndecidedKind::event_limit) return failure(RuleKind::limits, result.undecided);
+  return failure(RuleKind::limits, "the run reached its limit of " + count(most_events, "event") +
+                                       " at " + format_seconds(result.virtual_time.ns) +
+                                       counts.commonest_message());
 }
 
 // A checker is undecided either because too few operations succeeded, or because of its own limits.
@@ -88,13 +89,14 @@ Finding undecided_run(const RunResult& result, const ClusterPlan& plan) {
   const Undecided& cause = result.undecided_cause;
   if (cause.property == "operations_succeed" && plan.clients == 0) return {};
   if (cause.property == "operations_succeed" && cause.kind == UndecidedKind::still_progressing) {
-    return failure("progress", "at " + format_seconds(result.virtual_time.ns) +
-                                   ", after the faults had ended, a client's request was still "
-                                   "unanswered or kept failing");
+    return failure(RuleKind::progress,
+                   "at " + format_seconds(result.virtual_time.ns) +
+                       ", after the faults had ended, a client's request was still "
+                       "unanswered or kept failing");
   }
   const bool lacks_results = cause.kind == UndecidedKind::too_few_results ||
                              cause.kind == UndecidedKind::still_progressing;
-  return lacks_results ? failure("progress", cause.reason)
+  return lacks_results ? failure(RuleKind::progress, cause.reason)
                        : ungraded("the run is undecided: " + result.undecided);
 }
 
@@ -179,8 +181,10 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
   if (!result.violations.empty()) {
     const Violation& violation = result.violations.front();
     const bool is_stuck = !test.cluster.empty() && violation.property == "recovers";
+    const std::string& reason = reason_for_students(violation);
     Finding out =
-        failure(is_stuck ? "progress" : violation.property, reason_for_students(violation));
+        is_stuck ? failure(RuleKind::progress, reason)
+                 : Finding{TestStatus::failed, {RuleKind::property, violation.property}, reason};
     out.fingerprint = violation.fingerprint;
     out.worth_shrinking = !fails_at_start(result);
     return out;
@@ -194,20 +198,21 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
   const uint64_t ok = result.operations.ok;
   const Minimums least = test.search ? Minimums{0, {}, test.search->each_run} : test.progress;
   std::string reason = missing_progress(least, ok, result.operations.invoked, counts, &scenario);
-  if (!reason.empty() && (!test.search || !least.facts.empty())) return failure("progress", reason);
+  if (!reason.empty() && (!test.search || !least.facts.empty()))
+    return failure(RuleKind::progress, reason);
   reason = exceeded_limit(test.limits, result, counts, meter.disk_bytes);
   if (reason.empty()) reason = slow_element(test.limits.stable_latency, result, plan);
-  if (!reason.empty()) return failure("limits", reason);
+  if (!reason.empty()) return failure(RuleKind::limits, reason);
   for (const VerdictReason& objection : result.objections) {
     const bool is_stuck = row_of(objection.rule).lack == RunLack::recovery;
     if (is_stuck && (test.search || !test.cluster.empty()))
-      return failure("progress", objection.text);
+      return failure(RuleKind::progress, objection.text);
   }
   // The clients and the admin tasks are the teacher's, so a server has kept them waiting.
   if (!test.cluster.empty() &&
       is_listed(result.undecided_cause.property,
                 {"becomes_ready", "clients_finish", "maintenance_finishes", "recovers"})) {
-    return failure("progress", result.undecided_cause.reason);
+    return failure(RuleKind::progress, result.undecided_cause.reason);
   }
   const bool lacks_results = result.undecided_cause.kind == UndecidedKind::too_few_results;
   if (result.undecided.empty() || (test.search && lacks_results)) return {};

@@ -7,6 +7,7 @@
 #include "protocols/maelstrom/facts.h"
 #include "protocols/maelstrom/message.h"
 #include "sim/base/error.h"
+#include "sim/run/export/brief.h"
 #include "sim/scenario/json_reader.h"
 
 namespace ordain::grader {
@@ -63,6 +64,19 @@ Value fields_of_event(const TraceEvent& event) {
   } catch (const InputError&) {
     return {};
   }
+}
+
+std::string message_fields_text(const Value& fields, size_t most_bytes) {
+  Value shown = Value::object();
+  for (const bool is_short : {true, false}) {
+    for (size_t i = 0; i < fields.keys.size(); ++i) {
+      if (fields.items[i].items.empty() == is_short)
+        shown.set(fields.keys[i].name, fields.items[i]);
+    }
+  }
+  shown.erase("msg_id");
+  shown.erase("in_reply_to");
+  return brief(write_value_inline(shown), most_bytes);
 }
 
 std::optional<Subject> subject_of(const Violation& violation, const std::vector<TraceEvent>& events,

@@ -24,6 +24,10 @@ struct Subject {
 // Returns the fields of a fact or a message, or null if they cannot be read.
 Value fields_of_event(const TraceEvent& event);
 
+// Abbreviates a message's fields, without its ids. Lists and objects come last, since they may be
+// long.
+std::string message_fields_text(const Value& fields, size_t most_bytes);
+
 // Returns the subject that the driver has named, or else the first field by which the violated
 // invariant relates its facts. `events` must have all facts of the run.
 std::optional<Subject> subject_of(const Violation& violation, const std::vector<TraceEvent>& events,

@@ -32,11 +32,9 @@ void narrow_batches(const Subject& subject, Value& tree) {
 
 std::string subject_message_text(const Subject& subject, const TraceEvent& event, Value fields,
                                  const Names& names) {
-  fields.erase("msg_id");
-  fields.erase("in_reply_to");
   narrow_batches(subject, fields);
   return unnamed_event_sentence(event, names) + ": " +
-         brief(write_value_inline(fields), kSubjectFieldBytes);
+         message_fields_text(fields, kSubjectFieldBytes);
 }
 
 std::string subject_fact_text(const TraceEvent& event, const Names& names) {

@@ -159,6 +159,7 @@ class Arranger {
     if (!lacks_file_) known.insert({"README.md", "node"});
     const auto is_own = [&](const std::string& path) {
       return !known.contains(name_part(path)) && !chosen_.contains(path) &&
+             !ends_with_path(folder_part(path), "stories/") &&
              !ends_with_path(folder_part(path), std::string(kFeedbackFolder) + "/");
     };
     for (const std::string& path : upload_.unread) {
@@ -306,7 +307,7 @@ class Arranger {
   void report_missing(const std::string& name) {
     lacks_file_ = true;
     missing_ = name;
-    out_.instead_of_run = failure("build", name + " is missing from the submission");
+    out_.instead_of_run = failure(RuleKind::build, name + " is missing from the submission");
   }
 
   void complete_program(const Version& version) {

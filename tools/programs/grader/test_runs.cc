@@ -89,7 +89,7 @@ class GradedRuns {
     if (reason.empty() && sum.passing_runs == 0 && sum.invoked > 0)
       reason = last_.result.undecided_cause.reason;
     if (reason.empty()) return;
-    keep(failure("progress", "in a search of " + count(sum.runs, "run") + ", " + reason),
+    keep(failure(RuleKind::progress, "in a search of " + count(sum.runs, "run") + ", " + reason),
          is_hidden);
     seeds.failed = seeds.run;
     is_decided_ = true;

@@ -7,16 +7,20 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <future>
 
 #include "sim/platform/platform.h"
 #include "tools/files/path_claims.h"
 #include "tools/library/new/project.h"
 #include "tools/process/file_text.h"
+#include "tools/programs/clusters/file_tracer.h"
 #include "tools/programs/grader/bundled_labs.h"
 #include "tools/programs/grader/student_program.h"
 
@@ -25,6 +29,7 @@ namespace {
 
 constexpr rlim_t kToolSeconds = 300, kToolMemory = rlim_t{2} << 30, kToolFileBytes = 256 << 20;
 constexpr int kToolNotStarted = 127;
+constexpr const char* kToolLog = "output";
 
 std::vector<char*> word_pointers(std::vector<std::string>& words) {
   std::vector<char*> out(words.size() + 1);
@@ -35,6 +40,14 @@ std::vector<char*> word_pointers(std::vector<std::string>& words) {
 bool redirect_stream(int stream, const std::string& path, int flags) {
   const int file = open(path.c_str(), flags | O_CLOEXEC, S_IRUSR | S_IWUSR);
   return file >= 0 && dup2(file, stream) == stream;
+}
+
+void wait_for_end_of_pipe(const int* ends) {
+  close(ends[1]);
+  char byte = 0;
+  while (read(ends[0], &byte, 1) < 0 && errno == EINTR) {
+  }
+  close(ends[0]);
 }
 
 // A lower limit that Ordain has inherited stays in force.
@@ -101,6 +114,35 @@ std::string Workspace::find_tool(const std::string& name) const {
 ToolResult Workspace::run(std::vector<std::string> command, const std::string& input) const {
   if (!command.front().starts_with('/')) command.front() = find_tool(command.front());
   if (command.front().empty()) return {};
+  const pid_t child = start(std::move(command), input, nullptr);
+  return child < 0 ? ToolResult{ToolResult::End::stopped} : result_of(wait_for(child));
+}
+
+ToolResult Workspace::run_traced(std::vector<std::string> command) const {
+  if (!command.front().starts_with('/')) command.front() = find_tool(command.front());
+  std::array<int, 2> gate{};
+  if (pipe(gate.data()) != 0) return {ToolResult::End::stopped};
+  const pid_t child = start(std::move(command), "/dev/null", gate.data());
+  const auto release = [&] {
+    for (const int end : gate) close(end);
+  };
+  if (child < 0) {
+    release();
+    return {ToolResult::End::stopped};
+  }
+  std::string shortage;
+  auto tracer = std::async(std::launch::async,
+                           [&] { return clusters::trace_shortages(child, release, shortage); });
+  wait_until(child,
+             [&] { return tracer.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
+  const std::optional<int> status = tracer.get();
+  ToolResult out = result_of(status ? *status : wait_for(child));
+  out.shortage = std::move(shortage);
+  return out;
+}
+
+int Workspace::start(std::vector<std::string> command, const std::string& input,
+                     const int* gate) const {
   std::vector<std::string> variables{
       "HOME=" + home_, "TMPDIR=" + home_,   "GOCACHE=" + cache_ + "/go",
       "GOPROXY=off",   "GOTOOLCHAIN=local", "GOWORK=off",
@@ -109,10 +151,10 @@ ToolResult Workspace::run(std::vector<std::string> command, const std::string& i
     if (const char* value = std::getenv(name)) variables.push_back(std::string(name) + "=" + value);
   }
   const std::vector<char*> words = word_pointers(command), environment = word_pointers(variables);
-  const std::string log = root_.path() / "output";
+  const std::string log = root_.path() / kToolLog;
   const pid_t child = fork();
-  if (child < 0) return {ToolResult::End::stopped};
   if (child == 0) {
+    if (gate != nullptr) wait_for_end_of_pipe(gate);
     if (setsid() >= 0 && redirect_stream(STDOUT_FILENO, log, O_WRONLY | O_CREAT | O_TRUNC) &&
         redirect_stream(STDIN_FILENO, input, O_RDONLY) && dup2(STDOUT_FILENO, STDERR_FILENO) >= 0 &&
         chdir(folder_.c_str()) == 0 &&
@@ -124,8 +166,7 @@ ToolResult Workspace::run(std::vector<std::string> command, const std::string& i
     }
     _exit(kToolNotStarted);
   }
-  const ToolResult::End end = wait_for(child);
-  return {end, end == ToolResult::End::stopped ? "" : read_bytes(log, kToolFileBytes)};
+  return child;
 }
 
 ToolResult Workspace::run_script(const std::string& name, std::vector<std::string> arguments,
@@ -159,16 +200,29 @@ bool Workspace::has_room() const {
 
 void Workspace::lock_out_user() const { chmod(root_.path().c_str(), S_IRWXU); }
 
-ToolResult::End Workspace::wait_for(int child) const {
+void Workspace::wait_until(int child, const std::function<bool()>& has_ended) const {
   constexpr useconds_t kPollInterval = 10'000;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(kToolSeconds);
-  int status = SIGKILL;  // in case waitpid() fails
-  while (waitpid(child, &status, WNOHANG) == 0) {
+  while (!has_ended()) {
     if ((stop_ && stop_()) || std::chrono::steady_clock::now() > deadline) kill(-child, SIGKILL);
     usleep(kPollInterval);
   }
-  if (!WIFEXITED(status) || WEXITSTATUS(status) == kToolNotStarted) return ToolResult::End::stopped;
-  return WEXITSTATUS(status) == 0 ? ToolResult::End::succeeded : ToolResult::End::failed;
+}
+
+int Workspace::wait_for(int child) const {
+  int status = SIGKILL;  // in case waitpid() fails
+  wait_until(child, [&] {
+    const pid_t found = waitpid(child, &status, WNOHANG);
+    return found < 0 || (found > 0 && !WIFSTOPPED(status));  // a tracer may not have left yet
+  });
+  return status;
+}
+
+ToolResult Workspace::result_of(int status) const {
+  if (!WIFEXITED(status) || WEXITSTATUS(status) == kToolNotStarted)
+    return {ToolResult::End::stopped};
+  return {WEXITSTATUS(status) == 0 ? ToolResult::End::succeeded : ToolResult::End::failed,
+          read_bytes(root_.path() / kToolLog, kToolFileBytes)};
 }
 
 }  // namespace ordain::grader

@@ -18,7 +18,8 @@ namespace ordain::grader {
 struct ToolResult {
   enum class End : uint8_t { succeeded, failed, missing, stopped };
   End end = End::missing;
-  std::string output{};  // of both streams
+  std::string output{};    // of both streams
+  std::string shortage{};  // what this machine denied the command; only run_traced() observes it
 };
 
 // Returns why one of the grader's scripts has not succeeded.
@@ -38,6 +39,7 @@ class Workspace {
   std::string find_tool(const std::string& name) const;  // "" if the user has none
   // Runs the command in the folder. The user need not have permission to open `input`.
   ToolResult run(std::vector<std::string> command, const std::string& input = "/dev/null") const;
+  ToolResult run_traced(std::vector<std::string> command) const;  // slower than run()
   // Runs a Python file of the folder `scripts`.
   ToolResult run_script(const std::string& name, std::vector<std::string> arguments,
                         const std::string& input = "/dev/null") const;
@@ -47,7 +49,12 @@ class Workspace {
 
  private:
   void give_to_user(const std::string& path) const;
-  ToolResult::End wait_for(int child) const;
+  // The command begins once the caller has closed the pipe `gate`, if there is one.
+  int start(std::vector<std::string> command, const std::string& input, const int* gate) const;
+  // Kills the child at the time limit, or when the grading stops.
+  void wait_until(int child, const std::function<bool()>& has_ended) const;
+  int wait_for(int child) const;
+  ToolResult result_of(int status) const;
 
   TemporaryFolder root_{"submission"};
   std::shared_ptr<void> janitor_;
