@@ -15,6 +15,8 @@ from ordain_lab import Node
 class Mine(Node):
     def start(self):
         print("%s")
+    def on_topology(self, message):
+        self.reply(message, "topology_ok", {})
 Mine().run()
 """
 

@@ -77,6 +77,7 @@ export interface Family {
   below?: Component<{explorer: Explorer}>; // drawn under the leading sentence, such as the table of logs
   stage?: Component<{explorer: Explorer}>; // drawn instead of the cluster, such as the ring
   controller?: string; // a playground's server that has no data, and takes no requests
+  services?: string[]; // drawn as clients, but send no requests
   idle?: string[]; // clients that are not drawn
   nodeButtons?: boolean; // the stage shows no servers, so buttons below it select them
   lanes?: TimeView[]; // the first that fits is shown first; the messages are always there, too

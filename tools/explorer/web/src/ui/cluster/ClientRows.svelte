@@ -17,7 +17,8 @@
 
   const requests = $derived(new Map(focus.at!.requests?.map(one => [one.node, one])));
   // A server that submits jobs, such as Spark's driver, has a row too.
-  const names = $derived([...explorer.clients, ...explorer.shown.filter(name => requests.has(name))]);
+  const names = $derived([...explorer.clients.filter(name => requests.has(name) || !explorer.family.services?.includes(name)),
+    ...explorer.shown.filter(name => requests.has(name))]);
   const offers = (action: Action, name: string) => explorer.clients.includes(name) && action.performers.includes(name);
   // A generated request cannot be cancelled.
   const canCancel = (name: string) => explorer.options.controls.some(({node, busy_with}) => node === name && busy_with);

@@ -1,32 +1,21 @@
 <!-- The timers and variables of a program's servers, side by side. What the shown step changed is marked. -->
 <script lang="ts">
-  import type {Json} from '../../core/protocol';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {linesOf, reportedVariables, sizeOf, textOf, variablesOf} from './variables';
+  import {reportedVariables, rowsOf} from './variables';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const kMostColumns = 5, kRowLetters = 110; // a longer row is folded
+  const kMostColumns = 5;
 
   // Of many servers, the page of columns that holds the selected one.
   const first = $derived(Math.floor(Math.max(0, explorer.shown.indexOf(explorer.subject)) / kMostColumns) * kMostColumns);
   const columns = $derived(explorer.shown.slice(first, first + kMostColumns).map(name => {
     const [node, earlier] = [focus.at!, focus.before!].map(({nodes}) => nodes.find(n => n.node === name)!);
-    return {...node, now: variablesOf(node), before: variablesOf(earlier), report: reportedVariables(node)};
+    return {...node, now: reportedVariables(node), before: reportedVariables(earlier)};
   }));
-  const names = $derived([...new Set(columns.flatMap(({now}) => [...now.keys()]))]);
   const timerNames = $derived([...new Set(columns.flatMap(({timers}) => timers.map(({timer}) => timer)))].sort());
-  const room = $derived(Math.max(40, Math.floor(kRowLetters / columns.length)));
   let unfolded = $state.raw<string[]>([]);
-
-  const text = (value?: Json) => (value === undefined ? '' : textOf(value));
-  const toggle = (name: string) => (unfolded = unfolded.includes(name) ? unfolded.filter(other => other !== name) : [...unfolded, name]);
-  function folded(value?: Json): string {
-    if (text(value).length <= room) return text(value);
-    if (typeof value !== 'object') return `${text(value).slice(0, room)}…`;
-    const count = sizeOf(value);
-    return `${count} ${count === 1 ? 'item' : 'items'}`;
-  }
+  const toggle = (path: string) => (unfolded = unfolded.includes(path) ? unfolded.filter(other => other !== path) : [...unfolded, path]);
 </script>
 
 <table aria-label="Variables and timers">
@@ -46,31 +35,20 @@
         {/each}
       </tr>
     {/each}
-    {#each names as name (name)}
-      {const isLong = $derived(columns.some(({now}) => text(now.get(name)).length > room))}
-      {const isOpen = $derived(isLong && unfolded.includes(name))}
+    {#each rowsOf(columns, unfolded) as {path, name, depth, folds, cells} (path)}
       <tr>
-        <th scope="row">
-          {#if isLong}<button aria-expanded={isOpen} onclick={() => toggle(name)}>{name}</button>{:else}{name}{/if}
+        <th scope="row" style:padding-left="{4 + 10 * depth}px">
+          {#if folds}<button aria-expanded={unfolded.includes(path)} onclick={() => toggle(path)}>{name}</button>{:else}{name}{/if}
         </th>
-        {#each columns as {node, up, now, before} (node)}
-          {const value = $derived(now.get(name))}
-          {const changed = $derived(now.has(name) && before.has(name) && text(value) !== text(before.get(name)))}
-          <td class={{down: !up, changed}} title={changed ? `was ${text(before.get(name))}` : undefined}>
-            {#if isOpen && value !== undefined}
-              {#each linesOf(value) as line, i (i)}<div>{line}</div>{/each}
-            {:else}
-              {#if changed && folded(before.get(name)) !== folded(value)}<del>{folded(before.get(name))}</del>{/if}
-              {folded(value)}
-            {/if}
-          </td>
+        {#each cells as {text, changed, was}, i (i)}
+          <td class={{down: !columns[i].up, changed}}>{#if changed && was && was !== text}<span>{was} →{' '}</span>{/if}{text}</td>
         {/each}
       </tr>
     {/each}
   </tbody>
 </table>
-{#each columns as {node, report} (node)}
-  {#if typeof report === 'string'}<p>{node}: {report}</p>{/if}
+{#each columns as {node, now} (node)}
+  {#if typeof now === 'string'}<p>{node}: {now}</p>{/if}
 {/each}
 
 <style>
@@ -81,11 +59,10 @@
   tbody tr { border-top: 1px solid var(--line); }
   tbody th { font-weight: 400; color: var(--ink-2); }
   .timer { background: var(--sunken); }
-  .down, del, p { color: var(--ink-2); font-weight: 400; }
+  .down, span, p { color: var(--ink-2); font-weight: 400; }
   .changed { background: color-mix(in srgb, var(--t3) 16%, var(--bg)); font-weight: 600; }
-  button { min-height: 24px; margin: -4px 0; text-align: left; color: var(--ink); }
+  button { min-height: 24px; width: 100%; margin: -2px 0; text-align: left; color: var(--ink); }
   button::after { content: '\a0▸' / ''; }
   [aria-expanded='true']::after { content: '\a0▾' / ''; }
-  div { padding-left: 10px; text-indent: -10px; }
   p { font-size: 13px; }
 </style>

@@ -19,9 +19,10 @@ function reportsRaft({opened, columns: {kind, what}}: Run): boolean {
   return kind.some((one, i) => one === kFact && isRaft[what[i]]);
 }
 
-// Maelstrom's services, such as lin-kv, exist in every run, but few programs use them.
+// A lab's driver, and Maelstrom's services, such as lin-kv. The latter exist in every run, but few programs use them.
+const isService = ({name, role}: Run['opened']['nodes'][number]) => role === 'client' && !/^c\d+$/.test(name);
 function unusedServices({opened: {nodes}, columns: {peer}}: Run): string[] {
-  return nodes.filter(({name, role}, i) => role === 'client' && !/^c\d+$/.test(name) && !peer.includes(i)).map(({name}) => name);
+  return nodes.filter((node, i) => isService(node) && !peer.includes(i)).map(({name}) => name);
 }
 
 const fieldsOf = ({state}: NodeAt) => (state ?? {}) as Fields;
@@ -39,7 +40,7 @@ export function programFor(run: Run): Family {
   const {message} = genericFor(run);
   const program: Family = {
     name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, below: Program,
-    opensWhole: !run.opened.violations.length, idle: unusedServices(run),
+    opensWhole: !run.opened.violations.length, idle: unusedServices(run), services: run.opened.nodes.filter(isService).map(({name}) => name),
     node: plain, broken,
     lane: () => ({shape: 'line', tone: 0}),
     facts: node => [['Initialized', fieldsOf(node).initialized ? 'yes' : 'no']],
