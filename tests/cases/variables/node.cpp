@@ -31,6 +31,7 @@ class Subject final : public lab::Node {
   }
 
   void work(const std::string& timer) {
+    log("timer " + timer);
     armed_.erase(timer);
     change();
     save("count", count_);

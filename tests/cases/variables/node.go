@@ -30,6 +30,7 @@ func (s *subject) change() {
 }
 
 func (s *subject) work(timer string) {
+	s.Log("timer %s", timer)
 	delete(s.armed, timer)
 	s.change()
 	s.Save("count", s.count)

@@ -27,6 +27,7 @@ class Subject(Node):
         self.log(json.dumps({"count": self.count, "items": self.items, "armed": self.armed}))
 
     def work(self, timer: str) -> None:
+        self.log("timer " + timer)
         self.armed.pop(timer, None)
         self.change()
         self.save("count", self.count)

@@ -1,8 +1,8 @@
 """Usage: oracle.py ORDAIN RUNS PROGRAM...; compares generated runs with the program's own prints.
 
 After each step, a server shows the variables and timers that it has printed last, even in the middle
-of a handler or after a crash. A timer that a story fires runs its callback at once. A run that is
-shown has the same events and digest as one that is not.
+of a handler or after a crash. A timer that a story fires runs its callback. A run that is shown
+has the same events and digest as one that is not.
 """
 import json
 import os
@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 Json = dict[str, Any]
+THREAD_SWITCH_NS = 10_000_000  # Go's runtime may take this long to pass input to a handler
 
 
 def scenario(seed: int) -> Json:
@@ -22,6 +23,7 @@ def scenario(seed: int) -> Json:
     crash_point = {"crash_point": {"call": "rename"}} if seed % 3 == 0 else {}
     return {"protocol": "maelstrom", "nodes": 2, "seed": seed, "duration": "400ms",
             "clients": {"count": 0, "workload": "echo"},
+            "config": {"shuffle_threads": False},  # no preemption between a change and its print
             "disk": {"latency": f"{draw.randrange(1, 15)}ms"}, "faults": [{**fault, **crash_point}],
             "events": [{"at": "100ms", "fire": draw.choice("abc"), "node": "n0"}]}
 
@@ -50,6 +52,7 @@ def shown_servers(recording: Json) -> Iterator[tuple[Json, Json]]:
 def check(seed: int) -> tuple[int, int]:
     """Returns the numbers of compared states and fired timers."""
     Path("run.json").write_text(json.dumps(scenario(seed)))
+    Path("shown.html").unlink(missing_ok=True)
     assert run("--trace", "plain.ndjson") == run("--html", "shown.html"), seed
     page = Path("shown.html").read_text().split('id="ordain-recording">')[1]
     recording = json.JSONDecoder().raw_decode(page)[0]
@@ -57,11 +60,15 @@ def check(seed: int) -> tuple[int, int]:
     for event, shown in zip(plain, recording["events"], strict=True):
         assert all(event.get(key) == shown.get(key) for key in ("time_ns", "kind", "node")), event
         event["step"] = shown["step"]
-    prints = [event for event in plain if event.get("text", "").startswith("{")]
+    prints = [{"text": "", **event} for event in plain
+              if event["kind"] == "start" or event.get("text", "").startswith("{")]
     compared = fired = 0
     for event, server in shown_servers(recording):
-        last = [each for each in prints
-                if each["node"] == event["node"] and each["step"] <= event["step"]][-1]
+        earlier = [each for each in prints
+                   if each["node"] == event["node"] and each["step"] <= event["step"]]
+        if not earlier or earlier[-1]["text"] == "":
+            continue  # the program is still starting
+        last = earlier[-1]
         printed, state = json.loads(last["text"]), server["state"]
         assert {key: state["variables"][key] for key in printed} == printed, (seed, event, state)
         assert state["timers"] == sorted(printed["armed"]), (seed, event, state)
@@ -69,7 +76,9 @@ def check(seed: int) -> tuple[int, int]:
         assert names == (state["timers"] if server["up"] else []), (seed, event, names)
         compared += 1
         if "fire n0's" in event["text"]:
-            assert last["event"] > event["event"], (seed, event)
+            soon = [each.get("text") for each in plain[event["event"]:] if each.get("node") == "n0"
+                    and each["time_ns"] < event["time_ns"] + THREAD_SWITCH_NS]
+            assert "timer " + event["text"].split()[-2] in soon, (seed, event)
             fired += 1
     return compared, fired
 
