@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "protocols/maelstrom/inspection.h"
 #include "protocols/maelstrom/server.h"
@@ -25,7 +26,10 @@ class Inspector {
 
   // Gives up on a program that knows no inspections, and on variables that take too long.
   Inspection show(const Server& server) try {
-    if (is_unsupported_) return {};
+    // A program that is about to exit is silent too, so a few silent steps prove nothing.
+    constexpr size_t kMostSilentSteps = 4;
+    std::set<uint64_t>& silent = silent_steps_[server.host().name()];
+    if (!has_answered_ && silent.size() >= kMostSilentSteps) return {};
     std::string failure = lasting_failure_;
     if (failure.empty()) {
       const Inspection& whole = ask(server, Question::timers_and_variables);
@@ -36,7 +40,7 @@ class Inspector {
     }
     Inspection out = ask(server, Question::timers);
     has_answered_ |= out.timers.has_value();
-    is_unsupported_ = !has_answered_ && server.is_initialized() && !out.is_busy;
+    if (!has_answered_ && server.is_initialized()) silent.insert(server.host().program().steps());
     if (has_answered_) out.variables = Value::string("not shown: the program " + failure);
     return out;
   } catch (const NondeterminismError&) {  // while the program's steps were replayed
@@ -52,8 +56,9 @@ class Inspector {
   };
 
   std::map<std::pair<std::string, Question>, Latest> latest_;
+  std::map<std::string, std::set<uint64_t>> silent_steps_;  // by server
   std::string lasting_failure_;
-  bool has_answered_ = false, is_unsupported_ = false;
+  bool has_answered_ = false;
 };
 
 class ServerTable final : public NodeTable, public ProgramTimers {

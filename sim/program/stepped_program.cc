@@ -14,6 +14,20 @@ namespace {
 // Returns a value that changes when the run's choices begin to come from another seed.
 uint64_t generator_id(const Ctx& ctx) { return ctx.source().choices->bits(Stream::node, 0, 0, 0); }
 
+// An exit takes several steps, which follow each other closely and have no input of their own.
+Replayed<ProgramDriver> before_ending(Replayed<ProgramDriver> program) {
+  constexpr Duration kLongestPause = milliseconds(2);
+  while (program.steps() > 0) {
+    const std::shared_ptr<const ProgramInput> undone = program.last_input();
+    program = program.before_last_step();
+    const std::shared_ptr<const ProgramInput> earlier = program.last_input();
+    const bool has_input =
+        undone->kill || !undone->text.empty() || undone->syncs_done != earlier->syncs_done;
+    if (has_input || undone->now - earlier->now > kLongestPause.ns) break;
+  }
+  return program;
+}
+
 }  // namespace
 
 uint64_t SteppedProgram::pick_seed(uint64_t seeds, RestartSeeds restarts, bool shuffle_threads,
@@ -75,7 +89,7 @@ ProgramOutput SteppedProgram::step(ProgramInput input, Ctx& ctx) {
 SteppedProgram::ScratchCopy SteppedProgram::scratch_copy() const {
   if (!program_.started()) return {};
   Replayed<ProgramDriver> earlier;
-  if (has_ended_) earlier = program_.before_last_step();
+  if (has_ended_) earlier = before_ending(program_);
   Replayed<ProgramDriver>& source = has_ended_ ? earlier : program_;
   const std::shared_ptr<const ProgramInput> last = source.last_input();
   return {source.copy_instance(scratch_copy_of),

@@ -36,6 +36,13 @@ case_awkward_values_are_cut_short() {
   shows 'v["role"] == "LEADER" and v["entry"]["term"] == 1 and v["votes"] == ["a", "b"]'
 }
 
+# Python takes several steps to exit after an exception. The node shows its state before them.
+case_variables_before_an_exception() {
+  sed -i 's/^        self.send(.*/        assert self.count < 3 or self.id == "n1"/' node.py
+  simulate --set /disk/latency=1ms --state n0 --bin python3 node.py
+  shows 'not r["up"] and v["count"] == 3'
+}
+
 # A story that fires an unknown timer learns the names of the program's timers.
 case_unknown_timer() {
   simulate --set '/events=[{"fire": "exot", "node": "n0"}]' --duration 6s \

@@ -65,6 +65,10 @@ const isBlank = value => (isNested(value) ? Object.values(value).every(isBlank) 
 const isMap = list => !ofPrograms && list.every(item => Array.isArray(item) && item.length === 2) &&
   new Set(list.map(([key]) => JSON.stringify(key))).size === list.length;
 
+// A program writes its maps and its records as objects. Only the former are shown in part.
+/** @type {(value: Json) => boolean} */
+const isKeyedByData = value => Object.keys(value).every(key => /[^a-z_]/i.test(key)) && Object.keys(value).length > 0;
+
 // Abbreviates hashes and names the liveness check's keys, as with_short_numbers() in state_changes.h does.
 /** @type {(text: string) => string} */
 const withShortNumbers = text => text.replace(/\d{16,}/g, digits => `#${digits.slice(0, 4)}`)
@@ -121,13 +125,13 @@ for (const {changes} of samples) {
 /** @type {(field: Field, states: Json[], layout?: Layout) => Field[]} */
 function split({path, field, item, values}, states, layout) {
   const nested = values.filter(isNested), name = layout?.items?.[field.split('.').at(-1)];
-  const isList = nested.some(Array.isArray), whole = [{path: path || 'state', field, item, values}];
+  const isList = nested.some(value => Array.isArray(value) || (ofPrograms && path && isKeyedByData(value)));
+  const whole = [{path: path || 'state', field, item, values}];
   if (nested.length === 0 || values.some(value => value && !isNested(value))) return whole;
   const hasMainPart = !layout?.main.test(field) && nested.some(value =>
     Object.keys(value).some(key => layout?.main.test(`${field}.${key}`)));
   const isShort = nested.every(value => textOf(value).length <= SHORT);
   const isItem = path.endsWith(']') || (layout && isList && !name && !nested.flat().some(isNested));
-  if (ofPrograms && path && field.split('.').length > 2) return whole;
   if (path && !hasMainPart && (isItem || (isShort && !(name && isList)))) return whole;
   const parts = values.map((value, column) => {
     if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));

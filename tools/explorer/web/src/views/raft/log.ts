@@ -1,6 +1,6 @@
 // A server's log as its state describes it, whole or behind a snapshot.
 import {lengthOf, listOf} from '../../core/lists';
-import {keyName} from '../../model/key_names';
+import {keyName, withValueWords} from '../../model/key_names';
 import type {Json} from '../../core/protocol';
 import type {Fields} from '../family';
 
@@ -31,7 +31,7 @@ export function logOf(state: Json): Log {
   const entries = (items as Fields[]).map(e => ({
     tone: Number(e.term), text: String(e.term), id: String(e.term),
     caption: typeof e.entry === 'string' ? reportedCaption(e.entry) : lengthOf((e.configuration as Fields | undefined)?.outgoing) ? 'joint' : captionOf(e.command as Fields | undefined),
-    says: () => `${e.entry ?? says(e.command as Fields | undefined)}, term ${e.term}`,
+    says: () => `${typeof e.entry === 'string' ? withValueWords(e.entry) : e.entry ?? says(e.command as Fields | undefined)}, term ${e.term}`,
   }));
   const compacted = Number(whole.base ?? whole.base_index ?? 0);
   const progress = s.role === 'leader' ? (s.progress as unknown as Log['progress']) : undefined;
@@ -66,8 +66,8 @@ function reportedCaption(json: string): string {
     // A long command is cut short.
   }
   if (json === 'null') return 'no-op';
-  const text = request ? captionOf({function: request.type, key: request.key, value: request.value ?? 0})
-    : json.replace(/"[^"]*": |["{}[\]]/g, '');
+  const text = withValueWords(request ? captionOf({function: request.type, key: request.key, value: request.value ?? 0})
+    : json.replace(/"[^"]*": |["{}[\]]/g, ''));
   return text.length > kLongest ? `${text.slice(0, kLongest - 1)}…` : text;
 }
 
