@@ -177,7 +177,7 @@ void Client::on(const Message& reply, NodeId from, Ctx& ctx) {
     reply_lacked_id_ = true;
   }
   const bool is_late_result =
-      action_ && id >= first_attempt_ && id < msg_id_ && reply.type() != "error";
+      action_ && id >= story_.first_attempt && id < msg_id_ && reply.type() != "error";
   if (id != msg_id_ && !is_late_result) return;
   call_.servers = {ctx.config().roster.name(from)};
   call_.is_answered = true;
@@ -219,7 +219,7 @@ void Client::invoke_final(Ctx& ctx) {
     // Another client may be one round ahead.
     const uint64_t rounds = std::max(rounds_ + 1, closing_.rounds);
     std::vector<Datum> logs = kafka_keys_before(settings, rounds);
-    logs.insert(logs.end(), story_logs_.begin(), story_logs_.end());
+    logs.insert(logs.end(), story_.logs.begin(), story_.logs.end());
     assign_locally({.f = "assign", .value = Datum::vector(std::move(logs)), .is_final = true}, ctx);
   }
   invoke({.f = "poll",
@@ -241,7 +241,7 @@ void Client::invoke(check::NamedCall call, Ctx& ctx) {
   polled_ = {};
   ++number_;
   // An operation that may go to another server is a session of its own.
-  if (action_ || finished_servers_ > 0) call_.thread = number_;
+  if (action_ || story_.finished_servers > 0) call_.thread = number_;
   record(OpPhase::invoke, ctx);
   request_call(ctx);
 }
@@ -349,7 +349,7 @@ void Client::continue_final_reads(OpPhase phase, Ctx& ctx) {
 // A story may have fewer clients than servers, so each reads a set or a counter at all of them.
 void Client::finish_server(Ctx& ctx) {
   const bool reads_all = ctx.config().is_story_client(ctx.self()) && call_.f == "read";
-  if (!reads_all || ++finished_servers_ == ctx.servers()) return finish(ctx);
+  if (!reads_all || ++story_.finished_servers == ctx.servers()) return finish(ctx);
   fruitless_reads_ = 0;
   ctx.set_timer(Timer::final_read, {});
 }

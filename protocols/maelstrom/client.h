@@ -31,6 +31,13 @@ struct FaultCue {
 };
 BOOST_DESCRIBE_STRUCT(FaultCue, (), (at_start))
 
+// What a client remembers for a story.
+struct StoryMemory {
+  int64_t first_attempt = 0;      // the msg_id of the current action's first request
+  uint32_t finished_servers = 0;  // whose final reads are done
+  std::set<Datum> logs{};         // to which its actions have sent
+};
+
 class Client {
  public:
   using Config = Settings;
@@ -105,9 +112,7 @@ class Client {
 
   NodeId server_;                             // of the last request
   std::shared_ptr<const ActionCall> action_;  // null unless one is in progress
-  int64_t first_attempt_ = 0;                 // the msg_id of its first request
-  uint32_t finished_servers_ = 0;             // whose final reads are done
-  std::set<Datum> story_logs_;                // to which its actions have sent
+  StoryMemory story_;
 };
 
 }  // namespace ordain::maelstrom

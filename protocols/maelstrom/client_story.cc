@@ -104,7 +104,7 @@ void Client::on_action(const ActionCall& call, Ctx& ctx) {
        {Timer::next_operation, Timer::request_timeout, Timer::final_read, Timer::closing_call})
     ctx.cancel_timer(timer);
   action_ = std::make_shared<const ActionCall>(call);
-  first_attempt_ = msg_id_ + 1;
+  story_.first_attempt = msg_id_ + 1;
   if (const auto* request = std::any_cast<DriverRequest>(&call.argument)) {
     const Roster& roster = ctx.config().roster;
     const NodeId server = call.to.valid() ? call.to : call.subjects.front();
@@ -116,7 +116,7 @@ void Client::on_action(const ActionCall& call, Ctx& ctx) {
                                              std::move(body)));
   }
   check::NamedCall operation = call.as<check::NamedCall>();
-  if (operation.f == "send") story_logs_.insert(operation.value.items()[0].items()[1]);
+  if (operation.f == "send") story_.logs.insert(operation.value.items()[0].items()[1]);
   if (operation.f == "poll") {
     assign_locally({.f = "assign", .value = Datum::vector({})}, ctx);
     offsets_[std::string(std::exchange(operation.key, {}).text())] = 0;
@@ -132,9 +132,9 @@ void Client::on_action_timeout(Ctx& ctx) {
 }
 
 NodeId Client::next_server(Ctx& ctx) const {
-  if (!action_) return ctx.config().server_of(NodeId(ctx.self().value + finished_servers_));
+  if (!action_) return ctx.config().server_of(NodeId(ctx.self().value + story_.finished_servers));
   if (action_->to.valid()) return action_->to;
-  const auto attempt = static_cast<size_t>(msg_id_ + 1 - first_attempt_);
+  const auto attempt = static_cast<size_t>(msg_id_ + 1 - story_.first_attempt);
   return action_->subjects[attempt % action_->subjects.size()];
 }
 

@@ -26,14 +26,20 @@ bool compares(const Value& field, Comparison comparison, const Value& bound) {
 }
 
 // The keys of an object in a condition are comparisons or nested fields.
-bool satisfies(const Value& field, const Value& condition) {
+bool satisfies(const Value& field, const Value& condition, const NodeNames& names) {
   if (!condition.is(Kind::object)) return compares(field, Comparison::equal, condition);
   for (size_t i = 0; i < condition.keys.size(); ++i) {
     const std::string& key = condition.keys[i].name;
     const std::optional<Comparison> comparison = comparison_named(key);
     const Value* inner = field.find(key);
+    if (key == "key" && inner != nullptr && inner->is(Kind::number)) {  // timelines print its word
+      const std::string* word = names.key_word(parse_u64(inner->text).value_or(UINT64_MAX));
+      if (word != nullptr && condition.items[i].is(Kind::string) &&
+          *word == condition.items[i].text)
+        continue;
+    }
     const bool met = comparison ? compares(field, *comparison, condition.items[i])
-                                : inner != nullptr && satisfies(*inner, condition.items[i]);
+                                : inner != nullptr && satisfies(*inner, condition.items[i], names);
     if (!met) return false;
   }
   return true;
@@ -236,7 +242,7 @@ MessagePattern read_message_pattern(const At& object, const std::string& type_ke
     const auto json = [&](const NodeNames& used) { return to_json(message, &used); };
     try {
       if (bounds) return meets_bounds(*bounds, names, json);
-      return message_pattern::satisfies(read_json(json(names), "message"), wanted);
+      return message_pattern::satisfies(read_json(json(names), "message"), wanted, names);
     } catch (const InputError&) {
       return false;  // the message exceeds the reader's limits
     }

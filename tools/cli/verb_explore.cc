@@ -159,6 +159,8 @@ int ExploreVerb::check_model(const Scenario& loaded, std::optional<OutputFile>& 
 int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& page_file) const {
   ProgressDisplay display(output.quiet);
   api::ExploreStoryOptions options{{}, {jobs_or_default(jobs)}, true, repro};
+  // The usual number of runs would take hours with programs.
+  if (program.names_programs() && runs == 0 && time.empty()) options.budget.faults = 1;
   if (faults > 0) options.budget.faults = faults;
   if (runs > 0) options.budget.runs = runs;
   if (!time.empty()) options.budget.time = read_duration("--time", time);

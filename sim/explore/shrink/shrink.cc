@@ -353,7 +353,7 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
               OriginalLoss loss, ShrinkOutcome& out) {
   std::optional<StepStage::Result> stepped;
   out.original.steps = stage.count_steps(search.best(), search.trial());
-  if (has_programs(failing, registry)) {
+  if (has_programs(failing, registry) && failing.groups.back().plan.story_clients == 0) {
     out.minimal = run_program_passes(failing, registry, wanted, stage, search, loss);
     stepped = remove_steps_of_programs(stage, search);
   } else if (failing.story || has_continuation(failing.tree)) {

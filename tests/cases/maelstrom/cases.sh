@@ -178,7 +178,7 @@ case_story_finds_lost_write() { # slow
 # `explore` injects the faults that the scenario lists: this store survives no restart.
 case_explored_story() { # slow
   story '{"put": {"x": 1}}, {"wait": "2s"}, {"get": "x"}'
-  exits 0 on_story explore lin-kv --faults 1 --jobs 1
+  exits 0 on_story explore lin-kv --jobs 1
   exits 1 on_story explore lin-kv --faults 1 --jobs 1 --set '/config/tolerates=["crashes"]'
   says 'n0 crashes'
 }
@@ -188,6 +188,8 @@ case_servers_of_a_story() {
   story '{"crash": "n0"}, {"generate": true}, {"generate": true, "to": "n2"}' '"nodes": 3'
   exits 1 on_story run unique-ids
   says 'n2 generated the id 1, which n1 had generated'
+  story '{"put": {"x": "red"}}, {"expect": {"received": "write", "where": {"key": "x", "value": "red"}}}'
+  exits 0 on_story run lin-kv
   story '{"put": {"x": 1}}, {"crash": "leader"}'
   exits 4 on_story run lin-kv
   says 'has not reported the fact "elected"'

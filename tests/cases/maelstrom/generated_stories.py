@@ -1,7 +1,7 @@
 """Compares the verdicts of generated stories with a model: generated_stories.py ORDAIN COUNT
 
 A story fails at its first entry whose result is not the expected one, and otherwise passes. The
-order of elements matters in a list and a log, but not in a set. The model works on the story's words.
+order of elements matters in a list and a log, but not in a set.
 """
 import json
 import random
@@ -81,7 +81,7 @@ def check(workload, seed):
     entries, failing = generate(workload, is_forgetful)
     head = {"protocol": "maelstrom", "nodes": 1, "seed": seed, "clients": {"workload": workload},
             "properties": ["no_crash" if is_forgetful else "all"], "liveness": seed % 4 == 2}
-    story = (json.dumps(head)[:-1] + ', "events": [\n' + ",\n".join(map(json.dumps, entries)) + "]}")
+    story = json.dumps(head)[:-1] + ', "events": [\n' + ",\n".join(map(json.dumps, entries)) + "]}"
     Path("generated.json").write_text(story)
     run = subprocess.run(
         [sys.argv[1], "run", "generated.json", "--format", "json", "--bin", sys.executable, "--",
