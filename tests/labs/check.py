@@ -76,13 +76,13 @@ def stories():
         files = sorted(set(submission.folder.glob("stories/*.json"))
                        - {submission.folder / "stories/playground.json"})
         assert len(files) == 2, str(submission)
-        command = [options.ordain, "run", *files, *submission.driver()]
-        unsolved = subprocess.run([*command, *submission.program()], cwd=submission.folder,
-                                  capture_output=True, check=False)
-        assert unsolved.returncode == 1, (str(submission), unsolved)
-        if solved(submission):
-            run([*command, *submission.program()], submission.folder)
-            print(f"{submission}: the example stories pass", flush=True)
+        command = [options.ordain, "run", *submission.driver()]
+        run([*command, "stories/first.json", *submission.program()], submission.folder,
+            statuses=[1, 4])
+        program = submission.solve().program()
+        for file in files:
+            run([*command, file, *program], submission.folder)
+        print(f"{submission}: the example stories pass", flush=True)
 
 
 def samples():

@@ -2,7 +2,7 @@
 
 All work passes through this program, so no verdict depends on a node's claim. Its parameters:
 
-jobs              a plan for each job that no story submits, as in jobs.py, with these optional keys:
+jobs              a plan for each job, as in jobs.py; a story needs none. Its optional keys:
   seconds           how long the first attempts of some tasks take: {"map1.0": [5, 5]}
   evict             partitions to evict when an attempt is about to fetch them, once for each entry
   parallel          whether every worker must start on each large dataset at once
