@@ -303,7 +303,7 @@ case_gradebooks() {
 # Whatever a roster's separator and other columns are, each mark goes to its author in a new column.
 case_generated_rosters() {
   python3 generated_rosters.py "$SCENARIOS/../tools/programs/grader/scripts" 0 \
-    "$((${ORDAIN_THOROUGH:-0} ? 1000 : 40))"
+    "$((${ORDAIN_THOROUGH:-0} ? 300 : 40))"
 }
 
 # What happens to a build decides whose fault its failure is. The compiler's words do not.

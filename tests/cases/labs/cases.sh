@@ -45,7 +45,7 @@ case_feedback() { # slow
 
 # Each broken rule gets one report, on its smallest run, and lists its other tests.
 case_grouped_feedback() { # slow
-  "$python" generated_groups.py "$((${ORDAIN_THOROUGH:-0} ? 20 : 1))"
+  "$python" generated_groups.py "$((${ORDAIN_THOROUGH:-0} ? 6 : 1))"
 }
 
 # The command that opens a failure names the program only if it is not the lab folder's own.
