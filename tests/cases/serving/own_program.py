@@ -32,7 +32,8 @@ class Page:
         return connection.getresponse().read().decode()
 
     def play(self, core="a", **more):
-        request = {"do": "play", "scenario": self.program["playground"], "until_ns": 10**8}
+        request = {"do": "play", "scenario": self.program["playground"], "until_ns": 10**8,
+                   "settings": ["/nodes=1"]}
         return self.ask("POST", "/cores/" + core, request | more)
 
 
@@ -78,7 +79,8 @@ def check_choice(page):
         for setting in (f"/{key}={path}", f"/config/{key}={path}"):
             assert "error" in json.loads(page.play(rebuild=True, settings=[setting]))
     lab = {"lab": 1, "run": [names["bin"]]}
-    assert "cannot save" in page.ask("PUT", "/scenarios/stories/lab.json", lab, {"If-None-Match": "*"})
+    reply = page.ask("PUT", "/scenarios/stories/lab.json", lab, {"If-None-Match": "*"})
+    assert "cannot save" in reply
     for method, path in (("GET", "/program.json"), ("POST", "/cores/a")):
         assert "owner" in page.ask(method, path, {"rebuild": True}, {"Via": "a proxy"})
     assert "not found" in page.ask("GET", "/scenarios/node.py")
@@ -101,7 +103,8 @@ with serve(".", "other/stories/first.json") as tab:
     assert tab.program is None
 for start, options, code in (("broadcast", [], "my"), (".", ["--lab", "other"], "other")):
     with serve(start, os.path.abspath("other/stories/first.json"), *options) as tab:
-        assert code + " version" in tab.play(scenario=tab.ask("GET", "/scenarios/first.json"))
+        story = tab.ask("GET", "/scenarios/first.json")
+        assert code + " version" in tab.play(scenario=story, settings=[])
 
 shutil.rmtree("broadcast/stories")  # as in an older lab
 for options in (["broadcast"], ["-w", "broadcast", "--bin", "broadcast/node.py"]):

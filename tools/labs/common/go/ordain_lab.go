@@ -348,11 +348,17 @@ func (o *labOutline) addFields(out Body, value reflect.Value, level int) Body {
 		if level == 0 {
 			o.room = labRoom
 		}
-		if !o.hides(value.Field(i)) {
-			o.add(out, value.Type().Field(i).Name, o.of(value.Field(i), level+1))
+		if field := value.Type().Field(i); level == 0 && field.Anonymous && labIsOwnStruct(field.Type) {
+			o.addFields(out, value.Field(i), level) // the code also uses them without the struct's name
+		} else if !o.hides(value.Field(i)) {
+			o.add(out, field.Name, o.of(value.Field(i), level+1))
 		}
 	}
 	return out
+}
+
+func labIsOwnStruct(kind reflect.Type) bool {
+	return kind.Kind() == reflect.Struct && kind.PkgPath() == "main"
 }
 
 func (o *labOutline) hides(field reflect.Value) bool {
