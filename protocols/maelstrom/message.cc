@@ -21,14 +21,17 @@ std::string quoted_line(const std::string& line) {
   return out;
 }
 
-// Writes the value, and leaves out the member `omitted` of an object.
-void write_tree(JsonWriter& out, const Value& value, const Value* omitted = nullptr) {
+}  // namespace
+
+void write_tree(JsonWriter& out, const Value& value, const Value* omitted) {
   switch (value.kind) {
     case Value::Kind::null:
       return out.null();
     case Value::Kind::boolean:
       return out.boolean(value.flag);
     case Value::Kind::number:
+      if (const std::optional<uint64_t> number = parse_u64(value.text))
+        return out.unsigned_integer(*number);  // it may stand for a story's word
       return out.number(value.text);
     case Value::Kind::string:
       return out.string(value.text);
@@ -47,8 +50,6 @@ void write_tree(JsonWriter& out, const Value& value, const Value* omitted = null
       return out.end_object();
   }
 }
-
-}  // namespace
 
 std::string Roster::name(NodeId node) const {
   if (node.value < servers && node.value < names.size()) return names[node.value];

@@ -54,7 +54,8 @@ std::string GroupNames::generated_name(int64_t value) const {
 
 std::string GroupNames::matched_sentence(std::string_view text) const {
   // Protocols with services name their nodes themselves, and quote the output of programs.
-  if (group_.naming.from_zero || !group_.naming.services.empty()) return std::string(text);
+  if (group_.naming.from_zero || !group_.naming.services.empty())
+    return with_story_words(std::string(text), groups_);
   std::string out;
   for (size_t at = 0; at < text.size();) {
     size_t end = at;

@@ -5,6 +5,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/rng.h"
+#include "sim/core/scratch_copy.h"
 #include "sim/program/host_resources.h"
 
 namespace ordain::hosting {
@@ -12,6 +13,20 @@ namespace {
 
 // Returns a value that changes when the run's choices begin to come from another seed.
 uint64_t generator_id(const Ctx& ctx) { return ctx.source().choices->bits(Stream::node, 0, 0, 0); }
+
+// An exit takes several steps, which follow each other closely and have no input of their own.
+Replayed<ProgramDriver> before_ending(Replayed<ProgramDriver> program) {
+  constexpr Duration kLongestPause = milliseconds(2);
+  while (program.steps() > 0) {
+    const std::shared_ptr<const ProgramInput> undone = program.last_input();
+    program = program.before_last_step();
+    const std::shared_ptr<const ProgramInput> earlier = program.last_input();
+    const bool has_input =
+        undone->kill || !undone->text.empty() || undone->syncs_done != earlier->syncs_done;
+    if (has_input || undone->now - earlier->now > kLongestPause.ns) break;
+  }
+  return program;
+}
 
 }  // namespace
 
@@ -66,8 +81,21 @@ ProgramOutput SteppedProgram::step(ProgramInput input, Ctx& ctx) {
                 hash_bytes(input.text.data(), input.text.size());
   if (cold_twin_.started()) cold_twin_.step({input});
   ProgramOutput output = program_.step({std::move(input), ends_boot});
+  has_ended_ = output.end != ProgramEnd::running;
   if (cold_twin_.started()) program_.expect_same_output(cold_twin_);
   return output;
+}
+
+SteppedProgram::ScratchCopy SteppedProgram::scratch_copy() const {
+  if (!program_.started()) return {};
+  Replayed<ProgramDriver> earlier;
+  if (has_ended_) earlier = before_ending(program_);
+  Replayed<ProgramDriver>& source = has_ended_ ? earlier : program_;
+  const std::shared_ptr<const ProgramInput> last = source.last_input();
+  return {source.copy_instance(scratch_copy_of),
+          {.now = std::max(last->now, ProgramLauncher::kHeadStart),
+           .wall_offset = last->wall_offset,
+           .syncs_done = last->syncs_done}};
 }
 
 }  // namespace ordain::hosting

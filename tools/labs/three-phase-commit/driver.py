@@ -24,6 +24,8 @@ TYPE_CHECKING = False  # importing `typing` would slow down every run
 if TYPE_CHECKING:
     from typing import Any
 
+    from ordain_lab import Message
+
 COMPANION = 100
 PAUSE = 0.3  # seconds between transactions
 LEAST_TIMEOUT = 0.1
@@ -58,25 +60,32 @@ class Commit(Driver):
         self.cancel_timer("companion")
         for txn in self.recent:
             self.check_crashes(txn, txn.down, f"transaction {txn.id} is decided")
-        plans = self.parameters["transactions"][self.planned:]
-        if not plans:
+        if self.planned == len(self.parameters["transactions"]):
             self.report("checked", {})
             return self.finish()
         self.recent = self.recent[-1:]
-        for plan in plans[:2 if plans[0].get("with_next") else 1]:
-            self.planned += 1
-            self.begin(self.planned, plan)
-        if "next_after" in plans[0]:
-            self.set_timer("companion", plans[0]["next_after"] / 1000, self.begin_early)
-        elif "companions" in self.parameters and not plans[0].get("with_next"):
+        plans = self.begin_together()
+        if "next_after" in plans[-1]:
+            self.set_timer("companion", plans[-1]["next_after"] / 1000, self.begin_early)
+        elif "companions" in self.parameters and len(plans) == 1:
             delay = random.choice(self.parameters["companions"]) / 1000
             self.set_timer("companion", delay, self.begin_companion)
+
+    def begin_together(self) -> list[dict[str, Any]]:
+        """Begins the next transactions that `with_next` joins. Returns their plans."""
+        plans = []
+        for plan in self.parameters["transactions"][self.planned:]:
+            plans.append(plan)
+            self.planned += 1
+            self.begin(self.planned, plan)
+            if not plan.get("with_next"):
+                break
+        return plans
 
     def begin_early(self) -> None:
         if len(self.running) == len(self.node_ids):
             self.cancel_timer("begin")
-            self.planned += 1
-            self.begin(self.planned, self.parameters["transactions"][self.planned - 1])
+            self.begin_together()
 
     def begin_companion(self) -> None:
         if len(self.running) == len(self.node_ids):
@@ -203,5 +212,43 @@ class Commit(Driver):
         return None
 
 
+class WithStories(Commit):
+    """Without the parameter `transactions`, a story's actions begin the transactions."""
+
+    def start(self) -> None:
+        super().start()
+        self.queued: list[Message] = []  # a transaction begins only while all sites are running
+        self.actions: dict[int, Message] = {}  # of the undecided transactions
+        self.has_faults = True
+
+    def action_transaction(self, action: Message) -> None:
+        self.queued.append(action)
+        self.review()
+
+    def healed(self) -> None:
+        self.has_faults = False
+        if "transactions" not in self.parameters:
+            self.review()
+
+    def begin_next(self) -> None:
+        if "transactions" in self.parameters:
+            super().begin_next()
+        elif not self.has_faults:
+            self.finish()
+
+    def review(self) -> None:
+        while self.queued and len(self.running) == len(self.node_ids):
+            self.cancel_timer("begin")
+            self.planned += 1
+            action = self.actions[self.planned] = self.queued.pop(0)
+            self.begin(self.planned, {"coordinator": action["to"], "no": [action.body.get("no")]})
+        super().review()
+
+    def record(self, txn: Transaction, site: str, outcome: str) -> None:
+        super().record(txn, site, outcome)
+        if action := self.actions.pop(txn.id, None):
+            self.answer(action, "committed" if outcome == "commit" else "aborted")
+
+
 if __name__ == "__main__":
-    Commit().run()
+    WithStories().run()

@@ -4,6 +4,9 @@
 // budget of the program's steps, most of which goes to the first failure of a rule.
 #pragma once
 
+#include <ordain/run.h>
+
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -19,10 +22,13 @@ struct Example {
   std::string size{};        // "2 faults, 1 operation, 3 nodes", if it was shrunk
   bool lacks_crash = false;  // the test crashes a node, but this run fails without a crash
   std::vector<ExcerptLine> lines{};
-  std::string repro{}, page{};      // paths; empty if they are not saved
+  std::string repro{}, page{};  // paths; empty if they are not saved
+  // Returns the page with the servers' variables. Only the example that is saved is worth that.
+  std::function<std::string()> page_with_variables{};
   bool may_shrink_further = false;  // the run is still long
   std::string repro_text{}, page_text{};
-  std::string subject{};  // "key k7", if `lines` has only the events of that
+  std::string subject{};            // "key k7", if `lines` has only the events of that
+  std::optional<uint64_t> steps{};  // empty if the run was not repeated
 };
 
 struct ExampleOptions {
@@ -49,6 +55,8 @@ class Examples {
   bool shrink_into(const LabTest& test, Scenario& scenario, Example& example);
   void replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
               Example& example);
+  void add_files(const LabTest& test, const Scenario& scenario, const Finding& finding,
+                 const api::RunOutcome& run, NumberedSteps steps, Example& example) const;
   bool write(const std::string& path, const std::string& text) const;
 
   const Grading& grading_;

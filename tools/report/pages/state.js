@@ -11,8 +11,8 @@
  * @typedef {{has: string, main: RegExp, routine: RegExp, items: ItemName[], words: [string, string][]}} Layout
  */
 
-/** @type {{nodes: string[], samples: Sample[]}} */
-const {nodes, samples} = JSON.parse(document.getElementById('ordain-states').textContent);
+/** @type {{nodes: string[], samples: Sample[], of_programs?: boolean}} */
+const {nodes, samples, of_programs: ofPrograms} = JSON.parse(document.getElementById('ordain-states').textContent);
 /** @type {{moment: number[], subjects: RegExp[], steps: {to: number[], node: string, text: string}[]}} */
 let selection;  // from pages.js
 const SMALL_STATE = 16, MOST_ITEMS = 8, MOST_ROWS = 2000, SHORT = 44, LONGEST = 160;
@@ -29,10 +29,14 @@ const LAYOUTS = JSON.parse(document.getElementById('ordain-layouts').textContent
 const isNested = value => typeof value === 'object' && value !== null;
 /** @type {(value: Json) => boolean} */
 const isBlank = value => (isNested(value) ? Object.values(value).every(isBlank) : !value || value === 'none');
-// JSON has a map as a list of pairs.
+// A protocol's JSON has a map as a list of pairs.
 /** @type {(list: Json[]) => boolean} */
-const isMap = list => list.every(item => Array.isArray(item) && item.length === 2) &&
+const isMap = list => !ofPrograms && list.every(item => Array.isArray(item) && item.length === 2) &&
   new Set(list.map(([key]) => JSON.stringify(key))).size === list.length;
+
+// A program writes its maps and its records as objects. Only the former are shown in part.
+/** @type {(value: Json) => boolean} */
+const isKeyedByData = value => Object.keys(value).every(key => /[^a-z_]/i.test(key)) && Object.keys(value).length > 0;
 
 // Abbreviates hashes and names the liveness check's keys, as with_short_numbers() in state_changes.h does.
 /** @type {(text: string) => string} */
@@ -45,6 +49,7 @@ const withShortNumbers = text => text.replace(/\d{16,}/g, digits => `#${digits.s
 /** @type {(value: Json, isInner?: boolean) => string} */
 function textOf(value, isInner = false) {
   if (value === undefined) return '';
+  if (ofPrograms && value === '') return '""';
   if (!isNested(value)) return String(value ?? 'none').replace(/\p{Cc}+/gu, ' ');
   if (Array.isArray(value)) {
     const items = isMap(value) ? value.map(([key, item]) => `${textOf(key, true)}: ${textOf(item, true)}`) :
@@ -52,6 +57,7 @@ function textOf(value, isInner = false) {
     return `[${items.join(', ')}]`;
   }
   const members = Object.entries(value);
+  if (ofPrograms) return `{${members.map(([key, member]) => `${key}: ${textOf(member, true)}`).join(', ')}}`;
   const text = members.filter(([, member]) => !isBlank(member) || (member === 0 && members.length <= 4))
     .map(([key, member]) => (member === true ? key : `${key}=${textOf(member, true)}`)).join(' ');
   return isInner || !text ? `{${text}}` : text;
@@ -60,6 +66,15 @@ function textOf(value, isInner = false) {
 // Keeps the digits of numbers that a double cannot hold.
 /** @type {(text: string) => Json} */
 const parse = text => JSON.parse(text.replace(/"(?:[^"\\]|\\.)*"|-?\d{16,}/g, word => (word[0] === '"' ? word : `"${word}"`)));
+
+// A program's variables replace what its facts imply.
+/** @type {(state: Json) => Json} */
+function programState(state) {
+  if (!state) return state;
+  const {variables, timers} = state;
+  const implied = {...state, initialized: undefined, last_log_lines: undefined, timers: undefined};
+  return {...isNested(variables) ? variables : implied, '(timers)': timers};
+}
 
 /** @type {Server[][]} */
 const snapshots = [];
@@ -86,7 +101,8 @@ function itemName({prefix, member, first, offset}, item, key, position, state) {
 /** @type {(field: Field, states: Json[], layout?: Layout) => Field[]} */
 function split({path, field, item, values}, states, layout) {
   const nested = values.filter(isNested), name = layout?.items.find(({collection}) => collection === field.split('.').at(-1));
-  const isList = nested.some(Array.isArray), whole = [{path: path || 'state', field, item, values}];
+  const isList = nested.some(value => Array.isArray(value) || (ofPrograms && path && isKeyedByData(value)));
+  const whole = [{path: path || 'state', field, item, values}];
   if (nested.length === 0 || values.some(value => value && !isNested(value))) return whole;
   const hasMainPart = !layout?.main.test(field) && nested.some(value =>
     Object.keys(value).some(key => layout?.main.test(`${field}.${key}`)));
@@ -141,7 +157,7 @@ function matters(row, layout) {
 // state_excerpts() in step_fields.h does, and fills up with those that have changed since the start.
 /** @type {(rows: Row[], layout?: Layout) => Row[]} */
 function chosen(rows, layout) {
-  if (rows.length <= SMALL_STATE) return rows;
+  if (ofPrograms || rows.length <= SMALL_STATE) return rows;
   const main = rows.filter(row => matters(row, layout));
   const others = rows.filter(row => !main.includes(row) && !layout?.routine.test(row.field));
   const spare = [...others.filter(row => row.differs),
@@ -214,7 +230,7 @@ add(tools, 'h2', {textContent: 'State'});
 const caption = add(tools, 'i'), toggle = add(tools, 'button', {textContent: 'All fields', ariaPressed: 'false'});
 const box = add(section, 'div', {className: 'card', tabIndex: 0, role: 'group', ariaLabel: 'State'});
 add(section, 'p', {className: 'key', textContent: '▶ marks what may bear on the violation, and a frame what this step changed. ' +
-  'A server that is down shows its last state. Empty parts of a value are omitted.'});
+  'A server that is down shows its last state.' + (ofPrograms ? '' : ' Empty parts of a value are omitted.')});
 
 function draw() {
   const [selectedEvent] = selection.moment;
@@ -226,6 +242,7 @@ function draw() {
     (selectedEvent >= next && index < samples.length - 1 ? '; the page has no state for the selected moment' : '');
   const servers = nodes.map((name, node) => {
     const states = [index, previous, 0].map(i => parse(snapshots[i][node].text));
+    if (ofPrograms) return {name, up: snapshots[index][node].up, states: states.map(programState), kind: ''};
     return {name, up: snapshots[index][node].up, states, kind: `${name.replace(/[^.]*$/, '')} ${Object.keys(states[0] ?? {})}`};
   });
   const known = servers.filter(server => server.states[0] !== null);

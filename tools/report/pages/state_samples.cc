@@ -4,12 +4,14 @@
 
 #include "sim/base/strings.h"
 #include "sim/explore/record/run_record.h"
+#include "sim/world/program_timers.h"
 #include "tools/api/text_delta.h"
 
 namespace ordain::report {
 namespace {
 
 constexpr size_t kMostSampledSteps = 128, kMostSampledNodes = 16, kSampleBytes = 400'000;
+constexpr size_t kMostSampledProgramSteps = 64;  // each copies a process
 
 struct SampledNode {
   NodeId id;
@@ -66,6 +68,7 @@ void write_changed_states(const World& world, std::vector<SampledNode>& nodes, J
 // Takes a sample at the start, and after each step that has one of the events.
 void write_samples(const PreparedRun& prepared, std::vector<SampledNode> nodes,
                    const std::set<uint64_t>& events, const api::Control& control, JsonWriter& out) {
+  if (prepared.scenario.nodes.subject() != TestSubject::protocol) out.field("of_programs", true);
   out.key("nodes");
   out.begin_array();
   for (const SampledNode& node : nodes) out.string(prepared.scenario.nodes.name(node.id));
@@ -99,11 +102,26 @@ void write_samples(const PreparedRun& prepared, std::vector<SampledNode> nodes,
 
 }  // namespace
 
+bool shows_variables(const PreparedRun& prepared) {
+  constexpr Time kAfterStart{milliseconds(50).ns};
+  Run run(prepared.spec, prepared.scenario.seed, {});
+  const World& world = run.world();
+  while (world.now() < kAfterStart && run.step()) {
+  }
+  for (const NodeId node : world.groups().servers()) {
+    const ProgramTimers* program = ProgramTimers::of(world.table(node));
+    if (program != nullptr && program->program_timers(world.slot(node))) return true;
+  }
+  return false;
+}
+
 std::string state_samples(const PreparedRun& prepared, const api::RunOutcome& run,
                           const NumberedSteps& steps, const api::Control& control) {
   const std::vector<SampledNode> nodes = nodes_to_sample(run.names.groups(), steps);
   const std::vector<uint64_t> ranked = events_to_sample(*run.record, steps);
-  for (size_t most = kMostSampledSteps; most > 0; most /= 8) {
+  const bool of_programs = prepared.scenario.nodes.subject() != TestSubject::protocol;
+  for (size_t most = of_programs ? kMostSampledProgramSteps : kMostSampledSteps; most > 0;
+       most /= 8) {
     std::set<uint64_t> events;
     for (size_t i = 0; i < std::min(most, ranked.size()); ++i) {
       events.insert({ranked[i], std::max<uint64_t>(ranked[i], 1) - 1});  // and the step before
