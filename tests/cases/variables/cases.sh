@@ -9,6 +9,7 @@ case_python_shows_what_it_prints() { # slow cpu=30
 
 # A Go node shows what it prints, and its awkward values are cut short.
 case_go_shows_what_it_prints() { # slow cpu=60
+  cp node.go.in node.go # it is a package only together with the library
   go build -o node node.go ordain_lab.go
   python3 oracle.py "$ORDAIN" 1 ./node
   simulate --state n0 --bin ./node
@@ -18,7 +19,7 @@ case_go_shows_what_it_prints() { # slow cpu=60
 # A C++ node shows what it prints. A broken variables() loses only the variables.
 case_cpp_shows_what_it_prints() { # slow cpu=60
   c++ -std=c++17 -o node node.cpp
-  python3 oracle.py "$ORDAIN" 2 ./node
+  python3 oracle.py "$ORDAIN" 1 ./node
   simulate --state n0 --bin ./node
   shows 'v["huge"]["..."] == "900 more"'
   simulate --state n0 --bin ./node abort

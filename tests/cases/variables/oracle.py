@@ -1,8 +1,8 @@
 """Usage: oracle.py ORDAIN RUNS PROGRAM...; compares generated runs with the program's own prints.
 
-After each step, a server shows the variables and timers that it has printed last, even in the middle
-of a handler or after a crash. A timer that a story fires runs its callback. A run that is shown
-has the same events and digest as one that is not.
+After each step, a server shows the variables and timers that it has printed last, even in the
+middle of a handler or after a crash. A timer that a story fires runs its callback. A run that is
+shown has the same events and digest as one that is not.
 """
 import json
 import os

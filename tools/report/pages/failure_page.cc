@@ -163,7 +163,7 @@ void add_variables(const Registry& registry, const api::RunOutcome& run,
   // An undecided run may have reached a limit, which would take seconds again.
   if (run.scenario.nodes.subject() != TestSubject::workload || !run.result.undecided.empty())
     return;
-  const PreparedRun prepared{run.scenario, make_run_spec(run.scenario, registry)};
+  const PreparedRun prepared = api::prepare(registry, run.scenario);
   if (shows_variables(prepared)) add_state_samples(prepared, run, control, page);
 }
 
