@@ -179,13 +179,15 @@ add_test(NAME labs.solutions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $
   skeletons references --secrets 1 --lab break-it)
 add_test(NAME labs.cpp COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain>
   samples --lab paxos --lang cpp)
-set_tests_properties(labs.no_solutions labs.solutions labs.cpp
+add_test(NAME labs.stories COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain>
+  stories --lab kv-raft --lab three-phase-commit --lang python)
+set_tests_properties(labs.no_solutions labs.solutions labs.cpp labs.stories
   PROPERTIES LABELS labs TIMEOUT 600 SKIP_RETURN_CODE 77)
 file(GLOB labs RELATIVE ${PROJECT_SOURCE_DIR}/tools/labs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/labs/*/lab.json)
 list(TRANSFORM labs REPLACE "/.*" "")
 foreach(lab ${labs})
   add_test(NAME labs.${lab}
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> samples stories --lab ${lab} --lang python)
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> samples --lab ${lab} --lang python)
   set_tests_properties(labs.${lab} PROPERTIES LABELS labs TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
 add_subdirectory(compat)

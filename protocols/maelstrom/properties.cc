@@ -100,8 +100,10 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   bool measures_time() const override { return applies_ && row_->rule == TestRule::availability; }
 
   std::string pending() const override {
-    return applies_ && finished_.size() < settings_.roster.clients ? "the clients have not finished"
-                                                                   : "";
+    // A story needs no successes, but its clients must still make their final reads.
+    const bool waits = applies_ || (settings_.is_scripted && row_->rule == TestRule::progress);
+    return waits && finished_.size() < settings_.roster.clients ? "the clients have not finished"
+                                                                : "";
   }
   // Every request has a timeout, so clients always finish if the bound is long enough.
   std::string progress(Time /*now*/) const override { return pending(); }

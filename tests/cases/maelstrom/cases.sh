@@ -160,6 +160,8 @@ case_selected_messages() {
 # The verdicts of generated stories agree with a model, for each workload.
 case_generated_stories() { # slow
   exits 0 "$python" generated_stories.py "$ORDAIN" 3
+  story '{"send": {"x": 1}}' '"nodes": 1, "liveness": true'
+  exits 0 on_story run kafka
 }
 
 story() { echo "{\"protocol\": \"maelstrom\", \"seed\": 1, ${2:-\"nodes\": 1}, \"events\": [$1]}" >story.json; }
