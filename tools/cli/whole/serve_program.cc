@@ -84,7 +84,7 @@ std::shared_ptr<ServedProgram> served_program(ProgramOptions options,
     description.title = lab->title.empty() ? lab->name : lab->title;
     description.playground = playground_of_lab(*lab, builtin_registry());
   } else if (!workload.empty()) {
-    description.playground = playground_of_workload(workload, builtin_registry());
+    description.playground = playground_of_workload(workload, bind_again(options).registry);
   }
   if (!options.bin.empty())
     return std::make_shared<ServedProgram>(description, [options] { return bind_again(options); });
