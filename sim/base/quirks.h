@@ -10,6 +10,7 @@
 #include "sim/base/quirks/playgrounds.h"
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/quirks/projects.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/base/quirks/scenarios.h"

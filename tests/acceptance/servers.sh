@@ -20,3 +20,5 @@ line 'Spark recomputes what a kill in a shuffle has lost, and the run repeats' s
 for name in etcd redis sqlite; do
   line "a repro of $name has the same digest for another user" servers "${name}_travels"
 done
+line '30,000 unused files at most double the cost of a repeated test' \
+  tests/bench/unused_files.py "$ordain"

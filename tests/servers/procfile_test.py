@@ -120,7 +120,7 @@ class Syntax(Project):
     def test_a_mistake_has_its_line(self):
         for line, expected in (("./show --at a:1", "has no name"), ("b:", "has no command"),
                                ("b: ./show 'x", "quotation"), ("a: ./show", "two lines"),
-                               ("c1: ./show", "cannot name"), ("b: ./missing", "missing")):
+                               ("b/1: ./show", "cannot name"), ("b: ./missing", "missing")):
             self.write("Procfile", f"a: ./show\n{line}\nclient: ./client\n")
             self.assertRegex(self.ordain("validate", "Procfile", status=2),
                              f"Procfile:2.*{expected}")

@@ -11,6 +11,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/files/write_repro.h"
+#include "tools/programs/runner/test_results.h"
 
 namespace ordain::programs {
 namespace {
@@ -23,6 +24,11 @@ std::string local_timestamp() {
   localtime_r(&now, &parts);
   std::array<char, 32> text{};
   return {text.data(), std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%S", &parts)};
+}
+
+// Hides the folder from the nodes of a project that contains it.
+void mark_as_results(const fs::path& folder) {
+  std::ofstream(folder / runner::kResultsMark).close();
 }
 
 [[noreturn]] void refuse_store(const std::string& path, const std::string& reason) {
@@ -51,18 +57,25 @@ ResultsFolder::ResultsFolder(std::string store, const std::string& name)
     if (error == std::errc::no_such_file_or_directory && n < kMostAttempts)
       fs::create_directories(parent, error);
   }
-  if (!error) return;
-  remove_created();
-  refuse_store(store_.string(), error.message());
+  if (error) {
+    remove_created();
+    refuse_store(store_.string(), error.message());
+  }
+  mark_as_results(path_);
 }
 
 ResultsFolder::~ResultsFolder() {
   // Repros are saved here without append().
   std::error_code error;
   for (fs::directory_iterator at(path_, error), end; !kept_ && at != end; at.increment(error)) {
-    if (at->is_regular_file(error)) keep();
+    if (at->is_regular_file(error) && at->path().filename() != runner::kResultsMark) keep();
   }
-  if (!kept_) remove_created();
+  if (!kept_) {
+    remove_created();
+  } else if (fs::remove(fs::path(path_) / runner::kResultsMark, error) &&
+             !runner::is_test_run(path_)) {
+    mark_as_results(path_);
+  }
 }
 
 void ResultsFolder::remove_created() {
@@ -106,6 +119,7 @@ void ResultsFolder::take_files_of(const ResultsFolder& other) {
   std::error_code error;
   for (const fs::directory_entry& entry : fs::directory_iterator(other.path_, error)) {
     const fs::path name = entry.path().filename();
+    if (name == runner::kResultsMark) continue;
     fs::remove_all(path_ / name, error);
     fs::rename(entry.path(), path_ / name, error);
     if (error) note_failure(name.string(), error.message());

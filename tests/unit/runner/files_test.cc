@@ -91,7 +91,8 @@ print(helper.word, open(sys.path[0] + '/log').read()))"),
 }
 
 TEST_F(Files, NothingOutsideTheFolderChanges) {
-  for (const std::string parent : {"/tmp", "/var/tmp"}) {
+  const std::vector<std::string> parents{"/tmp", "/var/tmp", std::filesystem::current_path()};
+  for (const std::string& parent : parents) {
     std::string folder = parent + "/runner-test-XXXXXX";
     ASSERT_NE(mkdtemp(folder.data()), nullptr);
     std::filesystem::copy(outside.file("file", "intact"), folder);
@@ -105,7 +106,7 @@ os.symlink(real, 'link'), os.symlink(real + '/file', 'short'), open('own', 'w').
 def attempt(action, *arguments, **options):
     try: action(*arguments, **options)
     except OSError: return
-    if not real.startswith('/tmp'): print(action, arguments)
+    if not real.startswith(('/tmp/', '/var/', '/run/', '/data/')): print(action, arguments)
 attempt(os.fchmod, file, 0), attempt(os.utime, file)
 attempt(os.unlink, 'file', dir_fd=directory), attempt(os.mkdir, 'new', dir_fd=directory)
 for base in real, 'link', '../' + real, f'/proc/self/fd/{directory}', '/proc/self/root' + real:
@@ -120,9 +121,11 @@ for path in 'short', f'/proc/self/fd/{file}', f'/dev/fd/{file}': attempt(open, p
 attempt(os.rename, 'own', real + '/file')
 print('done'))");
     EXPECT_EQ(node.seen.out, "done\n") << node.seen.log;
-    EXPECT_EQ(
-        node.refused.at(0),
-        "fchmod(" + folder + "/file): a node can change only its own folder, /tmp and /dev/shm");
+    if (parent == "/tmp") {
+      EXPECT_EQ(node.refused.at(0), "fchmod(" + folder +
+                                        "/file): a node can change only its own folder, /tmp, "
+                                        "/var, /run, /data and /dev/shm");
+    }
     stat((folder + "/file").c_str(), &after);
     EXPECT_EQ(names_in(folder), (std::vector<std::string>{"empty", "file"}));
     EXPECT_EQ(contents_of(folder + "/file"), "intact");

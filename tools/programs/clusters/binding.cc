@@ -9,6 +9,7 @@
 
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/registration.h"
+#include "sim/base/quirks/projects.h"
 #include "sim/base/quirks/runner.h"
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
@@ -264,9 +265,21 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
   return out;
 }
 
+ClusterFile with_commands_of_0_11(ClusterFile file) {
+  if (const auto old = file.of_engine_0_11) {
+    file.servers = old->servers;
+    file.clients = old->clients;
+    file.setup = old->setup;
+  }
+  return file;
+}
+
 programs::CommandOfNode commands_of(const ClusterFile& file) {
-  return [on_host = file, fixed = with_fixed_paths(file)](const ProgramStart& how) {
-    return command_of_node(how.rules.has(quirk::host_paths) ? on_host : fixed, how);
+  const ClusterFile old = with_commands_of_0_11(file);
+  return [on_host = old, old_fixed = with_fixed_paths(old),
+          fixed = with_fixed_paths(file)](const ProgramStart& how) {
+    if (how.rules.has(quirk::host_paths)) return command_of_node(on_host, how);
+    return command_of_node(how.rules.has(quirk::dot_env_by_lines) ? old_fixed : fixed, how);
   };
 }
 

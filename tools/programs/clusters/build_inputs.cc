@@ -74,6 +74,9 @@ BuildInputs::BuildInputs(const std::string& build_folder, std::string project)
 
 void BuildInputs::add(const std::string& path, FileUse use, const FileUser& user) {
   if (is_kernel_path(path)) return;
+  const bool only_reads = use == FileUse::lookup || (use == FileUse::read && user);
+  if (!project_.empty() && !only_reads) note_change(path, use);
+  if (use == FileUse::alter) return;
   record(path, use, user);
   if (project_.empty()) return;
   // Both a link and its target count. An update keeps some of the original's contents.
@@ -85,6 +88,15 @@ void BuildInputs::add(const std::string& path, FileUse use, const FileUser& user
     if (use == FileUse::update) record(original, FileUse::read, user);
     record(original, use, user);
   }
+}
+
+void BuildInputs::note_change(const fs::path& path, FileUse use) {
+  std::error_code ignored;
+  const fs::path real = use == FileUse::alter
+                            ? fs::weakly_canonical(path.parent_path(), ignored) / path.filename()
+                            : fs::weakly_canonical(path, ignored);
+  if (real.empty() || lies_in(build_folder_, real) || is_kernel_path(real.native())) return;
+  if (lies_in(project_, real) || lies_in(build_folder_, path)) changed_originals_.insert(real);
 }
 
 // A source is hashed at once, because the user may edit it before the build ends.
@@ -127,10 +139,11 @@ void BuildInputs::finish(const Snapshot& copied, const BuildInputs& earlier) {
     const File* known = earlier.find(path);
     file.state = state_of_file(path, known != nullptr ? known->state : FileState{});
   }
-  for (const auto& [name, state] : copied) {
-    const auto found = files_.find(fs::path(project_) / name);
-    if (found == files_.end() || state.kind != FileState::Kind::file) continue;
-    if (!found->second.state.has_contents_of(state)) found->second.state = state;
+  for (auto& [path, file] : files_) {
+    if (!path.starts_with(project_ + '/')) continue;
+    const FileState& state = state_in(copied, path.substr(project_.size() + 1));
+    if (state.kind == FileState::Kind::file && !file.state.has_contents_of(state))
+      file.state = state;
   }
 }
 

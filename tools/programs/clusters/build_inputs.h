@@ -44,6 +44,9 @@ class BuildInputs {
                       bool has_new_results) const;
   uint64_t hash_of_sources() const;
   bool contains(const std::string& path) const { return files_.contains(path); }
+  // The real paths that the build has changed outside the copy of its project, through a path in
+  // that copy or in the project. They are not saved.
+  const std::set<std::string>& changed_originals() const { return changed_originals_; }
   bool is_complete() const { return is_complete_; }
   int64_t start_time() const { return start_time_; }
 
@@ -61,6 +64,7 @@ class BuildInputs {
     bool is_result() const { return use == FileUse::write || use == FileUse::update; }
   };
 
+  void note_change(const std::filesystem::path& path, FileUse use);
   void record(const std::string& path, FileUse use, const FileUser& user);
   std::set<FileUser> processes_that_skip(const BuildInputs& later) const;
   std::vector<std::string> changes_only_read_by(const BuildInputs& later) const;
@@ -73,6 +77,7 @@ class BuildInputs {
   int64_t start_second_ = 0;                   // as in `struct stat`
   std::map<std::string, uint64_t> variables_;  // the hashes of their values
   std::map<std::string, File> files_;
+  std::set<std::string> changed_originals_;
 };
 
 }  // namespace ordain::clusters

@@ -289,6 +289,23 @@ class FileReader {
   Reading reading_;
 };
 
+Value tree_of_file(const std::string& text, ClusterFile& file) {
+  return is_procfile(file.path) ? translate_procfile(text, file)
+                                : with_named_procfile(read_json(text, file.path), file);
+}
+
+std::shared_ptr<const ClusterFile> read_as_engine_0_11(const std::string& text, const Value& tree,
+                                                       const ClusterFile& file) try {
+  const auto out = std::make_shared<ClusterFile>(ClusterFile{file.path, file.folder});
+  out->is_of_engine_0_11 = true;
+  const Value old_tree = tree_of_file(text, *out);
+  if (write_value_inline(old_tree) == write_value_inline(tree)) return nullptr;
+  FileReader(*out).read(At{old_tree});
+  return out;
+} catch (const InputError&) {
+  return nullptr;  // that engine has saved no run of this file
+}
+
 }  // namespace
 
 ClusterFile read_cluster_file(const std::string& path,
@@ -309,8 +326,7 @@ ClusterFile read_cluster_file(const std::string& path,
       is_stream(path) ? fs::current_path() : fs::absolute(path).parent_path(), ignored);
   ClusterFile out{path, folder.string()};
   if (folder.has_filename()) out.defaults.name = folder.filename().string();
-  const Value tree = is_procfile(path) ? translate_procfile(text, out)
-                                       : with_named_procfile(read_json(text, path), out);
+  const Value tree = tree_of_file(text, out);
   if (tree.find("protocol") != nullptr) {
     throw InputError(path, Problem{"", "this is a scenario, and not a cluster file", "",
                                    "name the file that has the servers' commands"});
@@ -319,6 +335,7 @@ ClusterFile read_cluster_file(const std::string& path,
   reader.read(At{tree});
   for (const std::string& assignment : assignments) reader.assign(assignment);
   resolve_packages(out);
+  if (out.has_procfile_rules) out.of_engine_0_11 = read_as_engine_0_11(text, tree, out);
   out.hashes["the cluster file"] = hex64(hash_of(text));
   out.hashes["the values of --var"] = hex64(hash_of(out.variables));
   return out;

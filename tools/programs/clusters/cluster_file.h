@@ -112,6 +112,11 @@ struct ClusterFile {
   std::vector<std::string> known_failures{};
   ProgramLimits limits{};  // of commands without a role, and the default of the roles
   bool has_procfile_rules = false;
+  std::map<std::string, std::string> dot_env{};  // the variables of a Procfile's file .env
+  std::string folder_above_build{};  // what ".." means to a Procfile's build, and so to its nodes
+  // The file as read with quirk::dot_env_by_lines; null if that makes no difference.
+  std::shared_ptr<const ClusterFile> of_engine_0_11{};
+  bool is_of_engine_0_11 = false;
 };
 
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in

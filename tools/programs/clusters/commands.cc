@@ -18,6 +18,8 @@ bool is_plain_file(const std::filesystem::path& path, const ClusterFile& file) {
 // Returns "" if a name without "/" is found nowhere. Debian puts servers into /usr/sbin, which is
 // not in a user's PATH.
 std::string program_path(const std::string& name, const ClusterFile& file) {
+  if (name.starts_with("../") && !file.folder_above_build.empty())
+    return file.folder_above_build + name.substr(2);
   const std::filesystem::path beside = std::filesystem::path(file.folder) / name;
   if (name.find('/') != std::string::npos || is_plain_file(beside, file)) return beside.string();
   if (const auto folders = file.search_paths.find("PATH"); folders != file.search_paths.end()) {

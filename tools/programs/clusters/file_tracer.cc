@@ -119,8 +119,13 @@ class TracedCall {
       case SYS_access:
       case SYS_readlink:
         return use(path(0), FileUse::lookup);
-      case SYS_link:
+      case SYS_unlink:
+      case SYS_rmdir:
+      case SYS_chmod:
+        return alter(path(0));
       case SYS_rename:
+        return alter(path(0)) && give_name(path(0), path(1));
+      case SYS_link:
         return give_name(path(0), path(1));
       case SYS_symlink:
 #endif
@@ -136,9 +141,15 @@ class TracedCall {
       case kFaccessat2:
       case SYS_readlinkat:
         return use(path_at(0), FileUse::lookup);
-      case SYS_linkat:
+      case SYS_truncate:
+        return alter(path(0));
+      case SYS_unlinkat:
+      case SYS_fchmodat:
+        return alter(path_at(0));
       case SYS_renameat:
       case SYS_renameat2:
+        return alter(path_at(0)) && give_name(path_at(0), path_at(2));
+      case SYS_linkat:
         return give_name(path_at(0), path_at(2));
       case SYS_execve:
         return execute(path(0));
@@ -203,6 +214,11 @@ class TracedCall {
                                                    : !std::filesystem::is_other(file, ignored);
     }
     observer_(file, how, is_database ? nullptr : process_);
+    return is_readable_;
+  }
+
+  bool alter(const std::string& file) const {
+    if (access(file.c_str(), F_OK) == 0) observer_(file, FileUse::alter, process_);
     return is_readable_;
   }
 

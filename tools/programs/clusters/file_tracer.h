@@ -15,7 +15,8 @@ enum class FileUse : uint8_t {
   lookup,
   update,  // a write that keeps earlier contents, as by `touch` or `>>`
   read,
-  write
+  write,
+  alter  // removes a name, or changes a file without opening it
 };
 
 // The tracer updates this until the process ends.

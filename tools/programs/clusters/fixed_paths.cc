@@ -46,6 +46,8 @@ ClusterFile with_fixed_paths(ClusterFile file) {
   if (file.has_procfile_rules) {
     mounts.front() = {seen, mounts.front().real, false, true};
     file.build_folder = seen;
+    if (!file.folder_above_build.empty())
+      mounts.push_back({file.folder + "/..", canonical_folder(file.folder_above_build), true});
   } else if (!file.build_folder.empty()) {
     mounts.push_back(mount_of_checkout("/ordain-build", canonical_folder(file.build_folder)));
     file.build_folder = mounts.back().seen;

@@ -11,21 +11,21 @@ bool update_mirror(const CacheEntry& mirror, const Snapshot& wanted,
                    const std::function<fs::path(const std::string&)>& original_of) {
   const fs::path folder = mirror.folder(), saved = mirror.folder() + ".state";
   fs::create_directory(folder);
-  Snapshot found;
-  std::ifstream(saved) >> found;
-  found = take_snapshot(folder, found);
-  std::ofstream(saved) << found;
-  const auto is_current = [&](const auto& entry) {
-    return state_in(found, entry.first).is_same_as(entry.second);
+  Snapshot known;
+  std::ifstream(saved) >> known;
+  const Snapshot found = take_snapshot(folder, known);
+  if (found != known) std::ofstream(saved) << found;
+  const auto is_same = [](const auto& one, const auto& other) {
+    return one.first == other.first && one.second.is_same_as(other.second);
   };
-  if (mirror.is_leased()) {
-    return found.size() == wanted.size() && std::all_of(wanted.begin(), wanted.end(), is_current);
-  }
+  if (std::equal(found.begin(), found.end(), wanted.begin(), wanted.end(), is_same)) return true;
+  if (mirror.is_leased()) return false;
+  SnapshotCursor in_found(found);
   for (const auto& entry : found) {
     if (!wanted.contains(entry.first)) fs::remove_all(folder / entry.first);
   }
   for (const auto& entry : wanted) {
-    if (is_current(entry)) continue;
+    if (in_found.state_of(entry.first).is_same_as(entry.second)) continue;
     create_from_state(folder / entry.first, entry.second, original_of(entry.first));
   }
   return true;

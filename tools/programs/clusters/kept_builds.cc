@@ -66,8 +66,9 @@ void KeptBuilds::keep(const Build& build, const fs::path& place) const {
   for (const char* part : {"files", "records"}) fs::create_directories(folder_ / part);
   Snapshot results;
   std::map<std::string, std::string> hashes;
+  SnapshotCursor in_sources(build.sources);
   for (const auto& [name, state] : build.files) {
-    if (state.has_contents_of(state_in(build.sources, name))) continue;
+    if (state.has_contents_of(in_sources.state_of(name))) continue;
     results[name] = state;
     hashes[name] = state.contents;
     if (state.kind != FileState::Kind::file || fs::exists(path_of(state))) continue;

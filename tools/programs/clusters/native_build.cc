@@ -1,6 +1,7 @@
 #include "tools/programs/clusters/native_build.h"
 
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iomanip>
@@ -11,12 +12,14 @@
 #include "sim/base/text.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
+#include "tools/process/lies_in.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/folder_mirror.h"
 #include "tools/programs/clusters/kept_builds.h"
 #include "tools/programs/clusters/native_command.h"
 #include "tools/programs/clusters/packages.h"
 #include "tools/programs/clusters/project_copy.h"
+#include "tools/programs/clusters/surroundings.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::clusters {
@@ -24,8 +27,22 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// Returns the variables of .env that the user's environment does not set. Release 0.11 gave a build
+// none, and so its saved runs lack the hash that this function adds.
+std::vector<std::string> select_build_variables(ClusterFile& file, const SavedProgram& saved) {
+  const std::string key = "the build's variables from .env";
+  if (file.dot_env.empty() || (saved.files.contains("the file .env") && !saved.files.contains(key)))
+    return {};
+  file.hashes[key] = hex64(hash_of(file.dot_env));
+  std::vector<std::string> out;
+  for (const auto& [name, value] : file.dot_env) {
+    if (std::getenv(name.c_str()) == nullptr) out.push_back(name + '=' + value);
+  }
+  return out;
+}
+
 // The files among the command's words count as inputs too.
-uint64_t hash_of_build(const ClusterFile& file) {
+uint64_t hash_of_build(const ClusterFile& file, const std::vector<std::string>& variables) {
   const std::vector<std::string> words = absolute_command(file.build_command, file, {});
   std::map<std::string, std::string> hashes;
   for (size_t i = 1; i < words.size(); ++i) {
@@ -44,13 +61,14 @@ uint64_t hash_of_build(const ClusterFile& file) {
     }
   }
   for (const auto& [name, folders] : file.search_paths) hashes[name] = join(folders, ":");
+  if (!variables.empty()) hashes[".env"] = hex64(hash_of(variables));
   return mix64(hash_of(words)) ^ hash_of(hashes);
 }
 
 size_t count_subfolders(const std::string& folder) {
   size_t out = 0;
   for (const fs::directory_entry& each : fs::recursive_directory_iterator(folder)) {
-    out += fs::is_directory(each.symlink_status()) ? 1 : 0;
+    out += !each.is_symlink() && each.is_directory() ? 1 : 0;
   }
   return out;
 }
@@ -58,19 +76,25 @@ size_t count_subfolders(const std::string& folder) {
 // Runs the command, on top of its last results if they can be trusted.
 class Builder {
  public:
-  Builder(ClusterFile file, const CacheEntry& entry, uint64_t hash)
-      : file_(std::move(file)), entry_(entry), state_path_(entry.folder() + ".state"), made_{hash} {
+  Builder(ClusterFile file, const CacheEntry& entry, uint64_t hash,
+          std::vector<std::string> variables)
+      : file_(std::move(file)),
+        entry_(entry),
+        state_path_(entry.folder() + ".state"),
+        variables_(std::move(variables)),
+        made_{hash} {
     file_.build_folder = entry.folder();
+    if (file_.has_procfile_rules) file_.build_folder = place_of_copy(entry.folder(), file_.folder);
     words_ = absolute_command(file_.build_command, file_, {});
     // A script that builds in its own folder must do so in the copy.
     if (file_.has_procfile_rules && words_.front().starts_with(file_.folder + '/'))
-      words_.front().replace(0, file_.folder.size(), entry.folder());
+      words_.front().replace(0, file_.folder.size(), folder());
     std::vector<std::string> env{"env"};
     add_search_paths(file_, env);
     if (env.size() > 1) words_.insert(words_.begin(), env.begin(), env.end());
     std::ifstream in(state_path_);
     std::string format;
-    if (!(in >> format) || format != kFormat || !fs::exists(entry.folder()) ||
+    if (!(in >> format) || format != kFormat || !fs::exists(folder()) ||
         !(in >> last_.hash >> is_incremental_ >> last_.inputs >> last_.sources >> last_.files)) {
       last_ = {};
     }
@@ -80,33 +104,54 @@ class Builder {
 
   const std::vector<std::string>& command() const { return words_; }
 
+  const std::string& folder() const { return file_.build_folder; }
+
   const Build& build() {
     std::fputs(("building the programs of " + file_.path + "\n").c_str(), stderr);
     fs::remove(state_path_);  // a killed build leaves no state
     is_incremental_ = last_.hash == made_.hash && build_incrementally();
     if (!is_incremental_) build_from_scratch();
-    made_.files = take_snapshot(entry_.folder(), last_.files);
+    made_.files = file_.has_procfile_rules ? snapshot_of_copy(folder(), file_.folder, last_.files)
+                                           : take_snapshot(folder(), last_.files);
     if (!uses_native_results_) save();  // otherwise the next build tries again
     return made_;
   }
 
  private:
-  static constexpr const char* kFormat = "build-state-2";
+  static constexpr const char* kFormat = "build-state-3";
 
   void begin() {
-    made_.inputs = BuildInputs(entry_.folder(), file_.has_procfile_rules ? file_.folder : "");
-    if (file_.has_procfile_rules) made_.sources = snapshot_of_project(file_.folder, last_.sources);
+    made_.inputs = BuildInputs(folder(), file_.has_procfile_rules ? file_.folder : "");
+    if (!file_.has_procfile_rules) return;
+    link_surroundings(entry_.folder(), file_.folder);
+    made_.sources = snapshot_of_project(file_.folder, last_.sources);
   }
 
   void copy_sources(const Snapshot& copied) {
     made_.sources =
-        update_project_copy(file_.folder, entry_.folder(), copied, std::move(made_.sources));
+        update_project_copy(file_.folder, folder(), copied, last_.files, std::move(made_.sources));
   }
 
   CommandEnd run() {
-    const CommandEnd end = run_in_entry(entry_, words_, &made_.inputs);
+    const CommandEnd end = run_in_entry(entry_, words_, &made_.inputs, {folder(), variables_});
+    if (file_.has_procfile_rules && !has_warned_) warn_of_changed_originals();
     made_.inputs.finish(made_.sources, last_.inputs);
     return end;
+  }
+
+  void warn_of_changed_originals() {
+    std::set<std::string> paths = made_.inputs.changed_originals();
+    if (!made_.inputs.is_complete()) paths.merge(changed_sources(file_.folder, made_.sources));
+    const fs::path cache = fs::weakly_canonical(cache_folder());
+    std::erase_if(paths, [&](const std::string& path) { return lies_in(cache, path); });
+    if (paths.empty()) return;
+    has_warned_ = true;
+    const std::string name = fs::path(*paths.begin()).lexically_relative(file_.folder);
+    const std::string others =
+        paths.size() > 1 ? " and " + std::to_string(paths.size() - 1) + " more" : "";
+    report_warning("the build has changed your own file " + name + others +
+                   ", outside its copy of the project; use relative paths within the project, "
+                   "such as `.venv/bin/python -m pip` for `.venv/bin/pip`");
   }
 
   // Says so if there is a change, which then requires an empty folder.
@@ -124,18 +169,17 @@ class Builder {
     if (reports(earlier.removed_source()) || reports(earlier.changed_variable(words_)))
       return false;
     begin();
-    if (reports(conflicting_source(entry_.folder(), last_.sources, earlier, made_.sources))) {
+    if (reports(conflicting_source(folder(), last_.sources, earlier, made_.sources))) {
       return false;
     }
     copy_sources(last_.sources);
-    backdate_binaries(entry_.folder(), last_.sources, made_.sources);
+    backdate_binaries(folder(), last_.sources, made_.sources);
     // A command that needs an empty folder fails, as `mkdir out` does, or nests its new results in
     // the old ones, as `cp -r` does.
-    const size_t before = is_incremental_ ? 0 : count_subfolders(entry_.folder());
+    const size_t before = is_incremental_ ? 0 : count_subfolders(folder());
     const CommandEnd end = run();
     const bool succeeded = end == CommandEnd::succeeded;
-    if (!is_incremental_ && (!succeeded || count_subfolders(entry_.folder()) > before))
-      return false;
+    if (!is_incremental_ && (!succeeded || count_subfolders(folder()) > before)) return false;
     if (succeeded && reports(earlier.change_missed_by(made_.inputs))) return false;
     made_.inputs.inherit(earlier);
     if (end == CommandEnd::failed) save();
@@ -151,7 +195,7 @@ class Builder {
       copy_sources({});
     };
     reset();
-    const bool has_binaries = backdate_binaries(entry_.folder(), {}, made_.sources);
+    const bool has_binaries = backdate_binaries(folder(), {}, made_.sources);
     const CommandEnd end = run();
     if (end == CommandEnd::succeeded) return;
     if (!has_binaries || end == CommandEnd::killed) refuse("");
@@ -185,7 +229,8 @@ class Builder {
   ClusterFile file_;
   const CacheEntry& entry_;
   std::string state_path_;
-  std::vector<std::string> words_;
+  std::vector<std::string> words_, variables_;
+  bool has_warned_ = false;
   bool is_incremental_ = false;  // the command has worked on top of its own results
   bool uses_native_results_ = false;
   Build last_, made_;
@@ -274,15 +319,17 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
                         "builds/" + safe_file_name(file.defaults.name), hash_of(identity));
   work.require_lock();
   file.cache_leases.push_back(work.lease());
-  const uint64_t hash = hash_of_build(file);
+  const std::vector<std::string> variables = select_build_variables(file, saved);
+  const uint64_t hash = hash_of_build(file, variables);
   try {
     keep_build_of_0_11(file, work);
-    Builder builder(file, work, hash);
+    Builder builder(file, work, hash, variables);
     if (const uint64_t last = builder.last_hash(); last != 0 && last != hash)
       copy_of_build(file, last).remove_unless_leased();
     const Build& made = builder.build();
     const KeptBuilds kept(work.folder());
-    kept.keep(made, work.folder());
+    kept.keep(made, builder.folder());
+    if (file.has_procfile_rules) file.folder_above_build = fs::path(builder.folder()).parent_path();
     // A repro repeats a run of the past, but a campaign's verdict is about the present program.
     const auto is_eligible = [&](const BuildInputs& inputs) {
       return saved.is_repro || inputs.changed_variable(builder.command()).empty();
@@ -295,7 +342,7 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
     shards.record(wanted);
     const auto original_of = [&](const std::string& name) {
       const bool is_current = wanted.at(name).has_contents_of(state_in(made.files, name));
-      return is_current ? fs::path(work.folder()) / name : kept.path_of(wanted.at(name));
+      return is_current ? fs::path(builder.folder()) / name : kept.path_of(wanted.at(name));
     };
     // The first copy has the path on which the repros of engines up to 0.9 depend.
     for (uint64_t slot = hash;; ++slot) {

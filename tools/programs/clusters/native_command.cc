@@ -92,7 +92,7 @@ std::string end_of_file(const std::string& path) {
 }  // namespace
 
 CommandEnd run_in_entry(const CacheEntry& entry, const std::vector<std::string>& words,
-                        BuildInputs* inputs) {
+                        BuildInputs* inputs, const NativeSettings& settings) {
   constexpr int kShellSignalBase = 128;
   try {
     const HighDescriptor lock(dup(entry.require_lock()));
@@ -100,7 +100,9 @@ CommandEnd run_in_entry(const CacheEntry& entry, const std::vector<std::string>&
         open((entry.folder() + ".log").c_str(), O_CREAT | O_WRONLY | O_TRUNC | O_CLOEXEC, 0666));
     const std::array<int, 2> ends = open_command_pipe();
     const HighDescriptor reader(ends[0]), writer(ends[1]);
-    Command command{"/bin/sh", {"sh", "-c", kWatchedCommand, "sh"}, entry.folder(), {}, {}};
+    Command command{
+        "/bin/sh", {"sh", "-c", kWatchedCommand, "sh"}, entry.folder(), settings.variables, {}};
+    if (!settings.folder.empty()) command.folder = settings.folder;
     command.words.insert(command.words.end(), words.begin(), words.end());
     command.files = {{1, log.get(), ""},
                      {2, log.get(), ""},

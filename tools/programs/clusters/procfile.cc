@@ -9,6 +9,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
+#include "tools/programs/clusters/dot_env.h"
 #include "tools/programs/clusters/shell_line.h"
 
 namespace ordain::clusters {
@@ -79,13 +81,9 @@ void add_missing_members(Value& tree, const Value& defaults) {
   }
 }
 
-// Reads the file .env, whose variables every line gets.
-Value read_dot_env(const std::filesystem::path& path, ClusterFile& file) {
-  Value out = Value::object();
-  std::error_code ignored;
-  if (!std::filesystem::is_regular_file(path, ignored)) return out;  // or a virtual environment
-  const std::string text = read_text_file(path.string(), kMaxFileBytes);
-  file.hashes["the file .env"] = hex64(hash_of(text));
+// See quirk::dot_env_by_lines.
+DotEnv parse_dot_env_of_0_11(const std::string& text) {
+  DotEnv out;
   for (const TextLine& line : significant_lines(text)) {
     std::string_view rest = line.text;
     if (rest.starts_with("export ")) rest.remove_prefix(sizeof "export");
@@ -95,8 +93,32 @@ Value read_dot_env(const std::filesystem::path& path, ClusterFile& file) {
     const bool is_quoted = value.starts_with('"') || value.starts_with('\'');
     value = is_quoted ? value.substr(1, value.find(value.front(), 1) - 1)
                       : without_blanks(value.substr(0, value.find(" #")), " \t");
-    out.set(rest.substr(0, name), literal_text(std::string(value)));
+    out.variables[std::string(rest.substr(0, name))] = value;
   }
+  return out;
+}
+
+void warn_of_ignored_lines(const DotEnv& parsed) {
+  constexpr size_t kMostWarnings = 10;
+  const size_t shown = std::min(parsed.ignored.size(), kMostWarnings);
+  for (size_t i = 0; i < shown; ++i) {
+    const auto& [number, reason] = parsed.ignored[i];
+    report_warning(".env:" + std::to_string(number) + ": this line is ignored, because " + reason);
+  }
+  if (shown < parsed.ignored.size()) report_warning(".env: further lines are ignored");
+}
+
+// Reads the file .env, whose variables every line gets.
+Value read_dot_env(const std::filesystem::path& path, ClusterFile& file) {
+  Value out = Value::object();
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return out;  // or a virtual environment
+  const std::string text = read_text_file(path.string(), kMaxFileBytes);
+  file.hashes["the file .env"] = hex64(hash_of(text));
+  const DotEnv parsed = file.is_of_engine_0_11 ? parse_dot_env_of_0_11(text) : parse_dot_env(text);
+  warn_of_ignored_lines(parsed);
+  file.dot_env = parsed.variables;
+  for (const auto& [name, value] : parsed.variables) out.set(name, literal_text(value));
   return out;
 }
 
@@ -116,7 +138,9 @@ size_t end_of_go_sources(const std::vector<std::string>& words) {
 class ProcfileTranslator {
  public:
   ProcfileTranslator(std::string path, ClusterFile& file)
-      : path_(std::move(path)), variables_(read_dot_env(file.folder + "/.env", file)) {
+      : path_(std::move(path)),
+        variables_(read_dot_env(file.folder + "/.env", file)),
+        is_of_engine_0_11_(file.is_of_engine_0_11) {
     if (const Value* port = variables_.find("PORT"))
       port_ = parse_u64(port->text).value_or(kFirstProcfilePort);
   }
@@ -206,6 +230,8 @@ class ProcfileTranslator {
   Value invocation_of(ShellLine shell, Place place) {
     Value variables = variables_;
     variables.set("PORT", Value::string(std::to_string(port_)));
+    // The shell would otherwise only shorten the path of the node's folder.
+    if (shell.script.starts_with("cd ..") && !is_of_engine_0_11_) shell.script.insert(2, " -P");
     if (shell.words.empty()) shell = {.words = {"/bin/sh", "-c", shell.script}};
     replace_go_run(shell.words, place);
     for (const auto& [name, value] : shell.variables) variables.set(name, literal_text(value));
@@ -216,6 +242,7 @@ class ProcfileTranslator {
 
   std::string path_;
   Value variables_;
+  bool is_of_engine_0_11_;
   uint64_t port_ = kFirstProcfilePort;
   Value tree_ = Value::object()
                     .with("procfile", Value::boolean(true))
@@ -243,16 +270,6 @@ Value with_named_procfile(Value tree, ClusterFile& file) {
   set_places(lines, name->place);
   add_missing_members(tree, lines);
   return tree;
-}
-
-std::set<std::string> settings_of_dot_env(ClusterFile file) {
-  if (!file.has_procfile_rules) return {};
-  const Value variables = read_dot_env(file.folder + "/.env", file);
-  std::set<std::string> out;
-  for (size_t i = 0; i < variables.keys.size(); ++i) {
-    out.insert(variables.keys[i].name + "=" + replace_all(variables.items[i].text, "{{{{", "{{"));
-  }
-  return out;
 }
 
 }  // namespace ordain::clusters

@@ -1,7 +1,6 @@
 // Translates a Procfile into the cluster file for which it is short (tools/docs/cluster-files.md).
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -15,8 +14,5 @@ namespace ordain::clusters {
 Value translate_procfile(const std::string& text, ClusterFile& file);
 // Returns the tree with the Procfile that its key "procfile" names. The tree's own values win.
 Value with_named_procfile(Value tree, ClusterFile& file);
-
-// Returns NAME=VALUE for each variable of the file .env. Empty without a Procfile's rules.
-std::set<std::string> settings_of_dot_env(ClusterFile file);
 
 }  // namespace ordain::clusters

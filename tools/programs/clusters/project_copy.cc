@@ -1,10 +1,12 @@
 #include "tools/programs/clusters/project_copy.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <fstream>
 
 #include "tools/programs/clusters/cache_entry.h"
-#include "tools/programs/runner/project_view.h"
+#include "tools/programs/runner/test_results.h"
 
 namespace ordain::clusters {
 
@@ -13,12 +15,12 @@ namespace fs = std::filesystem;
 namespace {
 
 // CMake's folder names the original project, into which a build would then write.
-bool is_left_out_of_copy(const fs::path& path) {
-  if (fs::is_regular_file(fs::symlink_status(path))) return path.filename() == "CMakeCache.txt";
-  std::error_code ignored;
-  return path.filename() == ".git" || runner::is_results_folder(path.string()) ||
-         fs::equivalent(path, cache_folder(), ignored) ||
-         (fs::exists(path / "CMakeCache.txt", ignored) && !fs::exists(path / "CMakeLists.txt"));
+bool is_left_out_of_copy(const std::string& path, FileState::Kind kind, const std::string& cache) {
+  if (kind == FileState::Kind::file) return path.ends_with("/CMakeCache.txt");
+  if (kind == FileState::Kind::link && runner::is_results_folder(path)) return true;
+  const auto has = [&](const char* name) { return access((path + name).c_str(), F_OK) == 0; };
+  return path.ends_with("/.git") || path == cache || runner::is_test_run(path) ||
+         (has("/CMakeCache.txt") && !has("/CMakeLists.txt"));
 }
 
 // A link into the project must lead into the copy, and any other to its old target.
@@ -47,12 +49,20 @@ bool is_replaced_by_build(const fs::path& path, const FileState& copied) {
 Snapshot snapshot_of_project(const fs::path& project, const Snapshot& known) {
   constexpr size_t kMostSources = 500'000;
   size_t seen = 0;
-  Snapshot out = take_snapshot(project, known, [&](const fs::path& path) {
+  const std::string cache = fs::weakly_canonical(cache_folder());
+  std::set<fs::path> around_omitted;  // only these folders can consist of results
+  Snapshot out = take_snapshot(project, known, [&](const std::string& path, FileState::Kind kind) {
     if (++seen > kMostSources) {
       throw fs::filesystem_error("", project, std::make_error_code(std::errc::file_too_large));
     }
-    return is_left_out_of_copy(path);
+    if (!is_left_out_of_copy(path, kind, cache)) return false;
+    const fs::path parent = fs::path(path).parent_path();
+    around_omitted.insert({parent, parent.parent_path()});
+    return true;
   });
+  for (const fs::path& folder : around_omitted) {
+    if (runner::is_results_folder(folder)) out.erase(folder.lexically_relative(project));
+  }
   for (auto& [name, state] : out) {
     if (state.kind == FileState::Kind::file) state.mode |= uint32_t(fs::perms::owner_write);
     if (state.kind == FileState::Kind::link)
@@ -61,10 +71,36 @@ Snapshot snapshot_of_project(const fs::path& project, const Snapshot& known) {
   return out;
 }
 
+Snapshot snapshot_of_copy(const fs::path& copy, const fs::path& project, const Snapshot& known) {
+  const std::string repository = fs::is_directory(project / ".git") ? copy / ".git" : "";
+  Snapshot out = take_snapshot(
+      copy, known, [&](const std::string& path, FileState::Kind) { return path == repository; });
+  for (auto& [name, state] : out) {
+    if (state.kind != FileState::Kind::link) continue;
+    // The nodes' copy has no surroundings, into which a relative link could lead.
+    const fs::path target = target_in_copy(copy / name, copy);
+    if (target.is_absolute() && !state.contents.starts_with('/')) state.contents = target;
+  }
+  return out;
+}
+
+std::set<std::string> changed_sources(const fs::path& project, const Snapshot& before) {
+  const Snapshot after = snapshot_of_project(project, before);
+  std::set<std::string> out;
+  for (const auto& [name, state] : after) {
+    if (!state.is_same_as(state_in(before, name))) out.insert(project / name);
+  }
+  for (const auto& entry : before) {
+    if (!after.contains(entry.first)) out.insert(project / entry.first);
+  }
+  return out;
+}
+
 std::string conflicting_source(const fs::path& copy, const Snapshot& copied,
                                const BuildInputs& last, const Snapshot& sources) {
+  SnapshotCursor in_copied(copied);
   for (const auto& [name, state] : sources) {
-    const FileState& old = state_in(copied, name);
+    const FileState& old = in_copied.state_of(name);
     if (state.has_contents_of(old)) continue;
     // The trace shows whether the build remakes a binary, or else reads it again.
     if (state.kind == FileState::Kind::file && is_binary(copy / name)) {
@@ -79,7 +115,7 @@ std::string conflicting_source(const fs::path& copy, const Snapshot& copied,
 }
 
 Snapshot update_project_copy(const fs::path& project, const fs::path& copy, const Snapshot& copied,
-                             Snapshot sources) {
+                             const Snapshot& built, Snapshot sources) {
   for (auto old = copied.rbegin(); old != copied.rend(); ++old) {
     if (sources.contains(old->first)) continue;
     // The build may have put a link in place of a folder.
@@ -88,10 +124,14 @@ Snapshot update_project_copy(const fs::path& project, const fs::path& copy, cons
         (fs::canonical(copy) / old->first).parent_path())
       fs::remove_all(path);
   }
+  SnapshotCursor in_copied(copied), in_built(built);
   std::multimap<int64_t, fs::path> edited;  // by their originals' times
   for (auto& [name, state] : sources) {
+    const FileState& old = in_copied.state_of(name);
+    const bool is_unchanged =
+        state.kind == FileState::Kind::file && state.is_same_as(old) && state.time <= old.time;
+    if (is_unchanged && in_built.state_of(name).kind != FileState::Kind::missing) continue;
     const fs::path path = copy / name;
-    const FileState& old = state_in(copied, name);
     const fs::file_status found = fs::symlink_status(path);
     const bool is_edited = !state.has_contents_of(old) || state.time > old.time;
     if (state.kind == FileState::Kind::folder) {
@@ -117,10 +157,11 @@ Snapshot update_project_copy(const fs::path& project, const fs::path& copy, cons
 bool backdate_binaries(const fs::path& copy, const Snapshot& copied, const Snapshot& sources) {
   int64_t oldest = file_time_now();
   std::vector<fs::path> binaries;
+  SnapshotCursor in_copied(copied);
   for (const auto& [name, state] : sources) {
     if (state.kind != FileState::Kind::file) continue;
     oldest = std::min(oldest, state.time);
-    if (!state.has_contents_of(state_in(copied, name)) && is_binary(copy / name))
+    if (!state.has_contents_of(in_copied.state_of(name)) && is_binary(copy / name))
       binaries.push_back(copy / name);
   }
   const fs::file_time_type time(fs::file_time_type::duration{oldest});

@@ -197,22 +197,39 @@ void read_program(const Table<RoleFields>& table, const At& at, Role& role, Clus
   if (fields.ready) read_readiness(*fields.ready, role, reading);
 }
 
+// Returns whether the role's nodes would be taken for clients, a placeholder or the set-up's host.
+bool is_taken_name(const std::string& name, bool is_numbered) {
+  return (name == "c" && is_numbered) || (name.starts_with('c') && parse_u64(name.substr(1))) ||
+         name == "port" || name == cluster::kSetupHost;
+}
+
+// Other tools accept nearly any name for a line, so one that cannot be a host's is adapted.
+void name_as_in_procfile(Role& role) {
+  constexpr size_t kLongestName = 60;  // with a node's number, it fits into a host name
+  std::string& name = role.name;
+  std::replace(name.begin(), name.end(), '.', '-');
+  if (is_taken_name(name, role.count > 1) || parse_u64(name)) name = "server-" + name;
+  name.resize(std::min(name.size(), kLongestName));
+  role.is_numbered = role.count > 1 || !problem_with_names({name}, {}).empty();
+}
+
 }  // namespace
 
 Role read_role(const std::string& name, const At& at, ClusterFile& file, Reading& reading) {
   constexpr size_t kLongestRoleName = 40;
-  // A Procfile's names may also have capitals and underscores.
-  const bool is_node_name = file.has_procfile_rules && problem_with_names({name}, {}).empty();
-  if (!(is_node_name || is_word(name, "-")) || name.front() <= '9' ||
-      name.size() > kLongestRoleName || name == "c" ||
-      (name.starts_with('c') && parse_u64(name.substr(1))) || name == "port" ||
-      name == cluster::kSetupHost) {
-    reading.problem(at, to_json(shortened(name, 60)) + " cannot name a role",
-                    "a host name of lower-case letters, digits and -, but not c, port or setup");
+  const std::string refusal = to_json(shortened(name, 60)) + " cannot name a role";
+  if (!file.has_procfile_rules && (!is_word(name, "-") || name.front() <= '9' ||
+                                   name.size() > kLongestRoleName || is_taken_name(name, true))) {
+    reading.problem(at, refusal,
+                    "up to 40 lower-case letters, digits and -, with a letter first, but not port, "
+                    "setup, c or a client's name");
   }
   Role role{name};
   read_program(role_table(), at, role, file, reading);
-  role.is_numbered = !is_node_name || role.count > 1;
+  if (!file.has_procfile_rules) return role;
+  name_as_in_procfile(role);
+  if (name.empty() || !problem_with_names({role.node_name(1)}, {}).empty())
+    reading.problem(at, refusal, "letters, digits, _, - and .");
   return role;
 }
 

@@ -1,10 +1,15 @@
 #include "tools/programs/clusters/snapshot.h"
 
+#include <dirent.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 
+#include <algorithm>
+#include <array>
+#include <cerrno>
 #include <ctime>
-#include <iomanip>
 #include <istream>
+#include <memory>
 #include <ostream>
 #include <vector>
 
@@ -13,32 +18,104 @@
 #include "tools/process/file_hash.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/lies_in.h"
+#include "tools/programs/clusters/file_holes.h"
 
 namespace ordain::clusters {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+FileState::Kind kind_of_file(const struct stat& status) {
+  if (S_ISREG(status.st_mode)) return FileState::Kind::file;
+  if (S_ISDIR(status.st_mode)) return FileState::Kind::folder;
+  return S_ISLNK(status.st_mode) ? FileState::Kind::link : FileState::Kind::other;
+}
+
+// `before` is a time at which `status` had not yet been taken.
+FileState state_of_regular_file(const std::string& path, const struct stat& status, time_t before,
+                                const FileState& known) {
+  constexpr uint32_t kPermissions = 07777;
+  FileState out{FileState::Kind::file, known.contents, status.st_mode & kPermissions, known.time};
+  // An edit can keep the size and the modification time, and within a second the change time too.
+  if (status.st_ctime < before) {
+    out.stamp = status.st_ino;
+    for (const int64_t part : {status.st_size, status.st_mtime, status.st_ctime})
+      out.stamp = mix64(out.stamp) + part;
+    if (out.stamp == known.stamp) return out;
+  }
+  std::error_code ignored;
+  out.time = int64_t(fs::last_write_time(path, ignored).time_since_epoch().count());
+  out.contents = is_mostly_holes(status) ? hash_of_sparse_file(path) : hash_of_file(path);
+  return out;
+}
+
+// Takes one system call for each entry. An unreadable folder is empty.
+std::map<std::string, struct stat> statuses_in(const std::string& folder) {
+  std::map<std::string, struct stat> out;
+  const auto close_folder = [](DIR* each) { closedir(each); };
+  const std::unique_ptr<DIR, decltype(close_folder)> entries(opendir(folder.c_str()));
+  if (!entries && (errno == EACCES || errno == ENOENT)) return out;
+  if (!entries)
+    throw fs::filesystem_error("", folder, std::error_code(errno, std::generic_category()));
+  while (const dirent* entry = readdir(entries.get())) {
+    const std::string_view name = entry->d_name;
+    struct stat status {};
+    if (name != "." && name != ".." &&
+        fstatat(dirfd(entries.get()), entry->d_name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
+      out.emplace(name, status);
+    }
+  }
+  return out;
+}
+
+struct SnapshotWalk {
+  // `prefix` is empty, or ends with a slash.
+  void add_folder(const std::string& prefix) {
+    const time_t before = std::time(nullptr);
+    for (const auto& [entry, status] : statuses_in(root.native() + '/' + prefix)) {
+      if (interrupted()) throw Interrupted{};
+      const std::string name = prefix + entry, path = root.native() + '/' + name;
+      FileState state{kind_of_file(status)};
+      if (state.kind == FileState::Kind::other || (is_left_out && is_left_out(path, state.kind)))
+        continue;
+      if (state.kind == FileState::Kind::link) state.contents = target_of(path);
+      if (state.kind == FileState::Kind::file) {
+        state = state_of_regular_file(path, status, before, known.state_of(name));
+        if (state.contents.empty()) continue;
+      }
+      found.emplace_hint(found.end(), name, std::move(state));
+      if (S_ISDIR(status.st_mode)) add_folder(name + '/');
+    }
+  }
+
+  fs::path target_of(const fs::path& link) const {
+    const fs::path target = fs::read_symlink(link);
+    return lies_in(root, target) ? target.lexically_relative(link.parent_path()) : target;
+  }
+
+  const fs::path& root;
+  SnapshotCursor known;
+  const FileFilter& is_left_out;
+  Snapshot found{};
+};
+
+// A state's kind, mode, time and stamp. Formatting them would take longer than walking the folder.
+using StateNumbers = std::array<uint64_t, 4>;
+constexpr char kStartOfState = '=';
+
+}  // namespace
 
 int64_t file_time_now() {
   return int64_t(fs::file_time_type::clock::now().time_since_epoch().count());
 }
 
 FileState state_of_file(const fs::path& path, const FileState& known) {
-  constexpr uint32_t kPermissions = 07777;
-  const time_t now = std::time(nullptr);
+  const time_t before = std::time(nullptr);
   struct stat status {};
   if (stat(path.c_str(), &status) != 0) return {};
-  if (S_ISDIR(status.st_mode)) return {FileState::Kind::folder};
-  if (!S_ISREG(status.st_mode)) return {FileState::Kind::other};
-  std::error_code ignored;
-  FileState out{FileState::Kind::file, "", status.st_mode & kPermissions,
-                int64_t(fs::last_write_time(path, ignored).time_since_epoch().count())};
-  // An edit can keep the size and the modification time, and within a second the change time too.
-  if (status.st_ctime < now) {
-    out.stamp = hash_of(
-        std::vector<int64_t>{status.st_size, int64_t(status.st_ino), out.time, status.st_ctime});
-  }
-  out.contents = out.stamp != 0 && out.stamp == known.stamp ? known.contents : hash_of_file(path);
-  return out;
+  if (!S_ISREG(status.st_mode)) return {kind_of_file(status)};
+  return state_of_regular_file(path, status, before, known);
 }
 
 const FileState& state_in(const Snapshot& snapshot, const std::string& name) {
@@ -47,28 +124,16 @@ const FileState& state_in(const Snapshot& snapshot, const std::string& name) {
   return found == snapshot.end() ? kMissing : found->second;
 }
 
+const FileState& SnapshotCursor::state_of(const std::string& name) {
+  if (next_ == snapshot_.end() || next_->first != name) next_ = snapshot_.find(name);
+  return next_ == snapshot_.end() ? state_in(snapshot_, name) : (next_++)->second;
+}
+
 Snapshot take_snapshot(const fs::path& folder, const Snapshot& known,
-                       const std::function<bool(const fs::path&)>& is_left_out) {
-  Snapshot out;
-  const size_t start_of_name = (folder / "").native().size();
-  fs::recursive_directory_iterator at(folder, fs::directory_options::skip_permission_denied);
-  for (; at != fs::recursive_directory_iterator(); ++at) {
-    if (interrupted()) throw Interrupted{};
-    const fs::path& path = at->path();
-    const std::string name = path.native().substr(start_of_name);
-    if (is_left_out && is_left_out(path)) {
-      at.disable_recursion_pending();
-    } else if (at->is_symlink()) {
-      const fs::path target = fs::read_symlink(path);
-      out[name] = {FileState::Kind::link, lies_in(folder, target)
-                                              ? target.lexically_relative(path.parent_path())
-                                              : target};
-    } else if (FileState state = state_of_file(path, state_in(known, name));
-               state.kind == FileState::Kind::file || state.kind == FileState::Kind::folder) {
-      out[name] = std::move(state);
-    }
-  }
-  return out;
+                       const FileFilter& is_left_out) {
+  SnapshotWalk walk{folder, SnapshotCursor(known), is_left_out};
+  walk.add_folder("");
+  return std::move(walk.found);
 }
 
 void create_from_state(const fs::path& path, const FileState& state, const fs::path& original) {
@@ -80,34 +145,39 @@ void create_from_state(const fs::path& path, const FileState& state, const fs::p
     fs::create_directory(path);
   } else {
     const fs::file_time_type time = fs::last_write_time(original);
-    fs::copy_file(original, path);
+    copy_with_holes(original, path);
     fs::permissions(path, fs::perms(state.mode));
     fs::last_write_time(path, time);
   }
 }
 
 std::ostream& operator<<(std::ostream& out, const FileState& state) {
-  return out << int(state.kind) << ' ' << std::quoted(state.contents) << ' ' << state.mode << ' '
-             << state.time << ' ' << state.stamp << '\n';
+  const StateNumbers numbers{uint64_t(state.kind), state.mode, uint64_t(state.time), state.stamp};
+  out.put(kStartOfState).write(reinterpret_cast<const char*>(numbers.data()), sizeof numbers);
+  return out << state.contents << '\0';
 }
 
 std::istream& operator>>(std::istream& in, FileState& state) {
-  int kind = 0;
-  in >> kind >> std::quoted(state.contents) >> state.mode >> state.time >> state.stamp;
-  state.kind = FileState::Kind(kind);
-  return in;
+  StateNumbers numbers{};
+  if (char start = 0; in >> start && start != kStartOfState) in.setstate(std::ios::failbit);
+  in.read(reinterpret_cast<char*>(numbers.data()), sizeof numbers);
+  const auto [kind, mode, time, stamp] = numbers;
+  state = {FileState::Kind(kind), "", uint32_t(mode), int64_t(time), stamp};
+  return std::getline(in, state.contents, '\0');
 }
 
 std::ostream& operator<<(std::ostream& out, const Snapshot& snapshot) {
   out << snapshot.size() << '\n';
-  for (const auto& [name, state] : snapshot) out << std::quoted(name) << ' ' << state;
+  for (const auto& [name, state] : snapshot) out << state << name << '\0';
   return out;
 }
 
 std::istream& operator>>(std::istream& in, Snapshot& snapshot) {
   size_t left = 0;
   in >> left;
-  for (std::string name; left > 0 && in >> std::quoted(name); --left) in >> snapshot[name];
+  FileState state;
+  for (std::string name; left > 0 && std::getline(in >> state, name, '\0'); --left)
+    snapshot.emplace_hint(snapshot.end(), name, state);
   return in;
 }
 

@@ -19,6 +19,7 @@ struct FileState {
   int64_t time = 0;        // of the last modification
   uint64_t stamp = 0;      // while it is unchanged, so is the file; 0: unknown
 
+  bool operator==(const FileState&) const = default;
   bool has_contents_of(const FileState& other) const {
     return kind == other.kind && contents == other.contents;
   }
@@ -39,11 +40,26 @@ FileState state_of_file(const std::filesystem::path& path, const FileState& know
 // Returns the state of a missing file if the snapshot lacks the name.
 const FileState& state_in(const Snapshot& snapshot, const std::string& name);
 
-// Leaves out devices, pipes and sockets. A link into the folder gets a relative target.
-Snapshot take_snapshot(const std::filesystem::path& folder, const Snapshot& known,
-                       const std::function<bool(const std::filesystem::path&)>& is_left_out = {});
+// Does the same, but in constant time for the name that follows the previous one.
+class SnapshotCursor {
+ public:
+  explicit SnapshotCursor(const Snapshot& snapshot)
+      : snapshot_(snapshot), next_(snapshot.begin()) {}
+  const FileState& state_of(const std::string& name);
 
-// Replaces `path` with a folder, a link, or a copy of `original` with that file's time.
+ private:
+  const Snapshot& snapshot_;
+  Snapshot::const_iterator next_;
+};
+
+using FileFilter = std::function<bool(const std::string& path, FileState::Kind kind)>;
+
+// Leaves out devices, pipes, sockets and unreadable files. A link into the folder gets a relative
+// target.
+Snapshot take_snapshot(const std::filesystem::path& folder, const Snapshot& known,
+                       const FileFilter& is_left_out = {});
+
+// Replaces `path` with a folder, a link, or a copy of `original` with that file's time and holes.
 void create_from_state(const std::filesystem::path& path, const FileState& state,
                        const std::filesystem::path& original);
 

@@ -10,7 +10,6 @@
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/placeholders.h"
-#include "tools/programs/clusters/procfile.h"
 
 namespace ordain::clusters {
 namespace {
@@ -48,6 +47,14 @@ std::string script_word(const std::string& word) {
   return out.empty() ? "''" : out;
 }
 
+// The values of .env may be secrets, so the script reads them from that file.
+std::optional<std::string> reference_to_dot_env(const ClusterFile& file, const std::string& word) {
+  const std::string name = word.substr(0, word.find('='));
+  const auto found = file.dot_env.find(name);
+  if (found == file.dot_env.end() || word != name + '=' + found->second) return std::nullopt;
+  return '"' + name + "=${dot_env[" + name + "]-}\"";
+}
+
 // Returns the environment and the command. The program's path must exist, so it hides no variable.
 std::vector<std::string> start_words(const ClusterFile& file, ClusterFile marked, Node node,
                                      const CommandInFile& command_of, const ProgramStart& how,
@@ -79,7 +86,6 @@ std::string start_script(const ClusterFile& file, const std::vector<std::string>
                          const std::map<std::string, std::string>& versions) {
   constexpr size_t kWidth = 96;
   const ClusterFile fixed = with_fixed_paths(file);
-  const std::set<std::string> from_dot_env = settings_of_dot_env(file);  // they may be secrets
   std::set<std::string> links;
   std::string starts;
   for (const auto& [name, version] : versions) {
@@ -95,9 +101,7 @@ std::string start_script(const ClusterFile& file, const std::vector<std::string>
     const ProgramStart how{.node = name, .variant = version};
     for (const std::string& each : start_words(fixed, with_marked_secrets(fixed, assignments), node,
                                                command_of, how, links)) {
-      const std::string word = from_dot_env.contains(each)
-                                   ? "\"$(dot_env " + each.substr(0, each.find('=')) + ")\""
-                                   : script_word(each);
+      const std::string word = reference_to_dot_env(file, each).value_or(script_word(each));
       if (line.size() + word.size() > kWidth) starts += std::exchange(line, "   ") + " \\\n";
       line += " " + word;
     }

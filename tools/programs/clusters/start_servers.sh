@@ -35,6 +35,10 @@ for path in /*; do
   mount --rbind "$path" "$root$path"
 done
 pivot_root "$root" "$root/.host"
+for path in /var /data; do
+  mkdir -p "$path" "/.read-only$path"
+  mount --rbind -o ro "$path" "/.read-only$path"
+done
 echo '127.0.0.1 localhost' >/run/hosts
 mount --bind /run/hosts /etc/hosts
 ip link set lo up
@@ -48,17 +52,56 @@ link() {
 }
 
 project=
-use_project() { project=/.host$1; }
+use_project() {
+  project=/.host$1
+  [[ ! -f $project/.env ]] || read_dot_env "$project/.env"
+}
 
 add_name() { [[ $stage != connect ]] || echo "$2 $1" >>/run/hosts; }
 
-# Prints NAME=VALUE from the project's file .env, which may have secrets.
-dot_env() {
-  local value
-  value=$(tr -d '\r' <"$project/.env" | sed -nE "s/^[[:blank:]]*(export )?$1=//p" | tail -n 1 |
-    sed -E -e 's/^"([^"]*).*/\1/;t' -e "s/^'([^']*).*/\\1/;t" \
-      -e 's/ #.*//;s/^[[:blank:]]+//;s/[[:blank:]]+$//')
-  printf '%s=%s' "$1" "$value"
+# The variables of the project's file .env, which may have secrets.
+declare -A dot_env
+
+# shellcheck disable=SC2034 # `servers` uses dot_env
+read_dot_env() {
+  local LC_ALL=C text name value blanks='[[:blank:]]*' line=$'[^\n]*'
+  local start="^$blanks(export[[:blank:]]+)?([[:alnum:]_.]+)$blanks=" end="$blanks(#$line)?"$'\n'
+  local single="'([^']*)'" double='"(([^"\]|\\.)*)"' quote="[\"']"
+  text=$(sed '1s/^\xEF\xBB\xBF//; s/\r$//' "$1")$'\n'
+  while [[ $text ]]; do
+    if [[ $text =~ $start$blanks$single$end ]]; then
+      dot_env[${BASH_REMATCH[2]}]=${BASH_REMATCH[3]}
+      text=${text:${#BASH_REMATCH[0]}-1}
+    elif [[ $text =~ $start$blanks$double$end ]]; then
+      name=${BASH_REMATCH[2]} text=${text:${#BASH_REMATCH[0]}-1}
+      value=$(printf '%s.' "${BASH_REMATCH[3]}" | sed -zE 's/\\\\/\x00/g; s/\\\n//g
+        s/\\n/\n/g; s/\\r/\r/g; s/\\t/\t/g; s/\\(["`$])/\1/g; s/\x00/\\/g')
+      dot_env[$name]=${value%.}
+    elif [[ ! $text =~ $start$blanks$quote && $text =~ $start($line) ]]; then
+      name=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]%%[[:blank:]]#*}
+      [[ $value =~ ^$blanks(.*[^[:blank:]])? ]]
+      dot_env[$name]=${BASH_REMATCH[1]}
+    fi
+    text=${text#*$'\n'}
+  done
+}
+
+# link_host_files FOLDER PATH: adds read-only links to the host's files below /PATH that the server
+# has neither changed nor removed.
+link_host_files() {
+  local entry path
+  for entry in "/.read-only/$2"/{*,.[!.]*}; do
+    path=$2/${entry##*/}
+    if [[ -L $1/.ordain-$path ]] || grep -qsxF "./.ordain-$path" "$1/.ordain-removed"; then
+      continue
+    elif [[ -e $1/.ordain-$path ]]; then
+      [[ ! -d $1/.ordain-$path ]] || link_host_files "$1" "$path"
+    elif [[ -L $entry ]]; then
+      cp -P "$entry" "$1/.ordain-$path"
+    elif [[ -e $entry ]]; then
+      ln -s "$entry" "$1/.ordain-$path"
+    fi
+  done
 }
 
 # Adds the project's files that the server has neither changed nor removed.
@@ -85,12 +128,15 @@ connect() {
 run() {
   local name=$1 folder=/.host$DATA/$1 id
   id=$(id -u "$4" 2>/dev/null || echo 65534)
-  mkdir -p "$folder"/.ordain-{tmp,shm}
+  mkdir -p "$folder"/.ordain-{tmp,shm,var,run,data}
+  link_host_files "$folder" var
+  link_host_files "$folder" data
   [[ ! $project ]] || copy_project "$folder"
   # shellcheck disable=SC2016
   nsenter --net="/run/netns/$name" unshare --mount --uts sh -ec '
-    mount --bind "$0" /ordain-node; mount --bind "$0/.ordain-tmp" /tmp
-    mount --bind "$0/.ordain-shm" /dev/shm; hostname "${0##*/}"; cd /ordain-node; exec "$@"' \
+    mount --bind "$0" /ordain-node
+    for name in tmp var run data; do mount -n --bind "$0/.ordain-$name" "/$name"; done
+    mount -n --bind "$0/.ordain-shm" /dev/shm; hostname "${0##*/}"; cd /ordain-node; exec "$@"' \
     "$folder" unshare --map-user="$id" --map-group="$id" \
     env -i PATH="$PATH" HOME=/ordain-node TMPDIR=/tmp USER="$4" LANG=C.UTF-8 TZ=UTC "${@:5}" \
     </dev/null >"$DATA/$name.log" 2>&1 &

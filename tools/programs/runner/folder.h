@@ -26,7 +26,8 @@ namespace ordain::runner {
 // Directories in the folder that the program sees elsewhere or not at all. Each is created on first
 // use, which is not a change.
 inline constexpr char kInnerTmp[] = "/.ordain-tmp", kInnerSockets[] = "/.ordain-sockets";
-inline constexpr const char* kReservedDirectories[] = {kInnerTmp, kInnerShm, kInnerSockets};
+inline constexpr const char* kReservedDirectories[] = {
+    kInnerTmp, kInnerShm, kInnerSockets, "/.ordain-var", "/.ordain-run", "/.ordain-data"};
 bool is_reserved(std::string_view inner);
 
 class Folder {

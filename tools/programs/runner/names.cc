@@ -8,8 +8,10 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 
+#include "sim/base/quirks/projects.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/assertion_file.h"
@@ -33,8 +35,10 @@ Outcome refuse_change(Call& call, const Place& place) {
                         place.path.starts_with("/tmp/hsperfdata_");
   if (is_cache) return call.answer(-EROFS);  // Python and the JVM do without them
   if (place.path == "/dev/tty") return call.answer(-ENXIO);
-  // The digests of engine 0.7 cover the shorter text.
-  const std::string others = call.machine.has(quirk::tmp_is_home) ? "" : ", /tmp and /dev/shm";
+  // The digests of older engines cover their texts.
+  std::string others = ", /tmp, /var, /run, /data and /dev/shm";
+  if (call.machine.has(quirk::read_only_data_folders)) others = ", /tmp and /dev/shm";
+  if (call.machine.has(quirk::tmp_is_home)) others.clear();
   return call.refuse(EROFS, place.path, "a node can change only its own folder" + others);
 }
 
@@ -91,14 +95,19 @@ bool shadows_directory(const Machine& machine, const std::string& path) {
          machine.host_tmp.shows(path);
 }
 
+bool shows_entry_of(Call& call, const Place& directory, const std::string& real) {
+  const std::vector<std::string> names = names_in(real);
+  return std::any_of(names.begin(), names.end(), [&](const std::string& name) {
+    return locate(call, directory.path + "/" + name).exists;
+  });
+}
+
 // Hides the host's file from this node.
 Outcome remove_borrowed_name(Call& call, const Place& place, int flags) {
   const bool is_directory = S_ISDIR(place.status.st_mode);
   if (is_directory != (flags == AT_REMOVEDIR))
     return call.answer(is_directory ? -EISDIR : -ENOTDIR);
-  for (const std::string& name : names_in(is_directory ? place.real : "")) {
-    if (locate(call, place.path + "/" + name).exists) return call.answer(-ENOTEMPTY);
-  }
+  if (is_directory && shows_entry_of(call, place, place.real)) return call.answer(-ENOTEMPTY);
   call.machine.host_tmp.hide(place.real);
   return call.answer(0);
 }
@@ -323,6 +332,11 @@ Outcome make_symlink(Call& call, Place place) {
 }
 
 Outcome remove_name(Call& call, Place place, int flags) {
+  // An attempt to remove /var/lib must not copy it.
+  if (flags == AT_REMOVEDIR && is_in_data_folder(call.machine, place.path) &&
+      S_ISDIR(place.status.st_mode) && shows_entry_of(call, place, place.path)) {
+    return call.answer(-ENOTEMPTY);
+  }
   if (flags == AT_REMOVEDIR) adopt_tree(call, place);
   if (place.area == Place::Area::borrowed && place.error_if_missing() == 0 &&
       !call.machine.has(quirk::tmp_is_home)) {

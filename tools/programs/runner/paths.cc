@@ -64,6 +64,7 @@ std::optional<std::string> inner_path_of(const Machine& machine, const std::stri
   if (is_within(path, kTmp))
     return (machine.has(quirk::tmp_is_home) ? "" : kInnerTmp) + path.substr(kTmp.size());
   if (is_within(path, kShm)) return kInnerShm + path.substr(kShm.size());
+  if (is_in_data_folder(machine, path)) return kInnerPrefix + path.substr(1);
   return std::nullopt;
 }
 
@@ -165,6 +166,8 @@ void push_names(std::string_view path, std::vector<std::string>& stack) {
 std::string descend(const Call& call, const std::string& directory, const std::string& name) {
   if (name == ".") return directory;
   if (name == "..") {
+    const Mount* above = mount_of(call.machine.mounts, directory + "/..");
+    if (above != nullptr && above->seen == directory + "/..") return above->real;
     // Above the outermost mounts, the host's own folders continue.
     const std::string from =
         directory.rfind('/') == 0 ? path_on_host(call.machine.mounts, directory) : directory;
@@ -200,6 +203,7 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
     const bool is_last = names.empty();
     is_direct &= at != kHome && mount_of(call.machine.mounts, at) == nullptr;
     if (!is_last && (at == kHome || at == kTmp)) continue;  // without creating the folder
+    if (!is_last && parent.empty() && is_in_data_folder(call.machine, at)) continue;
     if (!is_last && call.machine.host_directories.contains(at)) continue;
     if (parent == kTmp && at.size() > parent.size())
       call.machine.host_tmp.show_if_code(with_names(at, names));
@@ -232,6 +236,10 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
 
 std::string own_path_as_seen(const Machine& machine, const std::string& inner) {
   if (is_within(inner, kInnerShm)) return std::string(kShm) + inner.substr(sizeof kInnerShm - 1);
+  if (inner.starts_with(kInnerPrefix)) {
+    std::string path = '/' + inner.substr(sizeof kInnerPrefix - 1);
+    if (is_in_data_folder(machine, path)) return path;
+  }
   if (!is_within(inner, kInnerTmp)) return kHome + inner;
   const std::string rest = inner.substr(sizeof kInnerTmp - 1),
                     real = path_on_host(machine.mounts, rest);

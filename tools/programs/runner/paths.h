@@ -3,6 +3,7 @@
 // The node's folder appears at kHome, which is the first working directory, and two directories in
 // it at /tmp and /dev/shm. A name that is missing from /tmp may be borrowed (host_tmp.h). /proc and
 // /sys are simulated (host_files.h). Most of /dev is hidden, as are the command's hidden paths.
+// The host's /var, /run and /data show through private folders (project_view.h).
 // Everything else is the host's, and read-only. The runner resolves each path itself, one name at a
 // time, so that neither links nor ".." lead a change out of the folder.
 #pragma once

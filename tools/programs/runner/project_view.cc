@@ -2,26 +2,12 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/projects.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/test_results.h"
 
 namespace ordain::runner {
 namespace {
-
-// Such as 20260101T120000, or 20260101T120000-2.
-bool is_name_of_test_run(std::string_view name) {
-  constexpr size_t kDateSize = 8, kLeastSize = 15;
-  return name.size() >= kLeastSize && name.find_first_not_of("0123456789") == kDateSize &&
-         name[kDateSize] == 'T' &&
-         name.find_first_not_of("0123456789-", kDateSize + 1) == name.npos;
-}
-
-bool holds_only_test_runs(const std::string& real) {
-  if (const std::string target = link_target(real); !target.empty())
-    return is_name_of_test_run(after_last_slash(target));
-  const std::vector<std::string> names = names_in(real);
-  const auto is_run = [&](const std::string& name) { return is_name_of_test_run(name); };
-  return !names.empty() && std::all_of(names.begin(), names.end(), is_run);
-}
 
 void adopt_entry(Call& call, const Place& place) {
   Machine& machine = call.machine;
@@ -37,16 +23,15 @@ void adopt_entry(Call& call, const Place& place) {
 
 }  // namespace
 
-bool is_results_folder(const std::string& real) {
-  if (holds_only_test_runs(real)) return true;
-  const std::vector<std::string> names = names_in(real);
-  return !names.empty() && std::all_of(names.begin(), names.end(), [&](const std::string& name) {
-    return holds_only_test_runs(real + '/' + name);
-  });
+// A run must not depend on whether Python can write the caches of code that is installed there.
+bool is_in_data_folder(const Machine& machine, const std::string& path) {
+  return (is_within(path, "/var") || is_within(path, "/run") || is_within(path, "/data")) &&
+         path.find("/__pycache__") == path.npos && !machine.has(quirk::read_only_data_folders);
 }
 
 bool is_in_project_view(const Machine& machine, const std::string& path) {
-  return is_within(path, kHome) && mount_of(machine.mounts, path) != nullptr;
+  return is_in_data_folder(machine, path) ||
+         (is_within(path, kHome) && mount_of(machine.mounts, path) != nullptr);
 }
 
 bool shows_project_file(Machine& machine, const Place& place) {
@@ -55,10 +40,15 @@ bool shows_project_file(Machine& machine, const Place& place) {
   if (machine.project.adopted.contains(place.inner.substr(1))) return false;
   if (S_ISREG(mode)) return true;
   if (!S_ISDIR(mode) && !S_ISLNK(mode)) return false;  // such as the socket of a native run
+  if (is_in_data_folder(machine, place.path)) return true;
   if (place.path.ends_with("/__pycache__")) return !is_copied_file(machine.mounts, place.path);
   if (std::count(place.inner.begin(), place.inner.end(), '/') > kDeepestResults) return true;
   const auto [known, is_new] = machine.project.is_results.try_emplace(place.real);
-  if (is_new) known->second = is_results_folder(place.real);
+  if (is_new) {
+    known->second = machine.has(quirk::results_known_by_name)
+                        ? is_results_folder(place.real, is_named_like_test_run)
+                        : is_test_run(place.real) || is_results_folder(place.real);
+  }
   return !known->second;
 }
 
@@ -74,7 +64,8 @@ void adopt(Call& call, Place& place) {
   if (place.error != 0 || !is_in_project_view(call.machine, place.path)) return;
   place = current_place(call, place);
   if (place.area == Place::Area::own && place.exists) return;
-  for (size_t end = sizeof kHome; (end = place.path.find('/', end)) != std::string::npos; ++end) {
+  size_t end = place.path.find('/', 1);  // the outermost directory is always the node's own
+  while (end != std::string::npos && (end = place.path.find('/', end + 1)) != std::string::npos) {
     adopt_entry(call, locate(call, place.path.substr(0, end)));
   }
   if (place.area != Place::Area::project) return;

@@ -1,4 +1,5 @@
-// The project's files that show through a node's folder, if a mount puts them at kHome.
+// The project's files that show through a node's folder, if a mount puts them at kHome. The host's
+// files show in the same way through the node's data folders: /var, /run and /data.
 //
 // The node reads them in place. Before it changes one, it adopts the file: its folder gets a copy
 // that is durable at once, and the original never shows again. Every change, and every power loss,
@@ -20,7 +21,11 @@ struct ProjectView {
   std::map<std::string, bool> is_results{};  // by real path
 };
 
-// Returns whether the project may show at this canonical path.
+// The node's /var is "/.ordain-var" in its folder, and so on.
+inline constexpr char kInnerPrefix[] = "/.ordain-";
+bool is_in_data_folder(const Machine& machine, const std::string& path);
+
+// Returns whether the project or a data folder of the host may show at this canonical path.
 bool is_in_project_view(const Machine& machine, const std::string& path);
 // Requires such a path, which the node's own folder lacks.
 bool shows_project_file(Machine& machine, const Place& place);
@@ -33,9 +38,5 @@ Place current_place(Call& call, const Place& opened);
 void adopt(Call& call, Place& place);
 // Also adopts all that is below `place`.
 void adopt_tree(Call& call, Place& place);
-
-// Returns whether the file is a results folder of `ordain test`, a part of one, or its link
-// "latest". The contents decide, so a replay hides the same files without knowing --store.
-bool is_results_folder(const std::string& real);
 
 }  // namespace ordain::runner

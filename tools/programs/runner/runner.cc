@@ -2,7 +2,7 @@
 
 #include "sim/core/node_error.h"
 
-// On other systems, the build compiles only this file and mounts.cc.
+// On other systems, the build compiles only this file, mounts.cc and test_results.cc.
 #if defined(__linux__) && (defined(__x86_64__) || defined(__aarch64__))
 
 #include <unistd.h>

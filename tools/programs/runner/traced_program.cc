@@ -253,6 +253,10 @@ std::unique_ptr<Program> TracedProgram::copy() try {
 
 bool TracedProgram::ignores_files(const FileImage& files) {
   if (!may_be_copied(machine_) || machine_.folder.change_log().count() > 0) return false;
+  for (const std::string& name : files.adopted) {  // the node may have removed it
+    if (machine_.has_listed_own_directory || machine_.early_lookups.contains("/" + name))
+      return false;
+  }
   return std::none_of(files.names.begin(), files.names.end(), [&](const auto& entry) {
     const std::string inner = "/" + entry.first;
     return machine_.has_listed_own_directory || machine_.early_lookups.contains(inner) ||
@@ -273,6 +277,7 @@ std::unique_ptr<Program> TracedProgram::copy_for(const ProgramStart& how) {
   Machine& other = static_cast<TracedProgram&>(*out).machine_;
   const int64_t by = how.wall_offset - std::exchange(other.clock.wall_offset, how.wall_offset);
   if (!stored_dates_->shift(other.threads.at(other.first_id).tracee, by)) return nullptr;
+  if (how.disk) other.project.adopted = how.disk->adopted;
   other.folder.restore(how, MachineClock::kDate + how.wall_offset);
   return out;
 }

@@ -1,0 +1,18 @@
+// Old behaviours of a node's view of its project and of the host; see sim/base/quirks.h.
+#pragma once
+
+#include "sim/base/rule_versions.h"
+
+// NOLINTBEGIN(readability-identifier-naming): the names are spelled like enumerators
+namespace ordain::quirk {
+
+// A value in .env has no escapes, and ends with its line unless that ends with a backslash. In a
+// Procfile's line, `cd ..` leads to the root.
+inline constexpr Quirk dot_env_by_lines = ended_by("0.12");
+// A project's folder is hidden if its entries are named like times.
+inline constexpr Quirk results_known_by_name = ended_by("0.12");
+// /var, /run and /data are the host's, and read-only.
+inline constexpr Quirk read_only_data_folders = ended_by("0.12");
+
+}  // namespace ordain::quirk
+// NOLINTEND(readability-identifier-naming)

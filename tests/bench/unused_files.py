@@ -1,0 +1,44 @@
+#!/usr/bin/env python3
+"""Compares a repeated test of a Procfile with and without 30,000 unused files in its project.
+
+Usage: unused_files.py ORDAIN. Exits with 1 if they more than double the CPU time.
+"""
+import os
+import resource
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+PROJECT = Path(__file__).resolve().parents[1] / "released/0.11/more/procfile"
+
+
+def cpu_seconds(project: Path) -> float:
+    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+    subprocess.run([sys.argv[1], "test", "--cluster", str(project), "--no-store", "--jobs", "1",
+                    "--time-limit", "1", "--concurrency", "1"], check=True, capture_output=True,
+                   env={**os.environ, "XDG_CACHE_HOME": str(project.parent / "cache")})
+    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
+
+
+def repeated_cost(files: int) -> float:
+    with tempfile.TemporaryDirectory() as home:
+        project = Path(home) / "project"
+        shutil.copytree(PROJECT, project)
+        for number in range(files):
+            path = project / f"node_modules/package{number // 30}/file{number}.js"
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(f"exports.number = {number};\n")
+        for _ in range(2):
+            cpu_seconds(project)
+            time.sleep(1)  # a file is read again until it is a second old
+        return statistics.median(cpu_seconds(project) for _ in range(5))
+
+
+if __name__ == "__main__":
+    small, large = repeated_cost(0), repeated_cost(30_000)
+    print(f"{large:.2f} CPU s, {large / small:.2f} times {small:.2f}")
+    sys.exit(large > 2 * small)

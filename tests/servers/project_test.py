@@ -1,0 +1,211 @@
+#!/usr/bin/env python3
+"""Tests that a Procfile's project behaves as it does in a shell. Usage: project_test.py ORDAIN"""
+import os
+import random
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from procfile_test import ORDAIN, Project, contents
+
+ROOT = Path(__file__).resolve().parents[2]
+PRINT_VARIABLES = "env -0 | grep -z ^V | basenc --base16"
+
+
+def variables_in(text):
+    return dict(each.split("=", 1) for each in bytes.fromhex(text).decode().split("\0")[:-1])
+
+
+def line_that_sh_accepts(rng):
+    plain = [*"ab1=:/,.%é", "x#", "{{x}}"]
+    quoted = [*plain, *" \t\n#;&*~", "\nV0=inner"]
+    quote, pieces = rng.choice([
+        ("", plain), ("'", [*quoted, *'"\\$`', r"\n"]),
+        ('"', [*quoted, "'", r"\"", r"\\", r"\\n", r"\$", r"\`", r"\d", "\\\n"])])
+    return (rng.choice(["", "  ", "export ", "\n", "# it's\\\n"]) + f"V{rng.randrange(300)}="
+            + quote + "".join(rng.choices(pieces, k=rng.randrange(7))) + quote
+            + rng.choice(["", " ", ' # "', "\t#"]) + "\n")
+
+
+class DotEnv(Project):
+    def shell(self, name, script):
+        return variables_in(subprocess.check_output(
+            [name, "-euc", f"{script}\n{PRINT_VARIABLES}"], cwd=self.project, text=True,
+            env={"PATH": "/usr/bin:/bin"}))
+
+    def read(self, text):
+        """Returns the variables, on which a node, the build and start.sh must agree."""
+        self.write(".env", text)
+        self.run_lines(f"build: {PRINT_VARIABLES} >built\na: {PRINT_VARIABLES}; sleep 99\n"
+                       "b: cat built; sleep 99")
+        found = variables_in("".join(self.log("a")))
+        self.assertEqual(variables_in("".join(self.log("b"))), found)
+        script = (ROOT / "tools/programs/clusters/start_servers.sh").read_text()
+        reader = re.findall(r"(?ms)^declare -A dot_env.*?^}$", script)[0]
+        self.assertEqual(self.shell("bash", reader + """
+            read_dot_env .env
+            for name in "${!dot_env[@]}"; do export "$name=${dot_env[$name]}"; done"""), found)
+        return found
+
+    def test_generated_lines_mean_what_they_mean_in_sh(self):
+        for seed in range(20 if os.environ.get("ORDAIN_THOROUGH") else 1):
+            rng = random.Random(seed)
+            found = self.read("".join(line_that_sh_accepts(rng) for _ in range(200)))
+            self.assertGreater(len(found), 100)
+            self.assertEqual(found, self.shell("sh", "set -a; . ./.env"), seed)
+
+    def test_start_script_agrees_on_malformed_lines(self):
+        rng = random.Random(1)
+        self.assertTrue(self.read("".join(
+            f"V{number}=" + "".join(rng.choices("\"'\\ \t#$n\r\n", k=5)) + "\n"
+            for number in range(150))))
+
+    def test_lines_on_which_sh_differs(self):
+        lines = ['\ufeffV1="a\\nb', 'c"', "V2 = ${HOST} x", "V3=C:\\data\\", "secret",
+                 "V4='a'secret", 'V5="secret', "V6=last"]
+        self.assertEqual(self.read("\r\n".join(lines)),
+                         {"V1": "a\nb\nc", "V2": "${HOST} x", "V3": "C:\\data\\", "V6": "last"})
+        output = self.ordain("validate", ".")
+        self.assertEqual(re.findall(r"\.env:(\d+)", output), ["5", "6", "7"])
+        self.assertNotIn("secret", output)
+
+
+class Names(Project):
+    def test_the_names_of_other_tools(self):
+        nodes = {"a": "a", "b": "b", "c": "c", "1web": "1web", "c1": "server-c1", "7": "server-7",
+                 "db.main": "db-main", "w" * 46: "w" * 46, "port": "server-port"}
+        self.run_lines("\n".join(f"{name}: ./show" for name in nodes),
+                       faults=[{"at": "2s", "kill": node, "for": "1s"} for node in nodes.values()])
+        for number, node in enumerate(nodes.values()):
+            self.assertEqual(self.log(node), 2 * [f"<><{5000 + 100 * number}> parent 1"])
+
+
+class Copy(Project):
+    def test_siblings(self):
+        self.write("../lib/server", "#!/bin/sh\necho sibling; exec sleep 99\n")
+        lines = "a: ../lib/server\nb: cd ../lib && ./server\n"
+        build = ("build: cp ../lib/server ../made; ln -s ../lib linked\n"
+                 "d: ../made\ne: linked/server")
+        for text, nodes in (lines, "ab"), (lines + build, "abde"):
+            self.assertNotIn("your own", self.run_lines(text))
+            for node in nodes:
+                self.assertEqual(self.log(node), ["sibling"])
+        self.assertFalse((self.home / "made").exists())
+
+    @unittest.skipUnless(shutil.which("git"), "no git")
+    def test_git(self):
+        for folder, tag in (self.home, "outer"), (self.project, "inner"):
+            subprocess.run("git init -q; git add '*show'; git -c user.name=a -c user.email=a@b "
+                           f"commit -qm first; git tag {tag}", shell=True, cwd=folder, check=True,
+                           env={"PATH": "/usr/bin:/bin"})
+            before = contents(folder / ".git")
+            output = self.run_lines("build: git describe --tags --dirty >out\na: cat out; sleep 99")
+            self.assertEqual(self.log("a"), [tag])
+            self.assertNotIn("your own", output)
+            self.assertEqual(contents(folder / ".git"), before)
+
+    def test_a_change_of_the_original_is_reported(self):
+        own = f"'{self.project}/file'"
+        # A connection ends the tracing, even if it fails.
+        untraced = "python3 -ISc \"import socket; socket.socket(1).connect_ex('missing')\""
+        for command, name in ((f"echo >>{own}", "file"), (f"rm {own}", "file"),
+                              (f"{untraced}; echo >>{own}", "file"), ("echo >../file", "../file")):
+            self.write(name, "old")
+            self.assertIn(f"changed your own file {name},",
+                          self.run_lines(f"build: {command}\na: ./show"))
+
+    def test_only_results_are_hidden(self):
+        self.write("migrations/20240101T120000/results.json", "")
+        (self.project / "backups/20240101T120000").mkdir(parents=True)
+        for build in "", "build: test ! -e store":
+            self.run_lines(f"{build}\na: echo */*; sleep 99")
+            self.assertEqual(self.log("a"), ["backups/20240101T120000 migrations/20240101T120000"])
+
+    def test_sparse_and_unreadable_files(self):
+        with (self.project / "sparse").open("w") as file:
+            file.seek(1 << 28)
+            file.write("end")
+        (self.project / "dump.rdb").touch(0)
+        (self.project / "closed").mkdir(0)
+        self.addCleanup((self.project / "closed").rmdir)
+        self.write("Procfile", "build: test $(tail -c 3 sparse) = end && test ! -r dump.rdb\n"
+                               "a: ./show\nclient: ./client\n")
+        as_user = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"]
+        subprocess.run([*(as_user if os.getuid() == 0 else []), ORDAIN, "test", "--cluster", "."],
+                       cwd=self.project, env={"PATH": "/usr/bin:/bin", "HOME": str(self.home)},
+                       check=True, stdout=subprocess.DEVNULL)
+        copies = [Path(folder, "sparse").stat() for folder, _, names in os.walk(self.home)
+                  if "sparse" in names and not Path(folder, "sparse").is_symlink()]
+        self.assertEqual([each.st_blocks < 10_000 for each in copies], 3 * [True])
+
+
+class DataFolders(Project):
+    def setUp(self):
+        super().setUp()
+        self.host = Path(tempfile.mkdtemp(dir="/var/tmp"))
+        self.addCleanup(shutil.rmtree, self.host)
+        for name in "kept", "changed", "removed":
+            (self.host / name).write_text("host\n")
+
+    def test_writes_go_to_the_node_s_disk(self):
+        new = [f"{folder}/{self.host.name}" for folder in ("/var/lib", "/run", "/data")]
+        self.write(".env", f"OLD={self.host}\nNEW={' '.join(new)}")
+        self.write("look", "#!/bin/sh\ncd $OLD; echo $(grep -r . * $NEW 2>&-); exec sleep 99\n")
+        self.write("change", """#!/bin/sh -e
+if [ -e $OLD/removed ]; then
+  echo node >>$OLD/changed; rm $OLD/removed; sync $OLD $OLD/changed
+  if rmdir $OLD 2>&-; then exit 1; fi
+  for each in $NEW; do mkdir $each; echo synced >$each/f; sync $each/f $each $each/..; done
+  for each in $NEW; do echo lost >>$each/f; done
+fi
+exec ./look
+""")
+        before = contents(self.host)
+        self.run_lines("a: ./change\nb: sleep 1; ./look", "--verify", "--set",
+                       "/config/file_system=only_synced",
+                       faults=[{"at": "2s", "crash": "a", "for": "1s"}])
+        self.assertEqual(self.log("a")[0].count(":lost"), 3)
+        self.assertEqual(self.log("a")[1].split(), [
+            "changed:host", "changed:node", "kept:host", *(f"{each}/f:synced" for each in new)])
+        self.assertEqual(self.log("b"), ["changed:host kept:host removed:host"])
+        self.assertEqual(contents(self.host), before)
+        self.assertFalse(any(map(os.path.exists, new)))
+
+    def test_the_start_script_has_the_same_files(self):
+        self.write(".env", f'OLD="{self.host}"')
+        self.write("server", """#!/bin/sh
+cd "${OLD:?}" || exit
+if [ ! -e removed ]; then echo $(grep . *); echo again >>changed; exit 1; fi
+echo node >changed; rm removed; sync; exec sleep 99
+""")
+        before = contents(self.host)
+        self.run_lines("a: ./server", "--out", str(self.home / "found"), status=1,
+                       faults=[{"at": "2s", "crash": "a", "for": "1s"}])
+        script = next(self.home.glob("found/*/start.sh"))
+        self.assertNotIn(self.host.name, script.read_text())
+        if subprocess.call("unshare -rmnpf --mount-proc ip link add a type bridge", shell=True):
+            return  # no namespaces here
+        output = subprocess.check_output(["bash", script, "true"], stderr=subprocess.STDOUT,
+                                         text=True, env={**os.environ, "TMPDIR": str(self.home)})
+        self.assertIn("changed:node kept:host\n", output)
+        self.assertEqual(contents(self.host), before)
+
+
+class SavedRuns(Project):
+    def test_repros_keep_the_old_rules(self):
+        for quirk in "dot_env_by_lines", "results_known_by_name", "read_only_data_folders":
+            self.project = self.home / quirk
+            shutil.copytree(ROOT / "tests/released/0.11/quirks" / quirk, self.project)
+            replay = "replay", "repro.json", "--cluster", ".", "--lenient"
+            self.assertIn("REPRODUCED", self.ordain(*replay))
+            self.assertIn("did not reproduce",
+                          self.ordain(*replay, "--set", "fault_semantics=0.12", status=1))
+
+
+if __name__ == "__main__":
+    result = unittest.main(exit=False).result
+    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
