@@ -187,7 +187,7 @@ echo node >changed; rm removed; sync; exec sleep 99
                        faults=[{"at": "2s", "crash": "a", "for": "1s"}])
         script = next(self.home.glob("found/*/start.sh"))
         self.assertNotIn(self.host.name, script.read_text())
-        if subprocess.call("unshare -rmnpf --mount-proc ip link add a type bridge", shell=True):
+        if subprocess.call("unshare -rmnpf --mount-proc ip link add x type bridge", shell=True):
             return  # no namespaces here
         output = subprocess.check_output(["bash", script, "true"], stderr=subprocess.STDOUT,
                                          text=True, env={**os.environ, "TMPDIR": str(self.home)})

@@ -91,7 +91,7 @@ case_folder_for_a_maintainer() { # cpu=30
   test -f db1/data/log-10:00
   [[ -z $(tr -d '\0' <db1/data/log-10:00) ]]
   grep -B 9 crash-1.tar "$kept/acknowledged.txt" | grep -q 'add.*2'
-  unshare -rmnpf --mount-proc ip link add a type veth peer b || exit 0 # no namespaces here
+  unshare -rmnpf --mount-proc ip link add x type veth peer y || exit 0 # no namespaces here
   printf '41\n' >db1/data/log-10:00
   tar -cf "$kept/crash-2.tar" db1
   export VAR_password=x

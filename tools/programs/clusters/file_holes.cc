@@ -9,6 +9,7 @@
 #include <functional>
 
 #include "sim/base/hash.h"
+#include "sim/base/rng.h"
 #include "sim/base/text.h"
 
 namespace ordain::clusters {

@@ -13,8 +13,8 @@
 #include <ostream>
 #include <vector>
 
-#include "sim/base/hash.h"
 #include "sim/base/interrupted.h"
+#include "sim/base/rng.h"
 #include "tools/process/file_hash.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/lies_in.h"

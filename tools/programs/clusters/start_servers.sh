@@ -67,7 +67,7 @@ read_dot_env() {
   local LC_ALL=C text name value blanks='[[:blank:]]*' line=$'[^\n]*'
   local start="^$blanks(export[[:blank:]]+)?([[:alnum:]_.]+)$blanks=" end="$blanks(#$line)?"$'\n'
   local single="'([^']*)'" double='"(([^"\]|\\.)*)"' quote="[\"']"
-  text=$(sed '1s/^\xEF\xBB\xBF//; s/\r$//' "$1")$'\n'
+  text=$(sed '1s/^\xEF\xBB\xBF//; s/\r$//; s/\r/\n/g' "$1")$'\n'
   while [[ $text ]]; do
     if [[ $text =~ $start$blanks$single$end ]]; then
       dot_env[${BASH_REMATCH[2]}]=${BASH_REMATCH[3]}
