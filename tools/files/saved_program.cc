@@ -21,8 +21,12 @@ SavedProgram program_of_repro(const std::string& path) {
       out[object->keys[i].name] = object->items[i].text;
     return out;
   };
-  return {
-      .is_repro = true, .files = texts_at("/repro/files"), .versions = texts_at("/repro/versions")};
+  const Value* engine = tree.find("fault_semantics");
+  if (engine == nullptr) engine = tree.at_pointer("/repro/engine");
+  return {.is_repro = true,
+          .files = texts_at("/repro/files"),
+          .versions = texts_at("/repro/versions"),
+          .rules = engine != nullptr ? EngineRules::of_engine(engine->text) : EngineRules{}};
 }
 
 SavedProgram program_of_campaign(const std::string& path) {
@@ -30,17 +34,20 @@ SavedProgram program_of_campaign(const std::string& path) {
   if (!std::filesystem::is_regular_file(path, ignored)) return {};
   const Records records = read_records(path);
   ProgramHashes hashes;
+  std::string engine;
   if (const ResumeHeader header(records.head); header.is_resume_file) {
+    engine = header.engine;
     for (const std::string& record : records.items) {
       WireReader fields(record);
       fields.number();  // the scenario
       hashes.merge(decode_summary(fields.text(), header.engine).program);
     }
   } else if (const auto shard = read_shard_header(path, records.head)) {
+    engine = shard->engine;
     for (const std::string& record : records.items)
       hashes.merge(decode_block(record, shard->engine).program);
   }
-  return {.files = {hashes.begin(), hashes.end()}};
+  return {.files = {hashes.begin(), hashes.end()}, .rules = EngineRules::of_engine(engine)};
 }
 
 }  // namespace
@@ -48,7 +55,11 @@ SavedProgram program_of_campaign(const std::string& path) {
 SavedProgram read_saved_program(const SavedRuns& runs) {
   try {
     SavedProgram out = runs.repro.empty() ? SavedProgram{} : program_of_repro(runs.repro);
-    for (const std::string& path : runs.campaigns) out.files.merge(program_of_campaign(path).files);
+    for (const std::string& path : runs.campaigns) {
+      SavedProgram campaign = program_of_campaign(path);
+      if (!out.is_repro && out.files.empty()) out.rules = campaign.rules;
+      out.files.merge(campaign.files);
+    }
     out.shard_group = runs.shard_group;
     return out;
   } catch (const InputError&) {

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/rule_versions.h"
+
 namespace ordain {
 
 struct SavedProgram {
@@ -13,6 +15,7 @@ struct SavedProgram {
   std::map<std::string, std::string> files{};     // hashes, by path
   std::map<std::string, std::string> versions{};  // by package
   std::string shard_group{};
+  EngineRules rules{};
 };
 
 // The files whose runs a command repeats or continues.

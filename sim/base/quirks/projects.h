@@ -7,7 +7,7 @@
 namespace ordain::quirk {
 
 // A value in .env has no escapes, and ends with its line unless that ends with a backslash. In a
-// Procfile's line, `cd ..` leads to the root.
+// Procfile's line, `cd ..` leads to the root. The build gets no variables from .env.
 inline constexpr Quirk dot_env_by_lines = ended_by("0.12");
 // A project's folder is hidden if its entries are named like times.
 inline constexpr Quirk results_known_by_name = ended_by("0.12");

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "sim/base/hash.h"
+#include "sim/base/quirks/projects.h"
 #include "sim/base/text.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
@@ -27,13 +28,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Returns the variables of .env that the user's environment does not set. Release 0.11 gave a build
-// none, and so its saved runs lack the hash that this function adds.
-std::vector<std::string> select_build_variables(ClusterFile& file, const SavedProgram& saved) {
-  const std::string key = "the build's variables from .env";
-  if (file.dot_env.empty() || (saved.files.contains("the file .env") && !saved.files.contains(key)))
-    return {};
-  file.hashes[key] = hex64(hash_of(file.dot_env));
+// Returns the variables of .env that the user's environment does not set.
+std::vector<std::string> build_variables(const ClusterFile& file, EngineRules rules) {
+  if (rules.has(quirk::dot_env_by_lines)) return {};
   std::vector<std::string> out;
   for (const auto& [name, value] : file.dot_env) {
     if (std::getenv(name.c_str()) == nullptr) out.push_back(name + '=' + value);
@@ -319,7 +316,7 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
                         "builds/" + safe_file_name(file.defaults.name), hash_of(identity));
   work.require_lock();
   file.cache_leases.push_back(work.lease());
-  const std::vector<std::string> variables = select_build_variables(file, saved);
+  const std::vector<std::string> variables = build_variables(file, saved.rules);
   const uint64_t hash = hash_of_build(file, variables);
   try {
     keep_build_of_0_11(file, work);

@@ -231,7 +231,10 @@ class ProcfileTranslator {
     Value variables = variables_;
     variables.set("PORT", Value::string(std::to_string(port_)));
     // The shell would otherwise only shorten the path of the node's folder.
-    if (shell.script.starts_with("cd ..") && !is_of_engine_0_11_) shell.script.insert(2, " -P");
+    const bool goes_up =
+        shell.script.starts_with("cd ") &&
+        without_blanks(std::string_view(shell.script).substr(2), " \"'").starts_with("..");
+    if (goes_up && !is_of_engine_0_11_) shell.script.insert(2, " -P");
     if (shell.words.empty()) shell = {.words = {"/bin/sh", "-c", shell.script}};
     replace_go_run(shell.words, place);
     for (const auto& [name, value] : shell.variables) variables.set(name, literal_text(value));

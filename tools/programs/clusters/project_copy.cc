@@ -116,12 +116,12 @@ std::string conflicting_source(const fs::path& copy, const Snapshot& copied,
 
 Snapshot update_project_copy(const fs::path& project, const fs::path& copy, const Snapshot& copied,
                              const Snapshot& built, Snapshot sources) {
-  for (auto old = copied.rbegin(); old != copied.rend(); ++old) {
-    if (sources.contains(old->first)) continue;
+  SnapshotCursor in_sources(sources);
+  for (const auto& [name, old] : copied) {
+    if (in_sources.state_of(name).kind != FileState::Kind::missing) continue;
     // The build may have put a link in place of a folder.
-    const fs::path path = copy / old->first;
-    if (fs::weakly_canonical(path.parent_path()) ==
-        (fs::canonical(copy) / old->first).parent_path())
+    const fs::path path = copy / name;
+    if (fs::weakly_canonical(path.parent_path()) == (fs::canonical(copy) / name).parent_path())
       fs::remove_all(path);
   }
   SnapshotCursor in_copied(copied), in_built(built);
