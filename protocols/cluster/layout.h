@@ -40,6 +40,7 @@ struct ServerLayout {
   StopPolicy stop{};
   std::vector<LogPattern> patterns{};
   std::vector<std::string> procfile_command{};  // only for replicas_by_name.h
+  bool is_job = false;
 };
 
 // A command on the set-up host: a server's readiness check, or one of the file's "setup".
@@ -50,6 +51,8 @@ struct SetupStep {
 };
 
 using HistoryCheck = check::verdict::TestPlan;
+
+struct JobReference;  // job_result.h
 
 struct Layout {
   std::vector<ServerLayout> servers{};
@@ -66,6 +69,8 @@ struct Layout {
   std::vector<std::string> known_failures{};
   std::vector<HostEntry> role_names{};  // further names of servers
   bool has_procfile_rules = false;
+  bool has_job = false;
+  std::shared_ptr<const JobReference> job_reference{};  // null in the runs that determine it
 };
 
 }  // namespace ordain::cluster

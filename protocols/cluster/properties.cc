@@ -8,6 +8,7 @@
 
 #include "protocols/cluster/config.h"
 #include "protocols/cluster/consistent.h"
+#include "protocols/cluster/job.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/known_failures.h"
 #include "protocols/cluster/messages.h"
@@ -15,6 +16,7 @@
 #include "protocols/cluster/recovery_deadline.h"
 #include "protocols/cluster/recovery_rule.h"
 #include "protocols/cluster/unfinished_text.h"
+#include "sim/base/text.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/recording.h"
 
@@ -153,6 +155,13 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   void on_operation(const OpRecord& record, Report& /*report*/) override {
     const uint32_t client = record.client.value - first_;
     waiting_.erase(client);
+    if (check::named_call(record.op)->is_final) {
+      FinalReads& reads = final_reads_[client];
+      reads.is_open = record.op.phase == OpPhase::invoke;
+      reads.ended += reads.is_open ? 0 : 1;
+      if (reads.is_open) reads.last = record;
+      if (reads.ended == 0) reads.first = record;
+    }
     if (record.op.phase == OpPhase::ok) {
       has_success_ = true;
       failures_.erase(client);
@@ -192,6 +201,24 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
     OpEvent last{};
   };
 
+  struct FinalReads {
+    uint64_t ended = 0;
+    bool is_open = false;
+    OpRecord first{}, last{};  // invocations
+  };
+
+  // Returns "" unless the client was still busy with its final reads when the run ended.
+  std::string slow_final_reads(uint32_t client) const {
+    const auto found = final_reads_.find(client);
+    if (found == final_reads_.end()) return "";
+    const FinalReads& reads = found->second;
+    if (!reads.is_open && reads.last.time - reads.first.time < seconds(30)) return "";
+    const check::NamedCall& call = *check::named_call(reads.last.op);
+    return "the final reads of c" + std::to_string(client + 1) + " ran out of time at the " +
+           call.f + (call.key.is_nil() ? "" : " of the key " + shortened(call.key.json(), 60)) +
+           ", after " + std::to_string(reads.ended) + " had ended";
+  }
+
   // Prefers a client that does not just wait for the others.
   uint32_t first_running_client() const {
     for (uint32_t i = 0; i < clients_; ++i) {
@@ -208,6 +235,12 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
         "a client must exit after it reads the line \"final\" from standard input";
     const auto found = failures_.find(client);
     if (found == failures_.end() || found->second.attempts == 1) {
+      if (const std::string slow = slow_final_reads(client); !slow.empty()) {
+        return down_.explain(
+            slow,
+            "if the servers are only slow, raise /liveness/bound, or the cluster "
+            "file's \"recovery\" if they need time to settle; requests need timeouts");
+      }
       return down_.explain(pending(), exit_rule + ", and its requests need timeouts");
     }
     const check::NamedCall& call = *check::named_call(found->second.last);
@@ -261,6 +294,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   std::set<NodeId> unstable_;
   std::string late_server_;  // that was still restarting when a client exited
   std::map<uint32_t, Failures> failures_;
+  std::map<uint32_t, FinalReads> final_reads_;
   bool has_success_ = false;
   bool healed_ = false;
 };
@@ -274,13 +308,19 @@ PropertyEntry reported_by_nodes(const char* name, const char* about) {
 
 std::vector<PropertyEntry> cluster_properties(const std::shared_ptr<const Layout>& layout,
                                               const std::vector<std::string>& servers) {
+  const PropertyEntry becomes_ready = reported_by_nodes(
+      "becomes_ready", "every server must become ready, and the set-up must succeed");
+  if (layout->has_job) {
+    std::vector<PropertyEntry> out = job_properties(layout);
+    out.insert(out.end(), {becomes_ready, forbidden_log_property()});
+    return out;
+  }
   return {
       consistent_property(layout),
       {"no_crash", "a server exits only as its role allows, and a client only with 0",
        PropertyKind::always,
        [layout](const ClusterPlan&) { return known_failure_counter("no_crash", layout); }},
-      reported_by_nodes("becomes_ready",
-                        "every server must become ready, and the set-up must succeed"),
+      becomes_ready,
       reported_by_nodes("well_formed", "clients must print only operations that fit the model"),
       {std::string(ClientsFinish::kName),
        "clients must exit and restarted servers must listen; otherwise the run is undecided",

@@ -80,6 +80,8 @@ std::vector<Problem> check_plan(const ClusterPlan& plan, const Layout& layout) {
                  " nodes, but the cluster file has " + std::to_string(servers),
              "", "use the cluster file with which the scenario was saved"}};
   }
+  if (layout.has_job && plan.clients > 0)
+    return {{"", "a job has no clients", "", "omit --concurrency, or use another cluster file"}};
   if (plan.clients <= kMostHosts) return check_log_facts(plan, layout);
   return {{"", "there are too many clients", "at most " + std::to_string(kMostHosts), ""}};
 }
@@ -129,6 +131,11 @@ std::string describe_fact(const FactEvent& event) {
   return event.fact.is<ClientsStarted>() ? "starts the clients" : "";
 }
 
+std::string describe_fact_of_job(const FactEvent& event) {
+  if (event.fact.is<JobEnded>()) return "ends";
+  return event.fact.is<ClientsStarted>() ? "starts the job" : describe_fact(event);
+}
+
 }  // namespace
 
 Protocol protocol(Layout layout) {
@@ -145,6 +152,8 @@ Protocol protocol(Layout layout) {
   out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress,
                          SharedBootBegan, SharedBootEnded, ServerExited, ServerStable>();
   out.facts.push_back(&kFactType<MaintenanceStatus>);
+  if (shared->has_job)
+    out.facts.insert(out.facts.end(), {&kFactType<JobEnded>, &kFactType<JobChecked>});
   out.properties.push_back(
       maintenance_property(shared->procedures, names_of_servers(*shared, true)));
   out.maintenance = std::make_shared<const MaintenanceCatalog>(catalog_of(shared->procedures));
@@ -152,7 +161,7 @@ Protocol protocol(Layout layout) {
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_plan(plan, *shared); };
-  out.tell = describe_fact;
+  out.tell = shared->has_job ? describe_fact_of_job : describe_fact;
   out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
                           "stalls",     "availability", "seeds_per_boot", "facts",
                           "invariants", "leader_share", "aim_from",       "tear_unit"};

@@ -23,10 +23,9 @@ const ServerLayout& own_layout(const Server::Ctx& ctx) {
 }
 
 // Returns whether a destination has refused all of the program's connections.
-bool was_refused(const ProgramOutput& output) {
-  return output.sockets &&
-         std::any_of(output.sockets->destinations.begin(), output.sockets->destinations.end(),
-                     [](const auto& destination) { return !destination.second; });
+bool was_refused(const std::shared_ptr<const SocketUse>& sockets) {
+  return sockets && std::any_of(sockets->destinations.begin(), sockets->destinations.end(),
+                                [](const auto& destination) { return !destination.second; });
 }
 
 // A scenario can be loaded without a cluster file, and then has no layouts.
@@ -49,6 +48,8 @@ Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
 
 // A shared boot begins only after all nodes have handled this event.
 void Server::on_start(Ctx& ctx) {
+  awaits_job_start_ = ctx.config().layout->has_job && is_job(ctx) && !host_.has_restarted();
+  if (awaits_job_start_) return;
   awaits_boot_ = ctx.config().shares_boot() && !host_.has_restarted();
   awaits_boot_ ? ctx.set_timer(Timer::boot, Duration{}) : start(ctx);
 }
@@ -80,11 +81,17 @@ void Server::start(Ctx& ctx) {
 }
 
 void Server::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
+  has_served_ = has_served_ || ((ready_ || host_.has_restarted()) && carries_data(frame.packet));
   if (host_.accepts(frame, ctx.config(), ctx)) step({.packets = {frame.packet}}, ctx);
 }
 
 void Server::on(const CheckReady& /*check*/, NodeId from, Ctx& ctx) {
   const ServerLayout& layout = own_layout(ctx);
+  // A worker that finds no coordinator may be waiting for the job.
+  if (ctx.config().layout->has_job && (!host_.is_running() || was_refused(host_.sockets_used()))) {
+    ready_ = true;
+    return ctx.send_urgent(from, Ready{});
+  }
   if (!host_.is_running() || (!layout.ready_log.empty() && !has_logged_)) return;
   if (ctx.config().layout->has_procfile_rules && layout.ready_port == 0 &&
       layout.ready_log.empty() && ctx.monotonic() - started_at_ < kUptimeOfReadyServer)
@@ -137,12 +144,15 @@ void Server::on(const StopProgram& /*stop*/, NodeId /*from*/, Ctx& ctx) {
     ctx.cancel_timer(Timer::boot);
     start(ctx);
   }
+  if (std::exchange(awaits_job_start_, false)) start(ctx);
   is_stopping_ = true;
   step({.signal = own_layout(ctx).stop.signal}, ctx);
 }
 
 void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
   if (timer == Timer::boot) return start(ctx);
+  if (timer == Timer::overdue) return job_.on_deadline(host_, ctx.config(), ctx);
+  if (timer == Timer::final_reads) return job_.request_outputs(ctx.config(), ctx);
   if (timer != Timer::poll) return carry_out(host_.on_timer(key, ctx), ctx);
   if (key == kStableKey) return ctx.fact(ServerStable{});
   if (key == kReadyLogKey) return warn_if_not_ready(ctx);
@@ -160,7 +170,7 @@ void Server::warn_if_not_ready(Ctx& ctx) const {
 }
 
 void Server::on_kill(Ctx& ctx) {
-  if (awaits_boot_) start(ctx);
+  if (awaits_boot_ || std::exchange(awaits_job_start_, false)) start(ctx);
   carry_out(host_.kill(ctx), ctx);
 }
 
@@ -191,7 +201,10 @@ bool Server::survives_known_crash(const ProgramOutput& output, Ctx& ctx) {
 bool Server::restarts_after_early_start(const ProgramOutput& output, Ctx& ctx) {
   constexpr Duration kShortestDelay = milliseconds(250), kLatestExit = seconds(10);
   const Duration now{ctx.monotonic().ns};
-  if (!ctx.config().layout->has_procfile_rules || !was_refused(output) || is_stopping_)
+  if (!ctx.config().layout->has_procfile_rules || !was_refused(output.sockets) || is_stopping_)
+    return false;
+  // A program that has done its work may have been refused by a peer that was down.
+  if (ctx.config().layout->has_job && (is_job(ctx) || (output.exit_status == 0 && has_served_)))
     return false;
   if (ctx.program_machine().has_operation_succeeded || now > kLatestExit) return false;
   ctx.remark(Remark::note, "the program " + output.why_ended +
@@ -208,7 +221,9 @@ void Server::handle_exit(const ProgramOutput& output, Ctx& ctx) {
     if (exit->is_counted) ctx.fact_urgent(ServerExited{exit->restarts});
     return;
   }
+  if (ctx.config().layout->has_job && !is_stopping_) return handle_exit_with_job(output, ctx);
   if (survives_known_crash(output, ctx)) return;
+  if (!is_stopping_ && has_finished_work(output, ctx)) return;
   if (is_stopping_) {
     const NodeError crash = host_.crash(output, " while it was stopping after " + stop.signal_name);
     const std::string hint = output.exit_status ? "\nIf that is a clean stop, add the status to "
@@ -254,6 +269,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
 
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   read_log(output, ctx);
+  if (is_job(ctx)) job_.take_output(output);
   if (output.end != ProgramEnd::running && !host_.was_killed()) handle_exit(output, ctx);
   for (const ProgramOutput::Piece& piece : output.pieces) {
     for (const Packet& packet : piece.packets) {

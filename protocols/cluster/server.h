@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "protocols/cluster/host.h"
+#include "protocols/cluster/job.h"
 #include "protocols/cluster/log_facts.h"
 #include "sim/core/node_table.h"
 
@@ -14,7 +15,8 @@ class Server {
  public:
   using Config = HostConfig;
   using Ctx = Context<Server>;
-  using Messages = std::variant<Frame, CheckReady, Overdue, StopProgram, GetEvidence>;
+  using Messages = std::variant<Frame, CheckReady, Overdue, StopProgram, GetEvidence, StartClient,
+                                GetOutputs, NodeOutputs>;
   using Timer = HostTimer;
   using Pick = HostPick;
   using Area = HostArea;
@@ -28,8 +30,11 @@ class Server {
   void on(const GetEvidence& request, NodeId from, Ctx& ctx);
   void on(const Overdue& overdue, NodeId from, Ctx& ctx);
   void on(const StopProgram& stop, NodeId from, Ctx& ctx);
+  void on(const StartClient& start, NodeId from, Ctx& ctx);
+  void on(const GetOutputs& request, NodeId from, Ctx& ctx);
+  void on(const NodeOutputs& outputs, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
-  void on_liveness_phase(Ctx& ctx) { host_.end_stalls(ctx); }
+  void on_liveness_phase(Ctx& ctx);
   void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const { host_.encode(out); }
@@ -48,8 +53,16 @@ class Server {
   bool restarts_after_early_start(const ProgramOutput& output, Ctx& ctx);
   void probe_port(Ctx& ctx);
 
+  // server_job.cc
+  static bool is_job(const Ctx& ctx);
+  void handle_exit_with_job(const ProgramOutput& output, Ctx& ctx);
+  bool has_finished_work(const ProgramOutput& output, Ctx& ctx);
+
   Host host_;
   LogReader log_;
+  JobWatch job_;
+  bool awaits_job_start_ = false;
+  bool has_served_ = false;  // it has received data since it was ready
   UnfinishedText last_line_;
   bool has_new_text_ = false;  // since `last_line_` was updated
   bool awaits_boot_ = false;

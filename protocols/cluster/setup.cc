@@ -23,7 +23,7 @@ std::string command_evidence(const Host& host, const HostConfig& config) {
 void Setup::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   for (uint32_t i = 0; i < config.servers.size(); ++i) {
-    if (config.servers[i] != nullptr) awaited_.insert(NodeId(i));
+    if (config.servers[i] != nullptr && !config.servers[i]->is_job) awaited_.insert(NodeId(i));
   }
   if (!config.shares_boot()) return advance(ctx);
   ctx.fact(SharedBootBegan{config.seeds_per_boot});
@@ -84,6 +84,9 @@ void Setup::advance(Ctx& ctx) {
     ctx.fact(ClientsStarted{});
     administrator_.take_over(ctx);
     for (uint32_t i = 0; i < config.clients; ++i) awaited_.insert(NodeId(config.first_client + i));
+    for (uint32_t i = 0; i < config.servers.size(); ++i) {
+      if (config.servers[i] != nullptr && config.servers[i]->is_job) awaited_.insert(NodeId(i));
+    }
   }
   for (const NodeId node : awaited_) {
     has_started_clients_ ? ctx.send(node, StartClient{}) : ctx.send(node, CheckReady{});

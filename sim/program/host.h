@@ -75,6 +75,8 @@ class Host {
                                         Ctx& ctx);
   // Does the same for an end that is allowed anyway.
   void report_exit(const ProgramExit& exit, Ctx& ctx);
+  // Leaves the node up without its ended program, which healing therefore does not restart.
+  void stay_idle() { has_exited_ = true; }
 
   void store(const ProgramOutput::Piece& piece, Ctx& ctx);
   template <class M>

@@ -11,6 +11,7 @@
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/setting_names.h"
 #include "tools/files/read_file.h"
+#include "tools/programs/job_span.h"
 #include "tools/programs/nemesis.h"
 
 namespace ordain::programs {
@@ -270,13 +271,28 @@ void add_log_facts(Value& config, const Value& declarations, Duration start) {
     config.set("leader_share", Value::string("50%"));
 }
 
+// A job's faults begin within its time without faults, and may last much longer.
+void add_job_faults(Value& tree, const ClusterDefaults& file, Nemesis nemesis) {
+  const Duration end = nemesis.start + nemesis.time_limit + kLongestJobFault;
+  const Duration patience = file.recovery + seconds(nemesis.time_limit.ns / seconds(1).ns * 3);
+  tree.set("duration", duration_value(end));
+  tree.find("config")->set("faults_end", duration_value(end));
+  tree.find("config")->set("recovery", duration_value(patience));
+  tree.find("liveness")->set("bound", duration_value(patience + kRecoveryBound));
+  tree.set("expect", Value::object().with("blocked", Value::boolean(true)));  // no operations
+  if (file.job == ClusterDefaults::Job::untestable) nemesis.faults = {{}, TestSubject::cluster};
+  add_nemesis(tree, nemesis);
+}
+
 Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   const TestFlags flags = with_cluster_defaults(given, file);
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
   require_one_of("--faults-from", flags.faults_from, {"ready", "boot"});
+  const bool has_job = file.job != ClusterDefaults::Job::none;
   // Other seeds may need a little longer than the measured one.
   const Duration ready = milliseconds(flags.ready.ns / 1'000'000 * 11 / 10 + 1);
   const Duration start = flags.faults_from == "boot"  ? Duration{}
+                         : has_job                    ? flags.ready
                          : flags.ready > file.startup ? ready
                                                       : file.startup;
   const Value end = duration_value(start + time_limit);
@@ -294,8 +310,9 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
     tree.find("config")->set("file_system",
                              Value::string(std::string(enum_name(file.file_system))));
   add_log_facts(*tree.find("config"), file.declarations, start);
-  tree.set("clients", Value::object().with("count", whole_number(count_of_clients(flags.concurrency,
-                                                                                  file.servers))));
+  const uint64_t clients =
+      has_job && given.concurrency.empty() ? 0 : count_of_clients(flags.concurrency, file.servers);
+  tree.set("clients", Value::object().with("count", whole_number(clients)));
   // As in a local network, packets do not overtake each other.
   tree.set("network",
            Value::object().with("delay", delay_of(flags)).with("fifo", Value::boolean(true)));
@@ -306,7 +323,7 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
   nemesis.rules = given.rules;
   nemesis.start = start;
-  add_nemesis(tree, nemesis);
+  has_job ? add_job_faults(tree, file, nemesis) : add_nemesis(tree, nemesis);
   return tree;
 }
 
@@ -367,7 +384,7 @@ Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& 
   // Faults before the clients start would be the same for all seeds of a shared boot. With skewed
   // clocks, no two boots are the same anyway.
   if (flags.faults_from == "ready" && !has_own_faults && changed.find("swarm") == nullptr &&
-      changed.find("clocks") == nullptr) {
+      changed.find("clocks") == nullptr && file.job == ClusterDefaults::Job::none) {
     tree.find("config")->set("seeds_per_boot", whole_number(kSeedsPerBoot));
   }
   return load_generated(registry, tree, settings);

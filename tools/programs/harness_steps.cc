@@ -7,6 +7,7 @@
 #include "tools/files/path_claims.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/binding.h"
+#include "tools/programs/job_span.h"
 #include "tools/programs/reuse.h"
 #include "tools/programs/startup.h"
 
@@ -22,6 +23,15 @@ Scenario TestPlan::load(const Registry& registry) const {
 std::optional<Scenario> TestPlan::settle(const Registry& registry, const Scenario& loaded,
                                          const api::Control& control,
                                          ResultsFolder& results) const {
+  if (cluster && cluster->job == ClusterDefaults::Job::untestable) return loaded;
+  if (cluster && cluster->job == ClusterDefaults::Job::testable) {
+    const JobSpan span = measure_job(registry, loaded, control);
+    TestPlan measured = *this;
+    measured.flags.ready = span.start;
+    const Duration from = flags.faults_from == "ready" ? span.start : Duration{};
+    if (flags.time_limit.empty()) measured.flags.time_limit = format_duration(span.end - from);
+    return measured.load(registry);
+  }
   if (flags.faults_from != "ready") return loaded;
   const auto readiness = cluster ? Readiness{"clients_started"}
                                  : Readiness{"initialized", loaded.group().plan.servers};

@@ -10,11 +10,16 @@
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/settings.h"
 #include "tools/files/warnings.h"
+#include "tools/programs/job_span.h"
 #include "tools/programs/prepared_cluster.h"
 #include "tools/programs/runner/code/sites.h"
 
 namespace ordain::programs {
 namespace {
+
+bool is_for_job(const Nemesis& nemesis) {
+  return nemesis.cluster != nullptr && nemesis.cluster->job != ClusterDefaults::Job::none;
+}
 
 // Builds the rules. Its times are in tenths of the interval.
 class NemesisRules {
@@ -23,7 +28,8 @@ class NemesisRules {
       : tenth_(std::min(nemesis.interval, nemesis.time_limit / 2) / 10),
         time_limit_(nemesis.time_limit),
         start_(nemesis.start),
-        counts_bytes_(nemesis.rules.has(quirk::disk_counts_bytes)) {}
+        counts_bytes_(nemesis.rules.has(quirk::disk_counts_bytes)),
+        is_for_job_(is_for_job(nemesis)) {}
 
   Value tenths(int64_t lowest, int64_t highest) const {
     return range_value(tenth_ * lowest, tenth_ * highest);
@@ -83,7 +89,8 @@ class NemesisRules {
   // Responses to clients have their own rule, because heartbeats may far outnumber them.
   void add_resets() {
     const Value sent = Value::object().with("from", Value::string("all"));
-    add_message_faults("reset", Value(sent).with("to", Value::string("any_client")));
+    if (!is_for_job_)
+      add_message_faults("reset", Value(sent).with("to", Value::string("any_client")));
     add_message_faults("reset", sent);
     add_message_faults("reset", Value::object().with("to", Value::string("all")));
   }
@@ -177,6 +184,14 @@ class NemesisRules {
                  .with("share_of_runs", Value::string(is_sampled_ ? "70%" : "90%")));
   }
 
+  // A job may take milliseconds, but its coordinator waits for seconds before it repeats a task.
+  void add_long_fault(const char* kind, Value target) {
+    add_once(Value::object()
+                 .with(kind, std::move(target))
+                 .with("for", range_value(seconds(1), kLongestJobFault)),
+             0, time_limit_.ns / tenth_.ns);
+  }
+
   void add_task(const ClusterDefaults::AdminTask& task) {
     add(maintenance("admin", task.target, "task", task.name), 5, 12);
   }
@@ -227,14 +242,16 @@ class NemesisRules {
     return Value::object().with("within", duration_value(tenth_ * count));
   }
   void add_rule(Value trigger, const Value& action) {
-    if (is_sampled_) trigger.set("share_of_runs", Value::string("60%"));
+    if (is_sampled_ || is_for_job_) trigger.set("share_of_runs", Value::string("60%"));
+    // A job's run lasts much longer than its time limit.
+    if (is_for_job_ && trigger.find("every") != nullptr) trigger.set("times", Value::number(2));
     rules_.items.push_back(joined(std::move(trigger), action));
   }
 
   Duration tenth_;
   Duration time_limit_;
   Duration start_;
-  bool counts_bytes_;
+  bool counts_bytes_, is_for_job_;
   bool is_sampled_ = false;
   Value rules_ = Value::array();
 };
@@ -265,6 +282,15 @@ void add_maintenance(const FaultSelection& selection, const ClusterDefaults& fil
     if (selection.has_word("admin") || selection.has_word("admin=" + task.name))
       rules.add_task(task);
   }
+}
+
+void add_long_faults(const Nemesis& nemesis, NemesisRules& rules) {
+  const Value any = Value::string("any");
+  if (nemesis.faults.has(NemesisKind::partition) && nemesis.nodes > 1)
+    rules.add_long_fault("partition", Value::object().with("isolate", any));
+  if (nemesis.faults.has(NemesisKind::pause)) rules.add_long_fault("pause", any);
+  if (nemesis.faults.has(NemesisKind::process_kill)) rules.add_long_fault("kill", any);
+  if (nemesis.faults.has(NemesisKind::power_loss)) rules.add_long_fault("crash", any);
 }
 
 // A rule's position names its random choices, so new rules belong at the end.
@@ -309,6 +335,7 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   if (kills && !nemesis.rules.has(quirk::kills_cut_no_write)) rules.add_torn_writes("kill");
   if (selection.has(NemesisKind::disk_error) && !nemesis.rules.has(quirk::reads_never_fail))
     rules.add_read_errors();
+  if (is_for_job(nemesis)) add_long_faults(nemesis, rules);
   for (const SelectedFault& fault : selection.all()) {
     if (fault.row->kind == NemesisKind::loss || fault.row->kind == NemesisKind::duplicate) {
       apply_settings(scenario, {std::string(fault.row->setting)});

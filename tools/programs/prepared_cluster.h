@@ -37,6 +37,9 @@ struct ClusterDefaults {
   std::vector<Software> server_programs{};  // named by role
   std::vector<Software> fetched_packages{};
   bool has_earlier_build = false;  // which a saved run has selected
+  // A job is untestable if its runs without faults give no result to compare with.
+  enum class Job : uint8_t { none, testable, untestable };
+  Job job = Job::none;
 };
 
 struct BoundCluster {

@@ -43,7 +43,7 @@ def respond_to_http(method, path, body):
     if path == "/merge":
         return merge(json.loads(body))
     if is_odd and INDEX != 1:
-        return f"307 Elsewhere\r\nLocation: http://db1:7000{path}", ""
+        return f"{303 if count % 2 else 307} Elsewhere\r\nLocation: http://db1:7000{path}", ""
     if is_odd and count % 5 == 0:
         return "200 OK", ["not the leader", '{"success": false}', '{"value": 0, "error": 1}'][
             count // 5 % 3]

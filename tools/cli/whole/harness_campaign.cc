@@ -208,8 +208,9 @@ int TestCommand::many_runs() {
       out.number(member.value);  // writes any JSON value as it is spelled
     }
   });
-  const std::string places = software_lines(plan_.cluster, palette_) + write_index(outcome, scope) +
-                             results_line() + (passed ? untried_line(scope.untried, palette_) : "");
+  const std::string places =
+      software_lines(plan_.cluster, palette_) + write_index(outcome, scope) + results_line() +
+      (passed ? untried_lines(scope.untried, scenario_.nodes, palette_) : "");
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
                              : fuzz_text(report, palette_) + seed.text + places);
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });

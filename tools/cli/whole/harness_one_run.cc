@@ -181,7 +181,9 @@ int TestCommand::one_run() {
   if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
   text += write_index(test, scope) + results_line();
   text.erase(0, text.find_first_not_of('\n'));
-  if (passed) text += untried_line(scope.untried, palette_) + next_step_line(test, palette_);
+  if (passed)
+    text +=
+        untried_lines(scope.untried, scenario_.nodes, palette_) + next_step_line(test, palette_);
   finish(json, output_.quiet ? quiet_text(report, palette_) : text);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   write_output([&] { junit_.write_junit(run, report.replay); });

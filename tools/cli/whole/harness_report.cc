@@ -93,6 +93,8 @@ std::string fault_effects_text(const TestMeasures& figures, const RunResult& res
 
 std::string evidence_lines(const programs::TestRun& test, const Palette& palette) {
   const TestMeasures& figures = test.measures.test;
+  if (test.run.names.groups().clients().empty())  // a job
+    return labelled(palette, "effects", fault_effects_text(figures, test.run.result));
   if (test.statistics.total.invoked == 0) return "";
   std::string out;
   const auto add = [&](const char* label, const std::string& text) {
@@ -193,9 +195,16 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
          "\n";
 }
 
-std::string untried_line(const std::vector<std::string>& faults, const Palette& palette) {
-  return faults.empty() ? ""
-                        : labelled(palette, "not tried", join(faults, ", ") + " (see --nemesis)");
+std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
+                          const Palette& palette) {
+  std::string out;
+  if (!faults.empty())
+    out = labelled(palette, "not tried", join(faults, ", ") + " (see --nemesis)");
+  if (!nodes.is_cluster_file() || nodes.servers().size() > 1) return out;
+  return out + labelled(palette, "note",
+                        "--nemesis cannot partition a single node; if " +
+                            nodes.name(nodes.servers().front()) +
+                            " starts several servers, give each its own line or role");
 }
 
 std::string next_step_line(const programs::TestRun& test, const Palette& palette) {

@@ -16,7 +16,8 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
                              const Palette& palette);
 
 // Returns the line that names these words of --nemesis, or "" if there are none.
-std::string untried_line(const std::vector<std::string>& faults, const Palette& palette);
+std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
+                          const Palette& palette);
 
 // Returns the advice that follows a single passing run.
 std::string next_step_line(const programs::TestRun& test, const Palette& palette);

@@ -17,6 +17,7 @@
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/init_command.h"
+#include "tools/programs/clusters/job_reference.h"
 #include "tools/programs/clusters/log_patterns.h"
 #include "tools/programs/clusters/maintenance_reader.h"
 #include "tools/programs/clusters/native_build.h"
@@ -239,6 +240,8 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
       out.servers.back().restart = role.restart;
       out.servers.back().has_first_args = !role.first_args.empty();
       out.servers.back().stop = role.stop;
+      out.servers.back().is_job = role.is_job;
+      out.has_job = out.has_job || role.is_job;
       if (file->has_procfile_rules)
         out.servers.back().procfile_command = expand(role.command, *file, node);
     }
@@ -300,7 +303,15 @@ programs::BoundCluster bind_cluster(const std::string& path,
   identify_software(*file);
   const auto launcher =
       programs::make_cluster_launcher(commands_of(*file), file->hashes, selection_of(*file), {});
-  Protocol protocol = cluster::protocol(layout_for_all_engines(file, launcher));
+  cluster::Layout layout = layout_for_all_engines(file, launcher);
+  if (layout.has_job) {
+    layout.for_older_engine = nullptr;  // none of them had jobs
+    layout.job_reference =
+        std::make_shared<const cluster::JobReference>(find_job_reference(*file, layout));
+    if (!layout.job_reference->problem.empty())
+      file->defaults.job = programs::ClusterDefaults::Job::untestable;
+  }
+  Protocol protocol = cluster::protocol(std::move(layout));
   protocol.start_script = std::bind_front(start_script, *file, variables, command_of_node);
   return {std::move(protocol), file->defaults};
 }
@@ -311,6 +322,8 @@ programs::BoundCluster describe_lab_cluster(const std::string& path) {
     throw mistake_in(file->build_command.front(), *file,
                      {"", "a lab's cluster file has no build", "", R"(use "build" in lab.json)"});
   }
+  if (file->clients.count == 0)
+    throw InputError(path, Problem{"", "a lab's cluster file has no job", "", R"(add "clients")"});
   if (!file->package_entries.empty()) {
     throw mistake_in(
         file->package_entries.front(), *file,

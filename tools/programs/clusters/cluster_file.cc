@@ -47,6 +47,7 @@ struct TopFields : programs::ClusterDefaults {
   Raw facts, invariants;
   Duration recovery_deadline{};
   Raw known_failures;
+  std::vector<std::string> output;
   // A real server may compute for seconds, and its endless loops are too rare to cost much.
   ProgramLimits limits{.cpu_between_calls = 10 * ProgramLimits::kSecond};
 };
@@ -82,7 +83,7 @@ Table<TopFields> cluster_table() {
       .required()
       .field("clients", &TopFields::client_role,
              R"(such as {"count": 3, "command": ["./client.py"]})")
-      .required()
+      .field("output", &TopFields::output, R"(the files with a job's result, such as ["out-*"])")
       .field("setup", &TopFields::setup, "commands that run once the servers are ready")
       .field("admin", &TopFields::admin, "tasks by name, which faults run")
       .object("check", &TopFields::check, check_table(), "how the history is checked")
@@ -120,7 +121,11 @@ class FileReader {
   void read(const At& root) {
     TopFields top;
     top.name = out_.defaults.name;
-    cluster_table().read(root, &top, reading_);
+    has_job_ =
+        root.value.find("clients") == nullptr && root.value.at_pointer("/servers/job") != nullptr;
+    Table<TopFields> table = cluster_table();
+    if (!has_job_) table.require("clients");
+    table.read(root, &top, reading_);
     out_.defaults = static_cast<const programs::ClusterDefaults&>(top);
     for_each_element(top.setup, reading_,
                      [&](const At& at) { out_.setup.push_back(read_invocation(at, reading_)); });
@@ -130,6 +135,7 @@ class FileReader {
     if (top.title.value != nullptr) read_name(top.title.at());
     if (top.roles.value != nullptr) read_servers(top.roles.at());
     if (top.client_role.value != nullptr) read_clients(top.client_role.at(), out_, reading_);
+    read_job(root, top);
     out_.defaults.clients = out_.clients.count;
     read_log_facts(top.facts, top.invariants, out_, reading_);
     read_admin_tasks(top.admin, out_, reading_);
@@ -168,6 +174,30 @@ class FileReader {
     reading_.expected(at, R"(a file's name, such as "Procfile", or true)");
   }
 
+  // Few coordinators survive their own crash, so faults spare the job unless it is the only node.
+  void make_job(Role& role, const At& at) {
+    role.is_job = true;
+    if (at.value.find("faults") == nullptr) role.has_faults = at.parent->value.keys.size() == 1;
+    if (role.count > 1) reading_.problem(at, "a job runs on one node", "", R"(remove "count")");
+  }
+
+  void read_job(const At& root, const TopFields& top) {
+    if (!has_job_) {
+      if (top.output.empty()) return;
+      return reading_.problem(root, R"("output" needs a job)", "",
+                              "name a line or role job, and remove the clients");
+    }
+    for (const char* key : {"check", "recovery_deadline", "known_failures"}) {
+      if (root.value.find(key) == nullptr) continue;
+      reading_.problem(root, '"' + std::string(key) + "\" does not apply to a job", "",
+                       "remove it");
+    }
+    out_.job_output = top.output;
+    out_.clients.count = 0;
+    out_.defaults.job = programs::ClusterDefaults::Job::testable;
+    if (root.value.find("recovery") == nullptr) out_.defaults.recovery = seconds(120);
+  }
+
   void read_name(const At& at) {
     const std::string name = at.value.is(Value::Kind::string) ? at.value.text : "";
     const auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == 0x7F; };
@@ -183,6 +213,7 @@ class FileReader {
     const size_t problems = reading_.count();
     for_each_member(raw(at), reading_, [&](const std::string& name, const At& member) {
       Role& role = out_.servers.emplace_back(read_role(name, member, out_, reading_));
+      if (has_job_ && name == "job") make_job(role, member);
       role.first_address = std::exchange(address, address + role.count);
       out_.defaults.servers += role.has_faults ? role.count : 0;
       for (uint32_t i = 1; i <= role.count; ++i) {
@@ -287,6 +318,7 @@ class FileReader {
 
   ClusterFile& out_;
   Reading reading_;
+  bool has_job_ = false;
 };
 
 }  // namespace

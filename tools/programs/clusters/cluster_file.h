@@ -58,6 +58,7 @@ struct Role {
   std::vector<PatternTemplate> patterns{};
   ProgramLimits limits{};
   bool is_numbered = true;  // otherwise its only node has the role's name
+  bool is_job = false;
 
   std::string node_name(uint32_t index) const {
     return is_numbered ? name + std::to_string(index) : name;
@@ -108,7 +109,8 @@ struct ClusterFile {
   std::map<std::string, std::vector<std::string>> choices{};  // by variable; empty: any value
   runner::Mounts mounts{};  // if there are any, the folders above are those that a node sees
   CommandTemplate check_command{};
-  Duration recovery_deadline{};  // 0: none
+  std::vector<std::string> job_output{};  // patterns; empty: runs without faults decide
+  Duration recovery_deadline{};           // 0: none
   std::vector<std::string> known_failures{};
   ProgramLimits limits{};  // of commands without a role, and the default of the roles
   bool has_procfile_rules = false;

@@ -133,10 +133,13 @@ class ProcfileTranslator {
       throw InputError(path_, Problem{"", "no line starts a server", "",
                                       "add one, such as `db: ./server --port 7000`"});
     }
-    if (needs_client && tree_.find("clients") == nullptr) {
-      throw InputError(path_, Problem{"", "no line is named client", "",
-                                      "add one, such as `client: python3 client.py`, or get a "
-                                      "client with `ordain new . --cluster`"});
+    const bool has_job = tree_.at_pointer("/servers/job") != nullptr;
+    if (needs_client && !has_job && tree_.find("clients") == nullptr) {
+      throw InputError(
+          path_,
+          Problem{"", "no line is named client", "",
+                  "add one, such as `client: python3 client.py`, or get a "
+                  "client with `ordain new . --cluster`; for a batch program, name its line job"});
     }
     if (!builds_.empty()) {
       const std::string script = "(" + join(builds_, "\n) && (") + "\n)";

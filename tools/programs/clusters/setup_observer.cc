@@ -110,7 +110,8 @@ SetupFindings SetupObserver::finish(const api::RunOutcome& run,
   if (run.result.verdict == Verdict::pass) return {};
   const bool needs_faults = had_faults(summarize(run.scenario, run.result)) &&
                             !(saved.shrunk && saved.shrunk->faults == 0);
-  if (needs_faults && has_success_) return {};
+  const bool is_job = run.names.groups().clients().empty();  // it has succeeded without faults
+  if (needs_faults && (has_success_ || is_job)) return {};
   std::map<NodeId, NodeSetup> nodes;
   std::set<NodeId> servers, with_peers;
   SetupFindings out;

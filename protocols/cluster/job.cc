@@ -1,0 +1,186 @@
+#include "protocols/cluster/job.h"
+
+#include <utility>
+
+#include "protocols/cluster/judge_history.h"
+#include "sim/base/text.h"
+#include "sim/check/timed_property.h"
+#include "sim/core/volatile_paths.h"
+
+namespace ordain::cluster {
+namespace {
+
+constexpr std::string_view kJobRecovers = "recovers";
+// Workers may still be closing their files when the job exits.
+constexpr Duration kOutputDelay = seconds(1);
+
+// Leaves out the holes of a sparse file.
+std::string stored_text(const FileContents& contents) {
+  std::string out;
+  for (const auto& page : contents.pages) out += contents.page(page.first);
+  return out;
+}
+
+std::map<std::string, std::string> regular_files(const FileImage& folder) {
+  constexpr uint32_t kTypeBits = 0170000, kRegularFile = 0100000;
+  constexpr std::string_view kRootPrefix = ".ordain-";  // the runner keeps /tmp as .ordain-tmp
+  std::map<std::string, std::string> out;
+  for (const auto& [path, number] : folder.names) {
+    const FileImage::Inode& inode = folder.inodes.at(number);
+    if ((inode.mode & kTypeBits) != kRegularFile || is_volatile_path(path)) continue;
+    out[path.starts_with(kRootPrefix) ? '/' + path.substr(kRootPrefix.size()) : path] =
+        stored_text(inode.contents);
+  }
+  return out;
+}
+
+// Ends the faults with the job, and the run with the check of its result.
+class JobFinishes final : public PropertyOf<JobFinishes, TimedProperty> {
+ public:
+  std::string_view name() const override { return kJobRecovers; }
+  std::vector<const FactType*> facts() const override { return fact_types<JobEnded, JobChecked>(); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    (event.fact.is<JobEnded>() ? has_ended_ : is_checked_) = true;
+  }
+  Healing healing() const override { return has_ended_ ? Healing::now : Healing::as_planned; }
+  std::string pending() const override { return is_checked_ ? "" : "the job is running"; }
+  // The job's node reports a hang, together with its log.
+  std::string progress(Time /*now*/) const override { return pending(); }
+
+ private:
+  bool has_ended_ = false, is_checked_ = false;
+};
+
+// Says why a result proves nothing. The job's node reports a wrong one.
+class SameJobResult final : public PropertyOf<SameJobResult> {
+ public:
+  explicit SameJobResult(std::shared_ptr<const JobReference> reference)
+      : reference_(std::move(reference)) {}
+  std::string_view name() const override { return kConsistent; }
+  std::vector<const FactType*> facts() const override { return fact_types<JobChecked>(); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    check_ = event.fact.as<JobChecked>();
+  }
+  void finish(Report& report) override {
+    if (!reference_) return;
+    if (!reference_->problem.empty()) return report.undecided(kConsistent, reference_->problem);
+    if (!check_) {
+      return report.undecided(kConsistent, "the run ended before the job",
+                              UndecidedKind::too_few_results);
+    }
+    if (!check_->is_doubtful) return;
+    report.undecided(kConsistent, job_output_label(reference_->parts.at(check_->part).path) +
+                                      " differs from the runs without faults, but may hold a log "
+                                      "or intermediate data; " +
+                                      advice_to_declare_output());
+  }
+
+ private:
+  std::shared_ptr<const JobReference> reference_;
+  std::optional<JobChecked> check_;
+};
+
+}  // namespace
+
+void NodeOutputs::write_json(JsonWriter& out) const {
+  out.begin_object();
+  out.field("files", uint64_t{files.size()});
+  out.end_object();
+}
+
+void add_node_outputs(JobOutputs& outputs, const NodeOutputs& node) {
+  for (const auto& [path, text] : node.files)
+    add_job_output(outputs, path, {{text}, node.is_of_job});
+}
+
+NodeOutputs JobWatch::outputs(const Host& host, const HostConfig& config, NodeId self) const {
+  NodeOutputs out{regular_files(*host.folder()), config.servers[self.value]->is_job, end_};
+  for (const auto& given : config.layout->files(config.name(self))) out.files.erase(given.first);
+  if (out.is_of_job) out.files[std::string(kJobStdout)] = stdout_;
+  return out;
+}
+
+void JobWatch::take_output(const ProgramOutput& output) {
+  for (const ProgramOutput::Piece& piece : output.pieces) stdout_ += piece.text;
+}
+
+void JobWatch::note_end(const ProgramOutput& output, const Host& host) {
+  const std::vector<std::string>& log = host.tail().lines();
+  end_ = output.why_ended + (log.empty() ? "" : " after " + to_json(shortened(log.back(), 160)));
+}
+
+void JobWatch::on_exit(const ProgramOutput& output, const Host& host, Ctx& ctx) {
+  if (output.exit_status != 0) {
+    const NodeError crash = host.crash(output);
+    failure_ = crash.what();
+    signature_ = crash.signature();
+  }
+  ctx.order(Payload::make(OperationSucceeded{}));  // no server is restarted from now on
+  ctx.fact_urgent(JobEnded{});
+  ctx.set_timer(HostTimer::final_reads, kOutputDelay);
+}
+
+void JobWatch::on_deadline(const Host& host, const HostConfig& config, Ctx& ctx) {
+  if (!host.is_running()) return;
+  const std::string when = config.layout->job_reference
+                               ? format_duration(config.recovery) + " after the faults ended"
+                               : "at " + format_seconds(ctx.monotonic().ns);
+  failure_ = "the job is still running " + when + host.evidence();
+  signature_ = "hang";
+  request_outputs(config, ctx);
+}
+
+void JobWatch::request_outputs(const HostConfig& config, Ctx& ctx) const {
+  for (NodeId node(0); node.value < config.servers.size(); ++node.value) {
+    if (config.servers[node.value] == nullptr || answered_.contains(node)) continue;
+    ctx.send_urgent(node, GetOutputs{});
+    ctx.set_timer(HostTimer::final_reads, kOutputDelay);
+  }
+}
+
+void JobWatch::on(const NodeOutputs& node, NodeId from, const HostConfig& config, Ctx& ctx) {
+  if (!answered_.insert(from).second) return;
+  add_node_outputs(outputs_, node);
+  if (!node.end.empty()) ended_servers_ += '\n' + config.name(from) + ' ' + node.end;
+  if (answered_.size() == config.layout->servers.size()) judge(config, ctx);
+}
+
+void JobWatch::judge(const HostConfig& config, Ctx& ctx) const {
+  const JobReference* reference = config.layout->job_reference.get();
+  if (reference != nullptr && !reference->problem.empty()) return ctx.fact_urgent(JobChecked{});
+  if (!failure_.empty())
+    throw NodeError(std::string(kJobRecovers), failure_ + ended_servers_, signature_);
+  if (reference == nullptr) return ctx.fact_urgent(JobChecked{});
+  const JobDifference difference = compare_job_outputs(outputs_, *reference);
+  if (difference.match == JobMatch::wrong) {
+    throw NodeError(std::string(kConsistent),
+                    "the job's result differs from the runs without faults: " + difference.text,
+                    "job");
+  }
+  if (!reference->ignored.empty()) {
+    ctx.remark(Remark::warning, "these outputs vary without faults, and are not compared: " +
+                                    shortened(join(reference->ignored, ", "), 120));
+  }
+  const bool is_doubtful = difference.match == JobMatch::doubtful;
+  if (is_doubtful) {
+    ctx.remark(Remark::warning, difference.text);
+  } else {
+    std::vector<std::string> labels;
+    labels.reserve(reference->parts.size());
+    for (const auto& part : reference->parts) labels.push_back(job_output_label(part.path));
+    ctx.remark(Remark::note, "same as without faults: " + shortened(join(labels, ", "), 120));
+  }
+  ctx.fact_urgent(JobChecked{is_doubtful, difference.part});
+}
+
+std::vector<PropertyEntry> job_properties(const std::shared_ptr<const Layout>& layout) {
+  return {{std::string(kConsistent), "the job must have the same result as without faults",
+           PropertyKind::always,
+           [layout](const ClusterPlan&) {
+             return std::make_unique<SameJobResult>(layout->job_reference);
+           }},
+          {std::string(kJobRecovers), "the job must exit with 0", PropertyKind::eventually,
+           [](const ClusterPlan&) { return std::make_unique<JobFinishes>(); }}};
+}
+
+}  // namespace ordain::cluster

@@ -1,0 +1,68 @@
+// Follows a batch job on its node. After the job's exit, it collects the outputs of all servers,
+// and compares them with those of the runs without faults (job_result.h).
+#pragma once
+
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "protocols/cluster/host.h"
+#include "protocols/cluster/job_result.h"
+#include "sim/scenario/protocol.h"
+
+namespace ordain::cluster {
+
+struct GetOutputs {};
+BOOST_DESCRIBE_STRUCT(GetOutputs, (), ())
+struct NodeOutputs {
+  void write_json(JsonWriter& out) const;  // without the contents
+
+  std::map<std::string, std::string> files{};
+  bool is_of_job = false;
+  std::string end{};  // how the node's program has ended; empty: it is running
+};
+BOOST_DESCRIBE_STRUCT(NodeOutputs, (), (files, is_of_job, end))
+
+void add_node_outputs(JobOutputs& outputs, const NodeOutputs& node);
+
+struct JobEnded {
+  static constexpr FactMeaning kMeaning{.sentence = "ends"};
+};
+BOOST_DESCRIBE_STRUCT(JobEnded, (), ())
+struct JobChecked {
+  bool is_doubtful = false;
+  uint32_t part = 0;  // of the JobReference
+  static constexpr FactMeaning kMeaning{.sentence = "has its result checked",
+                                        .kind = FactKind::bookkeeping};
+};
+BOOST_DESCRIBE_STRUCT(JobChecked, (), (is_doubtful, part))
+
+// Every server of a job's cluster has one. Only the job's own node needs more than outputs().
+class JobWatch {
+ public:
+  NodeOutputs outputs(const Host& host, const HostConfig& config, NodeId self) const;
+  void take_output(const ProgramOutput& output);
+  void note_end(const ProgramOutput& output, const Host& host);
+
+  void on_exit(const ProgramOutput& output, const Host& host, Ctx& ctx);
+  void on_deadline(const Host& host, const HostConfig& config, Ctx& ctx);
+  void request_outputs(const HostConfig& config, Ctx& ctx) const;
+  // Throws NodeError after the last node's outputs if the job has failed.
+  void on(const NodeOutputs& node, NodeId from, const HostConfig& config, Ctx& ctx);
+
+ private:
+  void judge(const HostConfig& config, Ctx& ctx) const;
+
+  std::string stdout_, end_;
+  std::string failure_, signature_;  // empty unless the job has failed or hung
+  std::set<NodeId> answered_;
+  JobOutputs outputs_;
+  std::string ended_servers_;
+};
+
+// These two replace the properties that judge the operations of clients.
+std::vector<PropertyEntry> job_properties(const std::shared_ptr<const Layout>& layout);
+
+}  // namespace ordain::cluster

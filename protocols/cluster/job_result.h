@@ -1,0 +1,57 @@
+// The result of a batch job, and its comparison with the runs without faults.
+//
+// The result is the outputs that the cluster file declares, and any difference in them is wrong.
+// Otherwise it is the files of the job's node, or its standard output if it writes no file. A
+// missing or changed line is then wrong. A difference that a log or an intermediate file could also
+// show is only doubtful. The order of lines never matters.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ordain::cluster {
+
+inline constexpr std::string_view kJobStdout = "-";  // its name among the outputs
+
+struct JobOutput {
+  std::vector<std::string> copies{};  // one for each node that has it
+  bool is_own = false;                // the job's node has it, so other copies do not count
+};
+using JobOutputs = std::map<std::string, JobOutput>;  // by path
+
+// Adds one node's copy of an output.
+void add_job_output(JobOutputs& outputs, const std::string& path, JobOutput copy);
+
+enum class JobMatch : uint8_t { right, doubtful, wrong };
+
+struct JobReference {
+  struct Part {
+    std::string path;
+    std::vector<std::string> lines;  // sorted
+    JobMatch if_changed = JobMatch::wrong, if_extended = JobMatch::wrong;
+  };
+  std::vector<Part> parts{};
+  std::vector<std::string> ignored{};  // the labels of the outputs that vary without faults
+  std::string problem{};               // if it is not empty, no run can be judged
+};
+
+// `runs` had no faults, and `declared` has patterns for paths.
+JobReference make_job_reference(const std::vector<JobOutputs>& runs,
+                                const std::vector<std::string>& declared);
+
+struct JobDifference {
+  JobMatch match = JobMatch::right;
+  uint32_t part = 0;
+  std::string text{};
+};
+
+// Returns the first of the worst differences.
+JobDifference compare_job_outputs(const JobOutputs& outputs, const JobReference& reference);
+
+std::string job_output_label(const std::string& path);
+std::string advice_to_declare_output();
+
+}  // namespace ordain::cluster

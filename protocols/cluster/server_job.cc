@@ -1,0 +1,63 @@
+// What a server does in a cluster with a batch job, and when its program has finished its work.
+#include <algorithm>
+
+#include "protocols/cluster/server.h"
+#include "sim/base/quirks/program_tests.h"
+#include "sim/base/text.h"
+
+namespace ordain::cluster {
+
+bool Server::is_job(const Ctx& ctx) { return ctx.config().servers[ctx.self().value]->is_job; }
+
+void Server::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
+  ctx.send(from, Ready{});
+  if (std::exchange(awaits_job_start_, false)) start(ctx);
+}
+
+void Server::on(const GetOutputs& /*request*/, NodeId from, Ctx& ctx) {
+  ctx.send_urgent(from, job_.outputs(host_, ctx.config(), ctx.self()));
+}
+
+void Server::on(const NodeOutputs& outputs, NodeId from, Ctx& ctx) {
+  job_.on(outputs, from, ctx.config(), ctx);
+}
+
+void Server::on_liveness_phase(Ctx& ctx) {
+  host_.end_stalls(ctx);
+  if (ctx.config().layout->has_job && is_job(ctx))
+    ctx.set_timer(Timer::overdue, ctx.config().recovery);
+}
+
+// A job must tolerate the failures of its workers, so only its own end and result count.
+void Server::handle_exit_with_job(const ProgramOutput& output, Ctx& ctx) {
+  if (is_job(ctx)) {
+    host_.stay_idle();
+    return job_.on_exit(output, host_, ctx);
+  }
+  if (ctx.program_machine().has_operation_succeeded) return host_.stay_idle();
+  job_.note_end(output, host_);
+  if (output.exit_status == 0) {
+    ctx.remark(Remark::note, "the program " + output.why_ended);
+    return host_.stay_idle();
+  }
+  if (!output.gaps.empty()) throw host_.crash(output);  // leaves the run undecided
+  constexpr uint32_t kMostDoublings = 6;
+  const Duration delay =
+      seconds(int64_t{1} << std::min(ctx.program_machine().exits, kMostDoublings));
+  ctx.remark(Remark::warning, "the program " + output.why_ended + ", and is started again");
+  host_.report_exit({.delay = delay, .is_counted = true}, ctx);
+}
+
+// A client may run a job too, and stop its workers. If the clients still need the server,
+// `recovers` notices its absence, except in engines that do not judge each server.
+bool Server::has_finished_work(const ProgramOutput& output, Ctx& ctx) {
+  const Config& config = ctx.config();
+  if (output.exit_status != 0 || !config.layout->has_procfile_rules || !has_served_ ||
+      config.host.rules.has(quirk::recovery_by_function))
+    return false;
+  ctx.remark(Remark::warning, "the program " + output.why_ended + ", and is not started again");
+  host_.stay_idle();
+  return true;
+}
+
+}  // namespace ordain::cluster
