@@ -153,24 +153,29 @@ void JobWatch::judge(const HostConfig& config, Ctx& ctx) const {
   if (reference == nullptr) return ctx.fact_urgent(JobChecked{});
   const JobDifference difference = compare_job_outputs(outputs_, *reference);
   if (difference.match == JobMatch::wrong) {
-    throw NodeError(std::string(kConsistent),
-                    "the job's result differs from the runs without faults: " + difference.text,
-                    "job");
+    const bool is_declared = reference->parts[difference.part].if_extended == JobMatch::wrong;
+    const char* hint = is_declared ? "" : "\nIf that is a log, filter it out or set \"output\"";
+    throw NodeError(
+        std::string(kConsistent),
+        "the job's result differs from the runs without faults: " + difference.text + hint, "job");
   }
   if (!reference->ignored.empty()) {
     ctx.remark(Remark::warning, "these outputs vary without faults, and are not compared: " +
                                     shortened(join(reference->ignored, ", "), 120));
   }
   const bool is_doubtful = difference.match == JobMatch::doubtful;
-  if (is_doubtful) {
-    ctx.remark(Remark::warning, difference.text);
-  } else {
-    std::vector<std::string> labels;
-    labels.reserve(reference->parts.size());
-    for (const auto& part : reference->parts) labels.push_back(job_output_label(part.path));
-    ctx.remark(Remark::note, "same as without faults: " + shortened(join(labels, ", "), 120));
-  }
+  if (is_doubtful) ctx.remark(Remark::warning, difference.text);
   ctx.fact_urgent(JobChecked{is_doubtful, difference.part});
+}
+
+std::string describe_job_fact(const Fact& fact, const JobReference* reference) {
+  if (fact.is<ClientsStarted>()) return "starts the job";
+  if (fact.is<JobEnded>()) return "ends";
+  if (!fact.is<JobChecked>() || reference == nullptr || !reference->problem.empty()) return "";
+  std::vector<std::string> labels;
+  labels.reserve(reference->parts.size());
+  for (const auto& part : reference->parts) labels.push_back(job_output_label(part.path));
+  return "has its result checked: " + shortened(join(labels, ", "), 120);
 }
 
 std::vector<PropertyEntry> job_properties(const std::shared_ptr<const Layout>& layout) {

@@ -34,8 +34,7 @@ BOOST_DESCRIBE_STRUCT(JobEnded, (), ())
 struct JobChecked {
   bool is_doubtful = false;
   uint32_t part = 0;  // of the JobReference
-  static constexpr FactMeaning kMeaning{.sentence = "has its result checked",
-                                        .kind = FactKind::bookkeeping};
+  static constexpr FactMeaning kMeaning{.sentence = "has its result checked"};
 };
 BOOST_DESCRIBE_STRUCT(JobChecked, (), (is_doubtful, part))
 
@@ -61,6 +60,9 @@ class JobWatch {
   JobOutputs outputs_;
   std::string ended_servers_;
 };
+
+// Returns "" for a fact that does not concern the job.
+std::string describe_job_fact(const Fact& fact, const JobReference* reference);
 
 // These two replace the properties that judge the operations of clients.
 std::vector<PropertyEntry> job_properties(const std::shared_ptr<const Layout>& layout);

@@ -126,14 +126,10 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   return out;
 }
 
-std::string describe_fact(const FactEvent& event) {
+std::string describe_fact(const FactEvent& event, const Layout& layout) {
   if (event.fact.is<ServerReady>()) return "is ready";
+  if (layout.has_job) return describe_job_fact(event.fact, layout.job_reference.get());
   return event.fact.is<ClientsStarted>() ? "starts the clients" : "";
-}
-
-std::string describe_fact_of_job(const FactEvent& event) {
-  if (event.fact.is<JobEnded>()) return "ends";
-  return event.fact.is<ClientsStarted>() ? "starts the job" : describe_fact(event);
 }
 
 }  // namespace
@@ -161,7 +157,7 @@ Protocol protocol(Layout layout) {
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_plan(plan, *shared); };
-  out.tell = shared->has_job ? describe_fact_of_job : describe_fact;
+  out.tell = [shared](const FactEvent& event) { return describe_fact(event, *shared); };
   out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
                           "stalls",     "availability", "seeds_per_boot", "facts",
                           "invariants", "leader_share", "aim_from",       "tear_unit"};

@@ -39,8 +39,8 @@ class Job(NamedTuple):
             return "undecided"
         if self.fault in BUGS[self.bug]:
             # Only the worker's file shows this bug, and it might be an intermediate file.
-            is_unclear = (self.bug, self.sink, self.is_declared) == ("counts_twice", "worker", False)
-            return "undecided" if is_unclear else "failed"
+            is_unclear = self.bug == "counts_twice" and self.sink == "worker"
+            return "undecided" if is_unclear and not self.is_declared else "failed"
         retries = self.fault != "none" and self.bug != "waits"
         if self.noise == "retry_lines" and retries and needs_stdout:
             return "failed" if self.is_declared else "undecided"
@@ -73,13 +73,16 @@ def verdict(program: Path, batch: Path, job: Job, folder: Path) -> tuple[str, st
 def main(scratch: Path) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
-    parser.add_argument("--programs", type=int, default=24, help="how many of the 540 to test")
+    parser.add_argument("--programs", type=int, default=15, help="how many of the 540 to test")
     options = parser.parse_args()
     batch = scratch / "batch"
     subprocess.run(["cc", "-w", Path(__file__).parent / "job/batch.c", "-o", batch], check=True)
     jobs = [Job(*each) for each in
             itertools.product(BUGS, SINKS, NOISES, ["none", "kill", "pause"], [False, True])]
     random.Random(1).shuffle(jobs)
+    # The three verdicts take turns, so that a small sample has enough of each.
+    turns = {name: itertools.count() for name in ("passed", "failed", "undecided")}
+    jobs.sort(key=lambda job: next(turns[job.right_verdict()]))
     counts: collections.Counter[tuple[str, str]] = collections.Counter()
     for number, job in enumerate(jobs[:options.programs]):
         result, output = verdict(options.program, batch, job, scratch / str(number))

@@ -371,6 +371,41 @@ while not select.select([sys.stdin], [], [], 0.2)[0]:
             self.assertIn(text, self.run_lines(lines, status=status, faults=kill, client="./stay"))
 
 
+class Endings(Project):
+    def report(self, lines, *flags, status=0):
+        self.write("Procfile", lines)
+        return " ".join(self.ordain("test", "--cluster", ".", "--time-limit", "1", "--no-shrink",
+                                    *flags, status=status).split())
+
+    def test_job_is_a_server_beside_a_client_and_cannot_be_partitioned_alone(self):
+        self.assertIn("cannot partition a single node; if job starts",
+                      self.report("job: sleep 99\nclient: ./client true"))
+
+    def test_a_pass_names_the_outputs_of_a_job(self):
+        self.assertIn("result checked: out", self.report("job: date; echo 1 >out"))
+
+    def test_a_job_without_a_result_is_undecided(self):
+        self.assertIn("result is empty", self.report("job: true", status=4))
+        self.assertIn("share no files",
+                      self.report("w: echo 1 >part\njob: cat part", status=4))
+
+    def test_a_worker_may_exit_after_the_job_of_a_client(self):
+        self.write("once", """#!/usr/bin/python3 -IS
+import socket
+socket.create_server(("127.0.0.1", 7000)).accept()[0].recv(9)
+""")
+        lines = "w: ./once\nclient: ./client bash -c 'echo >/dev/tcp/127.0.0.1/7000'"
+        self.assertIn("is not started again", self.report(lines))
+        self.assertIn("no_crash", self.report(lines, "--set", "fault_semantics=0.11", status=1))
+
+    def test_a_slow_final_read_is_named(self):
+        self.write("client", FILES["client"] + """
+echo '{"type": "invoke", "f": "read", "key": 7, "final": true}'; sleep 999
+""")
+        self.assertIn("ran out of time at the read of the key 7",
+                      self.report("db: sleep 999\nclient: ./client true", status=4))
+
+
 if __name__ == "__main__":
     result = unittest.main(exit=False).result
     sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)

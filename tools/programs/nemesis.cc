@@ -72,7 +72,8 @@ class NemesisRules {
   // The delays reach beyond the usual timeouts of 1 and 2 seconds. Maelstrom's network duplicates
   // no message, so its nodes need not survive that.
   void add_delays(bool has_datagrams) {
-    const Duration longest = std::min(milliseconds(3200), time_limit_ / 3);
+    const Duration longest =
+        std::min(milliseconds(3200), (is_for_job_ ? kLongestJobFault : time_limit_) / 3);
     for (const char* end : {"from", "to"}) {
       const Value late = Value::object()
                              .with(end, Value::string("all"))

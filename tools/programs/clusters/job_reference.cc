@@ -17,7 +17,7 @@ std::string problem_of_failed_job(const api::RunOutcome& run) {
          (violation != nullptr ? violation->reason : run.result.undecided) +
          "\nThe job's command must exit with 0 when the work is done. Nodes share no files or Unix "
          "sockets, so start programs that need them on one line, such as "
-         "`job: ./worker & ./worker & ./coordinator`";
+         "`job: ./coordinator & sleep 1; ./worker & ./worker & wait`";
 }
 
 }  // namespace
