@@ -34,6 +34,10 @@ std::map<std::string, std::string> regular_files(const FileImage& folder) {
   return out;
 }
 
+bool is_untestable(const HostConfig& config) {
+  return config.layout->job_reference && !config.layout->job_reference->problem.empty();
+}
+
 // Ends the faults with the job, and the run with the check of its result.
 class JobFinishes final : public PropertyOf<JobFinishes, TimedProperty> {
  public:
@@ -112,6 +116,7 @@ void JobWatch::note_end(const ProgramOutput& output, const Host& host) {
 void JobWatch::on_exit(const ProgramOutput& output, const Host& host, Ctx& ctx) {
   if (output.exit_status != 0) {
     const NodeError crash = host.crash(output);
+    note_end(output, host);
     failure_ = crash.what();
     signature_ = crash.signature();
   }
@@ -141,13 +146,16 @@ void JobWatch::request_outputs(const HostConfig& config, Ctx& ctx) const {
 void JobWatch::on(const NodeOutputs& node, NodeId from, const HostConfig& config, Ctx& ctx) {
   if (!answered_.insert(from).second) return;
   add_node_outputs(outputs_, node);
-  if (!node.end.empty()) ended_servers_ += '\n' + config.name(from) + ' ' + node.end;
+  const std::string end = config.name(from) + ' ' + node.end;
+  if (!node.end.empty() && !node.is_of_job) ended_servers_ += '\n' + end;
+  if (!node.end.empty() && !failure_.empty() && is_untestable(config))
+    ctx.remark(Remark::warning, end);
   if (answered_.size() == config.layout->servers.size()) judge(config, ctx);
 }
 
 void JobWatch::judge(const HostConfig& config, Ctx& ctx) const {
   const JobReference* reference = config.layout->job_reference.get();
-  if (reference != nullptr && !reference->problem.empty()) return ctx.fact_urgent(JobChecked{});
+  if (is_untestable(config)) return ctx.fact_urgent(JobChecked{});
   if (!failure_.empty())
     throw NodeError(std::string(kJobRecovers), failure_ + ended_servers_, signature_);
   if (reference == nullptr) return ctx.fact_urgent(JobChecked{});

@@ -386,8 +386,8 @@ class Endings(Project):
 
     def test_a_job_without_a_result_is_undecided(self):
         self.assertIn("result is empty", self.report("job: true", status=4))
-        self.assertIn("share no files",
-                      self.report("w: echo 1 >part\njob: cat part", status=4))
+        self.assertRegex(self.report("w: echo 1 >part\njob: cat part", status=4),
+                         "share no files.*part: No such file")
 
     def test_a_worker_may_exit_after_the_job_of_a_client(self):
         self.write("once", """#!/usr/bin/python3 -IS

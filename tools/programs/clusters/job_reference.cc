@@ -13,9 +13,9 @@ namespace {
 
 std::string problem_of_failed_job(const api::RunOutcome& run) {
   const Violation* violation = run.violation();
-  return "the job does not succeed without faults: " +
-         (violation != nullptr ? violation->reason : run.result.undecided) +
-         "\nThe job's command must exit with 0 when the work is done. Nodes share no files or Unix "
+  const std::string& reason = violation != nullptr ? violation->reason : run.result.undecided;
+  return "the job does not succeed without faults: " + reason.substr(0, reason.find('\n')) +
+         ". Its command must exit with 0 when the work is done. Nodes share no files or Unix "
          "sockets, so start programs that need them on one line, such as "
          "`job: ./coordinator & sleep 1; ./worker & ./worker & wait`";
 }
