@@ -80,6 +80,8 @@ std::vector<Problem> check_plan(const ClusterPlan& plan, const Layout& layout) {
                  " nodes, but the cluster file has " + std::to_string(servers),
              "", "use the cluster file with which the scenario was saved"}};
   }
+  if (layout.has_job && plan.clients > 0)
+    return {{"", "a job has no clients", "", "omit --concurrency, or use another cluster file"}};
   if (plan.clients <= kMostHosts) return check_log_facts(plan, layout);
   return {{"", "there are too many clients", "at most " + std::to_string(kMostHosts), ""}};
 }
@@ -124,8 +126,9 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   return out;
 }
 
-std::string describe_fact(const FactEvent& event) {
+std::string describe_fact(const FactEvent& event, const Layout& layout) {
   if (event.fact.is<ServerReady>()) return "is ready";
+  if (layout.has_job) return describe_job_fact(event.fact, layout.job_reference.get());
   return event.fact.is<ClientsStarted>() ? "starts the clients" : "";
 }
 
@@ -145,6 +148,8 @@ Protocol protocol(Layout layout) {
   out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress,
                          SharedBootBegan, SharedBootEnded, ServerExited, ServerStable>();
   out.facts.push_back(&kFactType<MaintenanceStatus>);
+  if (shared->has_job)
+    out.facts.insert(out.facts.end(), {&kFactType<JobEnded>, &kFactType<JobChecked>});
   out.properties.push_back(
       maintenance_property(shared->procedures, names_of_servers(*shared, true)));
   out.maintenance = std::make_shared<const MaintenanceCatalog>(catalog_of(shared->procedures));
@@ -152,7 +157,7 @@ Protocol protocol(Layout layout) {
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_plan(plan, *shared); };
-  out.tell = describe_fact;
+  out.tell = [shared](const FactEvent& event) { return describe_fact(event, *shared); };
   out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
                           "stalls",     "availability", "seeds_per_boot", "facts",
                           "invariants", "leader_share", "aim_from",       "tear_unit"};
