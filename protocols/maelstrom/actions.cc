@@ -1,5 +1,7 @@
 #include "protocols/maelstrom/actions.h"
 
+#include <algorithm>
+
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/story.h"
@@ -178,9 +180,12 @@ std::vector<Datum> unique_writes(const NamedCall& call) {
 }
 
 // The generated operations use only numbers as keys.
-bool has_private_keys(const StoryEntry& entry) {
-  constexpr uint64_t kFirstWordKey = 1'000'000;  // with background clients
-  return !entry.keys.empty() && *entry.keys.begin() >= kFirstWordKey;
+bool has_private_keys(const StoryEntry& entry, const StoryWords& words) {
+  const auto is_word = [&](uint64_t key) {
+    const std::string* word = words.key_word(key);
+    return word != nullptr && !parse_u64(word->substr(word->starts_with('k') ? 1 : 0));
+  };
+  return !entry.keys.empty() && std::all_of(entry.keys.begin(), entry.keys.end(), is_word);
 }
 
 }  // namespace
@@ -226,8 +231,14 @@ std::vector<Problem> check_story(const ClusterPlan& plan, Workload workload) {
     const auto* call = std::any_cast<check::NamedCall>(&entry.call.argument);
     if (call == nullptr) continue;
     const std::string place = plan.story->pointer(i);
-    const bool is_shared =
-        plan.operations > 0 && workload != Workload::echo && !actions::has_private_keys(entry);
+    const bool is_shared = plan.operations > 0 && workload != Workload::echo &&
+                           !actions::has_private_keys(entry, plan.story->words);
+    if (call->f == "txn" && call->value.items().size() > 1 &&
+        plan.config_as<Config>().max_txn_length == 1) {
+      out.push_back({place,
+                     "a transaction may have only one part, since /config/max_txn_length is 1", "",
+                     "write one entry for each part"});
+    }
     if (is_shared && (entry.expects_data || (entry.expected && call->f == "cas"))) {
       out.push_back({place, "the other clients' operations may change this result", "",
                      R"(remove "expect" or /clients/operations)"});

@@ -38,6 +38,9 @@ struct StoryMemory {
   std::set<Datum> logs{};         // to which its actions have sent
 };
 
+// An action of a lab's driver counts as an operation, but only the driver checks it.
+bool is_driver_operation(const Roster& roster, const OpEvent& op);
+
 class Client {
  public:
   using Config = Settings;
@@ -89,6 +92,8 @@ class Client {
   void await_action_reply(Ctx& ctx);
   bool retries_after(int64_t error, Ctx& ctx);
   void take_driver_reply(const Message& reply, Ctx& ctx);
+  void end_driver_action(OpPhase phase, ActionResult result, Ctx& ctx);
+  void unassign_logs(Ctx& ctx);
   void report_action(OpPhase phase, const Datum& reply, Ctx& ctx);
   void end_action(ActionResult result, Ctx& ctx);
 

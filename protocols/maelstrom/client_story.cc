@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/core/story_words.h"
 #include "sim/scenario/program_actions.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain::maelstrom {
 namespace client_story {
@@ -88,12 +89,24 @@ ActionResult successful_result(const ActionCall& action, const Datum& result, Cl
   if (!is_set(workload)) return single_value(result);
   if (!are_numbers(result.items())) return other_value(result);
   ActionResult out;
-  for (const Datum& element : result.items()) out.values.push_back(element.number());
+  std::set<int64_t> seen;  // the checker also accepts a repeated element
+  for (const Datum& element : result.items()) {
+    if (seen.insert(element.number()).second) out.values.push_back(element.number());
+  }
   return out;
+}
+
+std::string success_of_driver(const Settings& settings, const std::string& action) {
+  const Value& statuses = member(member(settings.driver_actions, action), "statuses");
+  return statuses.items.empty() ? "ok" : statuses.items.front().text;
 }
 
 }  // namespace
 }  // namespace client_story
+
+bool is_driver_operation(const Roster& roster, const OpEvent& op) {
+  return roster.has_driver && is_listed(kDriverName, op.body.as<check::NamedCall>().servers);
+}
 
 void Client::on_action(const ActionCall& call, Ctx& ctx) {
   on_action_timeout(ctx);
@@ -112,13 +125,18 @@ void Client::on_action(const ActionCall& call, Ctx& ctx) {
                      .with("type", Value::string(call.name))
                      .with("to", Value::string(roster.name(server)))
                      .with("msg_id", Value::number(++msg_id_));
+    call_ = {.f = call.name,
+             .value = datum_of(request->fields),
+             .text = call.name,
+             .servers = {std::string(kDriverName)}};
+    ctx.operation(own_operation(OpPhase::invoke, ++number_, call_));
     return ctx.send(roster.driver(), Message(roster.name(ctx.self()), roster.name(roster.driver()),
                                              std::move(body)));
   }
   check::NamedCall operation = call.as<check::NamedCall>();
   if (operation.f == "send") story_.logs.insert(operation.value.items()[0].items()[1]);
   if (operation.f == "poll") {
-    assign_locally({.f = "assign", .value = Datum::vector({})}, ctx);
+    if (!offsets_.empty()) unassign_logs(ctx);
     offsets_[std::string(std::exchange(operation.key, {}).text())] = 0;
   }
   invoke(std::move(operation), ctx);
@@ -126,7 +144,7 @@ void Client::on_action(const ActionCall& call, Ctx& ctx) {
 
 void Client::on_action_timeout(Ctx& ctx) {
   if (!action_) return;
-  if (awaited_.empty()) return end_action({kNoResponse}, ctx);
+  if (awaited_.empty()) return end_driver_action(OpPhase::indeterminate, {kNoResponse}, ctx);
   if (call_.is_answered) return complete(OpPhase::failed, ctx);  // every attempt was refused
   time_out(ctx);
 }
@@ -161,6 +179,13 @@ void Client::take_driver_reply(const Message& reply, Ctx& ctx) {
     result = client_story::single_value(client_story::numbered(value, ctx));
   }
   result.status = shortened(member(reply.body(), "status").text, 200);
+  const bool is_ok = result.status == client_story::success_of_driver(ctx.config(), action_->name);
+  call_.is_answered = true;
+  end_driver_action(is_ok ? OpPhase::ok : OpPhase::failed, std::move(result), ctx);
+}
+
+void Client::end_driver_action(OpPhase phase, ActionResult result, Ctx& ctx) {
+  ctx.operation(own_operation(phase, number_, call_));
   end_action(std::move(result), ctx);
 }
 
@@ -174,6 +199,15 @@ void Client::report_action(OpPhase phase, const Datum& reply, Ctx& ctx) {
   const NodeId sender = ctx.config().roster.find(call_.servers.back()).value_or(kNoNode);
   if (call_.is_answered && sender.value < ctx.servers()) result.server = sender;
   end_action(std::move(result), ctx);
+  if (call_.f != "poll") return;
+  offsets_.clear();
+  if (phase == OpPhase::ok) unassign_logs(ctx);
+}
+
+// Tells the checker that the next poll may begin anywhere. That counts as a successful operation,
+// so it must follow another one.
+void Client::unassign_logs(Ctx& ctx) {
+  assign_locally({.f = "assign", .value = Datum::vector({})}, ctx);
 }
 
 void Client::end_action(ActionResult result, Ctx& ctx) {

@@ -87,6 +87,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   }
   bool wants_operations() const override { return applies_; }
   void on_operation(const OpRecord& record, Report& report) override {
+    if (is_driver_operation(settings_.roster, record.op)) return;
     recording_.add(record);
     has_success_ |= record.op.phase == OpPhase::ok;
     if (checks_prefixes() && prefixes_.is_due_after(record.op)) apply(TestRule::prefix, report);
@@ -152,12 +153,14 @@ class LinearizableRegisters final
       : PropertyOf(check::lin::OnlineOptions{.model = check::Model::Register}),
         applies_(settings.workload == Workload::lin_kv),
         checks_mismatches_(settings.test_and_set),
+        roster_(settings.roster),
         nodes_(std::make_shared<const Groups>(settings.roster.servers)) {
     own_report_.speak_for(*nodes_, 0);
   }
 
   bool wants_operations() const override { return applies_; }
   void on_operation(const OpRecord& record, Report& report) override {
+    if (is_driver_operation(roster_, record.op)) return;
     RunProperty::on_operation(record, own_report_);
     forward_violation(report);
   }
@@ -186,6 +189,7 @@ class LinearizableRegisters final
 
   bool applies_;
   bool checks_mismatches_;
+  Roster roster_;
   // The checker calls clients by their node numbers. A run's report leaves names as they are in a
   // group that counts from n0, so a report of a plain group translates them first.
   std::shared_ptr<const Groups> nodes_;

@@ -53,9 +53,11 @@ std::string GroupNames::generated_name(int64_t value) const {
 }
 
 std::string GroupNames::matched_sentence(std::string_view text) const {
-  // Protocols with services name their nodes themselves, and quote the output of programs.
-  if (group_.naming.from_zero || !group_.naming.services.empty())
-    return with_story_words(std::string(text), groups_);
+  // Protocols with services name their nodes themselves. Further lines quote a program's output.
+  if (group_.naming.from_zero || !group_.naming.services.empty()) {
+    const std::string_view first = text.substr(0, text.find('\n'));
+    return with_written_words(std::string(first), groups_).append(text.substr(first.size()));
+  }
   std::string out;
   for (size_t at = 0; at < text.size();) {
     size_t end = at;

@@ -1,10 +1,13 @@
 #include "tools/files/lab_facts.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/program_actions.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/story_reader.h"
 #include "tools/files/read_file.h"
 
 namespace ordain {
@@ -56,12 +59,34 @@ void inherit_keys(const Value& base, Value& story) {
   }
 }
 
+// The lines of one file would mislead in the errors of another.
+void forget_places(Value& value) {
+  value.place = {};
+  for (Key& key : value.keys) key.place = {};
+  for (Value& item : value.items) forget_places(item);
+}
+
+bool has_requests(const Value& story, const Scenario& playground, const Registry& registry) {
+  const ScenarioGroup& group = playground.groups.back();
+  const ActionList actions = actions_of(*registry.find(group.protocol), group.plan);
+  const std::vector<Value>& entries = story.find("events")->items;
+  return std::any_of(entries.begin(), entries.end(),
+                     [&](const Value& entry) { return action_in(entry, actions) != nullptr; });
+}
+
 void complete_lab_story(Value& story, const std::string& path, const Registry& registry) {
   const std::string file = playground_of_lab(path);
   if (file.empty()) return;
   Value base = read_json(read_text_file(file, kMaxFileBytes), file);
   if (base.find("protocol") != nullptr) read_lab_facts(base, file, registry);
-  read_scenario(base, file, registry);  // so that its errors name its own file
+  const Scenario playground = read_scenario(base, file, registry);
+  // Otherwise the story would get random requests, or lack the clients that the links name.
+  if (playground.groups.back().plan.clients > 0 && !has_requests(story, playground, registry) &&
+      story.at_pointer("/clients/count") == nullptr) {
+    const Value idle = Value::object().with("operations", Value::number(0));
+    inherit_keys(Value::object().with("clients", idle), base);
+  }
+  forget_places(base);
   for (const char* key : {"name", "about", "playground", "expect", "fault_semantics"})
     base.erase(key);
   inherit_keys(base, story);

@@ -101,3 +101,17 @@ case_needed_faults_stay() { # slow cpu=30
     sed -i 's/"nodes": 2/&, "keep_faults": [1]/' store/crash.json
   done
 }
+
+# A driver's actions count as operations. A lab's story may also have no request at all.
+case_stories_of_a_lab() { # slow
+  . ./setup.sh
+  exits 0 "$ORDAIN" lab new three-phase-commit --lang python --out lab
+  cp "$SCENARIOS/../tests/labs/three-phase-commit/python/node.py" lab
+  plays() {
+    echo "{\"events\": [$2]}" >lab/story.json
+    exits "$1" "$ORDAIN" run lab/story.json --driver lab/driver.py --bin python3 lab/node.py
+  }
+  plays 0 '{"transaction": true}'; says '1 invoked: 1 ok'
+  plays 4 '{"crash": "n0"}, {"transaction": true}'; says 'no operation succeeded'
+  plays 0 '{"never": {"fact": "decided"}, "for": "1s"}'
+}

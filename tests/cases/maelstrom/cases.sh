@@ -202,9 +202,23 @@ case_unsound_stories() {
   story '{"append": {"x": 1}}, {"append": {"x": 1}}'
   exits 2 on_story run txn-list-append
   says 'choose another value'
+  story '{"transaction": {"read": ["x", "y"]}}' '"nodes": 1, "config": {"max_txn_length": 1}'
+  exits 2 on_story run txn-list-append
+  says 'only one part'
   story '{"generate": true, "expect": 1}' '"nodes": 1, "clients": {"operations": 5}'
   exits 2 on_story run unique-ids
   says 'may change this result'
   story '{"put": {"x": 9}}, {"wait": "5s"}, {"get": "x", "expect": 9}' '"nodes": 1, "clients": {"operations": 30}'
   exits 0 on_story run lin-kv
+}
+
+# A set may repeat an element, a log can be polled twice, and unanswered polls are no success.
+case_results_of_a_story() {
+  story '{"broadcast": 1, "every": "100ms", "times": 2}, {"at": "1s", "read": true, "expect": [1]}'
+  exits 0 on_story run broadcast
+  story '{"send": {"x": 1}}, {"poll": "x"}, {"poll": "x", "expect": [1]}'
+  exits 0 on_story run kafka
+  story '{"crash": "n0"}, {"poll": "x"}, {"poll": "x"}'
+  exits 4 on_story run kafka
+  says 'no operation succeeded'
 }
