@@ -98,6 +98,8 @@
             <a href={writePlace(other)}>Open the {other.scenario!.startsWith(kReplacedFolder) ? 'earlier' : 'current'} version</a>
           </p>
         {/if}
+        <!-- Only its description tells which of a test's bounds a graded run has missed. -->
+        {#if program && !isPlayground && !opened.violations.length && opened.about}<p role="note">{opened.about}</p>{/if}
         <Recorded {explorer} /><Panel {explorer} />
       </aside>
       {#if !opened.recording}<Story {explorer} {link} options={program?.options} edit={() => (dialog = 'edit')} />{/if}
