@@ -326,6 +326,11 @@ case_cause_of_a_failed_build() {
   builds 4 "sh -c 'kill -9 \$\$'"; says 'was killed'
   builds 4 'python3 -S -c "import mmap; mmap.mmap(-1, 1 << 60)"'; says 'machine: cannot allocate'
   builds 4 : example.org/raft; says 'lacks a library: example.org/raft'
+  edit ids_lab.json '"python"' '"go", "build": ["go", "build"]'
+  words='cannot find package raft'
+  builds 4 :; says 'lacks a library'
+  echo "$words" >class/ann.go
+  builds 0 :
 }
 
 # A missing header or a later standard needs review. A line that only mentions them scores 0.

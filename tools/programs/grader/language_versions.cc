@@ -52,7 +52,8 @@ const std::vector<NewerFeatures>& newer_features() {
       {"go",
        "",
        {"requires go1.", "undefined: [a-z]*.[A-Z]", "(type *.[A-Z]* has no field or method [A-Z]"},
-       {}}};
+       {}},
+      {"cpp", "", {"-std=c++2", "from C++2", "no member named 'contains'"}, {}}};
   return all;
 }
 
@@ -186,6 +187,7 @@ std::string version_doubt(const Lab& lab, const Language& language, const Worksp
   const std::string name = language_title(language.name), stated = stated_version(lab, language);
   const std::string doubt = "the program may need a newer version of " + name;
   for (const NewerFeatures& each : newer_features()) {
+    if (!language.newer_build.empty()) break;  // that build has decided
     if (each.language != language.name || !shows_features(each, error, is_of_build)) continue;
     if (each.version.empty()) return doubt + " than the lab's";
     const std::string found = installed_version(language, workspace);

@@ -159,7 +159,7 @@ const std::vector<Language>& languages() {
        .packages = {"g++:/usr/bin/c++", "nlohmann-json3-dev:/usr/include/nlohmann/json.hpp"},
        .list_imports = {"c++", "-std=c++17", "-w", "-M", "-MG", "-MT", ".", "*.cc", "*.cpp",
                         "*.cxx"},
-       .newer_build = {"c++", "-std=c++2a", "-w", "-o", "node", "*.cc", "*.cpp", "*.cxx"}}};
+       .newer_build = {"c++", "-std=c++2b", "-w", "-o", "node", "*.cc", "*.cpp", "*.cxx"}}};
   return all;
 }
 

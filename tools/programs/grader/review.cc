@@ -37,6 +37,29 @@ std::string missing_import(const Submission& submission, const Workspace& worksp
   return "";
 }
 
+// Returns whether the compiler's line has the phrase because it quotes a line of the submission.
+bool quotes_submission(const std::string& line, const char* phrase, const Submission& submission) {
+  for (const auto& [name, text] : submission.files) {
+    std::istringstream lines(text);
+    for (std::string own; std::getline(lines, own);) {
+      if (own.find(phrase) != own.npos && line.find(without_blanks(own)) != line.npos) return true;
+    }
+  }
+  return false;
+}
+
+// Only its messages show what a lab's own build command lacks. Returns that line, or "".
+std::string reported_missing_import(const Submission& submission, const std::string& output) {
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line);) {
+    for (const char* sign : {"No such file", "file not found", "no required module",
+                             "cannot find package", " is not in ", " does not exist"}) {
+      if (line.find(sign) != line.npos && !quotes_submission(line, sign, submission)) return line;
+    }
+  }
+  return "";
+}
+
 bool needs_newer_standard(const Submission& submission, const Workspace& workspace) {
   const std::vector<std::string>& command = submission.language->newer_build;
   return !command.empty() &&
@@ -76,11 +99,13 @@ void explain_losses(const Lab& lab, const Submission& submission, const Workspac
   }
   if (!workspace.has_room()) return withhold_scores(failed, kWorkspaceIsFull, marks);
   if (submission.language == nullptr || submission.instead_of_run) return;
-  if (std::ranges::any_of(failed, failed_to_build)) {
+  if (const auto unbuilt = std::ranges::find_if(failed, failed_to_build); unbuilt != failed.end()) {
     if (needs_newer_standard(submission, workspace)) {
       return withhold_scores(failed, "the program needs a newer standard than the lab's", marks);
     }
-    marks.missing_import = missing_import(submission, workspace);
+    marks.missing_import = lab.build.empty()
+                               ? missing_import(submission, workspace)
+                               : reported_missing_import(submission, (*unbuilt)->finding.reason);
   }
   std::set<std::string> seen;
   for (const GradedTest* graded : failed) {
