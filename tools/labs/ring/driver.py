@@ -355,6 +355,12 @@ class WithStories(Cluster):
         if "members" in self.parameters:
             self.stores[server] = {}
 
+    def reject(self, rule: str, key: str, text: str) -> None:
+        if "members" in self.parameters and rule == "fresh_reads":
+            text += ("; correct code may do so if a server restarted, or the get began, before a"
+                     " crash or a view change had settled (README.md, rule 4)")
+        super().reject(rule, key, text)
+
     def restarted(self, reply: ServerMessage) -> None:
         self.down.discard(reply.src)
 
