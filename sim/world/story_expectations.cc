@@ -6,12 +6,29 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/stories.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/state_condition.h"
 #include "sim/world/story_director.h"
 
 namespace ordain {
+namespace {
+
+// Returns whether the entry forbids "RequestVote", and the type is "request_vote".
+bool forbids_other_spelling(const StoryEntry& entry, std::string_view type) {
+  const StoryPattern* pattern = entry.pattern.example.get();
+  if (entry.kind != StoryEntry::Kind::never || pattern == nullptr || !pattern->trigger.message)
+    return false;
+  const auto letters = [](std::string text) {
+    std::erase_if(text, [](char c) { return c == '_' || c == '-' || c == ' '; });
+    return lower_case(text);
+  };
+  const std::string& written = pattern->trigger.message->pattern.type;
+  return written != type && letters(written) == letters(std::string(type));
+}
+
+}  // namespace
 
 bool StoryDirector::counts_from_cause() const {
   return world_.engine_rules_.has(quirk::patterns_count_from_cause);
@@ -67,6 +84,14 @@ void StoryDirector::record(Sighting seen) {
     return late.example && (late.refs.empty() ? late.example->matches(seen, world_.groups())
                                               : late.example->has_type_of(seen));
   };
+  // Only the run reveals the types of a program's messages.
+  const bool is_of_program = seen.message && world_.groups().subject() == TestSubject::workload;
+  for (uint32_t i = 0; is_of_program && i < progress_.entries.size(); ++i) {
+    if (!forbids_other_spelling(story_.entries[i], seen.message.name())) continue;
+    progress_.note(
+        i, StoryNote::Kind::missed,
+        " checks nothing: the program calls that message " + std::string(seen.message.name()));
+  }
   bool is_needed = false;
   for (uint32_t i = 0; i < progress_.entries.size() && !is_needed; ++i) {
     const StoryEntry& entry = story_.entries[i];

@@ -192,6 +192,9 @@ case_servers_of_a_story() {
   says 'n2 generated the id 1, which n1 had generated'
   story '{"put": {"x": "red"}}, {"expect": {"received": "write", "where": {"key": "x", "value": "red"}}}'
   exits 0 on_story run lin-kv
+  story '{"put": {"x": 1}}, {"never": {"sent": "WriteOk"}, "for": "1s"}'
+  exits 4 on_story run lin-kv
+  says 'calls that message write_ok'
   story '{"put": {"x": 1}}, {"crash": "leader"}'
   exits 4 on_story run lin-kv
   says 'has not reported the fact "elected"'

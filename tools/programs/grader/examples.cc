@@ -45,7 +45,7 @@ bool has_crash_rule(const Scenario& scenario) {
 void describe_lost_points(const Grading& grading, const LabTest& test, const Finding& finding,
                           Scenario& scenario) {
   const std::string hint = text_of_rule(grading, test, finding.rule).hint;
-  scenario.about = "This run fails the test " + to_json(test.name) + " by the rule `" +
+  scenario.about = "The graded code fails the test " + to_json(test.name) + " by the rule `" +
                    finding.rule.name + "`: " + finding.reason +
                    ". Only `ordain grade` checks this rule, so a replay does not report it." +
                    (hint.empty() ? "" : " " + hint);
