@@ -34,6 +34,7 @@ case_awkward_values_are_cut_short() {
   holds 'not r["up"] and len(str(r["state"])) < 40_000'
   shows 'v["trap"] == {"kept": 1} and v["trapped_list"] == [2] and v["cycle"] == [1, "<cycle>"]'
   shows 'v["huge"]["99999"] == 99999 and len(v["text"]) == 203 and len(v["keys"]) == 3'
+  shows '{"1", "\"1\""} < set(v["keys"])'
   shows 'v["role"] == "LEADER" and v["entry"]["term"] == 1 and v["votes"] == ["a", "b"]'
 }
 
