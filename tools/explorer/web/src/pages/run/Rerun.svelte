@@ -25,6 +25,7 @@
       {#if isBusy}Building and running…
       {:else if failed}This is still the earlier code’s run. Your story is kept.
       {:else if finishedAt}Repeated with your code of {finishedAt}.
+        {#if !explorer.focus.run!.opened.violations.length}One run proves no fix, since an edit may only shift its timing. Grade or test again.{/if}
       {:else}After an edit, repeat this story with your new code.{/if}
     </p>
   </div>
