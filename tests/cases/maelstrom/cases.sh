@@ -192,6 +192,9 @@ case_servers_of_a_story() {
   says 'n2 generated the id 1, which n1 had generated'
   story '{"put": {"x": "red"}}, {"expect": {"received": "write", "where": {"key": "x", "value": "red"}}}'
   exits 0 on_story run lin-kv
+  story '{"put": {"x": 1}}, {"never": {"sent": "WriteOk"}, "for": "1s"}'
+  exits 4 on_story run lin-kv
+  says 'calls that message write_ok'
   story '{"put": {"x": 1}}, {"crash": "leader"}'
   exits 4 on_story run lin-kv
   says 'has not reported the fact "elected"'
@@ -202,9 +205,23 @@ case_unsound_stories() {
   story '{"append": {"x": 1}}, {"append": {"x": 1}}'
   exits 2 on_story run txn-list-append
   says 'choose another value'
+  story '{"transaction": {"read": ["x", "y"]}}' '"nodes": 1, "config": {"max_txn_length": 1}'
+  exits 2 on_story run txn-list-append
+  says 'only one part'
   story '{"generate": true, "expect": 1}' '"nodes": 1, "clients": {"operations": 5}'
   exits 2 on_story run unique-ids
   says 'may change this result'
   story '{"put": {"x": 9}}, {"wait": "5s"}, {"get": "x", "expect": 9}' '"nodes": 1, "clients": {"operations": 30}'
   exits 0 on_story run lin-kv
+}
+
+# A set may repeat an element, a log can be polled twice, and unanswered polls are no success.
+case_results_of_a_story() {
+  story '{"broadcast": 1, "every": "100ms", "times": 2}, {"at": "1s", "read": true, "expect": [1]}'
+  exits 0 on_story run broadcast
+  story '{"send": {"x": 1}}, {"poll": "x"}, {"poll": "x", "expect": [1]}'
+  exits 0 on_story run kafka
+  story '{"crash": "n0"}, {"poll": "x"}, {"poll": "x"}'
+  exits 4 on_story run kafka
+  says 'no operation succeeded'
 }
