@@ -73,10 +73,8 @@ class SameJobResult final : public PropertyOf<SameJobResult> {
                               UndecidedKind::too_few_results);
     }
     if (!check_->is_doubtful) return;
-    report.undecided(kConsistent, job_output_label(reference_->parts.at(check_->part).path) +
-                                      " differs from the runs without faults, but may hold a log "
-                                      "or intermediate data; " +
-                                      advice_to_declare_output());
+    report.undecided(kConsistent,
+                     describe_job_doubt(check_->change, reference_->parts.at(check_->part).path));
   }
 
  private:
@@ -156,16 +154,17 @@ void JobWatch::on(const NodeOutputs& node, NodeId from, const HostConfig& config
 void JobWatch::judge(const HostConfig& config, Ctx& ctx) const {
   const JobReference* reference = config.layout->job_reference.get();
   if (is_untestable(config)) return ctx.fact_urgent(JobChecked{});
+  // The runs that determine the reference belong to the set-up.
+  const std::string_view property = reference != nullptr ? kJobRecovers : "becomes_ready";
   if (!failure_.empty())
-    throw NodeError(std::string(kJobRecovers), failure_ + ended_servers_, signature_);
+    throw NodeError(std::string(property), failure_ + ended_servers_, signature_);
   if (reference == nullptr) return ctx.fact_urgent(JobChecked{});
   const JobDifference difference = compare_job_outputs(outputs_, *reference);
   if (difference.match == JobMatch::wrong) {
     const bool is_declared = reference->parts[difference.part].if_extended == JobMatch::wrong;
     const char* hint = is_declared ? "" : "\nIf that is a log, filter it out or set \"output\"";
-    throw NodeError(
-        std::string(kConsistent),
-        "the job's result differs from the runs without faults: " + difference.text + hint, "job");
+    throw NodeError(std::string(kConsistent),
+                    "the job's result is not the usual one: " + difference.text + hint, "job");
   }
   if (!reference->ignored.empty()) {
     ctx.remark(Remark::warning, "these outputs vary without faults, and are not compared: " +
@@ -173,7 +172,7 @@ void JobWatch::judge(const HostConfig& config, Ctx& ctx) const {
   }
   const bool is_doubtful = difference.match == JobMatch::doubtful;
   if (is_doubtful) ctx.remark(Remark::warning, difference.text);
-  ctx.fact_urgent(JobChecked{is_doubtful, difference.part});
+  ctx.fact_urgent(JobChecked{is_doubtful, difference.part, difference.change});
 }
 
 std::string describe_job_fact(const Fact& fact, const JobReference* reference) {

@@ -34,9 +34,10 @@ BOOST_DESCRIBE_STRUCT(JobEnded, (), ())
 struct JobChecked {
   bool is_doubtful = false;
   uint32_t part = 0;  // of the JobReference
+  JobChange change = JobChange::lines;
   static constexpr FactMeaning kMeaning{.sentence = "has its result checked"};
 };
-BOOST_DESCRIBE_STRUCT(JobChecked, (), (is_doubtful, part))
+BOOST_DESCRIBE_STRUCT(JobChecked, (), (is_doubtful, part, change))
 
 // Every server of a job's cluster has one. Only the job's own node needs more than outputs().
 class JobWatch {

@@ -1,13 +1,15 @@
 // The result of a batch job, and its comparison with the runs without faults.
 //
-// The result is the outputs that the cluster file declares, and any difference in them is wrong.
-// Otherwise it is the files of the job's node, or its standard output if it writes no file. A
-// missing or changed line is then wrong. A difference that a log or an intermediate file could also
-// show is only doubtful. The order of lines never matters.
+// The result is the outputs that the cluster file declares, and any other lines in them are wrong.
+// Otherwise it is the files of the job's node, in which a missing or changed line is wrong. A
+// difference that a log or an intermediate file could also show is only doubtful. So is a new order
+// of lines, unless the order varies without faults, or the cluster file says whether it matters.
 #pragma once
 
+#include <boost/describe/enum.hpp>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,28 +32,36 @@ enum class JobMatch : uint8_t { right, doubtful, wrong };
 struct JobReference {
   struct Part {
     std::string path;
-    std::vector<std::string> lines;  // sorted
+    std::vector<std::string> lines;
     JobMatch if_changed = JobMatch::wrong, if_extended = JobMatch::wrong;
+    JobMatch if_reordered = JobMatch::right;
   };
   std::vector<Part> parts{};
   std::vector<std::string> ignored{};  // the labels of the outputs that vary without faults
   std::string problem{};               // if it is not empty, no run can be judged
+  std::vector<std::string> declared{};
 };
 
 // `runs` had no faults, and `declared` has patterns for paths.
 JobReference make_job_reference(const std::vector<JobOutputs>& runs,
-                                const std::vector<std::string>& declared);
+                                const std::vector<std::string>& declared,
+                                std::optional<bool> is_ordered);
+
+BOOST_DEFINE_ENUM_CLASS(JobChange, lines, order, new_file)
 
 struct JobDifference {
   JobMatch match = JobMatch::right;
   uint32_t part = 0;
   std::string text{};
+  JobChange change = JobChange::lines;
 };
 
 // Returns the first of the worst differences.
 JobDifference compare_job_outputs(const JobOutputs& outputs, const JobReference& reference);
 
 std::string job_output_label(const std::string& path);
-std::string advice_to_declare_output();
+
+// Says how the cluster file can settle a doubtful difference in the output `path`.
+std::string describe_job_doubt(JobChange change, const std::string& path);
 
 }  // namespace ordain::cluster

@@ -421,7 +421,7 @@ void Run::apply_run_rules(RunResult& out) const {
     input.has_faults = input.has_disk_faults || !world_.struck().empty() ||
                        counts.contains("stall") || world_.messages().lost > 0;
   }
-  if (cluster_ && sizes_[0].clients == 0) return;  // a job has a result instead of operations
+  if (cluster_ && report().has_response()) return;  // a job has a result instead of operations
   out.objections = apply_rules(input, RuleScope::run, RuleScope::run);
   if (out.objections.empty()) return;
   out.set_undecided({UndecidedKind::too_few_results, out.objections.front().text});

@@ -1,5 +1,6 @@
 // The grace period of a cluster, and the verdict on one that does not recover in it.
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "sim/check/recovery_property.h"
@@ -29,13 +30,15 @@ bool are_servers_up(const World& world) {
   return std::all_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_up(id); });
 }
 
+bool has_injected_faults(const World& world) {
+  const auto& counts = world.fault_counts();  // settings cause faults too
+  return !world.struck().empty() || world.messages().lost > 0 || counts.contains("stall") ||
+         counts.contains(kDiskError) || counts.contains(kStuckWrite);
+}
+
 // Returns whether faults may have interrupted a working cluster, whose servers are up again.
 bool may_recover(const World& world, const RunResult& result) {
-  const auto& counts = world.fault_counts();  // settings cause faults too
-  const bool has_faults = !world.struck().empty() || world.messages().lost > 0 ||
-                          counts.contains("stall") || counts.contains(kDiskError) ||
-                          counts.contains(kStuckWrite);
-  return has_faults && result.operations.ok > result.liveness.ok_operations &&
+  return has_injected_faults(world) && result.operations.ok > result.liveness.ok_operations &&
          are_servers_up(world);
 }
 
@@ -46,7 +49,7 @@ void pass_sockets(const World& world, RecoveryProperty& property) {
   }
 }
 
-void make_control_run(RunSpec spec, uint64_t seed, RecoveryProperty& property) {
+RunSpec control_spec(RunSpec spec) {
   spec.faults.clear();
   spec.swarm = {};
   spec.story = nullptr;
@@ -58,6 +61,11 @@ void make_control_run(RunSpec spec, uint64_t seed, RecoveryProperty& property) {
   spec.disk = {};
   GroupSpec& group = spec.group();
   group.properties.resize(group.properties.size() - group.listeners);
+  return spec;
+}
+
+void make_control_run(const RunSpec& with_faults, uint64_t seed, RecoveryProperty& property) {
+  const RunSpec spec = control_spec(with_faults);
   RunOptions options;
   options.record_history = true;
   Run control(spec, seed, options);
@@ -139,6 +147,44 @@ Undecided excuse_for_lag(const World& world, const Monitor& monitor,
   return out;
 }
 
+// Returns the properties that judge a batch job; none if the cluster has no job.
+std::set<std::string_view> judges_of_job(const Monitor& monitor) {
+  std::set<std::string_view> out;
+  for (const auto& property : monitor.of(0).properties()) {
+    for (const FactType* fact : property->facts()) {
+      if (std::string_view(fact->name) == "job_checked") out.insert(property->name());
+    }
+  }
+  return out;
+}
+
+// Returns how the seed of a failed run fails without its faults, or "".
+std::string failure_without_faults(const Run& failed, const RunSpec& with_faults, uint64_t seed) {
+  const auto own_failure = [](const Run& run) {
+    const auto& violations = run.report().violations();
+    const bool has_faults =
+        has_injected_faults(run.world()) || run.world().messages().duplicated > 0;
+    return violations.empty() || has_faults ? "" : violations.front().reason;
+  };
+  if (std::string reason = own_failure(failed); !reason.empty()) return reason;
+  RunSpec spec = control_spec(with_faults);
+  spec.disk.latency = with_faults.disk.latency;
+  Run control(spec, seed);
+  while (control.step()) {
+  }
+  return own_failure(control);
+}
+
+// A few runs have determined the job's expected result, and may have missed a rare variation.
+void excuse_varying_job(const Run& failed, const RunSpec& spec, uint64_t seed, Report& report) {
+  const std::string reason = failure_without_faults(failed, spec, seed);
+  if (reason.empty()) return;
+  const Report withdrawn = std::exchange(report, {});
+  report.undecided(withdrawn.violations().front().property,
+                   "runs without faults already differ: with the seed " + std::to_string(seed) +
+                       ", " + reason.substr(0, reason.find('\n')));
+}
+
 }  // namespace
 
 // The last fifth of the grace period is left for the final reads, which may still show a lost
@@ -192,6 +238,12 @@ void Run::reach_cluster_deadline() {
 
 // Follows the other properties' last checks, because a wrong result is the better evidence.
 void Run::judge_recovery() {
+  if (const auto judges = judges_of_job(monitor_); !judges.empty()) {
+    if (report().violations().size() == 1 && judges.contains(report().violations()[0].property))
+      excuse_varying_job(*this, *cluster_, result_.seed, monitor_.report());
+    if (!report().undecided().empty()) result_.liveness = {};
+    return monitor_.report().note_response();
+  }
   const RecoveryProperty* property = recovery_property(monitor_);
   const bool has_waited = grace_periods_ > 0 || !stuck_excuse_.reason.empty();
   if (property == nullptr || !report().violations().empty() || !result_.undecided.empty()) return;

@@ -6,4 +6,4 @@
 line 'no permanent breakage passes silently, and no recovering cluster is accused' \
   tests/servers/recovery_test.py "$ordain" --clusters "$(share 300)" --jobs "$(nproc)"
 line 'a batch job fails only if a fault exposes its bug' \
-  tests/servers/job_test.py "$ordain" --programs "$(share 540)"
+  tests/servers/job_test.py "$ordain" --programs "$(share 648)"

@@ -21,7 +21,7 @@ from typing import NamedTuple
 BUGS = {"none": [], "always_fails": [], "waits": ["kill"], "counts_twice": ["pause"],
         "forgets": ["kill", "pause"], "gives_up": ["kill", "pause"]}
 SINKS = ["stdout", "file", "worker"]
-NOISES = ["none", "timestamps", "retry_lines", "log_file", "random_result"]
+NOISES = ["none", "timestamps", "retry_lines", "retry_count", "log_file", "random_result"]
 
 
 class Job(NamedTuple):
@@ -38,12 +38,14 @@ class Job(NamedTuple):
         if self.bug == "always_fails" or varies.get(self.noise):
             return "undecided"
         if self.fault in BUGS[self.bug]:
-            # Only the worker's file shows this bug, and it might be an intermediate file.
-            is_unclear = self.bug == "counts_twice" and self.sink == "worker"
+            # The standard output might be a log, and a worker's file an intermediate one.
+            is_unclear = self.bug in ("counts_twice", "forgets") and self.sink != "file"
             return "undecided" if is_unclear and not self.is_declared else "failed"
         retries = self.fault != "none" and self.bug != "waits"
-        if self.noise == "retry_lines" and retries and needs_stdout:
+        if self.noise.startswith("retry") and retries and needs_stdout:
             return "failed" if self.is_declared else "undecided"
+        if self.noise == "retry_count" and retries and not self.is_declared:
+            return "undecided"
         return "passed"
 
 
@@ -58,9 +60,10 @@ def verdict(program: Path, batch: Path, job: Job, folder: Path) -> tuple[str, st
     random.Random(str(job)).shuffle(lines)
     (folder / "Procfile").write_text("".join(
         f"{name}: ./batch {role} {job.bug} {job.sink} {job.noise}\n" for name, role in lines))
+    settings: dict[str, object] = {"procfile": "Procfile", "ordered": False}
     if job.is_declared:
-        output = ["-" if job.sink == "stdout" else "res*"]
-        (folder / "cluster.json").write_text(json.dumps({"procfile": "Procfile", "output": output}))
+        settings["output"] = ["-" if job.sink == "stdout" else "res*"]
+    (folder / "cluster.json").write_text(json.dumps(settings))
     faults = [] if job.fault == "none" else [{"at": "800ms", job.fault: "w1", "for": "4s"}]
     done = ordain("test", "--jobs", "1", "--set", f"/faults={json.dumps(faults)}",
                   "--set", "/config/recovery=15s", "--set", "/duration=5s")
@@ -73,7 +76,7 @@ def verdict(program: Path, batch: Path, job: Job, folder: Path) -> tuple[str, st
 def main(scratch: Path) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
-    parser.add_argument("--programs", type=int, default=15, help="how many of the 540 to test")
+    parser.add_argument("--programs", type=int, default=15, help="how many of the 648 to test")
     options = parser.parse_args()
     batch = scratch / "batch"
     subprocess.run(["cc", "-w", Path(__file__).parent / "job/batch.c", "-o", batch], check=True)

@@ -389,6 +389,34 @@ class Endings(Project):
         self.assertRegex(self.report("w: echo 1 >part\njob: cat part", status=4),
                          "share no files.*part: No such file")
 
+    def test_an_untestable_job_has_not_recovered(self):
+        self.assertNotIn("recovered", self.report("job: false", "--runs", "2", status=4))
+
+    def test_a_rare_variation_of_a_job_accuses_nobody(self):
+        lines = "job: echo $(($(od -An -N1 -tu1 /dev/urandom) < 40)) >out; sleep 1\nw: sleep 99"
+        for faults in "none", "process-kill":
+            self.assertIn("already differ: with the seed",
+                          self.report(lines, "--runs", "12", "--nemesis", faults, status=4))
+
+    def test_a_job_s_order_and_new_files(self):
+        # Only a worker that was killed finds its own file.
+        lines = "job: sleep 2\nw: if [ -e out ]; then %s; else seq 3 >out; fi; sleep 99"
+        kill = "--set", '/faults=[{"at": "1500ms", "kill": "w", "for": "100ms"}]'
+        for change, settings, status, text in (
+                ("seq 3 -1 1 >out", {}, 4, "in another order"),
+                ("seq 3 -1 1 >out", {"ordered": True}, 1, 'has "3" before "1"'),
+                ("seq 3 -1 1 >out", {"ordered": False}, 0, "result checked"),
+                ("cp out out2", {}, 4, "out2 is new")):
+            self.write("cluster.json",
+                       json.dumps({"procfile": "Procfile", "output": ["out*"], **settings}))
+            self.assertIn(text, self.report(lines % change, *kill, status=status))
+
+    def test_only_the_workers_of_a_job_are_killed_by_default(self):
+        for worker in "", "w: sleep 99":
+            self.report(f"job: echo 1 >>out\n{worker}")
+            scenario = (self.project / "store/latest/scenario.json").read_text()
+            self.assertEqual('"kill"' in scenario, bool(worker))
+
     def test_a_worker_may_exit_after_the_job_of_a_client(self):
         self.write("once", """#!/usr/bin/python3 -IS
 import socket

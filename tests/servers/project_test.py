@@ -113,10 +113,24 @@ class Copy(Project):
         # A connection ends the tracing, even if it fails.
         untraced = "python3 -ISc \"import socket; socket.socket(1).connect_ex('missing')\""
         for command, name in ((f"echo >>{own}", "file"), (f"rm {own}", "file"),
-                              (f"{untraced}; echo >>{own}", "file"), ("echo >../file", "../file")):
+                              (f"{untraced}; echo >>{own}", "file"), ("echo >../file", "../file"),
+                              ("cd ../lib; echo >file", "../lib/file")):
             self.write(name, "old")
             self.assertIn(f"changed your own file {name},",
                           self.run_lines(f"build: {command}\na: ./show"))
+
+    def test_a_removed_file_stays_removed_after_a_warm_restart(self):
+        self.write("file", "")
+        self.write("server", """#!/usr/bin/python3 -IS
+import os, time
+time.sleep(0.1)
+print(found := os.path.exists("file"), flush=True)
+if found:
+    os.remove("file")
+time.sleep(99)
+""")
+        self.run_lines("a: ./server", faults=[{"at": "2s", "kill": "a", "for": "100ms"}])
+        self.assertEqual(self.log("a"), ["True", "False"])
 
     def test_only_results_are_hidden(self):
         self.write("migrations/20240101T120000/results.json", "")

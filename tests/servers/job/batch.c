@@ -50,7 +50,7 @@ static int work(void) {
   }
 }
 
-static int done[kTasks];
+static int done[kTasks], retries;
 static long assigned_at[kTasks];
 
 static int next_task(void) {
@@ -62,6 +62,7 @@ static int next_task(void) {
       if (now_ms() - assigned_at[task] < kTimeoutMs || is(bug, "waits")) continue;
       if (is(bug, "gives_up")) _exit(3);
       if (is(noise, "retry_lines")) printf("task %d is late\n", task);
+      ++retries;
       done[task] = is(bug, "forgets");
       if (done[task]) continue;
     }
@@ -90,6 +91,7 @@ static int coordinate(void) {
     close(link);
   }
   if (!is(sink, "worker")) write_sum(result, reply.sum);
+  if (is(noise, "retry_count")) printf("%d retries\n", retries);
   return is(bug, "always_fails");
 }
 

@@ -76,7 +76,7 @@ void BuildInputs::add(const std::string& path, FileUse use, const FileUser& user
   if (is_kernel_path(path)) return;
   const bool only_reads = use == FileUse::lookup || (use == FileUse::read && user);
   if (!project_.empty() && !only_reads) note_change(path, use);
-  if (use == FileUse::alter) return;
+  if (use == FileUse::alter || use == FileUse::enter) return;
   record(path, use, user);
   if (project_.empty()) return;
   // Both a link and its target count. An update keeps some of the original's contents.
@@ -95,8 +95,18 @@ void BuildInputs::note_change(const fs::path& path, FileUse use) {
   const fs::path real = use == FileUse::alter
                             ? fs::weakly_canonical(path.parent_path(), ignored) / path.filename()
                             : fs::weakly_canonical(path, ignored);
-  if (real.empty() || lies_in(build_folder_, real) || is_kernel_path(real.native())) return;
-  if (lies_in(project_, real) || lies_in(build_folder_, path)) changed_originals_.insert(real);
+  // The copy's path ends with that of the project (surroundings.h).
+  const fs::path surroundings = build_folder_.substr(0, build_folder_.rfind(project_));
+  if (real.empty() || lies_in(surroundings, real) || is_kernel_path(real.native())) return;
+  const auto leads_there = [&](const fs::path& folder) { return lies_in(folder, path); };
+  if (!lies_in(project_, real) && !leads_there(surroundings) &&
+      std::none_of(entered_originals_.begin(), entered_originals_.end(), leads_there))
+    return;
+  if (use == FileUse::enter) {
+    entered_originals_.insert(real);
+  } else {
+    changed_originals_.insert(real);
+  }
 }
 
 // A source is hashed at once, because the user may edit it before the build ends.

@@ -45,7 +45,7 @@ class BuildInputs {
   uint64_t hash_of_sources() const;
   bool contains(const std::string& path) const { return files_.contains(path); }
   // The real paths that the build has changed outside the copy of its project, through a path in
-  // that copy or in the project. They are not saved.
+  // that copy, its surroundings or the project. They are not saved.
   const std::set<std::string>& changed_originals() const { return changed_originals_; }
   bool is_complete() const { return is_complete_; }
   int64_t start_time() const { return start_time_; }
@@ -78,6 +78,7 @@ class BuildInputs {
   std::map<std::string, uint64_t> variables_;  // the hashes of their values
   std::map<std::string, File> files_;
   std::set<std::string> changed_originals_;
+  std::set<std::filesystem::path> entered_originals_;  // as by `make -C ../lib`
 };
 
 }  // namespace ordain::clusters

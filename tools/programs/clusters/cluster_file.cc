@@ -48,6 +48,7 @@ struct TopFields : programs::ClusterDefaults {
   Duration recovery_deadline{};
   Raw known_failures;
   std::vector<std::string> output;
+  bool ordered = false;
   // A real server may compute for seconds, and its endless loops are too rare to cost much.
   ProgramLimits limits{.cpu_between_calls = 10 * ProgramLimits::kSecond};
 };
@@ -84,6 +85,7 @@ Table<TopFields> cluster_table() {
       .field("clients", &TopFields::client_role,
              R"(such as {"count": 3, "command": ["./client.py"]})")
       .field("output", &TopFields::output, R"(the files with a job's result, such as ["out-*"])")
+      .field("ordered", &TopFields::ordered, "whether the order of lines in that result matters")
       .field("setup", &TopFields::setup, "commands that run once the servers are ready")
       .field("admin", &TopFields::admin, "tasks by name, which faults run")
       .object("check", &TopFields::check, check_table(), "how the history is checked")
@@ -181,10 +183,23 @@ class FileReader {
     if (role.count > 1) reading_.problem(at, "a job runs on one node", "", R"(remove "count")");
   }
 
+  // A job must survive the crash of a worker, but not its own.
+  void choose_job_faults(const At& root) {
+    std::vector<std::string>& words = out_.defaults.nemesis;
+    if (root.value.find("nemesis") == nullptr) words = {"auto"};
+    const auto has = [&](const char* word) {
+      return std::find(words.begin(), words.end(), word) != words.end();
+    };
+    const auto is_spared = [](const Role& role) { return role.is_job && !role.has_faults; };
+    if (has("auto") && !has("process-kill") &&
+        std::any_of(out_.servers.begin(), out_.servers.end(), is_spared))
+      words.emplace_back("process-kill");
+  }
+
   void read_job(const At& root, const TopFields& top) {
     if (!has_job_) {
-      if (top.output.empty()) return;
-      return reading_.problem(root, R"("output" needs a job)", "",
+      if (top.output.empty() && root.value.find("ordered") == nullptr) return;
+      return reading_.problem(root, R"("output" and "ordered" need a job)", "",
                               "name a line or role job, and remove the clients");
     }
     for (const char* key : {"check", "recovery_deadline", "known_failures"}) {
@@ -193,6 +208,8 @@ class FileReader {
                        "remove it");
     }
     out_.job_output = top.output;
+    if (root.value.find("ordered") != nullptr) out_.is_job_output_ordered = top.ordered;
+    choose_job_faults(root);
     out_.clients.count = 0;
     out_.defaults.job = programs::ClusterDefaults::Job::testable;
     if (root.value.find("recovery") == nullptr) out_.defaults.recovery = seconds(120);

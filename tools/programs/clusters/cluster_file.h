@@ -110,7 +110,8 @@ struct ClusterFile {
   runner::Mounts mounts{};  // if there are any, the folders above are those that a node sees
   CommandTemplate check_command{};
   std::vector<std::string> job_output{};  // patterns; empty: runs without faults decide
-  Duration recovery_deadline{};           // 0: none
+  std::optional<bool> is_job_output_ordered{};
+  Duration recovery_deadline{};  // 0: none
   std::vector<std::string> known_failures{};
   ProgramLimits limits{};  // of commands without a role, and the default of the roles
   bool has_procfile_rules = false;

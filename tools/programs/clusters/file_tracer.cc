@@ -141,6 +141,8 @@ class TracedCall {
       case kFaccessat2:
       case SYS_readlinkat:
         return use(path_at(0), FileUse::lookup);
+      case SYS_chdir:
+        return enter(path(0));
       case SYS_truncate:
         return alter(path(0));
       case SYS_unlinkat:
@@ -219,6 +221,11 @@ class TracedCall {
 
   bool alter(const std::string& file) const {
     if (access(file.c_str(), F_OK) == 0) observer_(file, FileUse::alter, process_);
+    return is_readable_;
+  }
+
+  bool enter(const std::string& folder) const {
+    if (!folder.empty()) observer_(folder, FileUse::enter, process_);
     return is_readable_;
   }
 

@@ -16,7 +16,8 @@ enum class FileUse : uint8_t {
   update,  // a write that keeps earlier contents, as by `touch` or `>>`
   read,
   write,
-  alter  // removes a name, or changes a file without opening it
+  alter,  // removes a name, or changes a file without opening it
+  enter   // makes it the working directory
 };
 
 // The tracer updates this until the process ends.

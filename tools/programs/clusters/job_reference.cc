@@ -52,7 +52,7 @@ cluster::JobReference find_job_reference(const ClusterFile& file, const cluster:
       return {.problem = problem_of_failed_job(run)};
     }
   }
-  return cluster::make_job_reference(runs, file.job_output);
+  return cluster::make_job_reference(runs, file.job_output, file.is_job_output_ordered);
 }
 
 }  // namespace ordain::clusters

@@ -146,9 +146,12 @@ class Builder {
     const std::string name = fs::path(*paths.begin()).lexically_relative(file_.folder);
     const std::string others =
         paths.size() > 1 ? " and " + std::to_string(paths.size() - 1) + " more" : "";
+    const char* advice = name.starts_with("../")
+                             ? "to avoid that, move the Procfile to a folder that contains both"
+                             : "use relative paths within the project, such as "
+                               "`.venv/bin/python -m pip` for `.venv/bin/pip`";
     report_warning("the build has changed your own file " + name + others +
-                   ", outside its copy of the project; use relative paths within the project, "
-                   "such as `.venv/bin/python -m pip` for `.venv/bin/pip`");
+                   ", outside its copy of the project; " + advice);
   }
 
   // Says so if there is a change, which then requires an empty folder.
