@@ -38,6 +38,17 @@ bool is_untestable(const HostConfig& config) {
   return config.layout->job_reference && !config.layout->job_reference->problem.empty();
 }
 
+void warn_of_weak_check(const JobReference& reference, Ctx& ctx) {
+  if (!reference.ignored.empty()) {
+    ctx.remark(Remark::warning, "these outputs vary without faults, and are not compared: " +
+                                    shortened(join(reference.ignored, ", "), 120));
+  }
+  const JobReference::Part& first = reference.parts.front();
+  if (!reference.declared.empty() || reference.parts.size() > 1 || first.path != kJobStdout) return;
+  ctx.remark(Remark::warning, "no node writes a file, so only this output is compared: " +
+                                  to_json(shortened(join(first.lines, "\n"), 80)));
+}
+
 // Ends the faults with the job, and the run with the check of its result.
 class JobFinishes final : public PropertyOf<JobFinishes, TimedProperty> {
  public:
@@ -166,10 +177,7 @@ void JobWatch::judge(const HostConfig& config, Ctx& ctx) const {
     throw NodeError(std::string(kConsistent),
                     "the job's result is not the usual one: " + difference.text + hint, "job");
   }
-  if (!reference->ignored.empty()) {
-    ctx.remark(Remark::warning, "these outputs vary without faults, and are not compared: " +
-                                    shortened(join(reference->ignored, ", "), 120));
-  }
+  warn_of_weak_check(*reference, ctx);
   const bool is_doubtful = difference.match == JobMatch::doubtful;
   if (is_doubtful) ctx.remark(Remark::warning, difference.text);
   ctx.fact_urgent(JobChecked{is_doubtful, difference.part, difference.change});

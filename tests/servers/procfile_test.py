@@ -383,6 +383,8 @@ class Endings(Project):
 
     def test_a_pass_names_the_outputs_of_a_job(self):
         self.assertIn("result checked: out", self.report("job: date; echo 1 >out"))
+        self.assertIn('only this output is compared: "starting"',
+                      self.report("job: echo starting; ./missing & wait", "--runs", "2"))
 
     def test_a_job_without_a_result_is_undecided(self):
         self.assertIn("result is empty", self.report("job: true", status=4))

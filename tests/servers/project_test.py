@@ -119,19 +119,6 @@ class Copy(Project):
             self.assertIn(f"changed your own file {name},",
                           self.run_lines(f"build: {command}\na: ./show"))
 
-    def test_a_removed_file_stays_removed_after_a_warm_restart(self):
-        self.write("file", "")
-        self.write("server", """#!/usr/bin/python3 -IS
-import os, time
-time.sleep(0.1)
-print(found := os.path.exists("file"), flush=True)
-if found:
-    os.remove("file")
-time.sleep(99)
-""")
-        self.run_lines("a: ./server", faults=[{"at": "2s", "kill": "a", "for": "100ms"}])
-        self.assertEqual(self.log("a"), ["True", "False"])
-
     def test_only_results_are_hidden(self):
         self.write("migrations/20240101T120000/results.json", "")
         (self.project / "backups/20240101T120000").mkdir(parents=True)
@@ -188,6 +175,25 @@ exec ./look
         self.assertEqual(self.log("b"), ["changed:host kept:host removed:host"])
         self.assertEqual(contents(self.host), before)
         self.assertFalse(any(map(os.path.exists, new)))
+
+    def test_a_removed_file_stays_removed_after_a_warm_restart(self):
+        self.write("node", f"""#!/usr/bin/python3 -ISu
+import json, os, sys
+for request in map(json.loads, sys.stdin):
+    body = request["body"]
+    if body["type"] == "init":
+        print(found := os.path.exists(path := "{self.host}/removed"), file=sys.stderr)
+        if found:
+            os.remove(path)
+            os.sync()
+    body.update(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
+    print(json.dumps(dict(src=request["dest"], dest=request["src"], body=body)))
+""")
+        self.ordain("test", "-w", "echo", "--bin", "./node", "--node-count", "1",
+                    "--time-limit", "3", "--runs", "2", "--jobs", "1",
+                    "--set", '/faults=[{"at": "1s", "crash": "all", "for": "100ms"}]')
+        log, = self.project.glob("store/latest/node-logs/n*.log")
+        self.assertEqual(re.findall("True|False", log.read_text()), ["True", "False"])
 
     def test_the_start_script_has_the_same_files(self):
         self.write(".env", f'OLD="{self.host}"')

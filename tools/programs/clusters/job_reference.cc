@@ -17,7 +17,7 @@ std::string problem_of_failed_job(const api::RunOutcome& run) {
   return "the job does not succeed without faults: " + reason.substr(0, reason.find('\n')) +
          ". Its command must exit with 0 when the work is done. Nodes share no files or Unix "
          "sockets, so start programs that need them on one line, such as "
-         "`job: ./coordinator & sleep 1; ./worker & ./worker & wait`";
+         "`job: (sleep 1; ./worker & ./worker) & ./coordinator`";
 }
 
 }  // namespace
