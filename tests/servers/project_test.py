@@ -113,7 +113,8 @@ class Copy(Project):
         # A connection ends the tracing, even if it fails.
         untraced = "python3 -ISc \"import socket; socket.socket(1).connect_ex('missing')\""
         for command, name in ((f"echo >>{own}", "file"), (f"rm {own}", "file"),
-                              (f"{untraced}; echo >>{own}", "file"), ("echo >../file", "../file")):
+                              (f"{untraced}; echo >>{own}", "file"), ("echo >../file", "../file"),
+                              ("cd ../lib; echo >file", "../lib/file")):
             self.write(name, "old")
             self.assertIn(f"changed your own file {name},",
                           self.run_lines(f"build: {command}\na: ./show"))
@@ -174,6 +175,25 @@ exec ./look
         self.assertEqual(self.log("b"), ["changed:host kept:host removed:host"])
         self.assertEqual(contents(self.host), before)
         self.assertFalse(any(map(os.path.exists, new)))
+
+    def test_a_removed_file_stays_removed_after_a_warm_restart(self):
+        self.write("node", f"""#!/usr/bin/python3 -ISu
+import json, os, sys
+for request in map(json.loads, sys.stdin):
+    body = request["body"]
+    if body["type"] == "init":
+        print(found := os.path.exists(path := "{self.host}/removed"), file=sys.stderr)
+        if found:
+            os.remove(path)
+            os.sync()
+    body.update(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
+    print(json.dumps(dict(src=request["dest"], dest=request["src"], body=body)))
+""")
+        self.ordain("test", "-w", "echo", "--bin", "./node", "--node-count", "1",
+                    "--time-limit", "3", "--runs", "2", "--jobs", "1",
+                    "--set", '/faults=[{"at": "1s", "crash": "all", "for": "100ms"}]')
+        log, = self.project.glob("store/latest/node-logs/n*.log")
+        self.assertEqual(re.findall("True|False", log.read_text()), ["True", "False"])
 
     def test_the_start_script_has_the_same_files(self):
         self.write(".env", f'OLD="{self.host}"')
