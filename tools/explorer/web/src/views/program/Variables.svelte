@@ -41,7 +41,7 @@
           {#if folds}<button aria-expanded={unfolded.includes(path)} onclick={() => toggle(path)}>{name}</button>{:else}{name}{/if}
         </th>
         {#each cells as {text, changed, was}, i (i)}
-          <td class={{down: !columns[i].up, changed}}>{#if changed && was && was !== text}<span>{was} →{' '}</span>{/if}{text}</td>
+          <td class={{down: !columns[i].up, changed}}>{#if changed && was && was !== text}<span>{`${was} → `}</span>{/if}{text}</td>
         {/each}
       </tr>
     {/each}
