@@ -4,6 +4,7 @@
 
 #include "protocols/cluster/judge_history.h"
 #include "sim/base/text.h"
+#include "sim/check/job_judge.h"
 #include "sim/check/timed_property.h"
 #include "sim/core/volatile_paths.h"
 
@@ -50,7 +51,7 @@ void warn_of_weak_check(const JobReference& reference, Ctx& ctx) {
 }
 
 // Ends the faults with the job, and the run with the check of its result.
-class JobFinishes final : public PropertyOf<JobFinishes, TimedProperty> {
+class JobFinishes final : public PropertyOf<JobFinishes, TimedProperty>, public JobJudge {
  public:
   std::string_view name() const override { return kJobRecovers; }
   std::vector<const FactType*> facts() const override { return fact_types<JobEnded, JobChecked>(); }
@@ -67,7 +68,7 @@ class JobFinishes final : public PropertyOf<JobFinishes, TimedProperty> {
 };
 
 // Says why a result proves nothing. The job's node reports a wrong one.
-class SameJobResult final : public PropertyOf<SameJobResult> {
+class SameJobResult final : public PropertyOf<SameJobResult>, public JobJudge {
  public:
   explicit SameJobResult(std::shared_ptr<const JobReference> reference)
       : reference_(std::move(reference)) {}

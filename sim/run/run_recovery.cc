@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/check/job_judge.h"
 #include "sim/check/recovery_property.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/run/run.h"
@@ -151,9 +152,7 @@ Undecided excuse_for_lag(const World& world, const Monitor& monitor,
 std::set<std::string_view> judges_of_job(const Monitor& monitor) {
   std::set<std::string_view> out;
   for (const auto& property : monitor.of(0).properties()) {
-    for (const FactType* fact : property->facts()) {
-      if (std::string_view(fact->name) == "job_checked") out.insert(property->name());
-    }
+    if (dynamic_cast<const JobJudge*>(property.get()) != nullptr) out.insert(property->name());
   }
   return out;
 }

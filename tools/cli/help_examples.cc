@@ -97,8 +97,7 @@ constexpr HelpExamples kHelpExamples[] = {
     {"serve", "--port --write", R"(
   ordain serve                        all lessons and scenarios
   ordain serve sharding               a system's lesson
-  ordain serve story.json             step through your story, and change it
-  ordain serve repro.json             step through a failure
+  ordain serve story.json             step through a story or a failure
   ordain serve my_course --port 8000  your own folder
   ordain serve --listen 0.0.0.0       share on the network; only you can save
   ordain serve store --bin ./node     open the runs of `ordain test`
