@@ -109,7 +109,8 @@ TEST(Operation, JsonNamesPhaseAndFunction) {
   const OpEvent op{OpPhase::ok, Function::read, 3, 7, -2, 0, true, {}};
   EXPECT_EQ(to_json(op),
             R"({"phase":"ok","function":"read","number":3,"key":7,"value":-2,"new_value":0,)"
-            R"("has_value":true,"body":null,"asked":true,"fresh":false,"server":null})");
+            R"("has_value":true,"body":null,"asked":true,"fresh":false,"server":null,)"
+            R"("display":{"is_proposal":false,"siblings":[]}})");
 }
 
 }  // namespace
