@@ -139,7 +139,7 @@ add_test(NAME configurations.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptan
   $<TARGET_FILE:ordain> --runs 2 --pairs 3 --every 4)
 set_tests_properties(configurations.sample PROPERTIES LABELS configurations TIMEOUT 600)
 add_test(NAME search.seed_tokens COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptance/seed_tokens.py
-  $<TARGET_FILE:ordain> --part 13 --runs 12)
+  $<TARGET_FILE:ordain> --part 13 --runs 12 --seed 201)
 set_tests_properties(search.seed_tokens PROPERTIES LABELS search TIMEOUT 600)
 add_test(NAME stories.oracle
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/stories_test.py $<TARGET_FILE:ordain> --stories 180)
