@@ -274,11 +274,11 @@ void add_log_facts(Value& config, const Value& declarations, Duration start) {
 // A job's faults begin within its time without faults, and may last much longer.
 void add_job_faults(Value& tree, const ClusterDefaults& file, Nemesis nemesis) {
   const Duration end = nemesis.start + nemesis.time_limit + kLongestJobFault;
-  const Duration patience = file.recovery + seconds(nemesis.time_limit.ns / seconds(1).ns * 3);
+  const Duration recovery = file.recovery + seconds(nemesis.time_limit.ns / seconds(1).ns * 3);
   tree.set("duration", duration_value(end));
   tree.find("config")->set("faults_end", duration_value(end));
-  tree.find("config")->set("recovery", duration_value(patience));
-  tree.find("liveness")->set("bound", duration_value(patience + kRecoveryBound));
+  tree.find("config")->set("recovery", duration_value(recovery));
+  tree.find("liveness")->set("bound", duration_value(recovery + kRecoveryBound));
   tree.set("expect", Value::object().with("blocked", Value::boolean(true)));  // no operations
   if (file.job == ClusterDefaults::Job::untestable) nemesis.faults = {{}, TestSubject::cluster};
   add_nemesis(tree, nemesis);
