@@ -24,14 +24,21 @@ same_report() { # same_report FOLDER
 }
 timeless() { sed -E 's/"(runs_per_second|wall_ms)":[0-9]+//g' "$1"; }
 
+# Slurm and Open MPI listen on every interface, so they get a network of their own. Name lookups
+# need an address other than 127.0.0.1.
+isolated() {
+  installed iproute2:ip &&
+    unshare --net sh -c 'ip link set lo up && ip address add 127.0.0.2/8 dev lo && exec "$@"' sh "$@"
+}
+
 by_slurm() {
   installed slurmctld:slurmctld slurmd:slurmd slurm-client:sbatch munge:munged || return 1
-  ORDAIN=$ordain REPORTS=$work/slurm tests/acceptance/slurm.sh "$work" "${campaign[@]}" &&
+  ORDAIN=$ordain REPORTS=$work/slurm isolated tests/acceptance/slurm.sh "$work" "${campaign[@]}" &&
     same_report "$work/slurm"
 }
 by_mpi() {
   installed openmpi-bin:mpirun || return 1
-  mpirun --allow-run-as-root --oversubscribe -n 3 \
+  isolated mpirun --allow-run-as-root --oversubscribe -n 3 \
     "$ordain" fuzz "${campaign[@]}" --quiet --report "$work/mpi/" && same_report "$work/mpi"
 }
 by_parallel() {
