@@ -11,7 +11,7 @@ std::vector<PropertyText> RaftLedger::properties() {
       {"election_safety", "Raft: a majority elects at most one leader in a term (5.2)"},
       {"vote_once", "Raft: a server votes for one candidate in a term, even across crashes (5.2)"},
       {"term_monotonic", "Raft: a server never returns to a term before its last vote (5.1)"},
-      {"leader_append_only", "Raft: a leader never overwrites or deletes its entries (5.3)"},
+      {"leader_append_only", "Raft: no server truncates its log while it is the leader (5.3)"},
       {"log_matching", "Raft: logs that share an index and term are identical up to it (5.3)"},
       {"leader_completeness", "Raft: a leader has all entries committed in earlier terms (5.4)"},
       {"commit_truth", "Raft: a committed entry is in the logs of a majority (5.3)"},

@@ -12,7 +12,7 @@ namespace ordain::commit {
 
 struct Agreement : Hears<Agreement, Decided> {
   static constexpr PropertyText kText{
-      "ac1_agreement", "all sites that reach a decision on a transaction reach the same one (AC1)"};
+      "ac1_agreement", "no transaction commits at one site and aborts at another (AC1)"};
   void on(const Decided& decided, const FactEvent& at, Report& report);
 
   struct First {
@@ -27,7 +27,7 @@ struct Agreement : Hears<Agreement, Decided> {
 
 struct Irrevocable : Hears<Irrevocable, Decided> {
   static constexpr PropertyText kText{
-      "ac2_irrevocable", "a site does not reverse its decision after it has reached one (AC2)"};
+      "ac2_irrevocable", "a site's first decision on a transaction is also its final one (AC2)"};
   void on(const Decided& decided, const FactEvent& at, Report& report);
 
   std::map<std::pair<Txn, NodeId>, Outcome> decisions;

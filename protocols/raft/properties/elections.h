@@ -52,7 +52,7 @@ struct TermMonotonic : Hears<TermMonotonic, TermAdvanced, Recovered, ConfigCommi
 
 struct LeaderAppendOnly : Hears<LeaderAppendOnly, Truncated> {
   static constexpr PropertyText kText{
-      "leader_append_only", "a leader never overwrites or deletes entries in its log (Figure 3)"};
+      "leader_append_only", "no server truncates its log while it is the leader (Figure 3)"};
   void on(const Truncated& cut, const FactEvent& at, Report& report);
 };
 
