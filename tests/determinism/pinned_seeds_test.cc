@@ -1,6 +1,6 @@
 // A seed keeps its run. pinned_seeds.txt has the digests of `ordain run SYSTEM --seed N`, as
-// release 0.11.0 printed them. ORDAIN_REWRITE does not change that file; CONTRIBUTING.md says when
-// you may.
+// release 0.11.0 printed them, or 0.12.0 for PBFT. ORDAIN_REWRITE does not change that file;
+// CONTRIBUTING.md says when you may.
 #include <gtest/gtest.h>
 
 #include <sstream>
@@ -45,7 +45,7 @@ TEST_P(PinnedSeeds, KeepTheirRuns) {
 
 INSTANTIATE_TEST_SUITE_P(Systems, PinnedSeeds,
                          testing::Values("raft", "paxos", "two_phase_commit", "three_phase_commit",
-                                         "ring_store", "sharded_store", "mapreduce", "rdd"),
+                                         "ring_store", "sharded_store", "mapreduce", "rdd", "pbft"),
                          [](const auto& system) { return system.param; });
 
 }  // namespace
