@@ -2,15 +2,6 @@
 . "$CASES/prelude.sh"
 . ./setup.sh
 
-# The stories and a playground's download pass, and keep their digests under the release's rules.
-case_stories() {
-  while read -r digest story; do
-    exits 0 "$ORDAIN" run "$story" --quiet
-    exits 0 "$ORDAIN" run "$story" --quiet --set '/fault_semantics="0.11"'
-    grep -q "$digest" stdout
-  done <stories.txt
-}
-
 # A token accepts other spellings of its scenario's values, but no other values.
 case_token_spelling() {
   read -r token digest _ < <(grep overrides.json tokens.txt)

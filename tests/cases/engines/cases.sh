@@ -15,6 +15,18 @@ case_tokens() {
   in_each_release check
 }
 
+# The stories and the explorer's downloads pass, and keep their digests under the release's rules.
+case_stories() {
+  check() {
+    while read -r digest story; do
+      exits 0 "$ORDAIN" run "$story" --quiet
+      exits 0 "$ORDAIN" run "$story" --quiet --set "/fault_semantics=\"$engine\""
+      grep -q "$digest" stdout
+    done <stories.txt
+  }
+  in_each_release check 0.11
+}
+
 # The resume file and the shard reports keep their runs and their failure.
 case_campaign_files() {
   check() {

@@ -3,10 +3,12 @@
 bin=(--bin /usr/bin/python3 programs/node.py)
 fail() { echo "engine $engine: $*" >&2 && exit 1; }
 
-# in_each_release FUNCTION: calls the function in a subshell, in a copy of each release's files.
+# in_each_release FUNCTION [FIRST]: calls the function in a subshell, in a copy of the files of each
+# release from FIRST on.
 in_each_release() {
   trap - ERR # the subshell's message must be the last line
-  for engine in 0.10 0.11; do
+  for engine in 0.10 0.11 0.12; do
+    if [[ $engine < ${2-} ]]; then continue; fi
     mkdir "$engine"
     (
       trap 'fail "failed: $BASH_COMMAND"' ERR

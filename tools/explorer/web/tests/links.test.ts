@@ -12,7 +12,8 @@ afterAll(() => reader.close());
 afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const kReplaced = 'raft/membership_single.json';
-const released = (name: string) => readFileSync(join(kRoot, 'tests/released/0.11/more/playground', name), 'utf8').trim();
+const released = (folder: string, name: string) => readFileSync(join(kRoot, 'tests/released', folder, 'playground', name), 'utf8').trim();
+const savedLinks = (folder: string) => released(folder, 'links.txt').split('\n').map(line => line.split(' '));
 const link = async () => Object.fromEntries(readAddress(new URL(await copied(page, 'Copy link')).hash).about);
 const offer = () => page.getByRole('note').getByRole('link');
 
@@ -37,15 +38,22 @@ it('records the program’s engine in links and downloads', async () => {
   }
 });
 
-it.each(released('links.txt').split('\n').map(line => line.split(' ')))('keeps the playground %s of 0.11', async (file, digest, hash) => {
-  const {events, duration} = JSON.parse(released(file));
+it.each(savedLinks('0.11/more'))('keeps the playground %s of 0.11', async (file, digest, hash) => {
+  const {events, duration} = JSON.parse(released('0.11/more', file));
   await go(hash);
   expect(await download()).toMatchObject({events, duration, fault_semantics: '0.11'});
   await page.getByText(digest).waitFor();
 });
 
+it.each(savedLinks('0.12'))('keeps the link to %s of 0.12', async (file, digest, hash) => {
+  await go(hash);
+  const saved = JSON.parse(released('0.12', file)), {events, continuation} = await download();
+  expect([events, continuation]).toEqual([saved.events, saved.continuation]);
+  await page.getByText(digest).waitFor();
+});
+
 it('refuses a link or a story of a newer engine', async () => {
-  const story = await pack(JSON.stringify({...JSON.parse(released('raft.json')), fault_semantics: '0.100', later_key: 1}));
+  const story = await pack(JSON.stringify({...JSON.parse(released('0.11/more', 'raft.json')), fault_semantics: '0.100', later_key: 1}));
   for (const hash of ['#/run?scenario=ping/happy.json&engine=0.100', '#/lesson?file=lessons/paxos.md&engine=0.100', `#/play?text=${story}`]) {
     await go(hash);
     await page.getByText('newer version of Ordain (engine 0.100)').waitFor();
