@@ -168,10 +168,10 @@ case_long_reads() {
   says 'contains [0-9]+ twice'
 }
 
-# A broadcast test of 4,000 operations, whose history has 9 MB, fits in 105 MB.
+# A broadcast test of 4,000 operations, whose history has 9 MB, fits in 100 MB.
 case_broadcast_memory() { # slow
   . ./setup.sh
-  ulimit -v 107520
+  ulimit -v 102400
   node 0 correct -w broadcast --node-count 1 --rate 100 --time-limit 40
 }
 
