@@ -25,7 +25,8 @@ mutants_in_the_swarm() {
   while read -r name property; do
     case $name in
       mr.clone_storm) continue ;; # needs narrower links than the swarm has
-      mr.combiner_nonassoc) settings=(--set config.job=mean_length) ;;
+      # The first 80 generated words have the same length.
+      mr.combiner_nonassoc) settings=(--set config.job=mean_length --set /config/text/words=300) ;;
       mr.no_backup) settings=(--set /config/within=5s) ;;
       *) settings=() ;;
     esac
