@@ -83,8 +83,9 @@ class Checks:
         return (placed > 0 or self.part > 1) and all(r.status in (0, 1, 4) for r in results)
 
     def cost(self) -> bool:
+        """Compares the time for each event, because a fault lengthens its run."""
         ratios, lengths = {}, []
-        runs = max(10_000 // self.part, 100)
+        runs = 10_000  # with fewer, the enumeration and the start dominate
         for system in SYSTEMS:
             common = [f"{system}/short_story", "--set", "/liveness=true", "--jobs", "1"]
             varied = self.call("explore", *common, "--runs", runs)
@@ -94,8 +95,9 @@ class Checks:
         mean = statistics.geometric_mean(ratios.values())
         print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
         print(f"CPU time of `explore` over that of `run --runs`: {mean:.2f} as a geometric mean")
-        print(f"its runs have {statistics.geometric_mean(lengths):.2f} times as many events")
-        return mean <= 1
+        length = statistics.geometric_mean(lengths)
+        print(f"its runs have {length:.2f} times as many events, at {mean / length:.2f} each")
+        return mean <= length
 
     def memory(self) -> bool:
         counts = [3000, max(150_000 // self.part, 9000)]

@@ -8,5 +8,5 @@ check() { tests/acceptance/placements.py "$ordain" "$1" --part "$part" --folder 
 line 'every bundled story passes with one fault' check one
 line 'a story of each system passes with two faults' check two
 line 'one fault in these stories finds mutants' check mutants
-line 'a variation costs no more than a plain run' check cost
+line 'an event costs no more in a variation than in a plain run' check cost
 line 'memory does not grow with the variations' check memory
