@@ -6,6 +6,8 @@
 set -euo pipefail
 [ -n "${CLEAN_NAMESPACE:-}" ] || CLEAN_NAMESPACE=1 exec unshare --mount --propagation private "$0" "$@"
 base=${FRESH_BASE:-$(dirname "$(mktemp -u)")/fresh-base}
+exec 9>"$base.lock" # two checks may start at once
+flock 9
 if [ ! -e "$base/ready" ]; then
   command -v debootstrap >/dev/null || apt-get install -y debootstrap >/dev/null
   debootstrap --variant=minbase --include=ca-certificates,git bookworm "$base" >/dev/null
@@ -15,6 +17,7 @@ if [ ! -e "$base/ready" ]; then
   cp -r /etc/ssl/certs "$base/etc/ssl/"
   touch "$base/ready"
 fi
+exec 9>&-
 root=$(mktemp -d)
 trap 'umount -l "$root/proc"; umount -R -l "$root/dev"; rm -rf --one-file-system "$root"' EXIT
 cp -a "$base/." "$root/"

@@ -4,13 +4,16 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
 corpus() { tests/corpus/check.py "$ordain" --part "$part" "$@"; }
+runs=$((part == 1 ? 100 : 20))
 
 line 'nine in ten bugs are found in 20 runs, and shrink to 2 faults' \
   corpus bugs --only '^(?!protocols/|threads/|connections/)'
-line 'nine in ten protocol bugs are found in 20 runs' corpus bugs --only '^protocols/' --no-shrink
-line 'no corrected twin fails in 100 runs' corpus twins
+# Three of these are known to be missed, so a sample cannot show the rate.
+line 'nine in ten protocol bugs are found in 20 runs' \
+  corpus bugs --only '^protocols/' --no-shrink --part 1
+line "no corrected twin fails in $runs runs" corpus twins --twin-runs "$runs"
 line 'auto finds nine in ten of the bugs that need only its faults in 60 runs' \
   corpus bugs --auto --runs 60 --no-shrink
 line 'nine in ten thread and connection bugs shrink to 3 faults' \
   corpus bugs --auto --runs 60 --faults 3 --only '^(threads|connections)/'
-line 'no corrected twin fails in 100 runs with auto' corpus twins --auto
+line "no corrected twin fails in $runs runs with auto" corpus twins --auto --twin-runs "$runs"

@@ -4,6 +4,8 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
 labs() { tests/labs/check.py "$ordain" --share "$part" "$@"; }
+repeated=raft
+[ "$part" = 1 ] || repeated=at-most-once
 
 line 'each reference solution gets full marks' labs references --secrets "$(share 3)"
 line 'each solution of another design gets full marks' labs designs
@@ -13,8 +15,9 @@ line 'each typical bug loses points, and its hint names the rule' labs bugs
 line 'a lazy solution gets at most 40 points, and a small mistake keeps most' labs points
 line 'at least 95% of the faulty mutants lose points' \
   tests/labs/mutate.py "$ordain" --share "$part"
-line 'the output is the same across repeats, under load and with more jobs' labs repeats
-line 'grading the Raft lab takes at most 3 CPU minutes' labs cpu
+line 'the output is the same across repeats, under load and with more jobs' \
+  labs repeats --lab "$repeated"
+full_line 'grading the Raft lab takes at most 3 CPU minutes' labs cpu
 line 'no solution is in the program or in an archive' labs no_solutions
 root_line "Gradescope's scripts run in a plain Debian" \
   labs gradescope --lab at-most-once --lab break-it

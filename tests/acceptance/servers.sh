@@ -16,7 +16,7 @@ line 'the fixed Asio example passes 50 seeds' servers asio_fixed
 line 'NATS JetStream keeps its messages in partitions' servers nats_passes
 line "each of the shop's four bugs is found in 20 runs" servers shop_bugs
 line 'the correct shop passes 100 seeds' servers shop_passes
-line 'Spark recomputes what a kill in a shuffle has lost, and the run repeats' servers spark
+full_line 'Spark recomputes what a kill in a shuffle has lost, and the run repeats' servers spark
 for name in etcd redis sqlite; do
   line "a repro of $name has the same digest for another user" servers "${name}_travels"
 done

@@ -236,7 +236,7 @@ def no_solutions():
 
 def gradescope():
     """Runs the two scripts in a plain Debian. Needs root."""
-    for submission in filter(None, map(solved, submissions())):
+    for submission in share_of(filter(None, map(solved, submissions()))):
         root = Path(scratch.name, "autograder")
         shutil.rmtree(root, ignore_errors=True)
         zipfile.ZipFile(packaged(submission)).extractall(root / "source")

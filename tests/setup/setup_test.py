@@ -292,5 +292,42 @@ class Ci(unittest.TestCase):
         self.assertEqual(self.run_ci(minutes=73), (0, "warning:"))
 
 
+class ReleaseCheck(unittest.TestCase):
+    """Runs `./dev accept release` over four scripts that only log their arguments."""
+    SAMPLES = "timed 2 alone\nside 3 background\nlong - it takes a day\n"
+
+    def accept(self, failing="none", failure="false", samples=SAMPLES):
+        with tempfile.TemporaryDirectory() as folder:
+            scripts = Path(folder, "tests/acceptance")
+            scripts.mkdir(parents=True)
+            (scripts / "release.txt").write_text(samples)
+            Path(folder, "tools").symlink_to(SETUP.parent)
+            for name in ("long", "side", "timed", "unlisted"):
+                script = scripts / f"{name}.sh"
+                script.write_text(f'#!/bin/sh\n# "/lines.sh"\necho {name} $1 >>log\n'
+                                  f'{failure if name == failing else ""}\n')
+                script.chmod(0o755)
+            done = subprocess.run(
+                [shutil.copy(SETUP.parents[1] / "dev", folder), "accept", "release"], cwd=folder,
+                text=True, capture_output=True, check=False, env={**os.environ, "ORDAIN": "true"})
+            return done.returncode, done.stdout, Path(folder, "log").read_text().splitlines()
+
+    def test_each_script_runs_its_sample_or_is_named(self):
+        status, output, calls = self.accept()
+        self.assertEqual((status, sorted(calls[:2]), calls[2:]),
+                         (0, ["side 3", "unlisted 1"], ["timed 2"]))
+        self.assertIn("Left out:\n- long (it takes a day)\n", output)
+
+    def test_a_failure_in_any_queue_fails_the_check_after_the_other_scripts(self):
+        for name in ("side", "timed", "unlisted"):
+            status, output, calls = self.accept(name)
+            self.assertEqual((status, len(calls)), (1, 3))
+            self.assertRegex(output, rf"FAILED +\d+ s  {name}")
+
+    def test_a_script_without_a_result_fails_the_check(self):
+        self.assertEqual(self.accept("side", "kill $PPID")[0], 1)
+        self.assertEqual(self.accept(samples="side 3 misspelt\n")[0], 1)
+
+
 if __name__ == "__main__":
     unittest.main()

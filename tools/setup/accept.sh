@@ -35,46 +35,84 @@ checks_named() {
   esac
 }
 
-# run_check NAME PART: installs and builds what the check needs, and replaces this process.
-run_check() {
-  [ "$1" != ci ] || exec "$root/.ci/run"
+# install_for NAME
+install_for() {
   need python3
   if [[ $1 == cpython && -z ${ORDAIN_CPYTHON:-} ]]; then
     need "lib$(basename "$(readlink -f /usr/bin/python3)")-testsuite"
+  elif [[ $1 == corpus || $1 == labs ]]; then
+    need golang-go default-jdk-headless
   elif [ "$1" = arm64 ]; then
     need g++ "${library_needs[@]}" g++-aarch64-linux-gnu qemu-system-arm cpio golang-go
   fi
+}
+
+# run_check NAME PART: installs and builds what the check needs, and replaces this process.
+run_check() {
+  [ "$1" != ci ] || exec "$root/.ci/run"
+  install_for "$1"
   [ -n "${ORDAIN:-}" ] || build ordain
   exec "$root/tests/acceptance/$1.sh" "$2"
 }
 
-# run_checks NAMES PART NAMES_TO_OMIT SAMPLES_FILE: continues after a failure.
-run_checks() {
-  local name part reason start verdict summary='' status=0
-  mkdir -p "$root/build"
-  export ORDAIN_LEFT_OUT=$root/build/accept-left-out.txt
-  : >"$ORDAIN_LEFT_OUT"
+# plan_checks NAMES PART NAMES_TO_OMIT SAMPLES_FILE: prints "NAME PART QUEUE" for each check to run,
+# and records the others as left out.
+plan_checks() {
+  local name part rest
   [ "$2" = 1 ] || echo "all but 1/$2 of the seeds and runs" >>"$ORDAIN_LEFT_OUT"
   for name in $1; do
-    read -r _ part reason < <(grep "^$name " "$4") || part=1
+    read -r _ part rest < <(grep "^$name " "$4") || part=1
     if [ "$part" = - ]; then
-      echo "$name ($reason)" >>"$ORDAIN_LEFT_OUT"
+      echo "$name ($rest)" >>"$ORDAIN_LEFT_OUT"
     elif grep -qFw "$name" <<<"$3"; then
       echo "$name (--without)" >>"$ORDAIN_LEFT_OUT"
     elif [[ $name == arm64 && $HOSTTYPE != x86_64 ]]; then
       echo "$name (needs an x86-64 host)" >>"$ORDAIN_LEFT_OUT"
     else
-      printf '\n== %s\n' "$name"
-      start=$SECONDS verdict=ok part=$((part * $2))
-      "$root/dev" accept "$name" "$part" || verdict=FAILED status=1
-      summary+=$(printf '\n%-7s %5d s  %s' "$verdict" $((SECONDS - start)) "$name")
-      [ "$part" = 1 ] || summary+=", a sample of 1/$part"
+      echo "$name $((part * $2)) ${rest:-foreground}"
     fi
   done
-  printf '\n== summary%s\n%13d s  in all\n\nLeft out:\n' "$summary" "$SECONDS"
+}
+
+# run_queue QUEUE PLAN SUMMARY_FILE: continues after a failure.
+run_queue() {
+  local name part queue start verdict
+  while read -r -u 3 name part queue; do
+    [ "$queue" = "$1" ] || continue
+    printf '\n== %s\n' "$name"
+    start=$SECONDS verdict=ok
+    "$root/dev" accept "$name" "$part" 3<&- || verdict=FAILED
+    [ "$part" = 1 ] || name+=", a sample of 1/$part"
+    printf '%-7s %5d s  %s\n' "$verdict" $((SECONDS - start)) "$name" >>"$3"
+  done 3<<<"$2"
+}
+
+# run_checks takes the arguments of plan_checks. It fails unless each planned check has passed.
+run_checks() {
+  local plan name queue summary=$root/build/accept-summary.txt log=$root/build/accept-background.log
+  mkdir -p "$root/build"
+  export ORDAIN_LEFT_OUT=$root/build/accept-left-out.txt
+  : >"$ORDAIN_LEFT_OUT"
+  : >"$summary"
+  plan=$(plan_checks "$@")
+  while read -r name _ queue; do # apt cannot serve both queues at once
+    [ "$queue" != background ] || (install_for "$name") || true # the check will fail
+  done <<<"$plan"
+
+  set -m # without job control, a background job and its programs ignore SIGINT
+  run_queue background "$plan" "$summary" </dev/null &>"$log" &
+  set +m
+  trap 'kill -- -$! 2>/dev/null || true; exit 130' INT TERM
+  run_queue foreground "$plan" "$summary"
+  wait
+  trap - INT TERM
+  cat "$log"
+  run_queue alone "$plan" "$summary"
+
+  printf '\n== summary\n%s\n%13d s  in all\n\nLeft out:\n' "$(<"$summary")" "$SECONDS"
   [ -s "$ORDAIN_LEFT_OUT" ] || echo nothing
   sed 's/^/- /' "$ORDAIN_LEFT_OUT" | fold -sw 80
-  return "$status"
+  [ "$(grep -c '^ok ' "$summary")" = "$(grep -c . <<<"$plan")" ]
 }
 
 # accept NAME [PART] [--without NAME,...]

@@ -53,6 +53,7 @@ available() {
     python3-jsonschema) python3 -c 'import jsonschema' 2>/dev/null || /usr/bin/python3 -c 'import jsonschema' 2>/dev/null ;;
     libjs-chart.js) [ -e "${ORDAIN_CHART_JS:-/usr/$chart_js}" ] || [ -e "$deps/usr/$chart_js" ] ;;
     libpython3*-testsuite) /usr/bin/python3 -c 'import test.test_select' 2>/dev/null ;;
+    default-jdk-headless) command -v javac >/dev/null ;;
     golang-go) command -v go >/dev/null ;;
     g++-aarch64-linux-gnu) command -v aarch64-linux-gnu-g++ >/dev/null ;;
     qemu-system-arm) command -v qemu-system-aarch64 >/dev/null ;;
