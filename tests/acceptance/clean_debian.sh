@@ -31,7 +31,7 @@ fi
 cp "$1" "$root/ordain.deb"
 chroot "$root" /bin/bash -euo pipefail <<'INSIDE'
 export DEBIAN_FRONTEND=noninteractive
-quietly() { "$@" >/log 2>&1 || { tail -n 40 /log; exit 1; }; }
+quietly() { "$@" </dev/null >/log 2>&1 || { tail -n 40 /log; exit 1; }; }
 quietly apt-get update
 quietly apt-get install -y --no-install-recommends /ordain.deb
 cd /tmp
@@ -39,9 +39,8 @@ ordain --version
 ordain run raft --seed 7 --quiet
 ordain list scenarios --format json | grep -c '"path"' | sed 's/$/ scenarios/'
 [ ! -e /usr/share/ordain/page ] || ordain serve --write site
-quietly apt-get install -y --no-install-recommends g++ cmake make libboost1.81-dev libgtest-dev
-cp -r /usr/share/doc/ordain/tests/consumer /consumer
-cd /consumer
+quietly apt-get install -y --no-install-recommends g++ cmake make libboost1.81-dev libgtest-dev python3
+cd /usr/share/doc/ordain/tests/consumer # its tests name the package's examples by relative paths
 quietly cmake -B build -D CMAKE_BUILD_TYPE=Release
 quietly cmake --build build -j2
 quietly ctest --test-dir build --output-on-failure

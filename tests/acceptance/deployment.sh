@@ -38,7 +38,8 @@ by_slurm() {
 }
 by_mpi() {
   installed openmpi-bin:mpirun || return 1
-  isolated mpirun --allow-run-as-root --oversubscribe -n 3 \
+  # By default, Open MPI ignores a loopback interface that has a second address.
+  isolated mpirun --mca oob_tcp_if_include lo --allow-run-as-root --oversubscribe -n 3 \
     "$ordain" fuzz "${campaign[@]}" --quiet --report "$work/mpi/" && same_report "$work/mpi"
 }
 by_parallel() {

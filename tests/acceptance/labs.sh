@@ -13,8 +13,10 @@ line 'each skeleton scores 0' labs skeletons
 line 'each reference solution passes its example stories' labs stories
 line 'each typical bug loses points, and its hint names the rule' labs bugs
 line 'a lazy solution gets at most 40 points, and a small mistake keeps most' labs points
-line 'at least 95% of the faulty mutants lose points' \
-  tests/labs/mutate.py "$ordain" --share "$part"
+# A few faulty mutants are known to survive, so a sample cannot show the rate.
+full_line 'at least 95% of the faulty mutants lose points' tests/labs/mutate.py "$ordain"
+[ "$part" = 1 ] || line "the faulty mutants of the lab at-most-once lose points" \
+  tests/labs/mutate.py "$ordain" --lab at-most-once
 line 'the output is the same across repeats, under load and with more jobs' \
   labs repeats --lab "$repeated"
 full_line 'grading the Raft lab takes at most 3 CPU minutes' labs cpu

@@ -32,6 +32,20 @@ SlurmdPort=16818
 NodeName=$host NodeAddr=127.0.0.1 CPUs=2 State=UNKNOWN
 PartitionName=all Nodes=ALL Default=YES MaxTime=INFINITE State=UP
 C
+echo CgroupPlugin=cgroup/v1 >"$dir/cgroup.conf" # detection needs /sys, and version 2 needs systemd
+
+# The fourth task pauses until it is killed, because a short one would end before that.
+cat >"$dir/pausing" <<'SCRIPT'
+#!/bin/sh
+[ "$SLURM_ARRAY_TASK_ID" = 3 ] || exec "$PROGRAM" "$@"
+"$PROGRAM" "$@" &
+sleep 0.05
+kill -STOP $!
+touch "$0.ready"
+exec sleep 60
+SCRIPT
+chmod +x "$dir/pausing"
+
 started=()
 trap 'kill "${started[@]}" 2>/dev/null; wait' EXIT
 munged --foreground --force --key-file="$dir/key" --socket="$dir/munge" --pid-file="$dir/munge.pid" \
@@ -47,11 +61,11 @@ until_true() { # until_true SECONDS COMMAND...
 }
 idle() { sinfo -h -o %T | grep -q idle; }
 empty() { [ -z "$(squeue -h)" ]; }
-runs_fourth() { [ -n "$(squeue -h -t R -r -o %K | grep -x 3)" ]; }
 
 until_true 30 idle
-job=$(sbatch --parsable --output="$dir/%a.out" --array=0-7%2 tools/campaign/slurm.sh "$@")
-until_true 600 runs_fourth
+job=$(env PROGRAM="${ORDAIN:-ordain}" ORDAIN="$dir/pausing" \
+  sbatch --parsable --output="$dir/%a.out" --array=0-7%2 tools/campaign/slurm.sh "$@")
+until_true 600 test -e "$dir/pausing.ready"
 scancel --signal=KILL --full "${job}_3"
 until_true 3600 empty
 echo "task 3 of $job was killed"
