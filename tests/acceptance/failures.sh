@@ -36,6 +36,8 @@ hidden() {
   ./dev bench mutants --hidden "$(share 100)" --jobs "$(nproc)" "${size[@]}"
 }
 
+[ "$part" = 1 ] ||
+  left_out "the bounds on median sizes, and the other compiler's replays" 'run only in full'
 line 'the membership bug of 2015, in a median of at most 8,000 runs' membership_bug
 line 'the same scenario without the bug' "$ordain" fuzz "$scenario" --runs "$(share 40000)" --quiet
 line 'saved failures replay, and are short' failures

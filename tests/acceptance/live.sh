@@ -104,6 +104,7 @@ paced() {
       END { exit !(NR == 1 && each >= least && each <= most) }'
 }
 
+[ "$part" = 1 ] || left_out 'hostile peers against the sanitized build' 'runs only in full'
 line 'five Raft servers whose leader is killed again and again' live raft/leader_crash --set "$killed"
 line 'the same for Multi-Paxos' live multi_paxos/leader_crash --set "$killed"
 line '2PC over Raft groups' live two_phase_commit/replicated_sites --set "$any"

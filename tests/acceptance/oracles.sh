@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # The test suite's comparisons with independent references, with all of their generated inputs.
 # Those of stories and of clusters are in stories.sh and recovery.sh.
-# A part has fewer histories, and omits the slowest definitions.
+# A part has fewer histories, and fewer seeds for the definitions of properties.
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
-export ORDAIN_THOROUGH=1
+export ORDAIN_THOROUGH=1 ORDAIN_PART=$part
 line 'properties agree with their definitions, and checkers with brute force' \
   env "ORDAIN_GENERATED_HISTORIES=$(share 1000)" ./dev test property
-full_line 'the properties of the ring and of the sharded store agree with their definitions' \
+line 'the properties of the ring and of the sharded store agree with their definitions' \
   ./dev test slow -R Definitions
 line "timed runs are paths of the model checker, and lies agree with the nodes' records" \
   ./dev test engines

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Real servers: etcd is deterministic, correct and fast, and known bugs are found and shrunk.
+# Real servers: etcd is deterministic and correct, and known bugs are found and shrunk.
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
@@ -7,7 +7,6 @@ servers() { tests/servers/check.py "$ordain" "$1" --share "$part"; }
 
 line 'etcd with partitions, kills and power losses: 10 repeats have one digest' servers etcd_repeats
 line 'etcd passes 50 seeds' servers etcd_passes
-line 'etcd runs at least 5 times faster than real time' servers etcd_speed
 line 'a stale etcd read is found in 20 seeds, and shrinks to 2 faults' servers etcd_stale_read
 line 'a lost Redis write is found in 20 seeds, and shrinks to 2 faults' servers redis_lost_write
 line 'Redis loses nothing without faults' servers redis_without_faults
@@ -20,5 +19,3 @@ full_line 'Spark recomputes what a kill in a shuffle has lost, and the run repea
 for name in etcd redis sqlite; do
   line "a repro of $name has the same digest for another user" servers "${name}_travels"
 done
-line '30,000 unused files at most double the cost of a repeated test' \
-  tests/bench/unused_files.py "$ordain"

@@ -24,21 +24,24 @@ def cpu_seconds(project: Path) -> float:
     return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
 
 
-def repeated_cost(files: int) -> float:
-    with tempfile.TemporaryDirectory() as home:
-        project = Path(home) / "project"
-        shutil.copytree(PROJECT, project)
-        for number in range(files):
-            path = project / f"node_modules/package{number // 30}/file{number}.js"
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(f"exports.number = {number};\n")
-        for _ in range(2):
-            cpu_seconds(project)
-            time.sleep(1)  # a file is read again until it is a second old
-        return statistics.median(cpu_seconds(project) for _ in range(5))
+def tested_project(home: Path, files: int) -> Path:
+    project = home / "project"
+    shutil.copytree(PROJECT, project)
+    for number in range(files):
+        path = project / f"node_modules/package{number // 30}/file{number}.js"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f"exports.number = {number};\n")
+    for _ in range(2):
+        cpu_seconds(project)
+        time.sleep(1)  # a file is read again until it is a second old
+    return project
 
 
 if __name__ == "__main__":
-    small, large = repeated_cost(0), repeated_cost(30_000)
+    with tempfile.TemporaryDirectory() as scratch:
+        projects = [tested_project(Path(scratch, str(files)), files) for files in (0, 30_000)]
+        # They take turns, so that a change of the machine's speed affects both.
+        rounds = [[cpu_seconds(project) for project in projects] for _ in range(9)]
+    small, large = map(statistics.median, zip(*rounds))
     print(f"{large:.2f} CPU s, {large / small:.2f} times {small:.2f}")
     sys.exit(large > 2 * small)

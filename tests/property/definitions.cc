@@ -3,11 +3,13 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/run/inspect_node.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
@@ -139,6 +141,13 @@ class DefinitionComparison {
   uint64_t violated_ = 0;
 };
 
+// Divides by ORDAIN_PART, and rounds up.
+uint64_t sampled_seeds(uint64_t seeds) {
+  const char* text = std::getenv("ORDAIN_PART");
+  const uint64_t part = std::max<uint64_t>(parse_u64(text == nullptr ? "" : text).value_or(1), 1);
+  return (seeds + part - 1) / part;
+}
+
 }  // namespace
 
 NodeStates RunState::nodes(uint16_t group) const {
@@ -149,7 +158,7 @@ NodeStates RunState::nodes(uint16_t group) const {
 
 void expect_agreement(const DefinedProperty& defined) {
   DefinitionComparison comparison(defined);
-  const uint64_t seeds = is_thorough() ? defined.thorough_seeds : 1;
+  const uint64_t seeds = is_thorough() ? sampled_seeds(defined.thorough_seeds) : 1;
   std::vector<Scenario> swarms = swarms_of_protocol(defined.protocol);
   if (!defined.reads_replica_groups)
     std::erase_if(swarms, [](const Scenario& swarm) { return swarm.groups.size() > 1; });

@@ -83,6 +83,7 @@ def cpu_seconds():
 def etcd_speed():
     """The benchmark. CPU time is that of the whole command, with the servers and the clients."""
     cluster, runs = example("etcd"), share(5)
+    ordain("test --no-store --seed 1", cluster)  # the first run may fetch the package
     before = cpu_seconds()
     virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["virtual_time_ns"] / 1e9
                   for seed in range(runs))
