@@ -91,6 +91,13 @@ struct EachRead {
       session.operation = client->operation;
       if (client->operation != 0) begin(*client, session);
     }
+    // Healing starts an idle client's next operation without a recorded step.
+    for (auto& [node, session] : sessions) {
+      const auto* client = node_if<Client>(state.world, node);
+      if (client == nullptr || client->operation == session.operation) continue;
+      session.operation = client->operation;
+      if (client->operation != 0) begin(*client, session);
+    }
     return "";
   }
 };
@@ -250,8 +257,13 @@ TEST(RingDefinitions, WritesArrive) {
   // One write reaches all replicas, and then a concurrent one replaces it.
   const test::DefinitionCase replaced{"ring_store/swarm_strict",
                                       {R"(/mutants=["dy.last_write_wins"])", "/seed=1"}};
-  test::expect_agreement(
-      {"ring_store", "writes_arrive", AllWritesArrive{}, {replaced}, /*runs_liveness_phase=*/true});
+  // The write that healing starts supersedes an owed one.
+  const test::DefinitionCase superseded{"ring_store/swarm_moves", {"/seed=4"}};
+  test::expect_agreement({"ring_store",
+                          "writes_arrive",
+                          AllWritesArrive{},
+                          {replaced, superseded},
+                          /*runs_liveness_phase=*/true});
 }
 
 TEST(RingDefinitions, ReplicasEqual) {
