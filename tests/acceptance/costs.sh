@@ -44,6 +44,8 @@ line 'a lookup among 100,000 tokens, against a binary search' ./dev bench ring_l
 line 'word count, against the plain loop' \
   ./dev bench "word_count_$([ "$part" = 1 ] && echo 1g || echo 20m)" --gate
 line '100,000 tasks over 1,000 workers' ./dev bench schedule_ratio --gate
-line 'etcd runs at least 5 times faster than real time' tests/servers/check.py "$ordain" etcd_speed
+# Unlike the ratios, this bound depends on the processor's speed.
+full_line 'etcd runs at least 5 times faster than real time' \
+  tests/servers/check.py "$ordain" etcd_speed
 line '30,000 unused files at most double the cost of a repeated test' \
   tests/bench/unused_files.py "$ordain"

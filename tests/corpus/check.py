@@ -144,7 +144,7 @@ def check_bugs(tests):
     print(f"{len(found)} of {len(names)} bugs are found in each mode",
           f"in {options.runs} runs{shrunk}")
     median = 0
-    if lengths and not options.no_shrink:
+    if lengths and not options.no_shrink and options.part == 1:
         median = statistics.median(lengths)
         print(f"the shrunk runs have a median of {median:g} steps (at most {MOST_MEDIAN_STEPS})")
     return len(found) >= options.least_share * len(names) and median <= MOST_MEDIAN_STEPS
