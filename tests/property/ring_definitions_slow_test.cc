@@ -66,6 +66,8 @@ struct EachRead {
   std::map<NodeId, Session> sessions{};
 
   void begin(const Client& client, Session& session) {
+    session.operation = client.operation;
+    if (client.operation == 0) return;  // it is idle
     session.key = client.key;
     session.due = keys[client.key].acknowledged;
     if (client.function != Function::put) return;
@@ -88,15 +90,12 @@ struct EachRead {
         if (holds != nullptr && !holds(read, state.config<Config>())) return "a read is wrong";
         session.seen[session.key].merge(key.with_ancestors(read.found));
       }
-      session.operation = client->operation;
-      if (client->operation != 0) begin(*client, session);
+      begin(*client, session);
     }
     // Healing starts an idle client's next operation without a recorded step.
     for (auto& [node, session] : sessions) {
       const auto* client = node_if<Client>(state.world, node);
-      if (client == nullptr || client->operation == session.operation) continue;
-      session.operation = client->operation;
-      if (client->operation != 0) begin(*client, session);
+      if (client != nullptr && client->operation != session.operation) begin(*client, session);
     }
     return "";
   }
