@@ -328,6 +328,10 @@ class ReleaseCheck(unittest.TestCase):
         self.assertEqual(self.accept("side", "kill $PPID")[0], 1)
         self.assertEqual(self.accept(samples="side 3 misspelt\n")[0], 1)
 
+    def test_a_script_in_an_unknown_queue_is_named(self):
+        self.assertIn('- side (release.txt has the unknown queue "misspelt"',
+                      self.accept(samples="side 3 misspelt\n")[1])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -70,6 +70,9 @@ plan_checks() {
       echo "$name (needs an x86-64 host)" >>"$ORDAIN_LEFT_OUT"
     else
       echo "$name $((part * $2)) ${rest:-foreground}"
+      [[ $rest =~ ^(foreground|background|alone)?$ ]] || # it gets no result, so the check fails
+        echo "$name (${4##*/} has the unknown queue \"$rest\"; write background or alone)" \
+          >>"$ORDAIN_LEFT_OUT"
     fi
   done
 }
