@@ -4,8 +4,9 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import {existsSync, readFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {delimiter, join} from 'node:path';
+import {setTimeout} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
-import {type Browser, type BrowserContextOptions, chromium, type Page} from 'playwright-core';
+import {type Browser, type BrowserContextOptions, chromium, type Download, type Page} from 'playwright-core';
 import {preview, type PreviewServer} from 'vite';
 
 export const kRoot = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -65,6 +66,19 @@ export function toldRun([scenario, ...options]: string[]): {digest: string} {
 
 // Waits until a run's page has carried out all that was asked of it.
 export const settled = (page: Page) => page.waitForFunction(() => document.querySelector('main[aria-busy=false]') !== null);
+
+// Chromium silently drops a page's eleventh download within a second.
+const kBurstDownloads = 10, kBurstMs = 1100;
+const downloadTimes: number[] = [];
+
+// Returns the download that `start` causes.
+export async function downloaded(page: Page, start: () => Promise<unknown>): Promise<Download> {
+  const wait = (downloadTimes.at(-kBurstDownloads) ?? -Infinity) + kBurstMs - performance.now();
+  if (wait > 0) await setTimeout(wait);
+  const [file] = await Promise.all([page.waitForEvent('download'), start()]);
+  downloadTimes.push(performance.now());
+  return file;
+}
 
 // What a button puts on the clipboard.
 export async function copied(page: Page, button: string): Promise<string> {

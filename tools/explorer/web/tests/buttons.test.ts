@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {copied, digests, Reader} from './browser';
+import {copied, digests, downloaded, Reader} from './browser';
 
 let reader: Reader;
 beforeAll(async () => void (reader = await Reader.start()));
@@ -74,7 +74,7 @@ it('gives the diagram as a picture', async () => {
   const page = await reader.open('#/run?scenario=raft/leader_crash.json');
   await page.locator('h1 button').click();
   for (const [name, begin] of [['Export SVG', '<svg'], ['Export PNG', '\u0089PNG']]) {
-    const [saved] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
+    const saved = await downloaded(page, () => press(page, name));
     expect(readFileSync(await saved.path(), 'latin1').slice(0, 4)).toBe(begin);
   }
 });

@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, kProgram, kRoot, Reader} from './browser';
+import {barriers, downloaded, kProgram, kRoot, Reader} from './browser';
 
 const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 844};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -281,7 +281,7 @@ it('opens a teacher’s course from disk without a network, and a lesson that is
   await disk.getByRole('radio').nth(1).check();
   await disk.getByRole('button', {name: 'Check', exact: true}).click();
   await told(/^Correct\./, disk);
-  const [download] = await Promise.all([disk.waitForEvent('download'), disk.getByRole('button', {name: 'Save as one file'}).click()]);
+  const download = await downloaded(disk, () => disk.getByRole('button', {name: 'Save as one file'}).click());
   await download.saveAs(join(folder, 'saved.html'));
   await disk.goto(pathToFileURL(join(folder, 'saved.html')).href);
   await told(/^Correct\./, disk);

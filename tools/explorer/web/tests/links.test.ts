@@ -4,7 +4,7 @@ import {join} from 'node:path';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kEngine, pack, readAddress} from '../src/model/address';
-import {copied, digests, kRoot, Reader, toldRun} from './browser';
+import {copied, digests, downloaded, kRoot, Reader, toldRun} from './browser';
 
 let reader: Reader, page: Page;
 beforeAll(async () => void (page = await (reader = await Reader.start()).open('#/')));
@@ -23,7 +23,7 @@ async function go(hash: string) {
   await page.evaluate(to => void (location.hash = to), hash);
 }
 async function download() {
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', {name: 'Download'}).click()]);
+  const file = await downloaded(page, () => page.getByRole('button', {name: 'Download'}).click());
   return JSON.parse(readFileSync(await file.path(), 'utf8'));
 }
 

@@ -7,7 +7,7 @@ import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kSystems} from '../src/model/play/systems';
-import {barriers, copied, kProgram, kRoot, Reader, settled} from './browser';
+import {barriers, copied, downloaded, kProgram, kRoot, Reader, settled} from './browser';
 
 const folder = mkdtempSync(join(tmpdir(), 'ordain-')), soon = {timeout: 60_000};
 let reader: Reader, page: Page;
@@ -39,7 +39,7 @@ async function skip(seconds: number) {
 }
 // Downloads the story, and checks the page's digest against the native program's.
 async function download(): Promise<{digest: string; events: object[]}> {
-  const [saved] = await Promise.all([page.waitForEvent('download'), press('Download')]), file = join(folder, 'story.json');
+  const saved = await downloaded(page, () => press('Download')), file = join(folder, 'story.json');
   await saved.saveAs(file);
   const {digest} = JSON.parse(spawnSync(kProgram, ['run', file, '--format', 'json'], {cwd: folder, encoding: 'utf8'}).stdout);
   expect(await page.locator('output').textContent()).toBe(digest);

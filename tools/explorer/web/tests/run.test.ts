@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, copied, digests, Reader, toldRun} from './browser';
+import {barriers, copied, digests, downloaded, Reader, toldRun} from './browser';
 
 let reader: Reader;
 beforeAll(async () => void (reader = await Reader.start()));
@@ -148,7 +148,7 @@ it('opens from disk as one file', async () => {
 it('saves what is looked at as one file', async () => {
   const page = await electing(), said = await sentence(page);
   await page.locator('h1 button').click();
-  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save as HTML')]);
+  const saved = await downloaded(page, () => press(page, 'Save as HTML'));
   const folder = mkdtempSync(join(tmpdir(), 'ordain-')), file = join(folder, 'run.html');
   await saved.saveAs(file);
   const other = await reader.open('', {url: pathToFileURL(file).href});

@@ -8,7 +8,7 @@ import {join} from 'node:path';
 import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kSystems} from '../src/model/play/systems';
-import {kProgram, Reader, settled} from './browser';
+import {downloaded, kProgram, Reader, settled} from './browser';
 
 type Entry = {at: string; [key: string]: unknown};
 interface Version {
@@ -42,7 +42,7 @@ async function click(target: Locator) {
   await settled(page);
 }
 async function download(): Promise<Version> {
-  const [saved] = await Promise.all([page.waitForEvent('download'), click(button('Download'))]);
+  const saved = await downloaded(page, () => click(button('Download')));
   await saved.saveAs(join(folder, 'story.json'));
   const {stdout, stderr} = spawnSync(kProgram, 'run story.json --format json --trace trace.ndjson'.split(' '), {cwd: folder, encoding: 'utf8'});
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
@@ -153,4 +153,13 @@ it.each(kAddresses)('%s agrees with a list of versions', async address => {
 
 it('has also acted on messages and removed entries', () => {
   expect([...covered]).toEqual(expect.arrayContaining(['message', 'remove']));
+});
+
+it('gets every download, however fast the machine is', async () => {
+  page = await reader.open('#/play?system=paxos');
+  await settled(page);
+  for (let i = 0; i < 11; ++i) {
+    const file = await downloaded(page, () => button('Download').dispatchEvent('click'));
+    expect(await file.failure()).toBeNull();
+  }
 });
