@@ -302,6 +302,8 @@ class ReleaseCheck(unittest.TestCase):
             scripts.mkdir(parents=True)
             (scripts / "release.txt").write_text(samples)
             Path(folder, "tools").symlink_to(SETUP.parent)
+            log = Path(folder, "log")
+            log.touch()
             for name in ("long", "side", "timed", "unlisted"):
                 script = scripts / f"{name}.sh"
                 script.write_text(f'#!/bin/sh\n# "/lines.sh"\necho {name} $1 >>log\n'
@@ -310,7 +312,7 @@ class ReleaseCheck(unittest.TestCase):
             done = subprocess.run(
                 [shutil.copy(SETUP.parents[1] / "dev", folder), "accept", "release"], cwd=folder,
                 text=True, capture_output=True, check=False, env={**os.environ, "ORDAIN": "true"})
-            return done.returncode, done.stdout, Path(folder, "log").read_text().splitlines()
+            return done.returncode, done.stdout + done.stderr, log.read_text().splitlines()
 
     def test_each_script_runs_its_sample_or_is_named(self):
         status, output, calls = self.accept()
@@ -326,11 +328,13 @@ class ReleaseCheck(unittest.TestCase):
 
     def test_a_script_without_a_result_fails_the_check(self):
         self.assertEqual(self.accept("side", "kill $PPID")[0], 1)
-        self.assertEqual(self.accept(samples="side 3 misspelt\n")[0], 1)
 
-    def test_a_script_in_an_unknown_queue_is_named(self):
-        self.assertIn('- side (release.txt has the unknown queue "misspelt"',
-                      self.accept(samples="side 3 misspelt\n")[1])
+    def test_a_malformed_row_is_refused_before_any_script_runs(self):
+        for row, problem in (("3 misspelt", 'queue "misspelt"'), ("1/3", 'part "1/3"'),
+                             ("0", 'part "0"'), ("alone", 'part "alone"')):
+            status, output, calls = self.accept(samples=f"side {row}\n")
+            self.assertEqual((status, calls), (2, []))
+            self.assertIn(f"release.txt: side has the {problem}", output)
 
 
 if __name__ == "__main__":

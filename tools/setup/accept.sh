@@ -64,15 +64,18 @@ plan_checks() {
     read -r _ part rest < <(grep "^$name " "$4") || part=1
     if [ "$part" = - ]; then
       echo "$name ($rest)" >>"$ORDAIN_LEFT_OUT"
+    elif [[ ! $part =~ ^[1-9][0-9]*$ ]]; then
+      say "${4##*/}: $name has the part \"$part\"; write a positive number or -"
+      return 2
+    elif [[ ! $rest =~ ^(foreground|background|alone)?$ ]]; then
+      say "${4##*/}: $name has the queue \"$rest\"; write background or alone"
+      return 2
     elif grep -qFw "$name" <<<"$3"; then
       echo "$name (--without)" >>"$ORDAIN_LEFT_OUT"
     elif [[ $name == arm64 && $HOSTTYPE != x86_64 ]]; then
       echo "$name (needs an x86-64 host)" >>"$ORDAIN_LEFT_OUT"
     else
       echo "$name $((part * $2)) ${rest:-foreground}"
-      [[ $rest =~ ^(foreground|background|alone)?$ ]] || # it gets no result, so the check fails
-        echo "$name (${4##*/} has the unknown queue \"$rest\"; write background or alone)" \
-          >>"$ORDAIN_LEFT_OUT"
     fi
   done
 }
@@ -97,7 +100,7 @@ run_checks() {
   export ORDAIN_LEFT_OUT=$root/build/accept-left-out.txt
   : >"$ORDAIN_LEFT_OUT"
   : >"$summary"
-  plan=$(plan_checks "$@")
+  plan=$(plan_checks "$@") || return
   while read -r name _ queue; do # apt cannot serve both queues at once
     [ "$queue" != background ] || (install_for "$name") || true # the check will fail
   done <<<"$plan"
