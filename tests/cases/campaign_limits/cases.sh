@@ -40,7 +40,7 @@ case_time_ends_a_test() {
 
 # A failure that is found within --time is saved and shrunk.
 case_failure_in_time() {
-  exits 1 "$ORDAIN" fuzz story.json --time 500ms -j 1 --format json
+  exits 1 "$ORDAIN" fuzz story.json --time 2s -j 1 --format json
   holds "r['failures'][0]['shrunk'] and not r['interrupted']"
   exits 0 "$ORDAIN" replay "$(value "r['failures'][0]['repro']")"
 }

@@ -64,6 +64,7 @@ it('keeps a client request over a reload, and undoes changes with Back and Ctrl+
   await page.getByTitle(/nextIndex for n/).first().waitFor();
   await put('n2', '1001');
   await page.locator('.entries').getByText(/1001 via n2/).waitFor();
+  await settled(page); // until the menu closes, keys go to its input
   await page.keyboard.press('2');
   await press('Pause');
   await chips(2);

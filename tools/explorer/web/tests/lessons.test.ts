@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, downloaded, kProgram, kRoot, Reader} from './browser';
+import {barriers, downloaded, kProgram, kRoot, Reader, settled} from './browser';
 
 const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 844};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -176,7 +176,9 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await button(/^Check this step/).click();
   await told('It has not happened yet.');
   for (let step = 0; step < 40 && !(await here().getByRole('status').getByText(/^Correct\./).count()); ++step) {
+    const place = () => link('Explore').getAttribute('href'), before = await place();
     await button('Step').click();
+    await expect.poll(place, {timeout: 60_000}).not.toBe(before);
     await button(/^Check this step/).click();
     await page.locator('button:enabled', {hasText: /^Check this step/}).waitFor(); // while it is decided, it cannot be pressed
   }
@@ -231,7 +233,7 @@ it('shows in the table of ballots only what has happened at this step', async ()
   const accepted = page.locator('.ballots tbody tr:first-child td:nth-of-type(1) [aria-label^=accepted]');
   for (let step = 0; step < 30 && !(await accepted.count()); ++step) {
     await button('Step').click();
-    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await settled(page);
   }
   expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*(none)?red in 1\.n1/);
 });

@@ -77,7 +77,7 @@ it('has a failure shortened, and opens the shortest run', async () => {
   const page = await reader.open('#/run?scenario=dup_votes.json', {url});
   const events = async () => {
     await page.getByRole('button', {name: 'Full trace', exact: true}).click();
-    const said = await page.getByText(/^[\d,]+ events$/).textContent();
+    const said = await page.getByText(/^[1-9][\d,]* events$/).textContent();
     return Number(said!.replace(/\D/g, ''));
   };
   const before = await events();
