@@ -2,6 +2,7 @@
 // whether an incremental build has missed a change, and whether two builds had the same sources.
 #pragma once
 
+#include <map>
 #include <set>
 #include <vector>
 

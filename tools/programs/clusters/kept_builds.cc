@@ -29,7 +29,8 @@ std::string follow_links(const Snapshot& files, fs::path name) {
   return name;
 }
 
-Snapshot among_sources(Snapshot results, const Build& current) {
+Snapshot among_sources(const Snapshot& kept, const Build& current) {
+  std::map<std::string, FileState> results(kept.begin(), kept.end());
   for (const auto& entry : current.files) {
     if (current.sources.contains(entry.first)) results.insert(entry);
   }
@@ -37,7 +38,7 @@ Snapshot among_sources(Snapshot results, const Build& current) {
     for (fs::path at = entry.first; (at = at.parent_path()).has_filename();)
       results[at] = {FileState::Kind::folder};
   }
-  return results;
+  return {results.begin(), results.end()};
 }
 
 void mark_as_used(const fs::path& record) {

@@ -111,6 +111,7 @@ class Builder {
     made_.files = file_.has_procfile_rules ? snapshot_of_copy(folder(), file_.folder, last_.files)
                                            : take_snapshot(folder(), last_.files);
     if (!uses_native_results_) save();  // otherwise the next build tries again
+    last_ = {};                         // later snapshots reuse its memory
     return made_;
   }
 
@@ -256,10 +257,12 @@ void keep_build_of_0_11(const ClusterFile& file, const CacheEntry& work) {
   old.files = take_snapshot(copy.folder(), {});
   // A result may have replaced one of the listed sources, but only if the build has used that.
   std::ifstream list(copy.folder() + "/.ordain-sources");
+  std::map<std::string, FileState> sources;
   for (std::string name, stamp; list >> std::quoted(name) >> std::quoted(stamp);) {
     if (!old.inputs.contains(fs::path(file.folder) / name))
-      old.sources[name] = state_in(old.files, name);
+      sources[name] = state_in(old.files, name);
   }
+  old.sources.insert(sources.begin(), sources.end());
   KeptBuilds(work.folder()).keep(old, copy.folder());
 }
 

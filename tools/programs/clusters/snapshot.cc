@@ -50,21 +50,25 @@ FileState state_of_regular_file(const std::string& path, const struct stat& stat
   return out;
 }
 
-// Takes one system call for each entry. An unreadable folder is empty.
-std::map<std::string, struct stat> statuses_in(const std::string& folder) {
-  std::map<std::string, struct stat> out;
+// Sorted by name. Takes one system call for each entry. An unreadable folder is empty.
+std::vector<std::pair<std::string, struct stat>> statuses_in(const std::string& folder) {
+  std::vector<std::pair<std::string, struct stat>> out;
   const auto close_folder = [](DIR* each) { closedir(each); };
   const std::unique_ptr<DIR, decltype(close_folder)> entries(opendir(folder.c_str()));
   if (!entries && (errno == EACCES || errno == ENOENT)) return out;
   if (!entries)
     throw fs::filesystem_error("", folder, std::error_code(errno, std::generic_category()));
+  std::vector<std::string> names;
   while (const dirent* entry = readdir(entries.get())) {
     const std::string_view name = entry->d_name;
+    if (name != "." && name != "..") names.emplace_back(name);
+  }
+  std::sort(names.begin(), names.end());
+  out.reserve(names.size());
+  for (std::string& name : names) {
     struct stat status {};
-    if (name != "." && name != ".." &&
-        fstatat(dirfd(entries.get()), entry->d_name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
-      out.emplace(name, status);
-    }
+    if (fstatat(dirfd(entries.get()), name.c_str(), &status, AT_SYMLINK_NOFOLLOW) == 0)
+      out.emplace_back(std::move(name), status);
   }
   return out;
 }
@@ -73,9 +77,15 @@ struct SnapshotWalk {
   // `prefix` is empty, or ends with a slash.
   void add_folder(const std::string& prefix) {
     const time_t before = std::time(nullptr);
-    for (const auto& [entry, status] : statuses_in(root.native() + '/' + prefix)) {
+    const std::string folder = root.native() + '/' + prefix;
+    std::string name, path;
+    std::vector<std::string> subfolders;  // "lib/" waits until "lib.js" has been added
+    for (const auto& [entry, status] : statuses_in(folder)) {
       if (interrupted()) throw Interrupted{};
-      const std::string name = prefix + entry, path = root.native() + '/' + name;
+      name.assign(prefix).append(entry);
+      path.assign(folder).append(entry);
+      for (; !subfolders.empty() && subfolders.back() < name; subfolders.pop_back())
+        add_folder(subfolders.back());
       FileState state{kind_of_file(status)};
       if (state.kind == FileState::Kind::other || (is_left_out && is_left_out(path, state.kind)))
         continue;
@@ -85,8 +95,9 @@ struct SnapshotWalk {
         if (state.contents.empty()) continue;
       }
       found.emplace_hint(found.end(), name, std::move(state));
-      if (S_ISDIR(status.st_mode)) add_folder(name + '/');
+      if (S_ISDIR(status.st_mode)) subfolders.push_back(name + '/');
     }
+    for (; !subfolders.empty(); subfolders.pop_back()) add_folder(subfolders.back());
   }
 
   fs::path target_of(const fs::path& link) const {
@@ -132,6 +143,7 @@ const FileState& SnapshotCursor::state_of(const std::string& name) {
 Snapshot take_snapshot(const fs::path& folder, const Snapshot& known,
                        const FileFilter& is_left_out) {
   SnapshotWalk walk{folder, SnapshotCursor(known), is_left_out};
+  walk.found.reserve(known.size());
   walk.add_folder("");
   return std::move(walk.found);
 }
@@ -173,8 +185,10 @@ std::ostream& operator<<(std::ostream& out, const Snapshot& snapshot) {
 }
 
 std::istream& operator>>(std::istream& in, Snapshot& snapshot) {
+  constexpr size_t kMostReserved = 1'000'000;  // the count may be damaged
   size_t left = 0;
   in >> left;
+  snapshot.reserve(std::min(left, kMostReserved));
   FileState state;
   for (std::string name; left > 0 && std::getline(in >> state, name, '\0'); --left)
     snapshot.emplace_hint(snapshot.end(), name, state);

@@ -1,11 +1,11 @@
 // Describes files by their contents. The functions throw filesystem_error and Interrupted.
 #pragma once
 
+#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <iosfwd>
-#include <map>
 #include <string>
 
 namespace ordain::clusters {
@@ -28,8 +28,9 @@ struct FileState {
   }
 };
 
-// By relative path. A folder precedes its entries.
-using Snapshot = std::map<std::string, FileState>;
+// By relative path. A folder precedes its entries. Each test makes a dozen passes over a project's
+// snapshots, so they are sorted arrays: an insertion is cheap only at the end.
+using Snapshot = boost::container::flat_map<std::string, FileState>;
 
 // Returns the present time, in the unit of FileState::time.
 int64_t file_time_now();

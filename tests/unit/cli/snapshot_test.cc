@@ -1,0 +1,61 @@
+#include "tools/programs/clusters/snapshot.h"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <fstream>
+#include <random>
+#include <set>
+#include <sstream>
+#include <vector>
+
+#include "tests/support/process.h"
+
+namespace ordain::clusters {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The names differ in characters that sort before and after the slash.
+void create_random_tree(const fs::path& folder, int depth, std::mt19937& random) {
+  fs::create_directory(folder);
+  for (const char* name : std::array{"a", "a b", "a-", "a-.c", "a.c", "a0", "a\xc3\xa9"}) {
+    const auto choice = random() % 3;
+    if (choice == 0) std::ofstream(folder / name) << random();
+    if (choice == 1 && depth > 0) create_random_tree(folder / name, depth - 1, random);
+  }
+}
+
+std::vector<std::string> sorted_paths_in(const fs::path& folder) {
+  std::set<std::string> paths;
+  for (const auto& each : fs::recursive_directory_iterator(folder)) paths.insert(each.path());
+  return {paths.begin(), paths.end()};
+}
+
+// In any other order, filling the array could take quadratic time.
+TEST(Snapshot, VisitsEveryPathInSortedOrder) {
+  const test::TemporaryFolder scratch;
+  for (unsigned seed = 1; seed <= 20; ++seed) {
+    SCOPED_TRACE(seed);
+    const fs::path root = scratch.path(std::to_string(seed));
+    std::mt19937 random(seed);
+    create_random_tree(root, 3, random);
+    std::vector<std::string> visited, listed;
+    const Snapshot taken = take_snapshot(root, {}, [&](const std::string& path, FileState::Kind) {
+      visited.push_back(path);
+      return false;
+    });
+    for (const auto& entry : taken) listed.push_back(root / entry.first);
+    EXPECT_EQ(visited, sorted_paths_in(root));
+    EXPECT_EQ(listed, visited);
+  }
+}
+
+TEST(Snapshot, ADamagedCountFailsTheStream) {
+  std::istringstream in("999999999999999999\n");
+  Snapshot read;
+  EXPECT_FALSE(in >> read);
+}
+
+}  // namespace
+}  // namespace ordain::clusters
