@@ -85,7 +85,6 @@ const std::vector<Library>& libraries() {
   static const std::vector<Library> table{
       {"boost/asio", {"tools/explorer/", "tools/live/"}},
       {"boost/beast", {"tools/explorer/", "tools/process/gunzip.cc"}},
-      {"boost/container", {"tools/programs/clusters/snapshot.h"}},
       {"boost/core/demangle", {"tools/programs/runner/code/source_map.cc"}},
       {"boost/crc", {"tools/process/gunzip.cc", "tools/programs/grader/zip.cc"}},
       {"boost/describe", {"sim/", "protocols/", "tools/"}},

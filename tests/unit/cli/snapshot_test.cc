@@ -32,22 +32,30 @@ std::vector<std::string> sorted_paths_in(const fs::path& folder) {
   return {paths.begin(), paths.end()};
 }
 
-// In any other order, filling the array could take quadratic time.
-TEST(Snapshot, VisitsEveryPathInSortedOrder) {
+TEST(Snapshot, HasEveryPathInSortedOrder) {
   const test::TemporaryFolder scratch;
   for (unsigned seed = 1; seed <= 20; ++seed) {
     SCOPED_TRACE(seed);
     const fs::path root = scratch.path(std::to_string(seed));
     std::mt19937 random(seed);
     create_random_tree(root, 3, random);
-    std::vector<std::string> visited, listed;
-    const Snapshot taken = take_snapshot(root, {}, [&](const std::string& path, FileState::Kind) {
-      visited.push_back(path);
-      return false;
-    });
-    for (const auto& entry : taken) listed.push_back(root / entry.first);
-    EXPECT_EQ(visited, sorted_paths_in(root));
-    EXPECT_EQ(listed, visited);
+    const Snapshot taken = take_snapshot(root, {});
+    std::vector<std::string> listed;
+    for (const auto& [name, state] : taken) {
+      listed.push_back(root / name);
+      EXPECT_EQ(state_in(taken, name), state);
+      EXPECT_EQ(has_entry(taken, name + '-'), fs::exists(root / (name + '-')));
+    }
+    EXPECT_EQ(listed, sorted_paths_in(root));
+  }
+}
+
+TEST(Snapshot, UnsortedNamesFailTheStream) {
+  for (const std::string second : {"a", "b", "c"}) {
+    std::stringstream stream;
+    stream << Snapshot{{"b", {}}, {second, {}}};
+    Snapshot read;
+    EXPECT_EQ(bool(stream >> read), second == "c") << second;
   }
 }
 

@@ -22,7 +22,7 @@ bool update_mirror(const CacheEntry& mirror, const Snapshot& wanted,
   if (mirror.is_leased()) return false;
   SnapshotCursor in_found(found);
   for (const auto& entry : found) {
-    if (!wanted.contains(entry.first)) fs::remove_all(folder / entry.first);
+    if (!has_entry(wanted, entry.first)) fs::remove_all(folder / entry.first);
   }
   for (const auto& entry : wanted) {
     if (in_found.state_of(entry.first).is_same_as(entry.second)) continue;

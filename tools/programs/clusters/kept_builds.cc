@@ -32,7 +32,7 @@ std::string follow_links(const Snapshot& files, fs::path name) {
 Snapshot among_sources(const Snapshot& kept, const Build& current) {
   std::map<std::string, FileState> results(kept.begin(), kept.end());
   for (const auto& entry : current.files) {
-    if (current.sources.contains(entry.first)) results.insert(entry);
+    if (has_entry(current.sources, entry.first)) results.insert(entry);
   }
   for (const auto& entry : results) {
     for (fs::path at = entry.first; (at = at.parent_path()).has_filename();)
@@ -70,7 +70,7 @@ void KeptBuilds::keep(const Build& build, const fs::path& place) const {
   SnapshotCursor in_sources(build.sources);
   for (const auto& [name, state] : build.files) {
     if (state.has_contents_of(in_sources.state_of(name))) continue;
-    results[name] = state;
+    results.emplace_back(name, state);
     hashes[name] = state.contents;
     if (state.kind != FileState::Kind::file || fs::exists(path_of(state))) continue;
     create_from_state(folder_ / "draft", state, place / name);
@@ -106,12 +106,12 @@ std::optional<Snapshot> KeptBuilds::select(
       const bool differs =
           contents != state_in(current.files, follow_links(current.files, name)).contents;
       // The user may have edited a file that the build does not use, such as a script.
-      fits &= contents == hash || !(differs || kept.files.contains(target));
+      fits &= contents == hash || !(differs || has_entry(kept.files, target));
       is_needed |= differs;
     }
     const bool has_new_results =
         std::any_of(current.files.begin(), current.files.end(),
-                    [&](const auto& entry) { return !files.contains(entry.first); });
+                    [&](const auto& entry) { return !has_entry(files, entry.first); });
     if (fits && is_needed && in >> kept.inputs &&
         kept.inputs.has_sources_of(current.inputs, project, has_new_results) &&
         is_eligible(kept.inputs) && std::all_of(kept.files.begin(), kept.files.end(), is_intact)) {

@@ -2,6 +2,7 @@
 // builds of the same sources may differ, as by a date, and a saved run needs the one that it ran.
 #pragma once
 
+#include <map>
 #include <optional>
 
 #include "tools/programs/clusters/build_inputs.h"

@@ -262,7 +262,7 @@ void keep_build_of_0_11(const ClusterFile& file, const CacheEntry& work) {
     if (!old.inputs.contains(fs::path(file.folder) / name))
       sources[name] = state_in(old.files, name);
   }
-  old.sources.insert(sources.begin(), sources.end());
+  old.sources.assign(sources.begin(), sources.end());
   KeptBuilds(work.folder()).keep(old, copy.folder());
 }
 
@@ -344,8 +344,9 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
     const Snapshot& wanted = earlier ? *earlier : made.files;
     shards.record(wanted);
     const auto original_of = [&](const std::string& name) {
-      const bool is_current = wanted.at(name).has_contents_of(state_in(made.files, name));
-      return is_current ? fs::path(builder.folder()) / name : kept.path_of(wanted.at(name));
+      const FileState& state = state_in(wanted, name);
+      const bool is_current = state.has_contents_of(state_in(made.files, name));
+      return is_current ? fs::path(builder.folder()) / name : kept.path_of(state);
     };
     // The first copy has the path on which the repros of engines up to 0.9 depend.
     for (uint64_t slot = hash;; ++slot) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <map>
 
 #include "tools/programs/clusters/cache_entry.h"
 #include "tools/programs/runner/test_results.h"
@@ -60,9 +61,11 @@ Snapshot snapshot_of_project(const fs::path& project, const Snapshot& known) {
     around_omitted.insert({parent, parent.parent_path()});
     return true;
   });
+  std::set<std::string> results;
   for (const fs::path& folder : around_omitted) {
-    if (runner::is_results_folder(folder)) out.erase(folder.lexically_relative(project));
+    if (runner::is_results_folder(folder)) results.insert(folder.lexically_relative(project));
   }
+  std::erase_if(out, [&](const auto& entry) { return results.contains(entry.first); });
   for (auto& [name, state] : out) {
     if (state.kind == FileState::Kind::file) state.mode |= uint32_t(fs::perms::owner_write);
     if (state.kind == FileState::Kind::link)
@@ -91,7 +94,7 @@ std::set<std::string> changed_sources(const fs::path& project, const Snapshot& b
     if (!state.is_same_as(state_in(before, name))) out.insert(project / name);
   }
   for (const auto& entry : before) {
-    if (!after.contains(entry.first)) out.insert(project / entry.first);
+    if (!has_entry(after, entry.first)) out.insert(project / entry.first);
   }
   return out;
 }
@@ -108,7 +111,7 @@ std::string conflicting_source(const fs::path& copy, const Snapshot& copied,
       return name;
     }
     const bool is_recent = state.kind == FileState::Kind::file && state.time >= last.start_time();
-    if ((copied.contains(name) && !is_recent) || is_replaced_by_build(copy / name, old))
+    if ((has_entry(copied, name) && !is_recent) || is_replaced_by_build(copy / name, old))
       return name;
   }
   return "";

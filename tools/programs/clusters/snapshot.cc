@@ -64,6 +64,8 @@ std::vector<std::pair<std::string, struct stat>> statuses_in(const std::string& 
     if (name != "." && name != "..") names.emplace_back(name);
   }
   std::sort(names.begin(), names.end());
+  // A name may be listed twice if the file is replaced meanwhile.
+  names.erase(std::unique(names.begin(), names.end()), names.end());
   out.reserve(names.size());
   for (std::string& name : names) {
     struct stat status {};
@@ -94,7 +96,7 @@ struct SnapshotWalk {
         state = state_of_regular_file(path, status, before, known.state_of(name));
         if (state.contents.empty()) continue;
       }
-      found.emplace_hint(found.end(), name, std::move(state));
+      found.emplace_back(name, std::move(state));
       if (S_ISDIR(status.st_mode)) subfolders.push_back(name + '/');
     }
     for (; !subfolders.empty(); subfolders.pop_back()) add_folder(subfolders.back());
@@ -110,6 +112,12 @@ struct SnapshotWalk {
   const FileFilter& is_left_out;
   Snapshot found{};
 };
+
+Snapshot::const_iterator find_entry(const Snapshot& snapshot, const std::string& name) {
+  const auto at = std::partition_point(snapshot.begin(), snapshot.end(),
+                                       [&](const auto& entry) { return entry.first < name; });
+  return at != snapshot.end() && at->first == name ? at : snapshot.end();
+}
 
 // A state's kind, mode, time and stamp. Formatting them would take longer than walking the folder.
 using StateNumbers = std::array<uint64_t, 4>;
@@ -129,14 +137,18 @@ FileState state_of_file(const fs::path& path, const FileState& known) {
   return state_of_regular_file(path, status, before, known);
 }
 
+bool has_entry(const Snapshot& snapshot, const std::string& name) {
+  return find_entry(snapshot, name) != snapshot.end();
+}
+
 const FileState& state_in(const Snapshot& snapshot, const std::string& name) {
   static const FileState kMissing;
-  const auto found = snapshot.find(name);
+  const auto found = find_entry(snapshot, name);
   return found == snapshot.end() ? kMissing : found->second;
 }
 
 const FileState& SnapshotCursor::state_of(const std::string& name) {
-  if (next_ == snapshot_.end() || next_->first != name) next_ = snapshot_.find(name);
+  if (next_ == snapshot_.end() || next_->first != name) next_ = find_entry(snapshot_, name);
   return next_ == snapshot_.end() ? state_in(snapshot_, name) : (next_++)->second;
 }
 
@@ -190,8 +202,13 @@ std::istream& operator>>(std::istream& in, Snapshot& snapshot) {
   in >> left;
   snapshot.reserve(std::min(left, kMostReserved));
   FileState state;
-  for (std::string name; left > 0 && std::getline(in >> state, name, '\0'); --left)
-    snapshot.emplace_hint(snapshot.end(), name, state);
+  for (std::string name; left > 0 && std::getline(in >> state, name, '\0'); --left) {
+    if (!snapshot.empty() && name <= snapshot.back().first) {
+      in.setstate(std::ios::failbit);
+      break;
+    }
+    snapshot.emplace_back(name, state);
+  }
   return in;
 }
 

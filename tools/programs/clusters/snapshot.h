@@ -1,12 +1,13 @@
 // Describes files by their contents. The functions throw filesystem_error and Interrupted.
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <iosfwd>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace ordain::clusters {
 
@@ -28,15 +29,18 @@ struct FileState {
   }
 };
 
-// By relative path. A folder precedes its entries. Each test makes a dozen passes over a project's
-// snapshots, so they are sorted arrays: an insertion is cheap only at the end.
-using Snapshot = boost::container::flat_map<std::string, FileState>;
+// Sorted by relative path, so a folder precedes its entries. Each test makes many passes over a
+// project's snapshots, for which std::map is slow. Boost's flat_map breaks strict aliasing in the
+// versions up to 1.85.
+using Snapshot = std::vector<std::pair<std::string, FileState>>;
 
 // Returns the present time, in the unit of FileState::time.
 int64_t file_time_now();
 
 // Follows links. It reads the file only if `known` may be outdated.
 FileState state_of_file(const std::filesystem::path& path, const FileState& known = {});
+
+bool has_entry(const Snapshot& snapshot, const std::string& name);
 
 // Returns the state of a missing file if the snapshot lacks the name.
 const FileState& state_in(const Snapshot& snapshot, const std::string& name);
