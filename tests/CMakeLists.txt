@@ -165,7 +165,10 @@ endforeach()
 add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
   bugs twins --least-share 1 --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
   --only "unlink_first bin|before_sync bin|rewrite_in_place bin|background_writer cluster|retried_fsync bin|partial_record bin|joined|short_write|follower_read|send_commits|sent_only_on_add")
-set_tests_properties(corpus.sample PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
+# Without the other kills, this node completes more operations.
+add_test(NAME corpus.shrinking COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
+  bugs --least-share 1 --faults 1 --flags "--jobs 1" --only "unlink_first bin")
+set_tests_properties(corpus.sample corpus.shrinking PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
 foreach(part maelstrom hosts cluster lab)
   add_test(NAME container.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/container_test.py $<TARGET_FILE:ordain> ${part})

@@ -88,6 +88,12 @@ uint64_t Search::affordable_replays() const {
                   work_left_ / (trial_.work + 1));
 }
 
+void Search::allow_longer_runs(bool on) {
+  allows_longer_ = on;
+  original_.events = std::max(original_.events, trial_.size.events);
+  original_.faults = std::max(original_.faults, trial_.size.faults);
+}
+
 bool Search::exhausted() {
   cut_short_ = cut_short_ || (work_left_ == 0 && replays_ >= least_replays_);
   cut_short_ =

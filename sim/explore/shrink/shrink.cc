@@ -185,9 +185,9 @@ bool run_program_passes(const Scenario& failing, const Registry& registry, const
   const auto count_steps = [&](const Value& tree, const shrinking::Trial& trial) {
     return stage.count_steps(tree, trial);
   };
+  search.allow_longer_runs();  // a program with fewer faults or stalls gets more done
   loss.decisive_call = isolate_decisive_fault(search);
   search.begin_pass("fewer stalls", 1);
-  search.allow_longer_runs();  // a program with fewer stalls gets more done
   fewer_stalls(search, other_failures(failing, registry, wanted, search));
   search.allow_longer_runs(false);
   list_waiting_faults(failing, registry, wanted, search);

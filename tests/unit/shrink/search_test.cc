@@ -36,6 +36,17 @@ TEST(ShrinkSearch, NeverGrows) {
   EXPECT_TRUE(search.attempt(tree_of(R"({"nodes": 2, "clients": {"operations": 5}})")));
 }
 
+TEST(ShrinkSearch, ShortensARunThatWasAllowedToGrow) {
+  const Toy toy(R"({"clients": {"operations": 5}})", [](const Value&) { return true; });
+  const ShrinkOptions options;
+  Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
+  search.allow_longer_runs();
+  ASSERT_TRUE(search.attempt(tree_of(R"({"clients": {"operations": 40}, "overrides": {"a": 1}})")));
+  search.allow_longer_runs(false);
+  EXPECT_FALSE(search.attempt(tree_of(R"({"clients": {"operations": 41}})")));
+  EXPECT_TRUE(search.attempt(tree_of(R"({"clients": {"operations": 20}, "overrides": {"a": 1}})")));
+}
+
 TEST(ShrinkSearch, SmallerMeansLessToReadInAll) {
   const Toy toy(R"({"nodes": 3, "clients": {"operations": 2}, "overrides": {"a": 1, "b": 1, "c": 1,
                     "d": 1, "e": 1}})",
