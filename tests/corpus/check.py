@@ -115,9 +115,12 @@ def finds_bug(test, lengths):
         print(ROW.format(*test[:2], "-", "-", "-", "MISSED" if status == 0 else "UNDECIDED"))
         return False
     failure = report["failures"][0]
-    faults = "-" if options.no_shrink else failure["shrunk"]["faults"]
-    lengths.append("-" if options.no_shrink else failure["shrunk"]["steps"])
-    print(ROW.format(*test[:2], failure["runs_to_first"], faults, lengths[-1], failure["property"]))
+    size = failure["shrunk"] or failure["original"]  # a cluster that did not start is not shrunk
+    faults = "-" if options.no_shrink else size["faults"]
+    steps = size["steps"] if failure["shrunk"] else "-"
+    if failure["shrunk"]:
+        lengths.append(steps)
+    print(ROW.format(*test[:2], failure["runs_to_first"], faults, steps, failure["property"]))
     return options.no_shrink or faults <= options.faults
 
 
@@ -135,7 +138,6 @@ def check_bugs(tests):
                  if set(test[2].get("--nemesis", "none").split(",")) <= FAULTS_OF_AUTO]
     if not tests:
         sys.exit("these bugs need faults that --nemesis auto lacks")
-    tests = tests[::options.part]
     print(ROW.format("Program", "Mode", "Runs", "Faults", "Steps", "Violated"))
     names = {test[0] for test in tests}
     lengths = []
@@ -144,7 +146,7 @@ def check_bugs(tests):
     print(f"{len(found)} of {len(names)} bugs are found in each mode",
           f"in {options.runs} runs{shrunk}")
     median = 0
-    if lengths and not options.no_shrink and options.part == 1:
+    if lengths:
         median = statistics.median(lengths)
         print(f"the shrunk runs have a median of {median:g} steps (at most {MOST_MEDIAN_STEPS})")
     return len(found) >= options.least_share * len(names) and median <= MOST_MEDIAN_STEPS
@@ -171,7 +173,7 @@ def main():
     parser.add_argument("--faults", type=int, default=2, help="to which a failure must shrink")
     parser.add_argument("--twin-runs", type=int, default=100)
     parser.add_argument("--least-share", type=float, default=LEAST_SHARE, help="of bugs to find")
-    parser.add_argument("--part", type=int, default=1, help="try one test in so many")
+    parser.add_argument("--part", type=int, default=1, help="try one twin in so many")
     parser.add_argument("--no-shrink", action="store_true")
     parser.add_argument("--flags", default="", help="flags of `ordain test`, each with a value")
     parser.add_argument("--out", type=lambda path: Path(path).resolve(), default=scratch.name,
