@@ -99,8 +99,8 @@ class Search {
   // While this is on, candidates with another seed are skipped, and cost no replay.
   void keep_seed(bool on) { keeps_seed_ = on; }
   // Accepts more operations, events and noise from now on. Clients that choose their own
-  // operations get more done when there are fewer faults. Once this is off again, a candidate may
-  // still be as long as the best has become, so that the passes can shorten it gradually.
+  // operations get more done when there are fewer faults. Each call raises the events and faults of
+  // original() to those of the best, so that later passes can shorten a grown run gradually.
   void allow_longer_runs(bool on = true);
   bool is_stopped() const { return options_.stop && options_.stop(); }
   // The pass has used up its part, or there is no budget left.

@@ -15,8 +15,8 @@
 // a reason that correct code has too.
 //
 // Deterministic: the outcome depends on the scenario and the budget, not on the number of jobs.
-// Only a time limit makes it depend on the machine. It never ends worse than
-// it started.
+// Only a time limit makes it depend on the machine. It never ends with more injected faults than
+// it started with, but programs may get more done without them, so their run can become longer.
 #pragma once
 
 #include <cstdint>
