@@ -261,7 +261,7 @@ void StoryDirector::restore_link(NodeId from, NodeId to) {
   const auto keep = [&](Cut cut) {
     if (!cut.from.empty() && !cut.to.empty()) cuts.add(std::move(cut));
   };
-  cuts.resize(nodes);
+  for (const CutMode mode : {CutMode::drop, CutMode::hold}) cuts.clear(mode);
   for (const Cut& cut : before) {
     if (cut.mode != CutMode::drop || !cut.from.contains(from) || !cut.to.contains(to)) {
       keep(cut);

@@ -210,3 +210,13 @@ case_words_in_declared_sentences() {
   exits 1 "$ORDAIN" run s.json --mutant dy.context_ignored --report page.html
   grep -q 'reads Cart = Äpfel' page.html
 }
+
+# Restoring one link keeps the count of each partition that has dropped a message.
+case_restored_partitions_count() {
+  cat >restored.json <<'END'
+{"protocol": "raft", "nodes": 3, "events": [
+  {"cut": ["n1", "n2"]}, {"cut": ["n1", "n3"]}, {"at": "2s", "restore": ["n1", "n2"]}]}
+END
+  exits 0 "$ORDAIN" run restored.json --format json
+  holds "r['faults'].get('partition') == 2"
+}
