@@ -35,6 +35,11 @@ def window_change(old, new):
     Takes the OldWindows of the old run and the Evaluator of the new one.
     """
     lines = {old.run.line, new.run.line} - {None}
+    names = {word for line in lines for word in words_of(new.steps[line - FIRST_LINE].entry)}
+    if any(was.verb == 'expect' and was.line not in lines and was.entry.get('name') in names
+           and was.servers and now.servers and was.servers != now.servers
+           for was, now in zip(old.steps, new.steps)):
+        return 'rule 1, indirectly: an earlier expect names another server'
     if not lines or (new.run.verdict, new.run.line) not in OldWindows(new.run, lines).verdicts():
         return WINDOW
     pairs = list(zip(old.steps, new.steps))

@@ -86,7 +86,7 @@ class Recount:
     def faults(self):
         """Lacks `delay`, because the trace shows a delayed message like a held one."""
         out = collections.Counter({kind: len(strikes) for kind, strikes in self.struck.items()})
-        out['hold'] += self.logged(r'hold \S+#')
+        out['hold'] += self.logged(r'hold message \d+ ')
         out['buggify'] = self.logged('ordain: BUGGIFY')
         for kind in ('heal', 'release'):
             out[kind] = sum('strike' not in event for event in self.kinds[kind])
