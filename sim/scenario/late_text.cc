@@ -35,19 +35,35 @@ LateText::LateText(const At& part, const Groups& nodes, const FindRef& find_ref,
   if (candidates.empty() || nodes.servers().empty()) return;
   // One error may hide another, and a stand-in may be of the wrong kind, such as a master.
   size_t first = 0;
-  for (size_t trials = 0; trials < kMostTrials; ++trials) {
+  std::set<std::string> accepted;  // the pointers at which the reader has taken a stand-in
+  for (size_t trials = 0;; ++trials) {
     Reading trial;
     trial.set_nodes(nodes);
     read({example_, nullptr, root_}, trial);
     if (trial.clean()) return;
+    for (const std::string& pointer : pointers_) {
+      if (!trial.has_problem_at(pointer)) accepted.insert(pointer);
+    }
+    if (trials == kMostTrials) break;
     const size_t refused = std::erase_if(candidates, [&](const Candidate& one) {
       if (!trial.has_problem_at(one.pointer) && !trial.has_problem_at(one.list)) return false;
       refs_.refs.push_back(one.ref);
       pointers_.push_back(one.pointer);
       return true;
     });
-    if (refused == 0 && (pointers_.empty() || ++first == nodes.servers().size())) return;
+    if (refused == 0 && (pointers_.empty() || first + 1 == nodes.servers().size())) break;
+    if (refused == 0) ++first;
     example_ = with(stand_ins(nodes, first), nodes);
+  }
+  keep_refs_at(accepted);
+  example_ = with(stand_ins(nodes, first), nodes);
+}
+
+void LateText::keep_refs_at(const std::set<std::string>& pointers) {
+  for (auto i = std::ssize(pointers_); i-- > 0;) {
+    if (pointers.contains(pointers_[i])) continue;
+    pointers_.erase(pointers_.begin() + i);
+    refs_.refs.erase(refs_.refs.begin() + i);
   }
 }
 

@@ -169,3 +169,13 @@ case_listed_reporters() {
   ends 2 "$job" '"never": {"fact": "map_completed", "node": ["n2", "n3"]}'; prints 'only n1 reports'
   ends 1 "$job" '"never": {"fact": "map_completed", "node": ["n2", "n1"]}'
 }
+
+# Where no server fits, the error quotes the role as it was written.
+case_misplaced_role() {
+  for entry in '"heal": "leader"' '"expect": "leader"' '"crash": "n2", "for": "leader"' \
+    '"drop": {"message": "leader", "to": "follower"}'; do
+    ends 2 "$entry"; prints '"leader"'
+    if grep -q follower stderr; then fail 'a role in the right place was refused'; fi
+  done
+  exits 2 "$ORDAIN" run s.json --nodes 40; prints '"leader"'
+}
