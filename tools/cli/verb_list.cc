@@ -277,6 +277,8 @@ int list(ListOptions options) {
     });
     if (!rows.items.empty()) return print_rows(rows, options);
   }
+  if (is_listed(options.what, {"lab", "labs"}))
+    refuse_list(options.what, "use `" + command_of("lab") + "list`", {});
   const std::string allowed = "one of: " + join(known, ", ") + ", " + main_system_names();
   for (const std::string& name : system_names(registry)) known.push_back(name);
   refuse_list(options.what, allowed, known);

@@ -66,6 +66,8 @@ case_wrong_guesses() {
   grep -qw fuzz stderr
   exits 2 "$ORDAIN" report
   grep -q -e --report stderr
+  exits 2 "$ORDAIN" list labs
+  grep -q 'lab list' stderr
   exits 0 "$ORDAIN" list bugs
   grep -q rf.fig8 stdout
   exits 0 "$ORDAIN" fuzz ping --runs 1 --report r.json
