@@ -5,20 +5,25 @@
 
 growth() { python3 -B tests/acceptance/growth.py "$ordain" --part "$part" --only "$1"; }
 
-# transaction_ms PROPERTIES
+# transaction_ms SEEDS PROPERTIES
 transaction_ms() {
-  "$ordain" run raft/transactions --seeds "1..$(share 1000)" --jobs 1 --set "/properties=$1" \
+  "$ordain" run raft/transactions --seeds "$1" --jobs 1 --set "/properties=$2" \
     --set /clients/count=8 --set /clients/outstanding=4 --set /clients/operations=1000 \
     --set /clients/transactions=100% --format json | json_value wall_ms
 }
 
-# A part takes a fraction of a second, so it gets twice the limit.
+# Short batches alternate, so that a change in the machine's speed affects both sums alike.
 transactions() {
-  local with without
-  with=$(transaction_ms '["all"]') &&
-    without=$(transaction_ms '["all","-strict_serializable"]') || return 1
+  local first seeds ms with=0 without=0
+  for first in $(seq 1 5 "$(share 1000)"); do
+    seeds=$first..$((first + 4))
+    ms=$(transaction_ms "$seeds" '["all"]') || return 1
+    with=$((with + ms))
+    ms=$(transaction_ms "$seeds" '["all","-strict_serializable"]') || return 1
+    without=$((without + ms))
+  done
   echo "with all properties $with ms, without strict_serializable $without ms"
-  [ "$with" -le $((without * 3 / (part == 1 ? 2 : 1) + 100)) ]
+  [ "$with" -le $((without * 3 / 2 + 100)) ]
 }
 
 for input in queue register append recovery rdd sequential; do
