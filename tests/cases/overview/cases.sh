@@ -213,10 +213,7 @@ case_words_in_declared_sentences() {
 
 # Restoring one link keeps the count of each partition that has dropped a message.
 case_restored_partitions_count() {
-  cat >restored.json <<'END'
-{"protocol": "raft", "nodes": 3, "events": [
-  {"cut": ["n1", "n2"]}, {"cut": ["n1", "n3"]}, {"at": "2s", "restore": ["n1", "n2"]}]}
-END
-  exits 0 "$ORDAIN" run restored.json --format json
+  story raft '{"cut": ["n1", "n2"]}, {"cut": ["n1", "n3"]}, {"at": "2s", "restore": ["n1", "n2"]}'
+  exits 0 "$ORDAIN" run s.json --format json
   holds "r['faults'].get('partition') == 2"
 }
