@@ -14,11 +14,24 @@ void visit_words(const At& at, const std::function<void(const At&)>& visit) {
   for (size_t i = 0; i < at.value.items.size(); ++i) visit_words(child_of(at, i), visit);
 }
 
+// A large cluster has only its first and last stand-ins tried. The written servers come last.
+size_t next_stand_in(size_t index, size_t servers) {
+  constexpr size_t kAtEachEnd = 32;
+  return ++index == kAtEachEnd ? std::max(index, servers - kAtEachEnd) : index;
+}
+
+bool quotes(const Reading& trial, const std::string& word) {
+  const std::vector<Problem> problems = trial.problems();
+  return std::any_of(problems.begin(), problems.end(), [&](const Problem& problem) {
+    return problem.message.find('"' + word + '"') != std::string::npos;
+  });
+}
+
 }  // namespace
 
 LateText::LateText(const At& part, const Groups& nodes, const FindRef& find_ref, const Read& read)
     : text_(part.value), example_(part.value), root_(part.pointer()) {
-  constexpr size_t kMostCandidates = 100, kMostTrials = 32;
+  constexpr size_t kMostCandidates = 100;
   struct Candidate {
     ServerRef ref;
     std::string pointer, list;  // a reader may refuse a list as a whole
@@ -34,37 +47,46 @@ LateText::LateText(const At& part, const Groups& nodes, const FindRef& find_ref,
   });
   if (candidates.empty() || nodes.servers().empty()) return;
   // One error may hide another, and a stand-in may be of the wrong kind, such as a master.
-  size_t first = 0;
-  std::set<std::string> accepted;  // the pointers at which the reader has taken a stand-in
-  for (size_t trials = 0;; ++trials) {
-    Reading trial;
-    trial.set_nodes(nodes);
-    read({example_, nullptr, root_}, trial);
+  size_t best = 0, fewest_errors = SIZE_MAX;
+  for (size_t first = 0; first < nodes.servers().size();) {
+    const Reading trial = try_example(stand_ins(nodes, first), nodes, read);
     if (trial.clean()) return;
-    for (const std::string& pointer : pointers_) {
-      if (!trial.has_problem_at(pointer)) accepted.insert(pointer);
-    }
-    if (trials == kMostTrials) break;
     const size_t refused = std::erase_if(candidates, [&](const Candidate& one) {
       if (!trial.has_problem_at(one.pointer) && !trial.has_problem_at(one.list)) return false;
       refs_.refs.push_back(one.ref);
       pointers_.push_back(one.pointer);
       return true;
     });
-    if (refused == 0 && (pointers_.empty() || first + 1 == nodes.servers().size())) break;
-    if (refused == 0) ++first;
-    example_ = with(stand_ins(nodes, first), nodes);
+    if (pointers_.empty()) return;
+    if (refused > 0) continue;
+    if (trial.count() < fewest_errors) {
+      best = first;
+      fewest_errors = trial.count();
+    }
+    first = next_stand_in(first, nodes.servers().size());
   }
-  keep_refs_at(accepted);
-  example_ = with(stand_ins(nodes, first), nodes);
+  set_refused_example(stand_ins(nodes, best), nodes, read);
 }
 
-void LateText::keep_refs_at(const std::set<std::string>& pointers) {
-  for (auto i = std::ssize(pointers_); i-- > 0;) {
-    if (pointers.contains(pointers_[i])) continue;
+Reading LateText::try_example(const ServerSets& servers, const Groups& nodes, const Read& read) {
+  example_ = with(servers, nodes);
+  Reading trial;
+  trial.set_nodes(nodes);
+  read({example_, nullptr, root_}, trial);
+  return trial;
+}
+
+// A word stays as it was written if its error would quote the stand-in.
+void LateText::set_refused_example(ServerSets servers, const Groups& nodes, const Read& read) {
+  const Reading trial = try_example(servers, nodes, read);
+  for (auto i = std::ssize(servers); i-- > 0;) {
+    if (!trial.has_problem_at(pointers_[i]) || !quotes(trial, nodes.name(servers[i].front())))
+      continue;
+    servers.erase(servers.begin() + i);
     pointers_.erase(pointers_.begin() + i);
     refs_.refs.erase(refs_.refs.begin() + i);
   }
+  example_ = with(servers, nodes);
 }
 
 ServerSets LateText::stand_ins(const Groups& nodes, size_t first) const {

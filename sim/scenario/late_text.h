@@ -1,8 +1,6 @@
 // Finds the names and roles in a part of a story's entry (sim/fault/late_servers.h).
 #pragma once
 
-#include <set>
-
 #include "sim/fault/late_servers.h"
 #include "sim/scenario/reading.h"
 
@@ -20,12 +18,12 @@ class LateText {
   const ServerRefs& refs() const { return refs_; }
   const std::string& pointer() const { return root_; }
   // Returns the part with arbitrary servers, which the reader accepts if any can be found.
-  // Where it refuses every server, the word stays, so that its error quotes the file.
   const Value& example() const { return example_; }
   Value with(const ServerSets& servers, const Groups& nodes) const;
 
  private:
-  void keep_refs_at(const std::set<std::string>& pointers);
+  Reading try_example(const ServerSets& servers, const Groups& nodes, const Read& read);
+  void set_refused_example(ServerSets servers, const Groups& nodes, const Read& read);
   ServerSets stand_ins(const Groups& nodes, size_t first) const;
   Value replaced(const At& at, const ServerSets& servers, const Groups& nodes) const;
 

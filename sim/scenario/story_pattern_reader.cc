@@ -58,7 +58,9 @@ std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool 
   const bool is_node = key == std::string_view("node");
   for (size_t i = 0; i < out.size(); ++i) {
     const At at = is_list ? list.element(i) : list;
+    const size_t before = reading.count();
     Codec<Target>::read(at, out[i], {}, reading);
+    if (reading.count() > before) out[i] = {TargetKind::any, {}};  // causes no further error
     const TargetKind role = out[i].kind;
     const bool is_resolved = is_node ? role != TargetKind::writing : is_matched_by_rule && !is_list;
     if ((is_collective_role(at.value) && !is_resolved) ||

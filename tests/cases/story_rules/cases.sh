@@ -179,3 +179,21 @@ case_misplaced_role() {
   done
   exits 2 "$ORDAIN" run s.json --nodes 40; prints '"leader"'
 }
+
+# One mistake in a pattern gives one error, which names that mistake.
+case_one_error_for_a_pattern() {
+  only_error() {
+    ends 2 '"name": "old", "pause": "n1", "for": "1ms"' "\"expect\": {$2}"; prints "$1"
+    [[ $(grep -c /events/ stderr) == 1 ]] || fail "several errors for $2"
+  }
+  only_error 'only a client reports' '"fact": "admin_asked", "node": "old"'
+  only_error '"typo"' '"fact": "elected", "node": "typo"'
+  protocol=mapreduce only_error /task '"fact": "map_completed", "node": "old", "where": {"task": "x"}'
+}
+
+# A name may stand for a server that the same entry writes, in a cluster of any size.
+case_name_of_a_written_server() {
+  protocol=mapreduce story '"name": "old", "pause": "n1", "for": "1ms"' \
+    '"never": {"fact": "map_completed", "node": "old", "where": {"worker": "n1"}}'
+  for nodes in 3 32 33 64 65 200; do exits 0 "$ORDAIN" run s.json --nodes $nodes; done
+}
