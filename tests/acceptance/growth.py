@@ -1,6 +1,6 @@
 """Measures what ten times the input costs, as ratios of CPU time and of peak memory.
 
-Each figure is the least of several runs, with the two sizes taking turns. A process inherits its
+A round runs both sizes, and the round with the median time ratio counts. A process inherits its
 parent's peak memory, so no run counts as smaller than this script.
 """
 import argparse
@@ -132,7 +132,7 @@ def holds(case: Case, program: str, part: int, rounds: int, folder: Path) -> boo
     commands = [[program, *case.prepare(count, folder / str(count))] for count in (size, 10 * size)]
     runs = [[measure(command, case.status, folder / "output") for command in commands]
             for _ in range(rounds)]
-    small, large = (min(costs, key=lambda cost: cost.seconds) for costs in zip(*runs))
+    small, large = sorted(runs, key=lambda run: run[1].seconds / run[0].seconds)[rounds // 2]
     time, memory = large.seconds / small.seconds, large.megabytes / small.megabytes
     if case.per_event:
         time *= small.events / large.events
@@ -148,7 +148,7 @@ def main() -> int:
     parser.add_argument("program")
     parser.add_argument("--only", default="", help="the cases whose names begin with this")
     parser.add_argument("--part", type=int, default=1, help="divides the sizes, by 5 at most")
-    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--rounds", type=int, default=7)
     args = parser.parse_args()
     cases = [case for case in all_cases() if case.name.startswith(args.only)]
     if not cases:
