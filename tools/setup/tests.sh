@@ -67,12 +67,13 @@ run_tests() {
     targets=$(grep -E "^($areas) " "$build/areas.txt" | cut -d' ' -f2)
     how+=(-L "^(unit_)?(${areas/simulator/$(simulator_labels)})\$")
   elif [ $# = 0 ]; then
-    how+=(-LE "^(page|$slow_areas)\$" -E '^visits.*_NOT_BUILT$') # the consumer's placeholders
+    # An executable of these areas that is not built has a failing placeholder without a label.
+    how+=(-LE "^(page|$slow_areas)\$" -E '_NOT_BUILT$')
   elif [[ $* != *page* ]]; then
     how+=(-LE '^page$')
   fi
   if [ "$areas" != simulator ]; then
-    need g++ python3 python3-jsonschema procps golang-go nodejs gdb
+    need g++ make xz-utils python3 python3-jsonschema procps golang-go nodejs gdb
     unpack_chart_js || (need libjs-chart.js) || say "the tests of --report will fail"
     # A wrapper such as pyenv's costs more than a small test. The PATH that it sets leads past it.
     PATH=$(python3 -c 'import os; print(os.environ["PATH"])')
