@@ -230,8 +230,9 @@ void add_world(Table<Top>& table) {
       .field("fault_semantics", &Top::fault_semantics,
              "\"0.3\": runs behave as in engines before 0.4; \"0.4\": as in engines 0.4 to 0.7; "
              "later values: as in that engine; a saved run defaults to its engine's value")
-      .with_schema(codec::choice_schema({kRuleVersions.begin(), kRuleVersions.end()}),
-                   "`\"0.3\"`, `\"0.4\"`, `\"0.8\"`, `\"0.10\"`, `\"0.11\"` or `\"0.12\"`");
+      .with_schema(
+          codec::choice_schema({kRuleVersions.begin(), kRuleVersions.end()}),
+          "`\"0.3\"`, `\"0.4\"`, `\"0.8\"`, `\"0.10\"`, `\"0.11\"`, `\"0.12\"` or `\"0.13\"`");
 }
 
 void add_run(Table<Top>& table) {
