@@ -34,11 +34,7 @@ add_custom_target(ordain_built_from BYPRODUCTS ${built_from}
 add_library(ordain_main OBJECT tools/cli/main.cc ${built_from})
 set_target_properties(ordain_main PROPERTIES UNITY_BUILD OFF)
 add_dependencies(ordain_main ordain_built_from)
-list(APPEND ordain_set_apart tools/cli/main.cc tools/process/block_cache.cc)
-# Clang before 19 does not pass a block's size to operator delete.
-if(ordain_release AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT ORDAIN_SANITIZE)
-  target_sources(ordain_main PRIVATE tools/process/block_cache.cc)
-endif()
+list(APPEND ordain_set_apart tools/cli/main.cc)
 
 add_executable(ordain)
 target_link_libraries(ordain PRIVATE ordain_main ordain_lib)
