@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/core/choice_hook.h"
+
 namespace ordain {
 
 void Choices::reseed(uint64_t seed) {
@@ -27,6 +29,7 @@ void Choices::enable_buggify(Ratio rate) {
 
 bool Choices::buggifies(const Site& site, uint64_t point) const {
   if (buggify_.delegated) return resolve(site, 2, 0) != 0;
+  if (choice_hook != nullptr) choice_hook({site, 2, point, true});
   const bool enabled = below(draw(buggify_.key, point), 2) == 1;
   const uint64_t drawn = aspect_bits(bits(site.stream, site.a, site.b, site.ordinal), site.aspect);
   const bool fires = overridden(site, enabled && buggify_.rate.hit(drawn) ? 1 : 0) != 0;
@@ -43,6 +46,7 @@ uint64_t Choices::misbehaves(const Site& site, uint64_t bound, uint64_t drawn) c
 }
 
 uint64_t Choices::resolve(const Site& site, uint64_t bound, uint64_t drawn) const {
+  if (choice_hook != nullptr) choice_hook({site, bound, drawn});
   uint64_t value = drawn;
   if (strategy_ == nullptr || !strategy_->answer(site, bound, value)) {
     if (overrides_) {

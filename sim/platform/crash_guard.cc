@@ -36,44 +36,63 @@ constexpr std::array<FatalSignal, 5> kFatalSignals{{{SIGSEGV, "SIGSEGV"},
 std::array<struct sigaction, kFatalSignals.size()> earlier_fatal_actions;
 
 thread_local sigjmp_buf* guard_exit = nullptr;  // null outside run_guarded()
-thread_local std::array<char, 400> crash_text, crash_place;
+thread_local CrashNote own_crash;
 thread_local bool has_failed_assertion = false;  // the next signal is that of the assertion
-thread_local uintptr_t fault_address = 0;
+CrashNote* child_crash = nullptr;                // null unless this is a child that runs ahead
 
 std::atomic<bool> guards_handlers = false, is_handler_guard_disabled = false;
-std::atomic<uint64_t> handler_crashes = 0;
-thread_local std::array<char, 600> survived_crash;  // empty if there was none
+std::atomic<bool> exits_after_stray_crash = false;
 
 bool is_in_guarded_handler() {
   return handler_exit.is_set && guards_handlers && !is_handler_guard_disabled;
 }
 
-void print_survived_crash() {
-  if (survived_crash.front() == 0) return;
-  for (const char* text :
-       {"error: memory is probably corrupt, since ", std::as_const(survived_crash).data(),
-        "\n       To find the cause, build with -fsanitize=address.\n"}) {
-    if (::write(STDERR_FILENO, text, std::strlen(text)) < 0) return;
-  }
+// The first cause counts, because another signal handler may go on to abort or exit.
+void publish_crash() {
+  if (!child_crash->what.empty()) ::_exit(1);
+  *child_crash = own_crash;
+  std::fflush(stdout);
+}
+
+void note_failed_check(std::initializer_list<std::string_view> what, std::string_view file,
+                       unsigned line) {
+  own_crash = {};
+  own_crash.what.assign(what);
+  own_crash.place.assign({" at ", file.substr(file.rfind('/') + 1), ":", std::to_string(line)});
+}
+
+// Reports a crash that no handler's boundary catches.
+void report_stray_crash() {
+  const HandlerRecord& last = handler_record();
+  if (is_handler_guard_disabled || last.handler.empty()) return;
+  FixedText<1024> text;
+  text.assign({"error: no_crash is violated: the process ", own_crash.what.view(),
+               " outside a handler.\n       The last recorded handler was ", last.handler.view(),
+               " of ", last.node.view(),
+               ".\n       A property may have crashed, or a handler may have corrupted memory."
+               "\n       To find the cause, build with -fsanitize=address.\n"});
+  [[maybe_unused]] const auto size = ::write(STDERR_FILENO, text.view().data(), text.view().size());
+  if (exits_after_stray_crash) ::_exit(1);
 }
 
 void on_fatal_signal(int number, siginfo_t* info, void* /*context*/) {
   size_t i = 0;
   while (kFatalSignals.at(i).number != number) ++i;
+  const bool is_fault = info->si_code > 0 && info->si_code != SI_USER;
   if (!std::exchange(has_failed_assertion, false)) {
-    std::snprintf(crash_text.data(), crash_text.size(), "crashed with %s", kFatalSignals[i].name);
-    crash_place.front() = 0;
+    own_crash = {{}, {}, number, is_fault ? reinterpret_cast<uintptr_t>(info->si_addr) : 0};
+    own_crash.what.assign({"crashed with ", kFatalSignals[i].name});
   }
   if (guard_exit != nullptr) siglongjmp(*guard_exit, 1);
-  const bool is_fault = info->si_code > 0 && info->si_code != SI_USER;
-  if (is_in_guarded_handler() && (is_fault || info->si_pid == ::getpid())) {
-    fault_address = is_fault ? reinterpret_cast<uintptr_t>(info->si_addr) : 0;
-    handler_exit.is_set = false;
-    ++handler_crashes;
-    std::snprintf(survived_crash.data(), survived_crash.size(), "a handler %s", crash_text.data());
-    ORDAIN_JUMP(handler_exit.target);
+  if (child_crash != nullptr) {
+    publish_crash();
+  } else if (is_fault || info->si_pid == ::getpid()) {
+    if (is_in_guarded_handler()) {
+      handler_exit.is_set = false;
+      ORDAIN_JUMP(handler_exit.target);
+    }
+    if (earlier_fatal_actions.at(i).sa_handler == SIG_DFL) report_stray_crash();
   }
-  print_survived_crash();
   // A faulting instruction runs again after the return, but a signal that was sent does not.
   sigaction(number, &earlier_fatal_actions.at(i), nullptr);
   if (number == SIGABRT || info->si_code <= 0) raise(number);
@@ -84,8 +103,11 @@ bool handle_fatal_signals() {
   action.sa_sigaction = on_fatal_signal;
   // Without SA_NODEFER, each sigsetjmp would need a system call to save the signal mask.
   action.sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER;
-  for (size_t i = 0; i < kFatalSignals.size(); ++i)
-    sigaction(kFatalSignals[i].number, &action, &earlier_fatal_actions[i]);
+  for (size_t i = 0; i < kFatalSignals.size(); ++i) {
+    struct sigaction earlier {};
+    sigaction(kFatalSignals[i].number, &action, &earlier);
+    if (earlier.sa_sigaction != on_fatal_signal) earlier_fatal_actions[i] = earlier;
+  }
   return true;
 }
 
@@ -168,32 +190,55 @@ void require_unlocked_allocator() {
 }  // namespace
 
 void prepare_handler_guard() {
+  handler_record().has_handlers = true;
   static const bool may_guard = guards_handlers = !has_foreign_signal_handler();
   if (may_guard && !is_handler_guard_disabled) prepare_thread();
 }
 
-void disable_handler_guard() {
-  is_handler_guard_disabled = true;
-  survived_crash.front() = 0;
-}
+void disable_handler_guard() { is_handler_guard_disabled = true; }
 
 CrashCause last_crash() {
   require_unlocked_allocator();
-  if (is_just_beyond_stack(fault_address)) return {"overflowed its stack", ""};
-  return {crash_text.data(), crash_place.data()};
+  return own_crash.cause();
 }
 
-void remember_crash(const std::string& description) {
-  std::snprintf(survived_crash.data(), survived_crash.size(), "%s", description.c_str());
+void exit_after_stray_crash(bool exits) { exits_after_stray_crash = exits; }
+
+CrashCause CrashNote::cause() const {
+  if (is_just_beyond_stack(address)) return {"overflowed its stack", ""};
+  return {what.str(), place.str()};
 }
 
-uint64_t survived_handler_crashes() { return handler_crashes; }
+void note_crash_in(CrashNote& note) {
+  disable_handler_guard();
+  child_crash = &note;
+  prepare_thread();
+  handle_fatal_signals();  // the program may have replaced them
+  // It runs before the parent's exit handlers, which would clean up the parent's files.
+  const auto on_exit = [] {
+    own_crash = {};
+    own_crash.what.assign({"called exit()"});
+    publish_crash();
+    ::_exit(1);
+  };
+  std::atexit(on_exit);
+#ifdef __GLIBC__
+  std::at_quick_exit(on_exit);
+#endif
+}
+
+std::string_view crash_signal_name(int signal) {
+  for (const FatalSignal& fatal : kFatalSignals) {
+    if (fatal.number == signal) return fatal.name;
+  }
+  return signal == SIGTRAP ? "SIGTRAP" : signal == SIGSYS ? "SIGSYS" : "";
+}
 
 std::string run_guarded(const std::function<void()>& work) {
   prepare_thread();
   sigjmp_buf exit;
   const GuardScope scope(&exit);
-  if (sigsetjmp(exit, 0) != 0) return std::string(crash_text.data()) + crash_place.data();
+  if (sigsetjmp(exit, 0) != 0) return own_crash.what.str() + own_crash.place.str();
   work();
   return "";
 }
@@ -211,10 +256,9 @@ void abandon(const void* object) {
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" [[gnu::weak]] void __assert_fail(const char* condition, const char* file, unsigned line,
                                             const char* function) noexcept {
-  if (guard_exit != nullptr || (is_in_guarded_handler() && !has_foreign_signal_handler())) {
-    const char* name = file + (std::string_view(file).rfind('/') + 1);
-    std::snprintf(crash_text.data(), crash_text.size(), "failed the assertion `%s`", condition);
-    std::snprintf(crash_place.data(), crash_place.size(), " at %s:%u", name, line);
+  if (guard_exit != nullptr || child_crash != nullptr ||
+      (is_in_guarded_handler() && !has_foreign_signal_handler())) {
+    note_failed_check({"failed the assertion `", condition, "`"}, file, line);
     if (guard_exit != nullptr) siglongjmp(*guard_exit, 1);
     has_failed_assertion = true;
     raise(SIGABRT);  // a debugger stops here
@@ -224,6 +268,29 @@ extern "C" [[gnu::weak]] void __assert_fail(const char* condition, const char* f
     reinterpret_cast<Original>(original)(condition, file, line, function);
   std::fprintf(stderr, "%s:%u: Assertion `%s' failed.\n", file, line, condition);
   std::abort();
+}
+
+// UndefinedBehaviorSanitizer calls this before a report, and by default continues afterwards. A
+// worker's output is discarded, so nobody would learn of it. Clang's runtime keeps its own hook.
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
+extern "C" [[gnu::weak]] void __ubsan_on_report() {
+  if (!handler_exit.is_set || !is_handler_guard_disabled) return;
+  const char* options = std::getenv("UBSAN_OPTIONS");
+  for (const char* refusal : {"halt_on_error=0", "halt_on_error=false", "halt_on_error=no"}) {
+    if (options != nullptr && std::strstr(options, refusal) != nullptr) return;
+  }
+  using Reader = void (*)(const char**, const char**, const char**, unsigned*, unsigned*, char**);
+  void* reader = dlsym(RTLD_DEFAULT, "__ubsan_get_current_report_data");
+  if (reader == nullptr) return;
+  const char *kind = "", *message = "", *file = "";
+  unsigned line = 0, column = 0;
+  char* address = nullptr;
+  reinterpret_cast<Reader>(reader)(&kind, &message, &file, &line, &column, &address);
+  note_failed_check({"failed a sanitizer's check (UndefinedBehaviorSanitizer: ", kind, ")"}, file,
+                    line);
+  std::fprintf(stderr, "%s:%u:%u: runtime error: %s\n", file, line, column, message);
+  if (child_crash != nullptr) publish_crash();
+  ::_exit(1);
 }
 #endif
 

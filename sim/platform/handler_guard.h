@@ -1,10 +1,13 @@
-// Survives a fatal signal or a failed assert() in a node's handler. Unlike run_guarded(), it is
-// cheap enough for every event, and it leaves the signals to a process that handles any of them
-// itself, as a sanitizer does. crash_guard.cc implements both.
+// Catches a fatal signal or a failed assert() in a node's handler. A child process notes the cause
+// and dies. Any other process jumps out of the handler, unless it handles one of the signals
+// itself, as a sanitizer does; run_ahead.h then keeps further crashes out of it. Unlike
+// run_guarded(), the jump is cheap enough for every event. crash_guard.cc implements both.
 #pragma once
 
 #include <cstdint>
 #include <string>
+
+#include "sim/platform/handler_record.h"
 
 #ifndef __wasi__
 #include <csetjmp>
@@ -19,9 +22,6 @@ struct CrashCause {
 
 #ifdef __wasi__  // a trap cannot be caught
 inline void prepare_handler_guard() {}
-inline CrashCause last_crash() { return {}; }
-inline void remember_crash(const std::string& /*description*/) {}
-inline uint64_t survived_handler_crashes() { return 0; }
 template <class Work, class... Arguments>
 bool returns(Work work, Arguments... arguments) {
   work(arguments...);
@@ -34,9 +34,21 @@ void prepare_handler_guard();
 // From now on, a handler's crash ends this process.
 void disable_handler_guard();
 CrashCause last_crash();  // of this thread
-// The crash may have corrupted memory. If the process dies later, it prints this description.
-void remember_crash(const std::string& description);
-uint64_t survived_handler_crashes();
+// If set, a crash that follows a recorded handler ends the process with status 1.
+void exit_after_stray_crash(bool exits);
+
+// What a signal handler can record of a crash.
+struct CrashNote {
+  FixedText<399> what, place;
+  int signal = 0;  // 0 if an assertion has failed, or if exit() was called
+  uintptr_t address = 0;
+
+  CrashCause cause() const;
+};
+// Makes a child write the cause of its death to `note`, before any other signal handler runs.
+void note_crash_in(CrashNote& note);
+// Returns "" unless a fault of the process itself may cause the signal.
+std::string_view crash_signal_name(int signal);
 
 // It is not on the stack, where a handler could overwrite it.
 struct HandlerExit {

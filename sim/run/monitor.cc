@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
-#include "sim/run/signature.h"
+#include "sim/run/node_failure_signature.h"
 
 namespace ordain {
 
@@ -91,7 +91,7 @@ void Monitor::broken(const NodeFailure& failure) {
   Violation violation{named ? failure.property : "no_exception", failure.what, failure.event,
                       failure.time, node};
   violation.kind = failure.is_assertion ? ViolationKind::assertion : ViolationKind::node_failure;
-  report_.add(std::move(violation), named ? failure.signature : failure_signature(failure.what));
+  report_.add(std::move(violation), signature_of(failure));
 }
 
 void Monitor::finish() {

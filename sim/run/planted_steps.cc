@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "sim/platform/run_ahead.h"
 #include "sim/run/verify.h"
 
 namespace ordain {
@@ -141,6 +142,7 @@ class Search {
 
 std::vector<PlantedStep> planted_steps(const RunSpec& spec, const RunSpec& correct, uint64_t seed,
                                        Time until) {
+  const platform::RunAheadScope scope;
   return Search(spec, correct, seed).until(until);
 }
 

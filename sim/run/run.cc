@@ -17,6 +17,7 @@
 #include "sim/core/shared_boot.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/sampled_rules.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/fault_effects.h"
 #include "sim/run/grace_period.h"
 #include "sim/run/no_deadline.h"
@@ -470,6 +471,7 @@ RunResult Run::finish() {
 }
 
 RunResult run(const RunSpec& spec, uint64_t seed, const RunOptions& options) {
+  const platform::RunAheadScope scope;
   Run running(spec, seed, options);
   while (running.step()) {
   }

@@ -4,6 +4,7 @@
 
 #include "sim/core/group_names.h"
 #include "sim/core/node_error.h"
+#include "sim/platform/run_ahead.h"
 
 namespace ordain {
 namespace {
@@ -139,6 +140,7 @@ std::optional<Divergence> verify_programs(RunSpec spec, uint64_t seed) {
 }  // namespace
 
 std::optional<Divergence> verify(const RunSpec& spec, uint64_t seed) {
+  const platform::RunAheadScope scope;
   if (spec.group().runs_programs()) return verify_programs(spec, seed);
   RunOptions options;
   options.record_trace = true;

@@ -149,8 +149,8 @@ class ByzantineNodes::Step {
   void run(Copies copies, const Handler& handler) {
     const auto run_one = [&](Copy& copy, EffectList& effects) {
       const CtxSource own = source_for(effects);
-      if (!copy.runs || handler_survives(table_, copy.slot, [&] { handler(copy.slot, own); }))
-        return;
+      const auto call = [&](const CtxSource& ctx) { handler(copy.slot, ctx); };
+      if (!copy.runs || HandlerCall{table_, copy.slot, own}.survives(call)) return;
       copy.runs = false;
       effects.clear();
       note({DeviationKind::silenced});
@@ -367,7 +367,8 @@ ByzantineNodes::Server* ByzantineNodes::find(uint32_t slot) {
 void ByzantineNodes::boot(uint32_t slot, NodeId self, const Durable* disk) {
   Server* server = find(slot);
   if (server == nullptr) return inner().boot(slot, self, disk);
-  server->first = {slot, handler_survives(inner(), slot, [&] { inner().boot(slot, self, disk); })};
+  const auto call = [&](const CtxSource&) { inner().boot(slot, self, disk); };
+  server->first = {slot, HandlerCall{inner(), slot, CtxSource{}}.survives(call)};
   server->twin = {server->twin.slot};
   server->epoch.reset();
 }

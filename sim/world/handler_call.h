@@ -1,56 +1,77 @@
 // Calls a node's handlers for timed runs, stepped replays and the model checker.
 //
-// A handler that crashes throws a NodeError for `no_crash`. The node's state may be half written,
-// so it is replaced by a placeholder, and never read or destroyed.
+// Whatever a protocol's handler throws leaves it as a std::exception, and a crash as a NodeError
+// for `no_crash`. If the crash was in this process, the node's state may be half written, so it is
+// replaced by a placeholder, and never read or destroyed.
 #pragma once
 
 #include <exception>
 #include <functional>
 #include <string_view>
 
+#include "sim/base/rule_versions.h"
 #include "sim/core/node_table.h"
-#include "sim/platform/handler_guard.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/world/observations.h"
 
 namespace ordain {
 
 struct HandlerCall {
+  using Handler = std::function<void(const CtxSource&)>;
+
   NodeTable& table;
   uint32_t slot;
   const CtxSource& source;
 
   // Makes the node and starts it. `disk` is null at its first start.
   void boot(const Durable* disk) const;
+  // These two are the hot paths, and compute no name unless the handler fails.
   bool deliver(const Payload& message, NodeId from) const {
+    if (platform::are_handlers_watched()) return deliver_watched(*this, message, from);
     bool handled = false;
     const auto work = [&handled](auto* nodes, auto place, auto* payload, auto sender, auto* ctx) {
       handled = nodes->deliver(place, *payload, sender, *ctx);
     };
-    if (!platform::returns(work, &table, slot, &message, from, &source))
-      throw_crash(*this, "on", message.name());
-    return handled;
+    try {
+      if (platform::returns(work, &table, slot, &message, from, &source)) return handled;
+    } catch (...) {
+      rethrow(*this, "on", message.name());
+    }
+    throw_crash(*this, "on", message.name());
   }
   void timer(uint8_t name, uint64_t key) const {
+    if (platform::are_handlers_watched()) return timer_watched(*this, name, key);
     const auto work = [name, key](auto* nodes, auto place, auto* ctx) {
       nodes->timer(place, name, key, *ctx);
     };
-    if (!platform::returns(work, &table, slot, &source))
-      throw_crash(*this, "on_timer", table.timer_name(name));
+    try {
+      if (platform::returns(work, &table, slot, &source)) return;
+    } catch (...) {
+      rethrow(*this, "on_timer", table.timer_name(name));
+    }
+    throw_crash(*this, "on_timer", table.timer_name(name));
   }
   bool kill() const;
   void act(const ActionCall* call) const;
   void begin_liveness_phase() const;
 
- private:
-  [[noreturn, gnu::cold]] static void throw_crash(HandlerCall call, std::string_view function,
-                                                  std::string_view argument = {});
-};
+  // Returns false if the handler throws or crashes. It may be called within another call, and
+  // `source` may be empty.
+  bool survives(const Handler& handler) const;
 
-// Returns false if the handler throws or crashes. It may be called within a HandlerCall.
-bool handler_survives(NodeTable& table, uint32_t slot, const std::function<void()>& handler);
+ private:
+  void invoke(std::string_view function, std::string_view argument, const Handler& handler) const;
+  // They take a copy, so that the hot paths can keep the call in registers.
+  [[gnu::cold]] static bool deliver_watched(HandlerCall call, const Payload& message, NodeId from);
+  [[gnu::cold]] static void timer_watched(HandlerCall call, uint8_t name, uint64_t key);
+  [[noreturn, gnu::cold]] static void rethrow(HandlerCall call, std::string_view function,
+                                              std::string_view argument);
+  [[noreturn, gnu::cold]] static void throw_crash(HandlerCall call, std::string_view function,
+                                                  std::string_view argument);
+};
 
 // Describes an exception from the node's handler or disk.
 NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable& table,
-                       const Groups& groups, Time time, uint64_t event);
+                       const Groups& groups, Time time, uint64_t event, EngineRules rules = {});
 
 }  // namespace ordain

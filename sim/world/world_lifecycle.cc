@@ -54,9 +54,10 @@ uint64_t count_unforced_records(const Barrier& unit) {
                        [](const Effect& write) { return !write.payload.is<FileChangeRecord>(); });
 }
 
-void record_failure(World& world, NodeId node, const std::exception& error) {
+void record_failure(World& world, NodeId node, const std::exception& error,
+                    EngineRules rules = {}) {
   world.observations().failures.push_back(failure_of(error, node, world.table(node), world.groups(),
-                                                     world.now(), world.trace().count()));
+                                                     world.now(), world.trace().count(), rules));
 }
 
 // A wrong write may reach the disk only when its node stops. The exception then ends the step.
@@ -157,7 +158,7 @@ void World::fail(NodeId node, const std::exception& error) {
   }
   effects_.clear();
   if (dynamic_cast<const NodeUndecided*>(&error) != nullptr) throw OverBudget(error.what());
-  record_failure(*this, node, error);
+  record_failure(*this, node, error, engine_rules_);
   stop(node);
 }
 

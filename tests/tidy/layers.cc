@@ -129,7 +129,6 @@ std::optional<std::string> refused_library(const std::string& file, const std::s
 std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (file.path == "sim/scenario/timing_probe.cc") return {"sim/platform", layer};
-  if (file.path == "sim/world/handler_call.h") return {"sim/platform", "sim/core", layer};
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
   if (layer == "protocols/maelstrom" || layer == "protocols/cluster") {
@@ -150,6 +149,9 @@ std::optional<std::string> refused_layer(const SourceFile& file, const std::stri
   if (both_protocols && (from == to || !is_registration(header))) return std::nullopt;
   // A protocol registers an action beside the type that its nodes receive.
   if (from.starts_with("protocols/") && header == "sim/scenario/actions.h") return std::nullopt;
+  // Its child processes cannot change a run.
+  if ((from == "sim/world" || from == "sim/run") && header == "sim/platform/run_ahead.h")
+    return std::nullopt;
   const bool registers = from == "protocols" || is_registration(file.path);
   if (registers && to.starts_with("protocols/") && is_registration(header)) return std::nullopt;
   const std::vector<std::string> allowed = allowed_layers(file);

@@ -4,7 +4,7 @@
 #include "sim/core/group_names.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/fault/story.h"
-#include "sim/platform/handler_guard.h"
+#include "sim/platform/run_ahead.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -109,13 +109,14 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
   state.node = parse_node("--state", node, names.groups());
   const uint64_t step = find_step(prepared, event, control, state, whole);
 
+  const platform::RunAheadScope scope;
   Walk walk(prepared, control);
   while (walk.steps() + 1 < step) walk.step();
   const World& world = walk.run().world();
   const auto folder = [&] {
     return world.table(state.node).program_folder(world.slot(state.node));
   };
-  const uint64_t crashes = platform::survived_handler_crashes();
+  const uint64_t crashes = platform::handler_crashes();
   if (step > 0) {
     if (folder_before != nullptr) *folder_before = folder();
     state.named_before = json_of(walk.run().world(), state.node, JsonUse::text);
@@ -129,7 +130,7 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
     if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
   }
   state.named_now = json_of(walk.run().world(), state.node, JsonUse::text);
-  if (!state.up && platform::survived_handler_crashes() != crashes) {  // only a placeholder is left
+  if (!state.up && platform::handler_crashes() != crashes) {  // it has no later state
     state.now = std::exchange(state.before, "");
     state.named_now = std::exchange(state.named_before, "");
   }

@@ -17,6 +17,7 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/folder_lock.h"
@@ -86,17 +87,6 @@ bool is_part_of_storm(const SavedFailure& saved, const std::vector<SavedFailure>
          });
 }
 
-// The programs of a campaign belong to its process, so none may be among the scenarios.
-bool has_crashed_handler(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
-                         const std::vector<SavedFailure>& failures) {
-  for (const CampaignScenario& each : scenarios) {
-    if (registry.find(each.scenario.protocol)->runs_programs) return false;
-  }
-  return std::any_of(failures.begin(), failures.end(), [](const SavedFailure& saved) {
-    return saved.failure.violation.property == kNoCrash && !is_lost(saved.failure.first);
-  });
-}
-
 class Saver {
  public:
   Saver(const Registry& registry, const ReproOptions& options, const Control& control)
@@ -156,6 +146,30 @@ class Saver {
     } else {
       tally.nondeterministic.emplace_back(run.seed(), difference);
     }
+  }
+
+  bool has_crashed_handler(const CampaignScenario& scenario, const SavedFailure& saved) const {
+    return saved.failure.violation.property == kNoCrash && !is_lost(saved.failure.first) &&
+           !registry_.find(scenario.scenario.protocol)->runs_programs;
+  }
+
+  // The crash may be the effect of an earlier handler that corrupts memory and returns. This
+  // process would call that one, so a worker first tries the beginning of the work.
+  bool is_safe_to_repeat(const CampaignScenario& scenario, const SavedFailure& saved) {
+    PoolTasks trial;
+    trial.count = 1;
+    trial.stop = [this] { return control_.stopped() || RunDeadline::has_passed(); };
+    trial.work = [&](uint32_t) {
+      limit_shrinking(seconds(1));
+      try {
+        shrunk_run(scenario, saved);
+      } catch (const Interrupted&) {
+        return "stopped";
+      }
+      return "shrunk";
+    };
+    const std::vector<WorkResult> results = run_forked(trial, {});
+    return results.empty() || results.front().end != WorkResult::End::crashed;
   }
 
   void limit_shrinking(Duration time) { share_ = TimeLimit(std::max(time, Duration{1})); }
@@ -305,6 +319,19 @@ class Saver {
   std::set<std::pair<size_t, uint64_t>> verified_;  // by scenario and run
 };
 
+bool may_repeat(Saver& saver, const std::vector<CampaignScenario>& scenarios,
+                const std::vector<SavedFailure>& failures, const ReproOptions& options) {
+  bool has_crash = false, is_safe = true;
+  for (const SavedFailure& saved : failures) {
+    if (!saver.has_crashed_handler(scenarios[saved.scenario], saved)) continue;
+    if (!std::exchange(has_crash, true) && options.may_repeat_crashes)
+      is_safe = options.may_repeat_crashes();
+    platform::expect_handler_crashes();  // the failure may be from a resume file or a shard
+    is_safe = is_safe && saver.is_safe_to_repeat(scenarios[saved.scenario], saved);
+  }
+  return is_safe;
+}
+
 }  // namespace
 
 ReproFolder::ReproFolder(const std::string& path) {
@@ -393,15 +420,14 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
                                         const ReproOptions& options, const Control& control,
                                         const TimeLimit& time) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
-  if (options.may_repeat_crashes && has_crashed_handler(scenarios, registry, out) &&
-      !options.may_repeat_crashes()) {
+  const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
+  Saver saver(registry, options, control);
+  if (!may_repeat(saver, scenarios, out, options)) {
     for (SavedFailure& saved : out) {
       if (saved.trouble.empty()) saved.trouble = kCorruptsMemory;
     }
     return out;
   }
-  const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
-  Saver saver(registry, options, control);
   const RepeatedRuns repeated;
   try {
     for (SavedFailure& saved : out) {

@@ -12,7 +12,6 @@
 #include "tools/cli/result_line.h"
 #include "tools/cli/subcommands.h"
 #include "tools/process/interrupt.h"
-#include "tools/process/standby.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/pages/index_page.h"
 
@@ -66,7 +65,6 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
       report::save_failure_page(bound_registry(), saved, {interrupted});
     }
   };
-  options.repros.may_repeat_crashes = continue_with_standby;
   folder_.emplace(options.repros.folder);  // first, since the JUnit file may be in it
   if (!options.junit.empty()) junit_.emplace("--junit", options.junit);
   if (!options.page.empty()) page_.emplace("--report", options.page);
@@ -86,7 +84,6 @@ int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
   const std::string text = output.json()  ? fuzz_json(report)
                            : output.quiet ? fuzz_quiet_text(report, output.palette())
                                           : fuzz_text(report, output.palette());
-  settle_exit_status(static_cast<int>(report.conclusion.status()));
   write_to(stdout, text);
   const std::string index = ordain::report::save_index_of_repros(outcome, options_.repros.folder);
   const std::vector<const SavedFailure*> failures = primary_failures(report);

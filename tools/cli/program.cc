@@ -18,6 +18,7 @@
 #include "sim/base/over_budget.h"
 #include "sim/core/node_error.h"
 #include "sim/platform/platform.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/scenario/systems.h"
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
@@ -129,7 +130,9 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
     if (seen.insert(text).second) write_lines(stderr, "warning", text);
   });
   set_only_bundled_protocols(more == nullptr);
+  std::optional<platform::FirstRunProtection> protection;
   if (more != nullptr) {
+    protection.emplace();
     register_also(more);
     set_program_name(argv[0]);
   }

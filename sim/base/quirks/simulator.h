@@ -42,6 +42,8 @@ inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
 inline constexpr Quirk surviving_writes_unreported = ended_by("0.10");
 // A node that restarts at the instant of its crash receives its earlier messages to itself.
 inline constexpr Quirk own_messages_survive_crashes = ended_by("0.12");
+// An exception that is not a std::exception violates no_crash, as an abort does.
+inline constexpr Quirk foreign_exceptions_abort = ended_by("0.13");
 // A run or a search may pass although it sent no message and checked nothing.
 inline constexpr Quirk passes_without_input = ended_by("0.11");
 // A sampled fault may get a target that it cannot affect, such as a node's link to itself.

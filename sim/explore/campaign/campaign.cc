@@ -442,7 +442,7 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
   out.settings = settings_of_run(order(track, index));
   const auto& known = track.block.outcome().failures;
   const bool first = std::none_of(known.begin(), known.end(), [&](const DistinctFailure& f) {
-    return f.violation.property == out.violations.front().property;
+    return f.violation.fingerprint == out.violations.front().fingerprint;
   });
   const auto is_late = [this] { return limit_.has_ended(TimeLimit::Work::shrinking); };
   if (first) recover_choices(order(track, index), options_.workers, out, is_late);

@@ -4,6 +4,7 @@
 #include "sim/base/interrupted.h"
 #include "sim/explore/campaign/activity.h"
 #include "sim/explore/strategy/guide.h"
+#include "sim/platform/run_ahead.h"
 
 namespace ordain {
 namespace {
@@ -12,7 +13,7 @@ namespace {
 size_t show_events(Trace& trace, size_t seen, const Scenario& sampled, const RunWatch& watch,
                    Guide* guide) {
   const std::vector<TraceEvent>& events = trace.events();
-  if (watch.on_event) {
+  if (watch.on_event && !platform::is_child_ahead()) {
     for (; seen < events.size(); ++seen) watch.on_event(events[seen], sampled);
   }
   if (!watch.keep_trace) guide != nullptr ? guide->forget() : trace.forget_events();
@@ -39,24 +40,26 @@ JudgedRun judged_run(const Scenario& sampled, RunResult result, const Activity& 
 
 RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& watch,
                 const Steering& steering) {
+  const platform::RunAheadScope scope(platform::RunKind::first);
   const bool is_traced = watch.keep_trace || watch.on_event || steering.needs_trace;
-  const bool is_watched = is_traced || watch.stop || watch.before_step;
+  const bool is_watched = watch.stop || watch.before_step;
   Run run(spec, sampled.seed,
           {is_traced, watch.keep_history, watch.stop_at_violation, steering.guide, nullptr,
            steering.steps});
   World& world = run.world();
   if (is_traced && steering.guide != nullptr) steering.guide->follow(world.trace());
   if (steering.on_start) steering.on_start(world);
-  if (watch.on_start) watch.on_start(world);
+  if (watch.on_start && !platform::is_child_ahead()) watch.on_start(world);
   size_t seen = 0;
   do {
-    if (is_watched) {
-      if (is_traced) seen = show_events(world.trace(), seen, sampled, watch, steering.guide);
+    if (is_traced) seen = show_events(world.trace(), seen, sampled, watch, steering.guide);
+    if (is_watched && !platform::is_child_ahead()) {
       if (watch.stop && watch.stop()) throw Interrupted{};  // one step may take a second
       if (watch.before_step) watch.before_step(world);
     }
     if (steering.before_step) steering.before_step(world);
   } while (run.step());
+  if (platform::is_child_ahead()) return run.finish();
   if (is_traced) show_events(world.trace(), seen, sampled, watch, nullptr);
   if (steering.after_steps) steering.after_steps(world);
   if (watch.after_steps) watch.after_steps(world);
@@ -98,11 +101,13 @@ SharedPrefix::SharedPrefix(const Scenario& sampled, RunSpec spec)
       run_(with_observers(spec, *activity_), sampled.seed) {}
 
 bool SharedPrefix::advance_to(uint64_t steps) {
+  const platform::RunAheadScope scope;
   while (steps_ < steps && run_.step()) ++steps_;
   return steps_ == steps && run_.world().copyable();
 }
 
 JudgedRun SharedPrefix::execute(const std::function<void(World&)>& change) {
+  const platform::RunAheadScope scope;
   Activity of_prefix = *activity_;  // the observers of all copies write to the same object
   Run run = run_;
   change(run.world());

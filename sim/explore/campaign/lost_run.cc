@@ -5,8 +5,8 @@
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/guided_run.h"
-#include "sim/platform/handler_guard.h"
 #include "sim/platform/platform.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain {
@@ -29,7 +29,7 @@ Violation violation_of(const WorkResult& result) {
   Report report;
   const bool is_stuck = property == kNoHang && !result.was_advancing;
   report.violated(property, result.answer + (is_stuck ? ": a handler did not return" : ""), 0,
-                  Time{}, kNoNode);
+                  Time{}, kNoNode, result.signature);
   return report.violations().front();
 }
 
@@ -86,7 +86,7 @@ std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits l
   PoolTasks tasks;
   tasks.count = 1;
   tasks.work = [&](uint32_t) {
-    platform::disable_handler_guard();  // the run is expected to end its process
+    platform::record_handlers();  // the run is expected to end its process
     WireWriter out;
     const auto save = [&] {
       const std::string record = std::exchange(out, {}).take();
@@ -137,7 +137,10 @@ Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
 
 void recover_choices(const RunOrder& order, const WorkerLimits& limits, RunSummary& lost,
                      const std::function<bool()>& stop) {
-  run_noting_answers(order, limits, stop, lost);
+  const std::vector<WorkResult> results = run_noting_answers(order, limits, stop, lost);
+  if (lost.violations.empty() || !is_lost_again(results, order.scenario)) return;
+  const Violation again = violation_of(results.front());  // it also names the handler
+  if (again.fingerprint == lost.violations.front().fingerprint) lost.violations.front() = again;
 }
 
 std::optional<RunSummary> rerun_lost(const RunOrder& order, const WorkerLimits& limits,
@@ -156,12 +159,19 @@ std::optional<Violation> replay_lost(const Scenario& scenario, const Registry& r
   PoolTasks tasks;
   tasks.count = 1;
   tasks.work = [&](uint32_t) {
-    platform::disable_handler_guard();
-    prepare_run(scenario, registry).run();
+    platform::record_handlers();
+    // Older engines also lost a run whose handler crashed.
+    const RunResult result = prepare_run(scenario, registry).run();
+    for (const Violation& violation : result.violations) {
+      if (violation.property == kNoCrash) return violation.reason;
+    }
     return std::string();
   };
   tasks.stop = stop;
   const std::vector<WorkResult> results = run_forked(tasks, {1, repro.time, repro.memory});
+  if (results.empty()) return std::nullopt;
+  if (results.front().end == WorkResult::End::answered && !results.front().answer.empty())
+    return violation_of({WorkResult::End::crashed, results.front().answer});
   if (!is_lost_again(results, scenario)) return std::nullopt;
   return violation_of(results.front());
 }

@@ -22,9 +22,10 @@
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_alarm.h"
+#include "sim/explore/campaign/worker_death.h"
 #include "sim/explore/campaign/worker_watch.h"
-#include "sim/platform/handler_guard.h"
 #include "sim/platform/platform.h"
+#include "sim/platform/run_ahead.h"
 
 namespace ordain {
 namespace {
@@ -45,6 +46,7 @@ struct Shared {
   std::atomic<uint32_t> next{0};
   std::atomic<uint32_t> at[256];  // by worker: the number it is at
   std::array<WorkerPulse, 256> pulses;
+  std::array<platform::HandlerRecord, 256> handlers;
 };
 static_assert(std::atomic<uint32_t>::is_always_lock_free);
 
@@ -120,7 +122,7 @@ class Pool {
   void miss_nobody();
   void bury(Worker& worker);
   void end(Worker& worker);
-  std::string last_words(const Worker& worker) const;
+  WorkResult death_of(const Worker& worker, int status) const;
 
   const PoolTasks& tasks_;
   const WorkerLimits& limits_;
@@ -128,8 +130,9 @@ class Pool {
   std::vector<Worker> workers_;
   std::map<uint32_t, WorkResult> done_;
   std::set<uint32_t> passed_on_;
-  std::map<uint32_t, int> kills_;  // by number
-  uint32_t asked_ = 0;             // how many results are known not to be the last
+  std::map<uint32_t, WorkResult> crashes_;  // of the numbers that are repeated after one
+  std::map<uint32_t, int> kills_;           // by number
+  uint32_t asked_ = 0;                      // how many results are known not to be the last
 };
 
 uint32_t Pool::wanted() const {
@@ -173,6 +176,7 @@ void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   worker.complaints = platform::make_anonymous_file();
   shared_->at[slot] = retry;
   shared_->pulses[slot].left_at_limit = false;
+  shared_->handlers[slot] = {};
   worker.steps = shared_->pulses[slot].steps;
   worker.pid = fork();
   if (worker.pid < 0) throw std::runtime_error("cannot start a worker process");
@@ -194,7 +198,9 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   setrlimit(RLIMIT_CORE, &no_core);
   std::set_new_handler([] { _exit(kOutOfMemory); });
   dup2(worker.complaints, STDERR_FILENO);
-  const uint64_t crashes = platform::survived_handler_crashes();
+  platform::become_worker(shared_->handlers[worker.slot]);
+  const bool repeats_crash = crashes_.contains(shared_->at[worker.slot]);
+  if (repeats_crash) platform::expect_handler_crashes();
   for (;;) {
     uint32_t number = shared_->at[worker.slot];
     if (number == kNone) number = take_number();
@@ -213,7 +219,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
     stop_worker_alarm();
     write_all(pipe, message.take());
     shared_->at[worker.slot] = kNone;
-    if (platform::survived_handler_crashes() != crashes) _exit(0);  // its memory may be corrupt
+    if (repeats_crash) _exit(0);  // the next worker runs at full speed
   }
 }
 
@@ -254,7 +260,15 @@ void Pool::take_answers(Worker& worker) {
     const uint64_t size = in.number();
     if (worker.received.size() - used - 16 < size) break;
     if (number == kAbortedMark) throw RunAborted(worker.received.substr(used + 16, size));
-    done_[static_cast<uint32_t>(number)].answer = worker.received.substr(used + 16, size);
+    WorkResult& result = done_[static_cast<uint32_t>(number)];
+    const auto crash = crashes_.find(static_cast<uint32_t>(number));
+    const bool has_crashed_handler = shared_->handlers[worker.slot].crashes > 0;
+    if (has_crashed_handler) platform::expect_handler_crashes();
+    if (crash == crashes_.end() || has_crashed_handler) {
+      result.answer = worker.received.substr(used + 16, size);
+    } else {
+      result = crash->second;  // a crash counts even if it does not recur
+    }
     used += 16 + size;
   }
   worker.received.erase(0, used);
@@ -281,17 +295,23 @@ void Pool::miss_nobody() {
   }
 }
 
-std::string Pool::last_words(const Worker& worker) const {
-  char buffer[400];
-  const off_t size = lseek(worker.complaints, 0, SEEK_END);
-  const off_t from = std::max<off_t>(0, size - static_cast<off_t>(sizeof buffer));
-  const ssize_t got = size <= 0 ? 0 : pread(worker.complaints, buffer, sizeof buffer, from);
-  std::string out(buffer, got > 0 ? static_cast<size_t>(got) : 0);
-  while (!out.empty() && (out.back() == '\n' || out.back() == ' ')) out.pop_back();
-  for (char& c : out) {
-    if (c == '\n') c = ' ';
+WorkResult Pool::death_of(const Worker& worker, int status) const {
+  const WorkerPulse& pulse = shared_->pulses[worker.slot];
+  const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+  if (pulse.left_at_limit) return slow_work(limits_.time, pulse);
+  if (worker.killed_for) {
+    const auto idle = std::chrono::steady_clock::now() - worker.advanced;
+    const bool sleeps_in_many_steps = worker.killed_for->end == WorkResult::End::hung &&
+                                      idle / 5 < std::chrono::nanoseconds(limits_.time.ns);
+    return sleeps_in_many_steps ? slow_work(limits_.time * 10, pulse) : *worker.killed_for;
   }
-  return out.empty() ? "" : ": " + out;
+  if (is_from_outside(signal)) {
+    return {WorkResult::End::exhausted,
+            "killed from outside in each of " + std::to_string(kMostKills) +
+                " attempts, probably because the machine ran out of memory"};
+  }
+  if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) return out_of_memory(limits_);
+  return signal == SIGPROF ? stuck_work(limits_.time) : crashed_work(status, worker.complaints);
 }
 
 // The worker has closed its pipe: it is at its end, with or without its will.
@@ -305,30 +325,15 @@ void Pool::bury(Worker& worker) {
   const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
   const bool unfinished = number != kNone && done_.count(number) == 0;
   const bool killed = unfinished && !worker.killed_for && is_from_outside(signal);
-  const bool retry = killed && ++kills_[number] < kMostKills;
+  bool retry = killed && ++kills_[number] < kMostKills;
   if (unfinished && !retry) {
-    WorkResult& result = done_[number];
-    const WorkerPulse& pulse = shared_->pulses[worker.slot];
-    const auto idle = std::chrono::steady_clock::now() - worker.advanced;
-    if (pulse.left_at_limit) {
-      result = slow_work(limits_.time, pulse);
-    } else if (worker.killed_for) {
-      const bool sleeps_in_many_steps = worker.killed_for->end == WorkResult::End::hung &&
-                                        idle / 5 < std::chrono::nanoseconds(limits_.time.ns);
-      result = sleeps_in_many_steps ? slow_work(limits_.time * 10, pulse) : *worker.killed_for;
-    } else if (killed) {
-      result = {WorkResult::End::exhausted,
-                "killed from outside in each of " + std::to_string(kMostKills) +
-                    " attempts, probably because the machine ran out of memory"};
-    } else if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) {
-      result = out_of_memory(limits_);
-    } else if (signal == SIGPROF) {
-      result = stuck_work(limits_.time);
-    } else {
-      const std::string how = signal != 0 ? std::string("signal ") + strsignal(signal)
-                                          : "exit " + std::to_string(WEXITSTATUS(status));
-      result = {WorkResult::End::crashed, how + last_words(worker)};
-    }
+    const platform::HandlerRecord& record = shared_->handlers[worker.slot];
+    WorkResult result = death_of(worker, status);
+    add_place(result, record, shared_->pulses[worker.slot].position);
+    // If a handler has crashed, the next worker skips it, and the run fails like any other.
+    retry = result.end == WorkResult::End::crashed && record.has_handlers &&
+            crashes_.emplace(number, result).second;
+    if (!retry) done_[number] = std::move(result);
   }
   close(worker.answers);
   close(worker.complaints);
@@ -349,6 +354,7 @@ void Pool::end(Worker& worker) {
 }  // namespace
 
 std::vector<WorkResult> run_forked(const PoolTasks& tasks, const WorkerLimits& limits) {
+  platform::exit_if_child_ahead();
   return Pool(tasks, limits).run();
 }
 

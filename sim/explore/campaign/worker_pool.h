@@ -3,8 +3,9 @@
 // Each worker is a copy of this process as it was when the call began; it takes the next number
 // that nobody has taken, does its work and sends the answer through a pipe. A worker that dies
 // costs the number it was at, with what is known of its end, and another one takes its place; if it
-// was killed from outside, the new worker repeats that number. Which worker did what cannot be told
-// from the results, so they do not depend on how many there are.
+// was killed from outside, the new worker repeats that number. After a crash in a protocol's run,
+// it does so too, and skips the handler that crashes (run_ahead.h). Which worker did what cannot be
+// told from the results, so they do not depend on how many there are.
 #pragma once
 
 #include <cstdint>
@@ -30,6 +31,7 @@ struct WorkResult {
   uint32_t number = 0;
   bool was_advancing = false;  // if `hung`: its run was slow, but its handlers kept returning
   std::string progress{};      // of such a run, in words
+  std::string signature{};     // if `crashed`: tells its causes apart
 };
 
 struct PoolTasks {

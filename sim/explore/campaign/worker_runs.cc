@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/platform/run_ahead.h"
+
 namespace ordain {
 namespace {
 
@@ -112,7 +114,7 @@ RunPlace in_workers(WorkerRuns options) {
 }
 
 RunPlace in_jobs(unsigned jobs, const TimeLimit& time) {
-  if (jobs <= 1 && !time.is_set()) return {};
+  if (jobs <= 1 && !time.is_set() && !platform::FirstRunProtection::is_on()) return {};
   return in_workers({.limits = {jobs, seconds(86'400), UINT64_MAX},
                      .ends_at_lost_run = true,
                      .allows_gaps = [time] { return time.has_ended(TimeLimit::Work::new_runs); }});

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/platform/run_ahead.h"
+
 namespace ordain {
 namespace {
 
@@ -49,6 +51,7 @@ uint32_t FailedRun::step_of(uint64_t number) const {
 }
 
 FailedRun record_failed_run(const RunSpec& spec, uint64_t seed) {
+  const platform::RunAheadScope scope;
   FailedRun out;
   RunOptions options;
   options.record_trace = true;

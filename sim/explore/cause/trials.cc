@@ -1,10 +1,12 @@
 #include "sim/explore/cause/trials.h"
 
 #include "sim/base/rng.h"
+#include "sim/platform/run_ahead.h"
 
 namespace ordain {
 
 Trial Trials::without(const Candidate& candidate) {
+  const platform::RunAheadScope scope;
   Overrides overrides = spec_.overrides ? *spec_.overrides : Overrides();
   overrides[candidate.site] = candidate.value;
   const auto shared = std::make_shared<const Overrides>(std::move(overrides));
@@ -20,6 +22,7 @@ Trial Trials::without(const Candidate& candidate) {
 }
 
 Trial Trials::afresh(uint32_t step, uint64_t nth) {
+  const platform::RunAheadScope scope;
   constexpr uint64_t kAfresh = 0x6166'7265'7368;  // a stream of its own: "afresh"
   Run run = timeline_.at(step);
   Choices& choices = run.world().choices();

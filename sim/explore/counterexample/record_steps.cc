@@ -18,6 +18,7 @@
 #include "sim/explore/counterexample/step_folding.h"
 #include "sim/explore/counterexample/step_summary.h"
 #include "sim/explore/counterexample/step_wording.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
@@ -252,6 +253,7 @@ RecordStepsOptions step_options(const Scenario& scenario, const Registry& regist
 
 NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& violation,
                            const RecordStepsOptions& options) {
+  const platform::RunAheadScope scope;
   const FactPhrases& phrases = options.phrases;
   NumberedSteps out;
   out.liveness = violation.kind == ViolationKind::liveness;

@@ -8,7 +8,7 @@
 #include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
-#include "sim/run/signature.h"
+#include "sim/run/node_failure_signature.h"
 #include "sim/world/handler_call.h"
 #include "sim/world/unknown_receiver.h"
 
@@ -156,11 +156,11 @@ void LocalSteps::handle(Handler&& handler) {
 
 void LocalSteps::record_failure(const std::exception& error) {
   if (!effects_.failure.empty()) return;
-  const NodeFailure failure = failure_of(error, state_.node, *nodes_, cast_.groups, {}, 0);
+  const NodeFailure failure = failure_of(error, state_.node, *nodes_, cast_.groups, {}, 0, rules_);
   effects_.failure = failure.what;
   const bool is_named = !failure.property.empty();
   effects_.failed_property = is_named ? failure.property : "no_exception";
-  effects_.failure_signature = is_named ? failure.signature : failure_signature(failure.what);
+  effects_.failure_signature = signature_of(failure);
 }
 
 void LocalSteps::boot(bool again) {

@@ -5,6 +5,7 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/platform/run_ahead.h"
 
 namespace ordain {
 namespace {
@@ -28,6 +29,7 @@ Search::Search(const RunSpec& spec, const ExploreSpec& bounds, ExploreOptions op
 }
 
 ExploreResult Search::run() {
+  const platform::RunAheadScope scope(platform::RunKind::first);
   try {
     if (begin()) bounds_.order == SearchOrder::breadth_first ? breadth_first() : depth_first();
   } catch (const std::bad_alloc& error) {
@@ -168,7 +170,8 @@ bool Search::stops_after(uint64_t looked) {
 }
 
 bool Search::stops() {
-  if (options_.go_on && !options_.go_on({store_.size(), result_.transitions, result_.depth})) {
+  if (options_.go_on && !platform::is_child_ahead() &&
+      !options_.go_on({store_.size(), result_.transitions, result_.depth})) {
     result_.cut = CutBy::interrupted;
   }
   return stopped();

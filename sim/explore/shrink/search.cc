@@ -7,9 +7,15 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/platform/run_ahead.h"
 
 namespace ordain::shrinking {
 namespace {
+
+// A child that runs ahead would inherit the locks that other threads hold.
+size_t threads_for(const ShrinkOptions& options) {
+  return platform::are_crashes_expected() ? 1 : std::max(1U, options.jobs);
+}
 
 // What runs longer than this many times the original is given up.
 constexpr uint64_t kMostGrowth = 4;
@@ -223,13 +229,14 @@ bool Search::adopt(const Value& candidate, Trial& trial) {
   was_best_.insert(digest_of(best_));
   trial_ = trial;
   ++improvements_;
-  if (options_.progress) options_.progress({pass_, replays_, trial_.size});
+  if (options_.progress && !platform::is_child_ahead())
+    options_.progress({pass_, replays_, trial_.size});
   return true;
 }
 
 std::optional<size_t> Search::first_that(const Accepts& accepts,
                                          const std::vector<Value>& candidates) {
-  const size_t jobs = std::max(1u, options_.jobs);
+  const size_t jobs = threads_for(options_);
   if (candidates.empty() || over()) return std::nullopt;
   for (size_t next = 0; next < candidates.size();) {
     // The next few: those that are known already cost nothing.
@@ -263,7 +270,7 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
 }
 
 std::vector<bool> Search::recurs(const std::vector<Value>& candidates) {
-  const size_t jobs = std::max(1u, options_.jobs);
+  const size_t jobs = threads_for(options_);
   const Clock::time_point latest = end_ + std::chrono::nanoseconds(options_.time.ns / 4);
   std::vector<bool> out;
   for (size_t next = 0; next < candidates.size();) {

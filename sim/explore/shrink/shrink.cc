@@ -11,7 +11,6 @@
 #include "sim/explore/shrink/coarse_stage.h"
 #include "sim/explore/shrink/decisive_fault.h"
 #include "sim/explore/shrink/explain.h"
-#include "sim/explore/shrink/in_worker.h"
 #include "sim/explore/shrink/milder_faults.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/short_wait.h"
@@ -20,6 +19,7 @@
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/explore/steps/quiet_scenario.h"
 #include "sim/fault/story.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/continuation.h"
@@ -385,6 +385,11 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   finish(last);
 }
 
+RunResult first_run(const RunSpec& spec, uint64_t seed, bool needs_history) {
+  const platform::RunAheadScope scope(platform::RunKind::first);
+  return run(spec, seed, {.record_history = needs_history});
+}
+
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
@@ -393,8 +398,8 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     return out;
   }
   const RunSpec spec = prepare_run(failing, registry).spec;
-  const RunResult found = with_undecided_label(
-      run(spec, failing.seed, {.record_history = has_programs(failing, registry)}));
+  const RunResult found =
+      with_undecided_label(first_run(spec, failing.seed, has_programs(failing, registry)));
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
@@ -457,8 +462,12 @@ ShrinkOutcome shrink_and_verify(const Scenario& failing, const Registry& registr
 ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
                      const ShrinkOptions& options) {
   const Scenario drawn = with_kept_faults_listed(prepare_run(failing, registry).scenario);
-  if (!has_programs(failing, registry))
-    return isolate_crashes(shrink_drawn, drawn, registry, options);
+  if (!has_programs(failing, registry)) {
+    if (failing.repro() != nullptr && read_repro(failing).property == kNoCrash)
+      platform::expect_handler_crashes();
+    const platform::RunAheadScope scope;
+    return shrink_drawn(drawn, registry, options);
+  }
   ShrinkOptions limits = options;
   limits.jobs = 1;  // the candidates of several jobs would fork from threads
   const RepeatedRuns repeated;

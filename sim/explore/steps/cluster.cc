@@ -146,7 +146,8 @@ void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
   } catch (const RunAborted&) {
     throw;
   } catch (const std::exception& error) {
-    seen_.failures.push_back(failure_of(error, id, population_.table(id), groups_, now_, events_));
+    seen_.failures.push_back(
+        failure_of(error, id, population_.table(id), groups_, now_, events_, rules_));
     stop(id);
   }
   effects_.clear();

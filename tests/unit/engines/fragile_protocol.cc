@@ -1,10 +1,14 @@
 #include "tests/unit/engines/fragile_protocol.h"
 
 #undef NDEBUG
+#include <unistd.h>
+
 #include <cassert>
+#include <climits>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <mutex>
 
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/scenario.h"
@@ -12,9 +16,13 @@
 namespace ordain::test {
 namespace {
 
-BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun, wear,
-                        gap, overwrite, wrong_type, wrong_receiver)
-BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness, own_message)
+BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun,
+                        small_overrun, double_free, trap, exit, raw_exit, terminate, throw_error,
+                        throw_text, throw_number, overflow, spin, poison, gap, overwrite,
+                        wrong_type, wrong_receiver)
+BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness, own_message, pick,
+                        buggify)
+BOOST_DEFINE_ENUM_CLASS(FragilePick, die, detour)
 BOOST_DEFINE_ENUM_CLASS(FragileTimer, tick)
 BOOST_DEFINE_ENUM_CLASS(FragileArea, journal)
 
@@ -22,6 +30,7 @@ struct FragileConfig {
   Mistake does = Mistake::null;
   Handler in = Handler::message;
   bool disk = true;
+  bool locks = false;
 };
 struct Knock {
   uint64_t number = 0;
@@ -30,6 +39,7 @@ BOOST_DESCRIBE_STRUCT(Knock, (), (number))
 
 volatile int opaque_zero = 0;
 volatile int* volatile opaque_null = nullptr;
+std::mutex fragile_mutex;
 
 // NOLINTNEXTLINE(misc-no-recursion)
 int recurse_for_ever(const volatile int* outer) {
@@ -42,9 +52,11 @@ struct Fragile {
   using Config = FragileConfig;
   using Messages = std::variant<Knock>;
   using Timer = FragileTimer;
+  using Pick = FragilePick;
 
   std::vector<uint64_t> knocks;
   uint64_t ticks = 0;
+  std::shared_ptr<void> poison;
 
   Fragile(const Config&, NodeId) {}
   static Node recover(const Config& config, NodeId self, const Durable&) {
@@ -63,6 +75,11 @@ struct Fragile {
     if (ticks == 2) reach(Handler::timer, ctx);
   }
   void on(const Knock& knock, NodeId from, Context<Node>& ctx) {
+    std::unique_lock lock(fragile_mutex, std::defer_lock);
+    if (ctx.config().locks) lock.lock();
+    if (ctx.config().in == Handler::pick && ctx.pick(Pick::die, 3) == 2) reach(Handler::pick, ctx);
+    if (ctx.config().in == Handler::buggify && ctx.buggify(Pick::detour))
+      reach(Handler::buggify, ctx);
     if (from == ctx.self()) reach(Handler::own_message, ctx);
     knocks.push_back(knock.number);
     if (knocks.size() == 2) reach(Handler::message, ctx);
@@ -73,6 +90,7 @@ struct Fragile {
     if (handler != ctx.config().in || ctx.self() != NodeId(1)) return;
     const Mistake mistake = ctx.config().does;
     crash(mistake);
+    if (mistake < Mistake::gap) return;
     if (mistake == Mistake::wrong_type) ticks = Payload().as<Knock>().number;
     if (mistake == Mistake::wrong_receiver) return ctx.send(NodeId(77), Knock{});
     for (const uint64_t index : {1, mistake == Mistake::gap ? 5 : 1, 9})
@@ -80,6 +98,7 @@ struct Fragile {
   }
 
   void crash(Mistake mistake) {
+    ++fragile_mistakes;
     assert(mistake != Mistake::assertion);
     if (mistake == Mistake::abort) std::abort();
     if (mistake == Mistake::recurse) opaque_zero = recurse_for_ever(&opaque_zero);
@@ -94,10 +113,28 @@ struct Fragile {
       std::memset(static_cast<void*>(&knocks), 0x5A, sizeof(void*));
       std::raise(SIGSEGV);
     }
-    if (mistake == Mistake::wear) {  // like a damaged heap, which survives a worker's two runs
-      static int crashes = 0;
-      if (++crashes > 2) std::signal(SIGSEGV, SIG_DFL);
-      std::raise(SIGSEGV);
+    if (mistake == Mistake::small_overrun) {
+      volatile uint64_t* const words = knocks.data();
+      for (int i = opaque_zero; i < 64; ++i) words[i] = ~uint64_t{0};
+    }
+    if (mistake == Mistake::double_free) {
+      void* volatile block = std::malloc(4096);
+      for (int i = opaque_zero; i < 2; ++i) std::free(block);  // NOLINT(*-unix.Malloc)
+    }
+    if (mistake == Mistake::poison) poison.reset(this, [](void*) { std::abort(); });
+    if (mistake == Mistake::trap) std::raise(SIGTRAP);
+    if (mistake == Mistake::exit) std::exit(0);
+    if (mistake == Mistake::raw_exit) _exit(0);
+    if (mistake == Mistake::terminate) std::terminate();
+    if (mistake == Mistake::throw_error) throw std::out_of_range("no such term");
+    if (mistake == Mistake::throw_text) throw "bad term";
+    if (mistake == Mistake::throw_number) throw 7;
+    if (mistake == Mistake::overflow) {
+      const volatile int most = INT_MAX;
+      const volatile int sum = most + 1;
+      ticks += sum == 0 ? 1 : 0;
+    }
+    while (mistake == Mistake::spin && opaque_zero == 0) {
     }
     if (mistake == Mistake::null) *opaque_null = 1;
   }
@@ -124,6 +161,7 @@ void register_fragile(Registry& registry) {
                        .field("does", &FragileConfig::does, "the mistake")
                        .field("in", &FragileConfig::in, "the handler")
                        .field("disk", &FragileConfig::disk, "whether the nodes have disks")
+                       .field("locks", &FragileConfig::locks, "whether messages take a global lock")
                        .share();
   fragile.build = [](const ClusterPlan& plan) {
     const auto config = std::static_pointer_cast<const FragileConfig>(plan.config);

@@ -1,85 +1,18 @@
 // The command line of a user's program, whose handlers crash or misuse their disks.
-#include <gtest/gtest.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
+#include <ordain/explore.h>
+#include <ordain/run.h>
+#include <regex.h>
 
 #include <csignal>
+#include <filesystem>
 #include <set>
-#include <sstream>
 
-#include "sim/scenario/json_reader.h"
-#include "tests/support/process.h"
-#include "tests/unit/engines/fragile_protocol.h"
-#include "tools/cli/program.h"
+#include "sim/scenario/loader.h"
+#include "tests/support/paths.h"
+#include "tests/unit/engines/user_program.h"
 
 namespace ordain {
 namespace {
-
-class UserProgram : public testing::Test {
- protected:
-  void write(const std::string& config, const std::string& more = "") const {
-    folder_.file("s.json", R"({"protocol": "fragile", "nodes": 2, "seed": 1, "duration": "200ms",
-        "faults": [{"at": "100ms", "crash": "n2", "for": "10ms"}], "explore": {"crashes": 1},
-        "config": {)" + config +
-                               "}" + more + "}");
-  }
-
-  // Runs the command in a child process. Returns its output with single spaces between words.
-  std::string output(
-      const std::string& command, int expected, void (*prepare)() = [] {}) const {
-    std::fflush(nullptr);
-    const pid_t child = fork();
-    if (child == 0) {
-      const rlimit no_core{0, 0};
-      setrlimit(RLIMIT_CORE, &no_core);
-      if (chdir(folder_.path("").c_str()) != 0 || std::freopen("out", "w", stdout) == nullptr)
-        _exit(99);
-      dup2(STDOUT_FILENO, STDERR_FILENO);
-      std::vector<std::string> words = words_of("app " + command);
-      std::vector<char*> argv;
-      argv.reserve(words.size());
-      for (std::string& word : words) argv.push_back(word.data());
-      prepare();
-      _exit(program(static_cast<int>(argv.size()), argv.data(), test::register_fragile));
-    }
-    int status = 0;
-    waitpid(child, &status, 0);
-    std::string out;
-    for (const std::string& word : words_of(test::read_text(folder_.path("out"))))
-      out += word + " ";
-    EXPECT_EQ(WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status), expected)
-        << command << ": " << out;
-    return out;
-  }
-
-  void expect_says(const std::string& command, int status, const std::string& text) const {
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, text, output(command, status)) << command;
-  }
-
-  void expect_every_command_says(const std::string& text) const {
-    for (const std::string format : {"", " --format json"}) {
-      expect_says("run s.json --save-repro r.json" + format, 1, text);
-      expect_says("replay r.json --strict" + format, 0, text);
-      expect_says("shrink r.json --out small.json" + format, 0, text);
-      expect_says("replay small.json --strict" + format, 0, text);
-      expect_says("fuzz s.json --runs 3 --seed 1 --jobs 2" + format, 1, text);
-      expect_says("explore s.json" + format, 1, text);
-    }
-  }
-
-  Value saved(const std::string& name) const {
-    return *read_json(test::read_text(folder_.path(name)), name).find("repro");
-  }
-
- private:
-  static std::vector<std::string> words_of(const std::string& text) {
-    std::istringstream in(text);
-    return {std::istream_iterator<std::string>(in), {}};
-  }
-
-  test::TemporaryFolder folder_;
-};
 
 class HandlerCrash : public UserProgram {
   void SetUp() override {
@@ -91,24 +24,119 @@ class HandlerCrash : public UserProgram {
   }
 };
 
-TEST_F(HandlerCrash, EveryCommandNamesTheNodeTheCauseAndTheHandler) {
-  for (const auto& [does, cause] :
-       std::map<std::string, std::string>{{"null", "crashed with SIGSEGV"},
-                                          {"scribble", "crashed with SIGSEGV"},
-                                          {"abort", "crashed with SIGABRT"},
-                                          {"divide", "crashed with SIGFPE"},
-                                          {"recurse", "overflowed its stack"}}) {
-    write(R"("does": ")" + does + '"');
-    expect_every_command_says("n2 " + cause + " in Door::on(Knock)");
+struct Death {
+  const char* mistake;
+  const char* reason;  // which the handler's name follows
+  bool has_signal_handlers = false;
+};
+
+constexpr auto kDeaths = std::to_array<Death>({
+    {"null", "n2 crashed with SIGSEGV"},
+    {"scribble", "n2 crashed with SIGSEGV"},
+    {"overrun", "n2 crashed with SIGSEGV"},
+    {"abort", "n2 crashed with SIGABRT"},
+    {"terminate", "n2 crashed with SIGABRT"},
+    {"double_free", "n2 crashed with SIGABRT"},
+    {"divide", "n2 crashed with SIGFPE"},
+    {"trap", "n2 crashed with SIGTRAP"},
+    {"recurse", "n2 overflowed its stack"},
+    {"assertion",
+     "n2 failed the assertion `mistake != Mistake::assertion` at fragile_protocol.cc:[0-9]+"},
+    {"exit", R"(n2 called exit\(\))"},
+    {"raw_exit", "n2 exited with status 0"},
+    {"throw_error", R"(no such term \(thrown by n2)"},
+    {"throw_text", R"(bad term \(thrown by n2)"},
+    {"throw_number", R"(not a std::exception \(thrown by n2)"},
+    {"null", "n2 crashed with SIGSEGV", true},
+    {"recurse", "n2 overflowed its stack", true},
+    {"assertion", "n2 failed the assertion [^:]*::[^:]*:[0-9]+", true},
+});
+
+std::string first_match(const std::string& text, const char* pattern) {
+  regex_t compiled;
+  regmatch_t match{};
+  regcomp(&compiled, pattern, REG_EXTENDED);
+  EXPECT_EQ(regexec(&compiled, text.c_str(), 1, &match, 0), 0) << pattern << " in " << text;
+  regfree(&compiled);
+  return text.substr(match.rm_so, match.rm_eo - match.rm_so);
+}
+
+void handle_signals_in_program() {
+  for (const int signal : {SIGSEGV, SIGABRT}) {
+    std::signal(signal, [](int) {
+      constexpr std::string_view kText = "own backtrace\n";
+      _exit(::write(STDERR_FILENO, kText.data(), kText.size()) > 0 ? 42 : 43);
+    });
   }
 }
 
-#ifdef __GLIBC__
-TEST_F(HandlerCrash, AnAssertionIsQuoted) {
-  write(R"("does": "assertion")");
-  expect_every_command_says("n2 failed the assertion `mistake != Mistake::assertion` at fragile_");
+class HandlerDeath : public HandlerCrash, public testing::WithParamInterface<Death> {};
+
+// The handler holds a global lock, so a process in which it has crashed would hang.
+TEST_P(HandlerDeath, EveryCommandNamesTheNodeTheCauseAndTheHandler) {
+  const Death& death = GetParam();
+  if (death.has_signal_handlers) before_each_command(handle_signals_in_program);
+  write(std::string(R"("locks": true, "does": ")") + death.mistake + '"');
+  const std::string text =
+      first_match(output("run s.json", 1), death.reason) + " in Door::on(Knock)";
+  expect_every_command_says(text);
+  EXPECT_LE(std::stoi(saved("small.json").find("shrunk")->find("steps")->text), 5);
 }
-#endif
+
+INSTANTIATE_TEST_SUITE_P(Each, HandlerDeath, testing::ValuesIn(kDeaths), [](const auto& each) {
+  return std::string(each.param.mistake) + (each.param.has_signal_handlers ? "_handled" : "");
+});
+
+TEST_F(HandlerCrash, OtherFormatsAndOptionsNameItToo) {
+  write(R"("locks": true)");
+  const std::string text = "n2 crashed with SIGSEGV in Door::on(Knock)";
+  expect_every_command_says(text, " --format json");
+  for (const char* options : {"--verify", "--why", "--runs 3 --jobs 1", "--runs 3 --jobs 2"})
+    expect_says(std::string("run s.json ") + options, 1, text);
+}
+
+// The process that skips the handler must still learn what the handler has asked.
+TEST_F(HandlerCrash, ACrashThatDependsOnTheHandlersOwnChoiceReplays) {
+  const std::string text = "n2 crashed with SIGSEGV in Door::on(Knock)";
+  write(R"("in": "pick")");
+  expect_every_command_says(text);
+  output("explore s.json --save-repro path.json", 1);
+  expect_says("replay path.json --strict", 0, text);
+  write(R"("in": "buggify")", R"(, "buggify": "25%")");
+  expect_says("fuzz s.json --runs 8 --seed 1", 1, "shrunk");
+}
+
+TEST_F(HandlerCrash, AByzantineServerThatCrashesFallsSilent) {
+  write(R"("locks": true)");
+  const std::string faulty = R"( s.json --set /faults/0={"at":"1ms","byzantine":"n2"})";
+  expect_says("run" + faulty + " --verify", 0, "PASSED");
+  expect_says("run" + faulty + " --runs 2", 0, "PASSED");
+}
+
+// The first crash is in the caller's process, which never makes that call again.
+TEST_F(HandlerCrash, TheLibraryReturnsNoCrash) {
+  const auto use_library = [this](bool is_described) {
+    Registry registry;
+    test::register_fragile(registry);
+    const Scenario scenario = load_scenario(test::read_text(path("s.json")), "s.json", registry);
+    api::RunOptions options;
+    options.verify = options.explain = options.number_steps = true;
+    const api::RunOutcome run = api::run(registry, scenario, options);
+    bool is_right = run.status == api::Status::failed && run.violation()->property == "no_crash";
+    const api::RunOutcome again = api::run(registry, scenario);
+    if (is_described) {
+      is_right &= again.digest() == run.digest() &&
+                  api::explore(registry, scenario, {}).status == api::Status::failed;
+    } else {
+      is_right &= again.status == api::Status::undecided;
+    }
+    _exit(is_right ? test::fragile_mistakes.load() : 99);
+  };
+  write("");
+  EXPECT_EXIT(use_library(true), testing::ExitedWithCode(1), "");
+  write(R"("locks": true)");
+  EXPECT_EXIT(use_library(false), testing::ExitedWithCode(1), "");
+}
 
 TEST_F(HandlerCrash, EachHandlerHasItsOwnFingerprint) {
   std::set<std::string> fingerprints;
@@ -143,22 +171,37 @@ TEST_F(HandlerCrash, ShowsTheStateBeforeTheHandler) {
   expect_says("run s.json --state n2", 1, "ticks 1 ");
 }
 
-TEST_F(HandlerCrash, ACampaignSurvivesADestroyedHeap) {
-  write(R"("does": "overrun")");
-  expect_says("fuzz s.json --runs 3 --seed 1", 1, "no_crash");
+TEST_F(HandlerCrash, ACampaignSurvivesAHandlerThatCorruptsTheHeapAndReturns) {
+  write(R"("does": "small_overrun")");
+  expect_says("fuzz s.json --runs 3 --seed 1", 1, "FAILED");
 }
 
-TEST_F(HandlerCrash, ACampaignIsReportedOnceIfRepeatingItsFailureEndsTheProcess) {
-  write(R"("does": "wear")");
-  expect_says("fuzz s.json --runs 1 --seed 1", 1, "n2 crashed with SIGSEGV in Door::on(Knock)");
-  const std::string text = output("fuzz s.json --runs 1 --seed 1 --no-shrink --out again", 1);
-  EXPECT_EQ(text.find("FAILED"), text.rfind("FAILED"));
-  expect_says("fuzz s.json --runs 1 --seed 1 --out third", 1, "corrupted memory");
+TEST_F(HandlerCrash, ACrashOutsideAHandlerNamesTheLastOne) {
+  write(R"("does": "poison", "in": "recover")");  // destroying the node crashes
+  expect_says("run s.json", 1, "outside a handler. The last recorded handler was Door::");
+  expect_says("fuzz s.json --runs 2 --seed 1", 1, "outside a handler; the last was Door::");
 }
 
-TEST_F(HandlerCrash, AProgramKeepsItsOwnSignalHandler) {
+TEST_F(HandlerCrash, ACampaignNamesAHandlerThatHangs) {
+  write(R"("does": "spin")");
+  expect_says("fuzz s.json --runs 1 --seed 1 --run-time 100ms", 1, "in Door::on(Knock) of n2");
+}
+
+TEST_F(HandlerCrash, AProgramsOwnSignalHandlerPrintsOnce) {
   write("");
-  output("run s.json", 42, [] { std::signal(SIGSEGV, [](int) { _exit(42); }); });
+  before_each_command(handle_signals_in_program);
+  const std::string text = output("run s.json --why", 1);
+  EXPECT_NE(text.find("own backtrace"), text.npos);
+  EXPECT_EQ(text.find("own backtrace"), text.rfind("own backtrace"));
+}
+
+TEST_F(HandlerCrash, AnExceptionThatRelease012SavedAsACrashStillReplays) {
+  const std::string folder =
+      test::source_dir() + "/tests/released/0.12/quirks/foreign_exceptions_abort";
+  for (const char* name : {"run.json", "fuzz.json"}) {
+    std::filesystem::copy(folder + "/" + name, path(name));
+    expect_says(std::string("replay --strict ") + name, 0, "no_crash");
+  }
 }
 
 TEST_F(HandlerCrash, ARunThatWasSavedWithoutADigestStillReplays) {

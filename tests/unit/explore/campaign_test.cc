@@ -181,9 +181,10 @@ TEST(Campaign, SurvivesWhatAProtocolDoesToItsProcess) {
   const std::vector<uint64_t> seeds = rogue_seeds("hang", 1, 12);
   ASSERT_FALSE(seeds.empty());
   ASSERT_LT(seeds.size(), 12u);
-  for (const Deed& deed : {Deed{"hang", "no_hang"}, Deed{"allocate", "no_exhaustion"},
-                           Deed{"crash", "no_crash"}, Deed{"leave", "no_crash"},
-                           Deed{"throw_number", "no_crash"}, Deed{"throw_error", "no_exception"}}) {
+  for (const Deed& deed :
+       {Deed{"hang", "no_hang"}, Deed{"allocate", "no_exhaustion"}, Deed{"crash", "no_crash"},
+        Deed{"leave", "no_crash"}, Deed{"throw_number", "no_exception"},
+        Deed{"throw_error", "no_exception"}}) {
     CampaignOptions few = options("random", 12, 2);
     // Only what hangs meets its limit: a sanitizer takes its time to report a crash.
     few.workers.time = std::string(deed.does) == "hang" ? milliseconds(100) : seconds(20);

@@ -4,6 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/explore/record/run_record.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/world/program_timers.h"
 #include "tools/api/text_delta.h"
 
@@ -117,6 +118,7 @@ bool shows_variables(const PreparedRun& prepared) {
 
 std::string state_samples(const PreparedRun& prepared, const api::RunOutcome& run,
                           const NumberedSteps& steps, const api::Control& control) {
+  const platform::RunAheadScope scope;
   const std::vector<SampledNode> nodes = nodes_to_sample(run.names.groups(), steps);
   const std::vector<uint64_t> ranked = events_to_sample(*run.record, steps);
   const bool of_programs = prepared.scenario.nodes.subject() != TestSubject::protocol;

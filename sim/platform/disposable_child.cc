@@ -1,0 +1,68 @@
+#include "sim/platform/disposable_child.h"
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <sys/time.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <csignal>
+
+namespace ordain::platform {
+namespace {
+
+constexpr Duration kWatchdogTick = milliseconds(100);
+constexpr uint64_t kMostGrowth = uint64_t{2} << 30;
+
+std::atomic<int64_t> cpu_ns_left = 0, wall_ns_left = 0;
+std::atomic<uint64_t> most_resident = 0;
+
+void on_watchdog_tick(int signal) {
+  std::atomic<int64_t>& left = signal == SIGPROF ? cpu_ns_left : wall_ns_left;
+  if ((left -= kWatchdogTick.ns) < 0 || peak_resident_bytes() > most_resident)
+    ::_exit(kWatchdogStatus);
+}
+
+}  // namespace
+
+void detach_child(int output) {
+  const rlimit no_core{0, 0};
+  ::setrlimit(RLIMIT_CORE, &no_core);
+  const int null = ::open("/dev/null", O_RDWR);
+  if (null < 0) return;
+  ::dup2(null, STDIN_FILENO);
+  for (const int stream : {STDOUT_FILENO, STDERR_FILENO})
+    ::dup2(output < 0 ? null : output, stream);
+}
+
+void start_watchdog(Duration cpu, Duration wall) {
+  reset_watchdog(cpu, wall);
+  most_resident = peak_resident_bytes() + kMostGrowth;
+  sigset_t none;
+  sigemptyset(&none);
+  ::sigprocmask(SIG_SETMASK, &none, nullptr);
+  std::signal(SIGPROF, on_watchdog_tick);
+  std::signal(SIGALRM, on_watchdog_tick);
+  constexpr timeval kTick{0, kWatchdogTick.ns / 1000};
+  const itimerval ticks{kTick, kTick};
+  ::setitimer(ITIMER_PROF, &ticks, nullptr);
+  ::setitimer(ITIMER_REAL, &ticks, nullptr);
+}
+
+void reset_watchdog(Duration cpu, Duration wall) {
+  cpu_ns_left.store(cpu.ns, std::memory_order_relaxed);
+  wall_ns_left.store(wall.ns, std::memory_order_relaxed);
+}
+
+uint64_t peak_resident_bytes() {
+#ifdef __APPLE__
+  constexpr uint64_t kUnit = 1;
+#else
+  constexpr uint64_t kUnit = 1024;
+#endif
+  rusage usage{};
+  ::getrusage(RUSAGE_SELF, &usage);
+  return static_cast<uint64_t>(usage.ru_maxrss) * kUnit;
+}
+
+}  // namespace ordain::platform

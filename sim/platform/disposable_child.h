@@ -1,0 +1,23 @@
+// Sets up a forked child that runs foreign code, and whose only result is in shared memory.
+#pragma once
+
+#include "sim/base/time.h"
+
+namespace ordain::platform {
+
+// The status with which the watchdog ends the child.
+inline constexpr int kWatchdogStatus = 121;
+
+// Turns off core dumps and standard input, and sends both output streams to `output`, or discards
+// them if it is negative.
+void detach_child(int output);
+
+// Ends the child if it grows by 2 GB, or if it makes no progress for either time. The watchdog
+// counts ticks, so a suspended child loses no time.
+void start_watchdog(Duration cpu, Duration wall);
+// Records progress, and sets the times until the next call.
+void reset_watchdog(Duration cpu, Duration wall);
+
+uint64_t peak_resident_bytes();
+
+}  // namespace ordain::platform

@@ -1,0 +1,209 @@
+#include "sim/platform/run_ahead.h"
+
+#include <unistd.h>
+
+#include <cstdio>
+#include <fstream>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "sim/base/assert.h"
+#include "sim/platform/child_ahead.h"
+#include "sim/platform/disposable_child.h"
+#include "sim/platform/usable_memory.h"
+
+namespace ordain::platform {
+namespace {
+
+std::atomic<bool> expects_crashes = false, protects_first_runs = false, is_worker = false;
+// Describes the first crash in this process itself. It is never freed.
+std::atomic<const std::string*> first_own_crash = nullptr;
+
+// These have no destructors, which a handler's exit() would run.
+thread_local int scope_depth = 0, first_run_depth = 0;
+thread_local ChildAhead* child_ahead = nullptr;
+thread_local HandlerRecord own_record;
+thread_local HandlerRecord* worker_record = nullptr;
+
+thread_local std::set<std::string> shown_crashes, blocked_handlers;
+
+void end_child_ahead() { delete std::exchange(child_ahead, nullptr); }
+
+bool is_under_debugger() {
+  std::ifstream status("/proc/self/status");
+  for (std::string word; status >> word;) {
+    if (word == "TracerPid:") return status >> word && word != "0";
+  }
+  return false;
+}
+
+// The names of handlers are static, so they have the same addresses in the child. 0 is no call.
+uint32_t mark_of(const HandlerName& name, int64_t time) {
+  uint64_t sum = std::hash<std::string_view>{}(name.node);
+  for (const uint64_t part :
+       {static_cast<uint64_t>(time), uint64_t{reinterpret_cast<uintptr_t>(name.function.data())},
+        uint64_t{reinterpret_cast<uintptr_t>(name.argument.data())}})
+    sum = (sum + part) * 0x9E3779B97F4A7C15;
+  return static_cast<uint32_t>(sum >> 32) | 1U;
+}
+
+bool start_child_ahead() {
+  SIM_ASSERT(child_ahead == nullptr);
+  // The child may come to need as much memory again, which a precaution does not justify.
+  if (!expects_crashes && peak_resident_bytes() > usable_memory() / 4) return false;
+  try {
+    child_ahead = new ChildAhead(seconds(first_own_crash != nullptr ? 3 : 20));
+  } catch (const std::system_error&) {
+    return false;
+  }
+  if (child_ahead->is_child()) worker_record = nullptr;
+  return true;
+}
+
+// The first crash of each kind prints the handler's output, such as a sanitizer's report.
+bool is_to_be_shown(const CrashCause& cause) {
+  return !is_worker && !shown_crashes.contains(handler_record().handler.str() + cause.what);
+}
+
+CallOutcome blocked_call() { return {CallOutcome::End::blocked, {*first_own_crash, ""}}; }
+
+// Requires that a new child has not survived the call. Returns nothing if it is to be made here.
+std::optional<CallOutcome> outcome_in_child() {
+  const std::string handler = handler_record().handler.str();
+  const std::optional<CrashCause> cause = child_ahead->crash();
+  if (!cause) {
+    protects_first_runs = false;  // the handler may need a thread, which no child has
+    if (first_own_crash == nullptr) return std::nullopt;
+    blocked_handlers.insert(handler);
+    return blocked_call();
+  }
+  if (is_to_be_shown(*cause)) {
+    shown_crashes.insert(handler + cause->what);
+    if (is_under_debugger()) return std::nullopt;  // which must stop at the fault
+    std::fputs(child_ahead->output().c_str(), stderr);
+  }
+  expect_handler_crashes();
+  ++handler_record().crashes;
+  const std::span<std::byte> notes = child_ahead->notes();
+  return CallOutcome{CallOutcome::End::crashed_in_child, *cause, {notes.begin(), notes.end()}};
+}
+
+// Returns the outcome of a call that this process must skip. It also returns in a new child.
+std::optional<CallOutcome> ask_child_ahead(uint32_t mark) {
+  if (child_ahead != nullptr) {
+    if (child_ahead->survives(mark, [](const CrashCause&) { return false; })) return std::nullopt;
+    end_child_ahead();
+  }
+  if (!start_child_ahead()) {
+    protects_first_runs = false;
+    return std::nullopt;
+  }
+  if (child_ahead->is_child() || child_ahead->survives(mark, is_to_be_shown)) return std::nullopt;
+  std::optional<CallOutcome> out = outcome_in_child();
+  end_child_ahead();
+  return out;
+}
+
+class MarkedCall {
+ public:
+  explicit MarkedCall(uint32_t mark) {
+    if (child_ahead != nullptr) child_ahead->pass(mark);
+  }
+  MarkedCall(const MarkedCall&) = delete;
+  MarkedCall& operator=(const MarkedCall&) = delete;
+  ~MarkedCall() {
+    if (child_ahead != nullptr) child_ahead->pass(0);
+    handler_record().is_running = false;
+  }
+};
+
+}  // namespace
+
+HandlerRecord& handler_record() { return worker_record != nullptr ? *worker_record : own_record; }
+
+RunAheadScope::RunAheadScope(RunKind kind)
+    : protects_(kind == RunKind::first && protects_first_runs) {
+  ++scope_depth;
+  if (!protects_) return;
+  ++first_run_depth;
+  ++handler_watchers;
+}
+
+RunAheadScope::~RunAheadScope() {
+  if (protects_) --handler_watchers;
+  const bool ends_protection = protects_ && --first_run_depth == 0 && !expects_crashes;
+  if (--scope_depth == 0 || ends_protection) end_child_ahead();
+}
+
+bool is_child_ahead() { return child_ahead != nullptr && child_ahead->is_child(); }
+
+void exit_if_child_ahead() {
+  if (is_child_ahead()) ::_exit(kWatchdogStatus);
+}
+
+void expect_handler_crashes() {
+  if (!expects_crashes.exchange(true)) record_handlers();
+}
+
+bool are_crashes_expected() { return expects_crashes; }
+
+FirstRunProtection::FirstRunProtection() {
+  protects_first_runs = !is_under_debugger();
+  exit_after_stray_crash(protects_first_runs);
+}
+
+FirstRunProtection::~FirstRunProtection() {
+  protects_first_runs = false;
+  exit_after_stray_crash(false);
+}
+
+bool FirstRunProtection::is_on() { return protects_first_runs; }
+
+void become_worker(HandlerRecord& record) {
+  disable_handler_guard();
+  is_worker = true;
+  expects_crashes = protects_first_runs = false;
+  handler_watchers = scope_depth = first_run_depth = 0;
+  child_ahead = nullptr;  // it belongs to the parent
+  worker_record = &record;
+}
+
+void record_handlers() { ++handler_watchers; }
+
+CallOutcome call_watched(const HandlerName& name, int64_t time, const WatchedCall& call) {
+  const RunAheadScope scope;
+  HandlerRecord& record = handler_record();
+  record.begin(name);
+  const uint32_t mark = mark_of(name, time);
+  std::span<std::byte> notes;
+  std::optional<CallOutcome> skipped;
+  if (first_own_crash != nullptr && blocked_handlers.contains(record.handler.str())) {
+    skipped = blocked_call();
+  } else if (!is_child_ahead() &&
+             (expects_crashes || (first_run_depth > 0 && protects_first_runs))) {
+    skipped = ask_child_ahead(mark);
+    if (is_child_ahead()) notes = child_ahead->notes();
+  }
+  const MarkedCall marked(mark);
+  if (skipped) return std::move(*skipped);
+  if (returns([&] { call(notes); })) return {};
+  return {CallOutcome::End::crashed_here, record_crash_here(name)};
+}
+
+CrashCause record_crash_here(const HandlerName& name) {
+  HandlerRecord& record = handler_record();
+  record.begin(name);
+  ++record.crashes;
+  expect_handler_crashes();
+  CrashCause cause = last_crash();
+  shown_crashes.insert(record.handler.str() + cause.what);
+  if (first_own_crash == nullptr) {
+    first_own_crash = new std::string(record.node.str() + " " + cause.what + cause.place + " in " +
+                                      record.handler.str());
+  }
+  record.is_running = false;
+  return cause;
+}
+
+}  // namespace ordain::platform
