@@ -61,6 +61,14 @@ bool predates_spare(const ScenarioRequest& request, const Value& tree) {
          rules_of_tree(changed).has(quirk::playground_without_spare);
 }
 
+// A bundled playground always names the newest rules, so an older engine read its own there.
+void restore_playground_rules(Value& tree, EngineRules saved) {
+  const Value* named = tree.find("fault_semantics");
+  if (saved.are_old() && tree.find("playground") != nullptr && named != nullptr &&
+      named->text == EngineRules().name())
+    tree.set("fault_semantics", Value::string(std::string(saved.name())));
+}
+
 bool mentions_crash_point(const Value& tree) {
   return tree.find("crash_point") != nullptr ||
          std::any_of(tree.items.begin(), tree.items.end(), mentions_crash_point);
@@ -132,6 +140,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
     if (swarm != nullptr) pin_setting(*swarm, setting.pointer);
   }
   if (predates_spare(request, tree)) tree = without_spare(std::move(tree));
+  restore_playground_rules(tree, request.saved_rules);
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);

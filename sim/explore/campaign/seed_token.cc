@@ -147,13 +147,15 @@ std::optional<Value> tree_of_token(const SeedToken& token, const Scenario& scena
   // The key may have been added to keep the token's rules. A bundled playground names the newest.
   const bool may_differ = scenario.rules() == token.rules || tree.find("playground") != nullptr;
   if (!may_differ) return std::nullopt;
-  tree.erase("fault_semantics");
-  if (matches()) return tree;
+  const auto matches_with_its_rules = [&] {
+    tree.erase("fault_semantics");
+    if (matches()) return true;
+    tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
+    return token.rules.are_old() && matches();
+  };
+  if (matches_with_its_rules()) return tree;
   tree = without_spare(std::move(tree));  // Raft's playground was released without one
-  if (matches()) return tree;
-  if (!token.rules.are_old()) return std::nullopt;
-  tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
-  return matches() ? std::optional(tree) : std::nullopt;
+  return matches_with_its_rules() ? std::optional(tree) : std::nullopt;
 }
 
 Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,

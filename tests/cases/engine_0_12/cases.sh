@@ -19,3 +19,20 @@ case_lab() {
     exits 0 "$ORDAIN" run "$story" --quiet "${bin[@]}"
   done
 }
+
+# The token and the campaigns of a bundled playground keep their rules, although its file now names
+# later ones. This engine can add the missing shard.
+case_bundled_playground() {
+  read -r token digest scenario <playground_token.txt
+  read -ra argv <<<"$scenario"
+  exits 1 "$ORDAIN" run "${argv[@]}" --seed "$token" --quiet --format json
+  holds "r['digest'] == '$digest' and r['old_rules'] == '0.12'"
+  fuzz=("$ORDAIN" fuzz "${argv[@]}" --seed 2 --runs 8 --jobs 1 --format json)
+  exits 1 "${fuzz[@]}" --no-shrink --resume playground.resume
+  holds "r['resumed_runs'] == 8"
+  exits 0 "$ORDAIN" replay "$(value "r['failures'][0]['repro']")" --strict --quiet --format json
+  holds "r['digest'] == '$digest' and r['old_rules'] == '0.12'"
+  for shard in 0 1; do exits 0,1 "${fuzz[@]}" --shard $shard/2 --report playground_shards/; done
+  exits 1 "$ORDAIN" merge playground_shards --no-shrink --format json
+  holds "r['runs'] == 8"
+}

@@ -37,6 +37,9 @@ case_bundled_files_are_current() {
   for f in "$SCENARIOS"/../tools/labs/*/lab.json; do
     grep -qF "\"engine\": \"$current\"" "$f" || fail "raise the engine in $f"
   done
+  for f in "$SCENARIOS"/../tools/labs/*/stories/playground.json; do
+    grep -qF "\"fault_semantics\": \"$current\"" "$f" || fail "raise fault_semantics in $f"
+  done
 }
 
 # JSON and JUnit reports, pages and Perfetto traces record the engine.
@@ -114,7 +117,7 @@ case_replaced_only_if_meant() {
     if grep -q until_0_10 stderr; then fail "old file: $*"; fi
   }
   name=sharded_store/one_move
-  story 0 $name --seed 3 --set operations=20 --set fault_semantics=0.12
+  story 0 $name --seed 3 --set operations=20 --set fault_semantics=0.13
   story 2 $name --set clients.raeds=50%
   exits 0 "$ORDAIN" run $name --sweep operations=2,3 --runs 1
   (($(grep -c fault_semantics= stderr) == 1))
@@ -156,7 +159,7 @@ case_playground_campaigns() {
 
 # A failure in the shards of an older engine has a seed command, which repeats its run.
 case_merged_seed_commands() {
-  for shards in 0.10/shards 0.11/{shards,random_shard,more/shards}; do
+  for shards in 0.10/shards 0.11/{shards,random_shard,more/shards} 0.12/shards; do
     folder=$SCENARIOS/../tests/released/$shards
     cp "$folder/../campaign.json" .
     exits 1 "$ORDAIN" merge "$folder" --no-shrink --format json
