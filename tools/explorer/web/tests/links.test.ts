@@ -45,9 +45,10 @@ it.each(savedLinks('0.11/more'))('keeps the playground %s of 0.11', async (file,
   await page.getByText(digest).waitFor();
 });
 
-it.each(savedLinks('0.12'))('keeps the link to %s of 0.12', async (file, digest, hash) => {
+const kLinksOf012 = ['0.12', '0.12/more'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
+it.each(kLinksOf012)('keeps the link of %s to %s', async (folder, file, digest, hash) => {
   await go(hash);
-  const saved = JSON.parse(released('0.12', file)), {events, continuation} = await download();
+  const saved = JSON.parse(released(folder, file)), {events, continuation} = await download();
   expect([events, continuation]).toEqual([saved.events, saved.continuation]);
   await page.getByText(digest).waitFor();
 });

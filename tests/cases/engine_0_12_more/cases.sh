@@ -1,0 +1,31 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+. ./setup.sh
+
+# Each download of the explorer passes with the same digest. A continued run names no rules.
+case_playgrounds() {
+  while read -r file digest _; do
+    exits 0 "$ORDAIN" run "playground/$file" --quiet --format json
+    holds "r['digest'] == '$digest'"
+    [[ $file == *continued* ]] || holds "r['old_rules'] == '0.12'"
+  done <playground/links.txt
+}
+
+# The resume file of a system's three swarms keeps its runs.
+case_system_campaign() {
+  exits 0 "$ORDAIN" fuzz paxos --time 1s --jobs 1 --resume system.resume --format json
+  holds "r['resumed_runs'] == 18 and len(r['scenarios']) == 3"
+}
+
+# The repro of a job replays. Its workers share files, and its .env has a value of two lines.
+case_job() { # slow
+  replays job_repro.json --cluster job
+}
+
+# The saved feedback replays. Grading again keeps the gradebook with its typed mark.
+case_grades() { # slow
+  replays grades/hw1_blue_node/feedback/2-durable.json --driver lab/driver.py \
+    --bin /usr/bin/python3 grades/hw1_blue_node/node.py
+  exits 0 "$ORDAIN" grade lab --class submissions --gradebook roster.csv --out grades --jobs 1
+  cmp grades/gradebook.csv "$released/grades/gradebook.csv"
+}
