@@ -147,7 +147,9 @@ add_test(NAME stories.counts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/counts_test.py $<TARGET_FILE:ordain>)
 add_test(NAME stories.lies
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/lies_test.py $<TARGET_FILE:ordain>)
-set_tests_properties(stories.oracle stories.counts stories.lies
+add_test(NAME stories.comparison
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/compare_test.py $<TARGET_FILE:ordain>)
+set_tests_properties(stories.oracle stories.counts stories.lies stories.comparison
   PROPERTIES LABELS stories TIMEOUT 600)
 foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}

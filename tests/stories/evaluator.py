@@ -143,7 +143,7 @@ class Evaluator(Effects):
     def find_event(self, step, deadline):
         pattern = {'nth': 1, **step.entry[step.verb]}
         step.identity = json.dumps([self.unnamed(pattern), step.entry.get('since')], sort_keys=True)
-        origin, taken = step.window = self.origin(step), self.taken(step)
+        origin, taken = self.origin(step), self.taken(step)
         found = list(itertools.islice(self.matches(pattern, origin, True, taken), pattern['nth']))
         if step.verb == 'expect':
             step.required = [e['event'] for first in found for e in self.broadcast(pattern, first)]

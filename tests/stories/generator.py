@@ -52,7 +52,7 @@ class Generator:
         self.actions, self.fact, self.message, self.timer = SYSTEMS[protocol]
         size = 4 if protocol == 'ring_store' else self.pick([3, 4])
         self.servers = [f'n{i + 1}' for i in range(size)]
-        self.modern = self.chance(0.6)  # may use what 0.11.0 refuses
+        self.modern = self.chance(0.6)  # may use names and roles everywhere, and states
         self.keys = self.pick(ODD_KEYS) if self.chance(0.3) else ['x', 'y', 'z']
         self.values = random.sample(VALUES, len(VALUES))
         self.roles = ['leader', 'follower'] if self.actions is REPLICATED else []

@@ -61,7 +61,6 @@ class Step:
     bound: Moment = NEVER  # when its name gets its servers
     servers: tuple = ()
     waits: tuple = ()  # the intervals in which it waits for its `when`, target or client
-    window: tuple = ()  # where an expectation starts to count, and the events that it skips
     identity: str = ''  # the same for equal expects
     required: tuple = ()  # the numbers of the events that an expect requires
     events: tuple = ()  # those that inject a fault

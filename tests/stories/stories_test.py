@@ -15,7 +15,6 @@ import sys
 import tempfile
 import traceback
 
-from changes import WINDOW, classify
 from evaluator import Evaluator
 from generator import SYSTEMS, Generator, inverted
 from recording import Recording, text_of, words_of
@@ -72,31 +71,7 @@ def compare_variants(oracle, generator, counts):
                 yield f'with {what}, the verdict is {other.verdict}: {other.output}'
 
 
-def compare_baseline(oracle, baseline, counts):
-    run = oracle.run
-    old = Recording(baseline, run.story, run.folder)
-    if old.verdict == 'refused':
-        return
-    counts['baseline', 'accepted'] += 1
-    kept = Recording(run.program, {**run.story, 'fault_semantics': '0.11'}, run.folder, False)
-    if (kept.digest, kept.verdict, kept.line) != (old.digest, old.verdict, old.line):
-        yield (f'fault_semantics 0.11 gives {kept.verdict}, {kept.digest}: {kept.output}\n'
-               f'the baseline gives {old.verdict}, {old.digest}: {old.output}')
-    if old.verdict == 'another property':
-        return
-    on_old = Evaluator(old)
-    counts['baseline', 'contradict the evaluator'] += (
-        (old.verdict, old.line) not in on_old.verdicts())
-    if old.verdict != run.verdict:
-        rule = classify(on_old, oracle)
-        counts[f'changed by {rule}', f'{old.verdict} to {run.verdict}'] += 1
-        if rule is None:
-            yield f'no rule explains the change from {old.verdict}: {old.output}'
-        elif rule == WINDOW and 'since' not in run.output:
-            yield f'no hint of `since`, although the baseline gives {old.verdict}: {old.output}'
-
-
-def compare(run, generator, baseline, counts):
+def compare(run, generator, counts):
     """Yields the disagreements about one story."""
     if run.verdict == 'another property':
         counts['not checked', 'decided by another property'] += 1
@@ -114,40 +89,47 @@ def compare(run, generator, baseline, counts):
         return
     counts['agreed', run.verdict] += 1
     yield from compare_variants(oracle, generator, counts)
-    try:
-        yield from compare_baseline(oracle, baseline, counts) if baseline else ()
-    except Tie:
-        counts['baseline', 'depend on the order within an instant'] += 1
+
+
+class BadPlot(Exception):
+    """The program refuses a plot, or its trace lacks an event."""
+
+
+def stories_of(program, plot_number, folder):
+    """Yields the number, the Recording and the Generator of each story of a plot."""
+    source, plot = random.Random(plot_number), None
+    while not plot:
+        generator = Generator(source, list(SYSTEMS)[plot_number % len(SYSTEMS)])
+        run = Recording(program, generator.plot(), folder)
+        if not run.digest:
+            raise BadPlot(f'{run.output}\n{text_of(run.story)}')
+        try:
+            plot = Evaluator(run)
+        except Tie:
+            pass
+        except (LookupError, TypeError, AttributeError) as error:
+            raise BadPlot(traceback.format_exc(limit=-1) + text_of(run.story)) from error
+    for number in range(plot_number * STORIES_PER_PLOT, (plot_number + 1) * STORIES_PER_PLOT):
+        story = run.verdict == 'failed' and inverted(run.story, run.line)
+        run = Recording(program, story or generator.with_expectations(plot), folder)
+        yield number, run, generator
 
 
 def check_plot(options, plot_number):
     counts, reports = collections.Counter(), []
-    source = random.Random(plot_number)
-    with tempfile.TemporaryDirectory() as name:
-        folder, plot = pathlib.Path(name), None
-        while not plot:
-            generator = Generator(source, list(SYSTEMS)[plot_number % len(SYSTEMS)])
-            run = Recording(options.program, generator.plot(), folder)
-            if not run.digest:
-                return counts, [f'plot {plot_number}: {run.output}\n{text_of(run.story)}']
-            try:
-                plot = Evaluator(run)
-            except Tie:
-                pass
-            except (LookupError, TypeError, AttributeError):
-                problem = traceback.format_exc(limit=-1)
-                return counts, [f'plot {plot_number}: {problem}{text_of(run.story)}']
-        for number in range(plot_number * STORIES_PER_PLOT, (plot_number + 1) * STORIES_PER_PLOT):
-            story = run.verdict == 'failed' and inverted(run.story, run.line)
-            story = story or generator.with_expectations(plot)
-            run = Recording(options.program, story, folder)
+    with tempfile.TemporaryDirectory() as folder:
+        try:
+            stories = list(stories_of(options.program, plot_number, pathlib.Path(folder)))
+        except BadPlot as problem:
+            return counts, [f'plot {plot_number}: {problem}']
+        for number, run, generator in stories:
             if options.first <= number < options.first + options.stories:
                 try:
-                    problems = list(compare(run, generator, options.baseline, counts))
+                    problems = list(compare(run, generator, counts))
                 except (LookupError, TypeError, AttributeError):  # the trace lacks an event
                     problems = [traceback.format_exc(limit=-1)]
                 reports += [f'story {number}: {problem}\nthe program gives {run.verdict}: '
-                            f'{run.output}\n{text_of(story)}' for problem in problems]
+                            f'{run.output}\n{text_of(run.story)}' for problem in problems]
     return counts, reports
 
 
@@ -157,7 +139,6 @@ def main():
     parser.add_argument('--stories', type=int, default=180)
     parser.add_argument('--first', type=int, default=0, help="the first story's number")
     parser.add_argument('--jobs', type=int, default=1)
-    parser.add_argument('--baseline', metavar='PROGRAM', help='also compare with release 0.11.0')
     options = parser.parse_args()
     plots = range(options.first // STORIES_PER_PLOT,
                   (options.first + options.stories - 1) // STORIES_PER_PLOT + 1)
@@ -168,7 +149,7 @@ def main():
             disagreements += len(reports)
             for report in reports:
                 print(report, flush=True)
-    for group in sorted({group for group, _ in counts}, key=lambda g: ('changed' not in g, g)):
+    for group in sorted({group for group, _ in counts}):
         print(f'{group}:', ', '.join(f'{count} {what}' for (of, what), count
                                      in sorted(counts.items()) if of == group))
     print(f'{options.stories} stories, {disagreements} disagreements, '

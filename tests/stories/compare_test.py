@@ -1,0 +1,59 @@
+#!/usr/bin/env python3
+"""Tests compare.py on a program and wrappers that change it. Usage: compare_test.py ORDAIN"""
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from commands import FAULT_ROWS, NEMESES_OF_SERVERS
+
+HERE = pathlib.Path(__file__).resolve().parent
+CHEAP_FAULT = '11'  # a clock of Paxos drifts
+
+
+class Planted(unittest.TestCase):
+    def compare(self, subcommand, change):
+        """`change` is Bash that precedes the subcommand. It returns the status and the output."""
+        with tempfile.TemporaryDirectory() as folder:
+            wrapper = pathlib.Path(folder, 'ordain')
+            wrapper.write_text(f'#!/bin/bash\nreal="{PROGRAM}"\n'
+                               f'if [ "$1" = {subcommand} ]; then {change}; fi\n'
+                               'exec "$real" "$@"\n')
+            wrapper.chmod(0o755)
+            done = subprocess.run(
+                [HERE / 'compare.py', wrapper, PROGRAM, 'faults', '--only', CHEAP_FAULT],
+                capture_output=True, text=True, check=False)
+        return done.returncode, done.stdout + done.stderr
+
+    def test_an_unchanged_program_passes(self):
+        status, output = self.compare('run', 'true')
+        self.assertEqual(status, 0, output)
+        self.assertIn('numberings of steps (1), repros (1)', output)
+
+    def test_each_change_is_reported(self):
+        later = '--set /faults/0/after=1ns'
+        for subcommand, change, expected in (
+                ('run', f'set -- "$@" {later}', 'report/digest was'),
+                ('run', '"$real" "$@" | sed s/wall_ms/ms/; exit 4',
+                 r'status was \[0\].*report/wall_ms is missing.*report/ms is new'),
+                ('run', '"$real" "$@"; sed -i /seed/s/11/12/ saved.json; exit',
+                 'explorer/steps was.*explorer/step_of_event'),
+                ('replay', f'set -- "$@" {later}', 'and then ordain replay')):
+            with self.subTest(change):
+                status, output = self.compare(subcommand, change)
+                self.assertEqual(status, 1, output)
+                self.assertRegex(output, f'(?s){expected}')
+
+    def test_each_kind_of_fault_is_generated(self):
+        schema = json.loads((HERE.parents[1] / 'scenarios/scenario.schema.json').read_text())
+        keys = list(schema['definitions']['faults_element']['properties'])
+        generated = {key for row in FAULT_ROWS for rule in row for key in rule}
+        generated |= {name.partition('=')[0].replace('-', '_') for name in NEMESES_OF_SERVERS}
+        self.assertEqual(set(keys[keys.index('crash'):]) - generated, set())
+
+
+if __name__ == '__main__':
+    PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
+    unittest.main()
