@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 
 #include "tests/support/paths.h"
 #include "tests/tidy/source_tree.h"
@@ -30,6 +31,12 @@ const std::vector<std::string> kAllowedPhrases{
     // The manual page is typeset from the help, and a trace's text drops an article.
     "xit status: ", "a "};
 
+// The files that search a sentence for one computed text, and why.
+const std::map<std::string, std::string> kAllowedSearches{
+    {"sim/program/host.cc", "the reason quotes the output of a tested program"},
+    {"sim/scenario/late_text.cc", "no field of a Problem says which word its message quotes"},
+    {"sim/scenario/reference.cc", "the text comes from the function that wrote the words"}};
+
 std::string_view name_at(std::string_view code, size_t at) {
   size_t end = at;
   while (end < code.size() && (std::isalnum(code[end] & 0xFF) != 0 || code[end] == '_')) ++end;
@@ -54,10 +61,18 @@ bool is_phrase(const std::string& literal) {
 
 bool ends_with_sentence_field(std::string_view code) {
   for (const char* field :
-       {"reason.", "undecided.", ".message.", "explanation.", "words.", "what())."}) {
+       {"reason.", "undecided.", ".message.", ">message.", "explanation.", "words.", "what())."}) {
     if (code.ends_with(field)) return true;
   }
   return false;
+}
+
+// `argument` is the code after the parenthesis. A variable named `words` is a container.
+bool searches_computed_text(std::string_view before, std::string_view argument) {
+  if (before.ends_with("words.") && !before.ends_with(".words.")) return false;
+  const bool is_character =
+      argument.starts_with('\'') && argument.find_first_of(",)") == argument.find('\'', 1) + 1;
+  return ends_with_sentence_field(before) && !is_character;
 }
 
 std::vector<Finding> check_outcomes(const SourceFile& file) {
@@ -66,17 +81,20 @@ std::vector<Finding> check_outcomes(const SourceFile& file) {
   for (const std::string_view search :
        {"starts_with(", "ends_with(", "find(", "contains(", "== ", "!= "}) {
     for (size_t at = 0; (at = code.find(search, at)) != code.npos; at += search.size()) {
-      const std::string literal =
-          literal_at(file.text, code, code.find_first_not_of(" \n", at + search.size()));
+      const size_t argument = code.find_first_not_of(" \n", at + search.size());
+      if (argument == code.npos) continue;
+      const std::string literal = literal_at(file.text, code, argument);
       std::string_view before = std::string_view(code).substr(0, at);
       if (before.ends_with(".r")) before.remove_suffix(1);
-      if (literal.empty() ||
-          std::count(kAllowedPhrases.begin(), kAllowedPhrases.end(), literal) > 0)
+      const bool reads_wording =
+          literal.empty() ? searches_computed_text(before, std::string_view(code).substr(argument))
+                          : is_phrase(literal) || ends_with_sentence_field(before);
+      if (!reads_wording || std::count(kAllowedPhrases.begin(), kAllowedPhrases.end(), literal) > 0)
         continue;
-      if (!is_phrase(literal) && !ends_with_sentence_field(before)) continue;
+      const std::string wording = literal.empty() ? "of a sentence" : '"' + literal + '"';
       out.push_back({file.path,
                      1 + static_cast<int>(std::count(before.begin(), before.end(), '\n')),
-                     "the code depends on the wording \"" + literal + "\"; add a field instead"});
+                     "the code depends on the wording " + wording + "; add a field instead"});
     }
   }
   return out;
@@ -89,16 +107,22 @@ TEST(Outcomes, SearchesInSentencesAreFound) {
   EXPECT_EQ(found("why.ends_with(\n\"limit of events\") || text == \"no more memory\""), 2U);
   EXPECT_EQ(found("auto kGivenUp = \"given up\";\nwhy.starts_with(kGivenUp);"), 1U);
   EXPECT_EQ(found("violation.reason.rfind(\"pending\");"), 1U);
+  EXPECT_EQ(found("problem.message.find('<' + word); reason.starts_with(prefix);"), 2U);
+  EXPECT_EQ(found("words.contains(word); reason.find(',', at);"), 0U);
   EXPECT_EQ(found("tree.find(\"faults\"); reason.find('\\n');  // find(\"a b\")"), 0U);
 }
 
 TEST(Outcomes, NoCodeReadsOrdainsOwnSentences) {
   const std::vector<SourceFile> files = read_cpp(test::source_dir());
   ASSERT_GT(files.size(), 100U);
+  auto unused = kAllowedSearches;
   for (const SourceFile& file : files) {
     if (file.path.starts_with("tests/")) continue;
-    EXPECT_EQ(report(check_outcomes(file)), "");
+    const std::vector<Finding> found = check_outcomes(file);
+    if (found.size() == 1 && unused.erase(file.path) == 1) continue;
+    EXPECT_EQ(report(found), "");
   }
+  for (const auto& [path, why] : unused) ADD_FAILURE() << path << " needs no exception: " << why;
 }
 
 }  // namespace
