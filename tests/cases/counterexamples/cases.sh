@@ -157,6 +157,8 @@ case_one_run_is_one_failure() {
   grep -q '^also  *operations_complete' stdout
   [[ $(grep -cE 'ordain (replay|run)' stdout) == 1 && $(grep -c ^Counterexample stdout) == 1 &&
     $(sed '/^Counterexample/,/^$/d' stdout | wc -l) -le 15 ]]
+  # The aim is a screen of 50 lines, but a run of up to 40 steps omits none, and this one has 36.
+  (($(wc -l <stdout) <= 73)) || fail 'the report is longer than that of release 0.12.0'
   fuzz --no-shrink --format json
   holds "r['failures'][1]['part_of'] == r['failures'][0]['fingerprint']
     and r['failures'][1]['repro']"
