@@ -119,7 +119,8 @@ add_executable(tests_unit_platform_posix unit/platform/platform_test.cc ../sim/p
 target_compile_definitions(tests_unit_platform_posix PRIVATE ORDAIN_POSIX_ONLY)
 ordain_discover(unit_platform_posix)
 add_test(NAME setup.scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/setup/setup_test.py)
-set_tests_properties(setup.scripts PROPERTIES LABELS setup)
+add_test(NAME setup.acceptance_rules COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptance/rules_test.py)
+set_tests_properties(setup.scripts setup.acceptance_rules PROPERTIES LABELS setup)
 add_test(NAME words.terms
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --program $<TARGET_FILE:ordain>)
 add_test(NAME words.self_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --self-test)

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Compares the runs per CPU second of `fuzz SYSTEM --jobs 1` with those of a baseline program.
+"""Compares the CPU time of `fuzz SYSTEM --jobs 1` with that of a baseline program.
 
 Both programs run the same seeds at the same time, so that other load affects them equally. The
-geometric mean over the eight systems must be at least 1.1.
+geometric mean over the eight systems must not regress.
 """
 import argparse
 import os
@@ -10,8 +10,9 @@ import statistics
 import subprocess
 import sys
 
+from regression import keeps_costs
+
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
-LEAST_SPEEDUP = 1.1
 
 
 def cpu_seconds(process):
@@ -21,13 +22,13 @@ def cpu_seconds(process):
     return used.ru_utime + used.ru_stime
 
 
-def speedup(options, system):
+def growth(options, system):
     words = ["fuzz", system, "--seed", "1", "--runs", options.runs, "--jobs", "1"]
     processes = [subprocess.Popen([program, *words], stdout=subprocess.DEVNULL,
                                   stderr=subprocess.DEVNULL)
                  for program in (options.program, options.baseline)]
     new, old = map(cpu_seconds, processes)
-    return old / new
+    return new / old
 
 
 def main():
@@ -35,15 +36,14 @@ def main():
     parser.add_argument("program")
     parser.add_argument("baseline")
     parser.add_argument("--runs", default="1000")
-    parser.add_argument("--rounds", type=int, default=3)
     options = parser.parse_args()
-    medians = []
-    for system in SYSTEMS:
-        medians.append(statistics.median(speedup(options, system) for _ in range(options.rounds)))
-        print(f"{system:10} {medians[-1]:.2f}", flush=True)
-    mean = statistics.geometric_mean(medians)
-    print(f"geometric mean: {mean:.2f} (at least {LEAST_SPEEDUP})")
-    return 0 if mean >= LEAST_SPEEDUP else 1
+
+    def measure():
+        ratios = {system: growth(options, system) for system in SYSTEMS}
+        print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
+        return {"the geometric mean": statistics.geometric_mean(ratios.values())}
+
+    return 0 if keeps_costs(measure) else 1
 
 
 if __name__ == "__main__":

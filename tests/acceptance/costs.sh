@@ -3,6 +3,8 @@
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
+baseline=$(tools/setup/baseline) || exit
+
 growth() { python3 -B tests/acceptance/growth.py "$ordain" --part "$part" --only "$1"; }
 
 # transaction_ms SEEDS PROPERTIES
@@ -38,19 +40,14 @@ else
   left_out 'one check of many histories' 'set ORDAIN_HISTORIES'
 fi
 line 'a lost key against a passing run, and that run against the baseline' \
-  tests/acceptance/convergence_costs.py "$ordain" ${ORDAIN_BASELINE:+"$ORDAIN_BASELINE"}
-if [ -n "${ORDAIN_BASELINE:-}" ]; then
-  line 'campaigns, against the baseline' \
-    tests/acceptance/campaign_speed.py "$ordain" "$ORDAIN_BASELINE" --runs "$(share 1000)"
-else
-  left_out 'a passing run and campaigns, against the baseline' 'set ORDAIN_BASELINE'
-fi
+  tests/acceptance/convergence_costs.py "$ordain" "$baseline"
+line 'campaigns, against the baseline' \
+  tests/acceptance/campaign_speed.py "$ordain" "$baseline" --runs "$(share 1000)"
 line 'a lookup among 100,000 tokens, against a binary search' ./dev bench ring_lookup_ratio --gate
 line 'word count, against the plain loop' \
   ./dev bench "word_count_$([ "$part" = 1 ] && echo 1g || echo 20m)" --gate
 line '100,000 tasks over 1,000 workers' ./dev bench schedule_ratio --gate
-# Unlike the ratios, this bound depends on the processor's speed.
-full_line 'etcd runs at least 5 times faster than real time' \
-  tests/servers/check.py "$ordain" etcd_speed
+line 'etcd, against real time and the baseline' \
+  tests/servers/check.py "$ordain" etcd_speed --share "$part"
 line '30,000 unused files at most double the cost of a repeated test' \
   tests/bench/unused_files.py "$ordain"

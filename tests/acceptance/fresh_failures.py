@@ -8,6 +8,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+from rotation import sample
 from seed_tokens import ROOT, candidates
 
 
@@ -48,7 +49,7 @@ def main():
     options = parser.parse_args()
     listed = subprocess.check_output([options.ordain, "list", "mutants", "--format", "json"])
     found = []
-    for mutant in json.loads(listed)[::options.part]:
+    for mutant in sample(json.loads(listed), options.part):
         if re.search(options.only, f"{mutant['protocol']}-{mutant['name']}"):
             found.append(save_failure(options, mutant))
             print(f"{mutant['protocol']:24} {mutant['name']:32} {found[-1]}", flush=True)

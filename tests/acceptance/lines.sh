@@ -11,8 +11,8 @@ trap 'failed=$((failed ? failed : $?)); rm -rf "$work"; exit $failed' EXIT
 
 share() { echo $(($1 / part > 0 ? $1 / part : 1)); }
 
-# Prints the same part of the lines on standard input, from the first on.
-share_of_lines() { awk -v part="$part" '(NR - 1) % part == 0'; }
+# Prints the same part of the lines on standard input. Each release gets other lines.
+share_of_lines() { tests/acceptance/rotation.py "$part"; }
 
 # json_value KEY_OR_INDEX...: prints that value of the JSON on standard input.
 json_value() {

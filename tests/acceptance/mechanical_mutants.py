@@ -3,7 +3,8 @@
 
 A change negates a condition, shifts a comparison or drops a statement. One program for each system
 has all of its changes behind a switch. It is linked against an up-to-date build folder, which
-stays unchanged. A survivor may be harmless, so survivors are printed and do not fail the check.
+stays unchanged. A survivor may be harmless, so the check prints the survivors, and fails only if
+too few changes are detected.
 """
 
 import argparse
@@ -132,6 +133,18 @@ def measure(options, system, work):
     return counts
 
 
+def detects_enough(systems):
+    """Takes each system's Counter. About two changes in three are detected, and draws vary."""
+    def share(counts):
+        detected = counts["violation"] + counts["nondeterministic"] + counts["undecided"]
+        return detected / max(counts.total(), 1)
+
+    total, lowest = sum(systems, Counter()), min(map(share, systems))
+    print(f"detected: {share(total):.0%} (required of 100 or more changes: 55%), "
+          f"and at least {lowest:.0%} in each system (required: 25%)")
+    return lowest >= 0.25 and (total.total() < 100 or share(total) >= 0.55)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=lambda path: Path(path).resolve())
@@ -150,6 +163,8 @@ def main():
             totals[system] = measure(options, system, Path(work))
     for system, counts in totals.items():
         print(f"{system}:", ", ".join(f"{n} {name.lower()}" for name, n in counts.most_common()))
+    if not options.syntax_only and not detects_enough(totals.values()):
+        return 1
     return 1 if any(counts["NO REPORT"] for counts in totals.values()) else 0
 
 

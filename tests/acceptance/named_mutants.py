@@ -8,6 +8,8 @@ import sys
 import tempfile
 from collections import Counter
 
+from rotation import sample
+
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
@@ -37,7 +39,7 @@ def main():
         return "the first scenario" if is_first else "a further swarm"
 
     counts = Counter()
-    for mutant in ordain("list", "mutants")[1][::options.part]:
+    for mutant in sample(ordain("list", "mutants")[1], options.part):
         result = search(mutant["protocol"], "--mutant", mutant["name"])
         counts[result] += 1
         print(f"{mutant['protocol']} {mutant['name']}: {result}", flush=True)

@@ -6,14 +6,18 @@ import os
 import statistics
 import subprocess
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
+
+from regression import keeps_costs
+from rotation import sample
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
 # Its proposers can duel for ever. Released seed tokens depend on the file, so it cannot say so.
 WITHOUT_LIVENESS = SCENARIOS / "paxos/red_and_blue.json"
+TIMED_RUNS = 10_000  # with fewer, the enumeration and the start dominate
 
 
 @dataclass
@@ -27,6 +31,7 @@ class Result:
 @dataclass
 class Checks:
     program: Path
+    baseline: Path
     part: int
     folder: Path
 
@@ -50,7 +55,7 @@ class Checks:
     def one(self) -> bool:
         stories = [path for path in sorted(SCENARIOS.glob("*/*.json"))
                    if json.loads(path.read_text()).get("events")]
-        results = [self.explore(story, 1) for story in stories[::self.part]]
+        results = [self.explore(story, 1) for story in sample(stories, self.part)]
         print(f"{len(results)} stories, {sum(r.report.get('runs', 0) for r in results)} "
               f"placements, {sum(r.cpu for r in results):.1f} CPU s")
         return all(result.status == 0 for result in results)
@@ -65,39 +70,47 @@ class Checks:
         return passed
 
     def mutants(self) -> bool:
-        mutants = self.call("list", "mutants").report[::self.part]
-        results = []
-        for mutant in mutants:
-            story = SCENARIOS / mutant["protocol"] / "short_story.json"
-            if story.exists():
-                results.append(self.call("explore", story, "--faults", 1, "--jobs", 1,
-                                         "--mutant", mutant["name"]))
-                if results[-1].status not in (0, 1, 4):
-                    print(f"{mutant['name']}: status {results[-1].status}")
-        found = [r.report["violations"][0] for r in results if r.status == 1]
-        placed = sum(bool(violation["faults"]) for violation in found)
-        print(f"{len(results)} of {len(mutants)} mutants have a short story, which finds "
-              f"{len(found)}, {placed} of them only with a placed fault; "
+        """The sample must find all that the baseline finds. It grows until a fault was needed."""
+        old = replace(self, program=self.baseline)
+        mutants = [mutant for mutant in self.call("list", "mutants").report
+                   if (SCENARIOS / mutant["protocol"] / "short_story.json").exists()]
+        chosen = sample(mutants, self.part)
+        results, placed, passed = [], 0, True
+        for mutant in sorted(mutants, key=lambda each: each not in chosen):
+            if placed and mutant not in chosen:
+                break
+            words = ["explore", f"{mutant['protocol']}/short_story", "--faults", 1, "--jobs", 1,
+                     "--mutant", mutant["name"]]
+            results.append(result := self.call(*words))
+            if result.status == 1:
+                placed += bool(result.report["violations"][0]["faults"])
+            elif (was := old.call(*words).status) == 1 or result.status not in (0, 4):
+                print(f"{mutant['name']}: status {result.status}, and {was} in the baseline")
+                passed = False
+        print(f"of {len(results)} mutants, the short stories find "
+              f"{sum(r.status == 1 for r in results)}, {placed} of them only with a placed fault; "
               f"{sum(r.status == 4 for r in results)} are undecided; "
               f"{sum(r.cpu for r in results):.1f} CPU s")
-        return (placed > 0 or self.part > 1) and all(r.status in (0, 1, 4) for r in results)
+        return passed and placed > 0
 
     def cost(self) -> bool:
-        """Compares the time for each event, because a fault lengthens its run."""
-        ratios, lengths = {}, []
-        runs = 10_000  # with fewer, the enumeration and the start dominate
+        return keeps_costs(self.measure_cost)
+
+    def measure_cost(self) -> dict[str, float]:
+        ratios, lengths, growths = {}, [], []
         for system in SYSTEMS:
-            common = [f"{system}/short_story", "--set", "/liveness=true", "--jobs", "1"]
-            varied = self.call("explore", *common, "--runs", runs)
-            plain = self.call("run", *common, "--runs", varied.report["runs"], "--seed", 1)
+            common = [f"{system}/short_story", "--set", "/liveness=true", "--jobs", "1", "--runs"]
+            varied = self.call("explore", *common, TIMED_RUNS)
+            old = replace(self, program=self.baseline).call("explore", *common, TIMED_RUNS)
+            plain = self.call("run", *common, varied.report["runs"], "--seed", 1)
             ratios[system] = varied.cpu / plain.cpu
             lengths.append(varied.report["events"] / plain.report["events"])
-        mean = statistics.geometric_mean(ratios.values())
+            growths.append(varied.cpu / varied.report["runs"] / (old.cpu / old.report["runs"]))
+        mean, length = map(statistics.geometric_mean, (ratios.values(), lengths))
         print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
-        print(f"CPU time of `explore` over that of `run --runs`: {mean:.2f} as a geometric mean")
-        length = statistics.geometric_mean(lengths)
-        print(f"its runs have {length:.2f} times as many events, at {mean / length:.2f} each")
-        return mean <= length
+        print(f"a variation's CPU time over a plain run's: {mean:.2f} as a geometric mean (aim: 1)")
+        print(f"it has {length:.2f} times as many events, at {mean / length:.2f} each")
+        return {"a variation": statistics.geometric_mean(growths)}
 
     def memory(self) -> bool:
         counts = [3000, max(150_000 // self.part, 9000)]
@@ -111,11 +124,13 @@ class Checks:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=Path)
+    parser.add_argument("baseline", type=Path)
     parser.add_argument("check", choices=["one", "two", "mutants", "cost", "memory"])
     parser.add_argument("--part", type=int, default=1, help="try one in so many inputs")
     parser.add_argument("--folder", type=Path, required=True, help="for repros")
     options = parser.parse_args()
-    checks = Checks(options.program.resolve(), options.part, options.folder)
+    checks = Checks(options.program.resolve(), options.baseline.resolve(), options.part,
+                    options.folder)
     return 0 if getattr(checks, options.check)() else 1
 
 

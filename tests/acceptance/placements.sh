@@ -3,10 +3,13 @@
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
-check() { tests/acceptance/placements.py "$ordain" "$1" --part "$part" --folder "$work"; }
+baseline=$(tools/setup/baseline) || exit
+check() {
+  tests/acceptance/placements.py "$ordain" "$baseline" "$1" --part "$part" --folder "$work"
+}
 
 line 'every bundled story passes with one fault' check one
 line 'a story of each system passes with two faults' check two
 line 'one fault in these stories finds mutants' check mutants
-line 'an event costs no more in a variation than in a plain run' check cost
+line 'a variation costs no more than in the baseline' check cost
 line 'memory does not grow with the variations' check memory

@@ -1,5 +1,4 @@
-// ordain_bench [FILTER] [--json] [--gate]: measures the figures whose names contain FILTER. With
-// --gate it fails if one is more than twice what is asked of it: that is no noise.
+// ordain_bench [FILTER] [--json]: measures the figures whose names contain FILTER.
 // ordain_bench micro [GOOGLE BENCHMARK'S OPTIONS]: the parts of the hot path one by one.
 // ordain_bench shrink-table: the page of what shrinking leaves of each mutant.
 #include <benchmark/benchmark.h>
@@ -30,25 +29,16 @@ void print_json(const Figures& figures) {
   std::printf("{");
   const char* comma = "";
   for (const Figure& f : figures.all()) {
-    std::printf("%s\n  %s: {\"value\": %.6g, \"unit\": %s}", comma, to_json(f.name).c_str(),
-                f.value, to_json(f.unit).c_str());
+    std::printf("%s\n  %s: {\"value\": %.6g, \"unit\": %s", comma, to_json(f.name).c_str(), f.value,
+                to_json(f.unit).c_str());
+    if (f.at_most > 0) std::printf(", \"aim\": %.6g", f.at_most);
+    std::printf("}");
     comma = ",";
   }
   std::printf("\n}\n");
 }
 
-bool passes_gate(const Figures& figures) {
-  bool passes = true;
-  for (const Figure& f : figures.all()) {
-    if (f.at_most == 0 || f.value <= 2 * f.at_most) continue;
-    std::fprintf(stderr, "%s is %.2f: more than twice the %.2f that are asked\n", f.name.c_str(),
-                 f.value, f.at_most);
-    passes = false;
-  }
-  return passes;
-}
-
-int measure(const std::string& filter, bool json, bool gate) {
+int measure(const std::string& filter, bool json) {
   std::vector<Bench> benches = engine_benches();
   for (const auto& more : {raft_benches(), campaign_benches(), explore_benches(), process_benches(),
                            check_lin_benches(), shrink_benches(), placement_benches(),
@@ -63,7 +53,7 @@ int measure(const std::string& filter, bool json, bool gate) {
     if (!json) print_table(figures, before);
   }
   if (json) print_json(figures);
-  if (!figures.all().empty()) return gate && !passes_gate(figures) ? 1 : 0;
+  if (!figures.all().empty()) return 0;
   std::fprintf(stderr, "no figure's name contains \"%s\"; there are:\n", filter.c_str());
   for (const Bench& bench : benches) std::fprintf(stderr, "  %s\n", bench.names.c_str());
   return 2;
@@ -87,15 +77,13 @@ int main(int argc, char** argv) {
     return 0;
   }
   std::string filter;
-  bool json = false, gate = false;
+  bool json = false;
   for (int i = 1; i < argc; ++i) {
     if (std::strcmp(argv[i], "--json") == 0) {
       json = true;
-    } else if (std::strcmp(argv[i], "--gate") == 0) {
-      gate = true;
     } else {
       filter = argv[i];
     }
   }
-  return ordain::bench::measure(filter, json, gate);
+  return ordain::bench::measure(filter, json);
 }

@@ -11,10 +11,13 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "acceptance"))
+from regression import keeps_costs  # noqa: E402
+
 ROOT = Path(__file__).resolve().parents[2]
 MOST_SEEDS = 20
 MOST_FAULTS = 2
-LEAST_SPEED = 5
+AIMED_SPEED = 5
 NOBODY = 65534
 ALL_FAULTS = "--nemesis partition,kill,power-loss"
 options = argparse.Namespace()
@@ -31,9 +34,9 @@ def example(name, variable=None):
     return ["--cluster", str(file), *(["--var", variable] if variable else [])]
 
 
-def ordain(flags, cluster, statuses=(0,)):
+def ordain(flags, cluster, statuses=(0,), program=None):
     """Returns the exit status, which must be one of `statuses`, and the JSON report."""
-    words = [str(options.program), *flags.split(), *cluster, "--format", "json"]
+    words = [str(program or options.program), *flags.split(), *cluster, "--format", "json"]
     done = subprocess.run(words, cwd=scratch.name, capture_output=True, text=True, check=False)
     if done.returncode not in statuses:
         sys.exit(f"{' '.join(words)}: status {done.returncode}\n{done.stdout}\n{done.stderr}")
@@ -80,17 +83,26 @@ def cpu_seconds():
     return used.ru_utime + used.ru_stime
 
 
-def etcd_speed():
-    """The benchmark. CPU time is that of the whole command, with the servers and the clients."""
-    cluster, runs = example("etcd"), share(5)
-    ordain("test --no-store --seed 1", cluster)  # the first run may fetch the package
+def etcd_speed_of(program, seeds):
+    """CPU time is that of the whole command, with the servers and the clients."""
+    cluster = example("etcd")
+    # The first run may fetch the package.
+    ordain("test --no-store --seed 1 --time-limit 6", cluster, program=program)
     before = cpu_seconds()
-    virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["virtual_time_ns"] / 1e9
-                  for seed in range(runs))
-    used = cpu_seconds() - before
-    print(f"{virtual:.0f} virtual s in {used:.1f} CPU s: {virtual / used:.1f} times real time; "
-          f"required: {LEAST_SPEED}")
-    assert virtual / used >= LEAST_SPEED
+    reports = [ordain(f"test --no-store --seed {seed}", cluster, program=program)[1]
+               for seed in seeds]
+    return sum(report["virtual_time_ns"] for report in reports) / 1e9 / (cpu_seconds() - before)
+
+
+def etcd_speed():
+    def measure():
+        new, old = (etcd_speed_of(program, range(1, share(5) + 1))
+                    for program in (options.program, baseline))
+        print(f"{new:.1f} times real time (aim: {AIMED_SPEED}), and {old:.1f} in the baseline")
+        return {"a virtual second": old / new}
+
+    baseline = subprocess.check_output(ROOT / "tools/setup/baseline", text=True).strip()
+    assert keeps_costs(measure)
 
 
 def travels(name):

@@ -267,6 +267,12 @@ def tool(*command: str) -> Check:
     return lambda files: findings_of([*command, *files])
 
 
+def sample(files: list[str], part: int) -> list[str]:
+    """Returns one file in `part`. Each release gets other files."""
+    command = [str(HERE.parents[2] / "tests/acceptance/rotation.py"), str(part)]
+    return subprocess.check_output(command, input="\n".join(files), text=True).splitlines()
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("root", nargs="?", type=Path, default=HERE.parents[2])
@@ -292,7 +298,7 @@ def main() -> int:
         ("gofmt", gofmt, files["go"]),
         ("go vet", go_vet, files["go"]),
         ("clang-tidy", functools.partial(clang_tidy, deep=options.deep),
-         files["c++"][::options.part]),
+         sample(files["c++"], options.part)),
     ]
     failed = False
     for name, check, some in checks:
