@@ -5,9 +5,9 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
 line "the explorer, which its page in the manual needs" ./dev page
-for tutorial in systems servers first_screens; do
+for tutorial in mutants servers first_screens; do
   line "the tutorial $tutorial" tests/guide/tutorials_test.py "$ordain" "$tutorial"
 done
-for tutorial in first_pages programs libraries teaching writing_labs protocol; do
+for tutorial in first_pages systems programs libraries teaching writing_labs protocol; do
   full_line "the tutorial $tutorial" tests/guide/tutorials_test.py "$ordain" "$tutorial"
 done

@@ -6,7 +6,8 @@ must print the quoted output. A run of programs depends on their runtime, so the
 such a tutorial is compared line by line, without its numbers. Each saved file that the output
 names must exist, and no shrunk one may have more than 60 steps.
 
-The name first_screens stands for the opening example of every other page.
+The name first_screens stands for the opening example of every other page, and systems for the
+pages of the eight systems.
 """
 import json
 import os
@@ -34,7 +35,7 @@ def missing_lines(quoted, output):
 
 TUTORIALS = {
     "first_pages": ([ROOT / "README.md", DOCS / "getting-started.md"], missing_blocks),
-    "systems": ([DOCS / "systems.md"], missing_lines),
+    "mutants": ([DOCS / "README.md"], missing_lines),
     "protocol": ([DOCS / "writing-a-protocol.md"], missing_blocks),
     "libraries": ([DOCS / "cpp-api.md"], missing_blocks),
     "programs": ([DOCS / "testing-programs.md"], missing_lines),
@@ -42,7 +43,7 @@ TUTORIALS = {
     "teaching": ([DOCS / "teaching.md"], missing_lines),
     "writing_labs": ([DOCS / "writing-labs.md"], missing_lines),
 }
-WITHOUT_EXAMPLE = {"README", "flags", "results", "bugs-found", "architecture"}
+WITHOUT_EXAMPLE = {"flags", "results", "bugs-found", "architecture"}
 SCREEN_LINES = 40
 MOST_STEPS = 60
 
@@ -121,7 +122,7 @@ def check(program, pages, find_missing):
     if re.search("programs cannot run here|built without libraft", done.stdout):
         return SKIPPED
     quoted = blocks(pages, "text")
-    assert quoted, "the tutorial quotes no output"
+    assert quoted or table_commands(pages), "the tutorial quotes no output"
     missing = find_missing(quoted, done.stdout)
     if done.returncode != 0:
         print(done.stdout, "The last command has the wrong exit status.", sep="\n")
@@ -138,6 +139,9 @@ def main():
     program, tutorial = sys.argv[1:]
     if tutorial == "first_screens":
         return max(check(program, [page], missing_lines) for page in first_screens())
+    if tutorial == "systems":
+        return max(check(program, [path.read_text()], missing_blocks)
+                   for path in DOCS.glob("systems/*.md"))
     paths, find_missing = TUTORIALS[tutorial]
     return check(program, [path.read_text() for path in paths], find_missing)
 

@@ -120,11 +120,11 @@ case_shrinking() {
   exits 0,1 "$ORDAIN" replay small.json; prints 'expected 1, but got 2'
 }
 
-# The manual's recipes pass.
+# The story on each system's page passes.
 case_manual() {
   awk '/^{"protocol".*"events": \[$/ {file = "recipe" ++n ".json"} file {print >file} /^\]}/ {file = ""}' \
-    "$SCENARIOS/../tools/docs/scenarios.md"
-  test -f recipe5.json
+    "$SCENARIOS"/../tools/docs/systems/*.md
+  test -f recipe8.json
   for file in recipe*.json; do exits 0 "$ORDAIN" run "$file" --seeds 1..3; done
 }
 

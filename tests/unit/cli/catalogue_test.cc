@@ -50,7 +50,7 @@ TEST(Catalogue, AScenarioIsFoundByItsNameAlone) {
 
 // The order in which to read them is worth little when some are missing.
 TEST(Catalogue, RaftsReadmeHasEachOfItsScenariosOnce) {
-  std::ifstream file(test::source_dir() + "/protocols/raft/README.md");
+  std::ifstream file(test::source_dir() + "/tools/docs/systems/raft.md");
   const std::string readme{std::istreambuf_iterator<char>(file), {}};
   size_t scenarios = 0;
   for (const std::string& path : scenario_files()) {
@@ -61,7 +61,7 @@ TEST(Catalogue, RaftsReadmeHasEachOfItsScenariosOnce) {
     }
     ++scenarios;
     const std::string row = "`" + file_path.stem().string() + "`";
-    const size_t found = readme.find(row, readme.find("## Scenarios"));
+    const size_t found = readme.find(row, readme.find("## Next"));
     EXPECT_NE(found, readme.npos) << row;
     EXPECT_EQ(readme.find(row, found + 1), readme.npos) << row;
   }
