@@ -41,16 +41,6 @@ ReleasedProcess release_process(Machine& machine, Thread& chosen) {
   return out;
 }
 
-std::string bytes_to_write(const Call& call) {
-  std::string out;
-  for (const iovec& buffer : buffers_after(transfer_of(call), 0, kMebibyte)) {
-    const size_t at = out.size();
-    out.resize(at + buffer.iov_len);
-    call.tracee.read(reinterpret_cast<uint64_t>(buffer.iov_base), &out[at], buffer.iov_len);
-  }
-  return out;
-}
-
 const std::string& node_of_process(const Machine& machine, const Process& process) {
   return process.guest.empty() ? machine.node : process.guest;
 }

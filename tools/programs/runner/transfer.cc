@@ -65,4 +65,14 @@ std::vector<iovec> buffers_after(const Transfer& transfer, size_t skip, size_t m
   return parts;
 }
 
+std::string bytes_to_write(const Call& call) {
+  std::string out;
+  for (const iovec& buffer : buffers_after(transfer_of(call), 0, kMebibyte)) {
+    const size_t at = out.size();
+    out.resize(at + buffer.iov_len);
+    call.tracee.read(reinterpret_cast<uint64_t>(buffer.iov_base), &out[at], buffer.iov_len);
+  }
+  return out;
+}
+
 }  // namespace ordain::runner

@@ -3,6 +3,7 @@
 
 #include <sys/uio.h>
 
+#include <string>
 #include <vector>
 
 #include "tools/programs/runner/call.h"
@@ -24,5 +25,6 @@ Transfer transfer_of_header(const Call& call, uint64_t address, bool sends);
 int flags_of(const Call& call);
 // Returns at most `most` bytes of the buffers, after their first `skip`.
 std::vector<iovec> buffers_after(const Transfer& transfer, size_t skip, size_t most = SIZE_MAX);
+std::string bytes_to_write(const Call& call);  // at most 1 MiB
 
 }  // namespace ordain::runner

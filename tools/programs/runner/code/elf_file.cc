@@ -77,7 +77,6 @@ ElfFile::ElfFile(int descriptor) : descriptor_(descriptor) {
   }
   header_ = header;
   read_headers(file.st_size);
-  read_relocations();
 }
 
 void ElfFile::read_headers(uint64_t file_size) {
@@ -107,7 +106,8 @@ void ElfFile::read_headers(uint64_t file_size) {
   }
 }
 
-void ElfFile::read_relocations() {
+std::vector<ElfFile::Pointer> ElfFile::read_relocations() const {
+  std::vector<Pointer> out;
   for (const Section& table : sections_) {
     if (table.header.sh_type != SHT_RELA || (table.header.sh_flags & SHF_ALLOC) == 0) continue;
     const Section& linked = section(table.header.sh_link);
@@ -117,12 +117,13 @@ void ElfFile::read_relocations() {
       const auto entry = value_at<Elf64_Rela>(entries, at);
       const auto symbol =
           value_at<Elf64_Sym>(symbols, ELF64_R_SYM(entry.r_info) * sizeof(Elf64_Sym));
-      relocated_.push_back(
+      out.push_back(
           {entry.r_offset, symbol.st_value + entry.r_addend, string_at(names, symbol.st_name)});
     }
   }
-  std::stable_sort(relocated_.begin(), relocated_.end(),
+  std::stable_sort(out.begin(), out.end(),
                    [](const Pointer& a, const Pointer& b) { return a.address < b.address; });
+  return out;
 }
 
 const ElfFile::Section& ElfFile::section(size_t index) const {
@@ -154,9 +155,10 @@ std::string_view ElfFile::bytes_at(uint64_t address) const {
 }
 
 ElfFile::Pointer ElfFile::pointer_at(uint64_t address) const {
-  const auto found = std::partition_point(relocated_.begin(), relocated_.end(),
+  if (!relocated_) relocated_ = read_relocations();
+  const auto found = std::partition_point(relocated_->begin(), relocated_->end(),
                                           [&](const Pointer& p) { return p.address < address; });
-  if (found != relocated_.end() && found->address == address) return *found;
+  if (found != relocated_->end() && found->address == address) return *found;
   return {address, value_at<uint64_t>(bytes_at(address), 0)};
 }
 

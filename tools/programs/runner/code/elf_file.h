@@ -75,14 +75,14 @@ class ElfFile {
 
  private:
   void read_headers(uint64_t file_size);
-  void read_relocations();
+  std::vector<Pointer> read_relocations() const;  // sorted
   const Section& section(size_t index) const;  // an empty one if there is none
 
   int descriptor_;
   Elf64_Ehdr header_{};
   std::vector<Section> sections_;
   std::vector<Elf64_Phdr> code_;
-  std::vector<Pointer> relocated_;  // sorted
+  mutable std::optional<std::vector<Pointer>> relocated_;  // for pointer_at()
 };
 
 }  // namespace ordain::runner::code
