@@ -102,7 +102,17 @@ time.sleep(99)
         self.assertEqual(self.read("\r\n".join(lines)),
                          {"V1": "a\nb\nc", "V2": "${HOST} x", "V3": "C:\\data\\", "V6": "last"})
         output = self.ordain("validate", ".")
-        self.assertEqual(re.findall(r"\.env:(\d+)", output), ["5", "6", "7"])
+        self.assertEqual(re.findall(r"\.env:(\d+)", output), ["5", "6", "7", "3"])
+        self.assertNotIn("secret", output)
+
+    def test_references_get_a_warning(self):
+        lines = ["A=${HOST}:7000", 'export B="a\n$secret"', r'C="\\${_X:-1}"', "D='${HOST}'",
+                 r'E="\$HOST"', "F=5$ # $HOST", 'G="$2$" # $HOST', "# H=$HOST"]
+        self.write(".env", "\n".join(lines))
+        output = self.run_lines("a: sleep 99")
+        self.assertEqual(re.findall(r"\.env:(\d+): (\w+) refers to a variable", output),
+                         [("1", "A"), ("2", "B"), ("4", "C")])
+        self.assertIn("single quotes", output)
         self.assertNotIn("secret", output)
 
 

@@ -9,23 +9,41 @@
 namespace ordain::clusters {
 namespace {
 
+// Takes the text after a "$".
+bool starts_reference(std::string_view text) {
+  if (text.starts_with('{')) text.remove_prefix(1);
+  const char c = text.empty() ? ' ' : text.front();
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+}
+
+// Takes a value as it is written, with its escapes.
+bool has_reference(std::string_view text) {
+  for (size_t at = 0; at < text.size(); at += text[at] == '\\' ? 2 : 1) {
+    if (text[at] == '$' && starts_reference(text.substr(at + 1))) return true;
+  }
+  return false;
+}
+
 // Reads the assignment at the start of a text that ends with a line feed.
 class AssignmentReader {
  public:
   explicit AssignmentReader(std::string_view text) : rest_(text) {}
 
   // Returns why the line is neither an assignment nor a comment, or "".
-  std::string read_into(std::map<std::string, std::string>& variables) {
+  std::string read_into(DotEnv& file, uint32_t number) {
     if (is_at_end_of_line()) return "";
     std::string name = take_name();
     if (name == "export" && rest_.front() != '=') name = take_name();
     if (name.empty() || take() != '=') return "it is not NAME=VALUE";
     const char first = rest_[rest_.find_first_not_of(" \t")];
+    std::string_view written = rest_;
     const auto value = first == '"' || first == '\'' ? take_quoted() : take_plain();
     if (!value) return "its quotation has no end";
     if (!is_at_end_of_line()) return "text follows its closing quote";
     if (value->find('\0') != std::string::npos) return "it has a zero byte";
-    variables[name] = *value;
+    file.variables[name] = *value;
+    written.remove_suffix(rest_.size());
+    if (first != '\'' && has_reference(written)) file.references.push_back({number, name});
     return "";
   }
 
@@ -95,7 +113,7 @@ DotEnv parse_dot_env(std::string_view text) {
   uint32_t number = 1;
   for (std::string_view rest = lines; !rest.empty();) {
     AssignmentReader reader(rest);
-    const std::string reason = reader.read_into(out.variables);
+    const std::string reason = reader.read_into(out, number);
     if (!reason.empty()) out.ignored.push_back({number, reason});
     const size_t used = reason.empty() ? rest.size() - reader.bytes_left() : 0;
     const std::string_view done = rest.substr(0, rest.find('\n', used) + 1);

@@ -98,14 +98,27 @@ DotEnv parse_dot_env_of_0_11(const std::string& text) {
   return out;
 }
 
+constexpr size_t kMostDotEnvWarnings = 10;  // of each kind
+
 void warn_of_ignored_lines(const DotEnv& parsed) {
-  constexpr size_t kMostWarnings = 10;
-  const size_t shown = std::min(parsed.ignored.size(), kMostWarnings);
+  const size_t shown = std::min(parsed.ignored.size(), kMostDotEnvWarnings);
   for (size_t i = 0; i < shown; ++i) {
     const auto& [number, reason] = parsed.ignored[i];
     report_warning(".env:" + std::to_string(number) + ": this line is ignored, because " + reason);
   }
   if (shown < parsed.ignored.size()) report_warning(".env: further lines are ignored");
+}
+
+// The name after a "$" may be a part of a password, so no warning quotes it.
+void warn_of_references(const DotEnv& parsed) {
+  const size_t shown = std::min(parsed.references.size(), kMostDotEnvWarnings);
+  for (size_t i = 0; i < shown; ++i) {
+    const auto& [number, variable] = parsed.references[i];
+    report_warning(".env:" + std::to_string(number) + ": " + shortened(variable, 60) +
+                   " refers to a variable, which Ordain does not expand; write the value in full, "
+                   "or put it in single quotes to keep the \"$\"");
+  }
+  if (shown < parsed.references.size()) report_warning(".env: further values refer to variables");
 }
 
 // Reads the file .env, whose variables every line gets.
@@ -117,6 +130,7 @@ Value read_dot_env(const std::filesystem::path& path, ClusterFile& file) {
   file.hashes["the file .env"] = hex64(hash_of(text));
   const DotEnv parsed = file.is_of_engine_0_11 ? parse_dot_env_of_0_11(text) : parse_dot_env(text);
   warn_of_ignored_lines(parsed);
+  warn_of_references(parsed);
   file.dot_env = parsed.variables;
   for (const auto& [name, value] : parsed.variables) out.set(name, literal_text(value));
   return out;
