@@ -227,7 +227,7 @@ TEST(Campaign, EndsWhereItCanRememberNoMore) {
 // What a strategy had answered is known even of a run that took its process with it.
 TEST(Campaign, SavesTheAnswersOfALostRun) {
   CampaignOptions some = options("pos", 12);
-  const Scenario scenario = rogue_scenario("leave");
+  const Scenario scenario = rogue_scenario("lose_process");
   const auto outcome = run_campaign({{scenario, "rogue.json"}}, rogue_registry(), some);
   ASSERT_EQ(outcome.scenarios[0].failures.size(), 1u);
   const RunSummary& first = outcome.scenarios[0].failures[0].first;

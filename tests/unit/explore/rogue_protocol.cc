@@ -11,7 +11,7 @@ namespace ordain::test {
 namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Deed, nothing, hang, allocate, throw_error, throw_number, crash, leave,
-                        differ)
+                        lose_process, differ)
 BOOST_DEFINE_ENUM_CLASS(RogueTimer, act)
 BOOST_DEFINE_ENUM_CLASS(RoguePick, mood)
 
@@ -68,6 +68,9 @@ struct Rogue {
         return;
       case Deed::leave:
         std::_Exit(5);
+      case Deed::lose_process:  // as after a crash outside a handler
+        std::raise(SIGXCPU);
+        return;
       case Deed::differ:
         shared_between_runs = shared_between_runs + 1;
         heard = shared_between_runs;

@@ -81,7 +81,7 @@ TEST(SeedToken, IgnoresOnlyTheFormattingThatHasNoEffect) {
 }
 
 TEST(SeedToken, RepeatsACrashInAWorker) {
-  const Scenario scenario = test::rogue_scenario("leave");
+  const Scenario scenario = test::rogue_scenario("lose_process");
   CampaignOptions options;
   options.strategy = "pos";
   options.runs = 12;

@@ -1,9 +1,9 @@
 // Compares the search of a story with a naive enumeration of scenario files. That one writes JSON,
 // reads traces, and keeps each candidate fault that takes effect.
 #include <gtest/gtest.h>
-#include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <set>
 
 #include "sim/base/text.h"
@@ -65,7 +65,7 @@ struct Trader {
     if (ctx.config().counts && ++*timeouts.value > 1) throw std::runtime_error("a second timeout");
   }
   void on(const Offer&, NodeId from, Ctx& ctx) {
-    if (had_offer && ctx.config().exits) _exit(7);
+    if (had_offer && ctx.config().exits) std::raise(SIGXCPU);  // no child stands in for this
     if (had_offer) throw std::runtime_error("the offer is accepted twice");
     if (std::exchange(has_offer, true)) return;
     ctx.put(Area::first, Offer{});

@@ -1,0 +1,43 @@
+// Deaths of handlers that are compiled with AddressSanitizer and UndefinedBehaviorSanitizer. The
+// library is not, as in a user's project.
+#include <cstdlib>
+#include <set>
+
+#include "tests/unit/engines/user_program.h"
+
+namespace ordain {
+namespace {
+
+TEST_F(UserProgram, EachDeathUnderASanitizerIsNamedGroupedAndShrunk) {
+  std::set<std::string> fingerprints;
+  for (const auto& [does, text] : std::map<std::string, std::string>{
+           {"null", "n2 crashed with SIGSEGV in Door::on(Knock)"},
+           {"abort", "n2 crashed with SIGABRT in Door::on(Knock)"},
+           {"recurse", "n2 overflowed its stack in Door::on(Knock)"},
+           {"small_overrun", "(AddressSanitizer: heap-buffer-overflow) in Door::on(Knock)"},
+           {"double_free", "(AddressSanitizer: attempting double-free) in Door::on(Knock)"},
+           {"overflow", "(UndefinedBehaviorSanitizer: signed-integer-overflow) at fragile_"}}) {
+    write(R"("locks": true, "does": ")" + does + '"');
+    expect_every_command_says(text);
+    const Value repro = saved("small.json");
+    EXPECT_LE(std::stoi(repro.find("shrunk")->find("steps")->text), 5) << does;
+    EXPECT_TRUE(fingerprints.insert(repro.find("fingerprint")->text).second) << does;
+  }
+}
+
+TEST_F(UserProgram, ACampaignPrintsTheSanitizersReportOnce) {
+  write(R"("does": "small_overrun")");
+  const std::string text = output("fuzz s.json --runs 3 --seed 1", 1);
+  const std::string summary = "SUMMARY: AddressSanitizer: heap-buffer-overflow";
+  EXPECT_NE(text.find(summary), text.npos);
+  EXPECT_EQ(text.find(summary), text.rfind(summary));
+}
+
+TEST_F(UserProgram, TheUsersOwnSanitizerOptionsWin) {
+  write(R"("does": "overflow")");
+  before_each_command([] { setenv("UBSAN_OPTIONS", "halt_on_error=0", 1); });
+  expect_says("run s.json", 0, "runtime error: signed integer overflow");
+}
+
+}  // namespace
+}  // namespace ordain
