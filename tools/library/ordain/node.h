@@ -46,7 +46,8 @@
 //
 // A handler that throws or misuses its disk violates `no_exception`. One that fails an assert() or
 // gets SIGSEGV, SIGBUS, SIGFPE, SIGILL or SIGABRT violates `no_crash`, and its node's state is
-// lost. Ordain catches none of these signals if the process already handles one, as sanitizers do.
+// lost. If the process itself handles one of these signals, as sanitizers do, only the command line
+// and workers survive the crash.
 //
 // CONTEXT
 //
