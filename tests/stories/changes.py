@@ -3,5 +3,42 @@
 A change excuses a command only if its function recognises both the input and the effect, and the
 programs agree again under the baseline's `fault_semantics`. None excuses a saved run.
 """
+import json
 
-CHANGES = {}
+from commands import DRIFT_BOUND
+
+RECOVERY_PROPERTIES = {'ac5_termination', 'decided_in_core', 'durability', 'promise_monotonic'}
+DISK_LOSSES = {'wipe', 'bit_rot', 'lying_fsync'}
+
+
+def violated(observation):
+    report = observation.report
+    return {each['property'] for each in report.get('violations', report.get('failures', []))}
+
+
+def distrusts_recovery(runs):
+    """A node can forget, one of these properties is violated, and nothing differs without them."""
+    report, names = runs.old.report, violated(runs.new) & RECOVERY_PROPERTIES
+    can_forget = ('--mutant' in runs.command.words or 'planted' in report
+                  or DISK_LOSSES & set(report.get('faults', ())))
+    others = json.dumps(['all', *(f'-{name}' for name in sorted(names))])
+    return can_forget and names and runs.agrees_with(f'/properties={others}')
+
+
+def bounds_drift(runs):
+    """The command sets a bound, and nothing differs without the default swarm's drift."""
+    return DRIFT_BOUND in runs.command.words and runs.agrees_with('/swarm/without=["clock_drift"]')
+
+
+def copies_timers(runs):
+    """A written fault makes a running server Byzantine, and nothing differs without its twin."""
+    first = json.loads(runs.old.repros[0]).get('faults', [{}])[0] if runs.old.repros else {}
+    return 'byzantine' in first and first.get('at') != '0s' and runs.agrees_with(
+        '/faults/0/byzantine={"target": "n1", "behaviours": ["omit", "lie"]}')
+
+
+CHANGES = {
+    'a property no longer believes what a restarted node says it has kept': distrusts_recovery,
+    "a scenario's bound on clock drift limits the default swarm": bounds_drift,
+    'a twin has the timers that its server set while it was honest': copies_timers,
+}

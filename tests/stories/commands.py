@@ -16,6 +16,7 @@ from stories_test import stories_of
 
 RELEASED = pathlib.Path(__file__).resolve().parents[1] / 'released'
 SAVE = ['--save-repro', 'saved.json']
+DRIFT_BOUND = '/clocks/drift_ppm=[-1000,1000]'
 CAMPAIGN = ['--jobs', 1, '--out', '.']
 # A fact and a message that occur in most runs of a system or a scenario.
 SUBJECTS = {**{name: row[1:3] for name, row in SYSTEMS.items()},
@@ -63,7 +64,7 @@ def bundled(baseline, number, _):
     tree, name = json.loads(pathlib.Path(entry['path']).read_bytes()), name_of(entry)
     yield Command(['run', name, '--seed', tree.get('seed', 1), *SAVE])
     if 'explore' in tree:
-        yield Command(['explore', name, '--max-states', 5000, '--jobs', 1, *SAVE])
+        yield Command(['explore', name, '--max-states', 5000, *SAVE])
 
 
 def stories(baseline, number, folder):
@@ -110,7 +111,9 @@ def fault_rules(source, subject, row):
     first, *later = fault_table(pick, pick(targets), message)[row]
     start = source.randint(1, 400)
     trigger = {'at': f'{start}ms'}
-    if 'byzantine' not in first:
+    if 'byzantine' in first:
+        trigger = pick([trigger, {'at': '0s'}])
+    else:
         event = pick([{'fact': fact}, {'sent': message}, {'received': message}, {'step': 'start'}])
         trigger = pick([
             trigger, {'every': ['50ms', '400ms'], 'from': f'{start}ms', 'times': pick([0, 3])},
@@ -139,7 +142,8 @@ def system_options(source, system):
     nemeses = NEMESES + ['byzantine'] * 6 * (system == 'pbft')
     options = [['--nemesis', source.choice(['auto', ','.join(source.sample(nemeses, 2))])],
                ['--loss', f'{source.randint(1, 20)}%'], ['--delay', f'{source.randint(1, 30)}ms'],
-               ['--duration', f'{source.randint(1, 4)}s'], ['--set', '/buggify=20%']]
+               ['--duration', f'{source.randint(1, 4)}s'], ['--set', '/buggify=20%'],
+               ['--set', DRIFT_BOUND]]
     if '/' not in system:
         options.append(['--nodes', source.randint(4, 7)])
     return [word for option in source.sample(options, source.randint(0, 2)) for word in option]
@@ -149,16 +153,17 @@ def systems(baseline, number, _):
     """Gives a subcommand a system, options and a seed."""
     source = random.Random(f'systems {number}')
     pick, system = source.choice, list(SUBJECTS)[number % len(SUBJECTS)]
+    has_story = system in SYSTEMS or system == 'pbft'
+    verb = pick(['run', 'run', 'run', 'runs', 'fuzz', 'fuzz'] + ['explore'] * has_story)
     seed = ['--seed', source.randrange(10**6)]
     mutants = [each['name'] for each in listed(baseline, 'mutants') if each['protocol'] == system]
-    mutant = ['--mutant', pick(mutants)] if mutants and source.random() < 0.4 else []
+    is_mutated = source.random() < (0.8 if verb == 'fuzz' else 0.3)  # only a failure has a token
+    mutant = ['--mutant', pick(mutants)] if mutants and is_mutated else []
     scenarios = [name_of(each) for each in listed(baseline, 'scenarios')
                  if name_of(each).startswith(f'{system}/') and 'swarm' in each['name']]
     story = f'{system}/short_story' if system in SYSTEMS else 'pbft/normal_case'
-    has_story = system in SYSTEMS or system == 'pbft'
     subject = pick([[system, *system_options(source, system)]] * 3 + [[pick(scenarios or [system])]]
                    + [[story, '--nemesis', 'auto']] * has_story) + mutant
-    verb = pick(['run', 'run', 'run', 'runs', 'fuzz', 'fuzz'] + ['explore'] * has_story)
     if verb == 'run':
         yield Command(['run', *subject, *seed, *SAVE])
     elif verb == 'runs':
@@ -176,7 +181,7 @@ def programs(_, number, __):
     """Tests released programs, which never change, under each of their faults in turn."""
     kind, nemesis = PROGRAM_TESTS[number % len(PROGRAM_TESTS)]
     mode = random.Random(f'programs {number}').choice(['correct', 'rewrite', 'retry_sync'])
-    words = ['test', '--nemesis', nemesis, '--seed', number, '--no-store', '--no-shrink', *SAVE]
+    words = ['test', '--nemesis', nemesis, '--seed', number + 1, '--no-store', '--no-shrink', *SAVE]
     tested = ['--cluster', RELEASED / '0.8/programs', '--var', f'mode={mode}']
     if kind == 'bin':
         words += ['-w', 'g-set', '--node-count', 2, '--time-limit', 4, '--nemesis-interval', 1]

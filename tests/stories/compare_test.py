@@ -1,31 +1,39 @@
 #!/usr/bin/env python3
 """Tests compare.py on a program and wrappers that change it. Usage: compare_test.py ORDAIN"""
+import contextlib
+import io
 import json
 import pathlib
-import subprocess
 import sys
 import tempfile
 import unittest
+from multiprocessing.pool import ThreadPool
+from unittest import mock
 
+import compare
 from commands import FAULT_ROWS, NEMESES_OF_SERVERS
 
 HERE = pathlib.Path(__file__).resolve().parent
 CHEAP_FAULT = '11'  # a clock of Paxos drifts
+DELAY = 'set -- "$@" --set /faults/0/after=1ns'
+DELAY_UNDER_NEW_RULES = f'[[ $* == *fault_semantics* ]] || {DELAY}'
 
 
 class Planted(unittest.TestCase):
     def compare(self, subcommand, change):
-        """`change` is Bash that precedes the subcommand. It returns the status and the output."""
+        """`change` is Bash that precedes the subcommand. Returns the status and the output."""
         with tempfile.TemporaryDirectory() as folder:
             wrapper = pathlib.Path(folder, 'ordain')
             wrapper.write_text(f'#!/bin/bash\nreal="{PROGRAM}"\n'
                                f'if [ "$1" = {subcommand} ]; then {change}; fi\n'
                                'exec "$real" "$@"\n')
             wrapper.chmod(0o755)
-            done = subprocess.run(
-                [HERE / 'compare.py', wrapper, PROGRAM, 'faults', '--only', CHEAP_FAULT],
-                capture_output=True, text=True, check=False)
-        return done.returncode, done.stdout + done.stderr
+            words = ['', str(wrapper), str(PROGRAM), 'faults', '--only', CHEAP_FAULT]
+            with (mock.patch('sys.argv', words), mock.patch('multiprocessing.Pool', ThreadPool),
+                  contextlib.redirect_stdout(io.StringIO()) as output,
+                  self.assertRaises(SystemExit) as end):
+                compare.main()
+        return end.exception.code, output.getvalue()
 
     def test_an_unchanged_program_passes(self):
         status, output = self.compare('run', 'true')
@@ -33,18 +41,22 @@ class Planted(unittest.TestCase):
         self.assertIn('numberings of steps (1), repros (1)', output)
 
     def test_each_change_is_reported(self):
-        later = '--set /faults/0/after=1ns'
         for subcommand, change, expected in (
-                ('run', f'set -- "$@" {later}', 'report/digest was'),
+                ('run', DELAY_UNDER_NEW_RULES, 'report/digest was'),
                 ('run', '"$real" "$@" | sed s/wall_ms/ms/; exit 4',
                  r'status was \[0\].*report/wall_ms is missing.*report/ms is new'),
                 ('run', '"$real" "$@"; sed -i /seed/s/11/12/ saved.json; exit',
                  'explorer/steps was.*explorer/step_of_event'),
-                ('replay', f'set -- "$@" {later}', 'and then ordain replay')):
+                ('replay', DELAY, 'and then ordain replay')):
             with self.subTest(change):
                 status, output = self.compare(subcommand, change)
                 self.assertEqual(status, 1, output)
                 self.assertRegex(output, f'(?s){expected}')
+
+    def test_a_listed_change_must_keep_the_old_rules(self):
+        with mock.patch.dict(compare.CHANGES, {'any change': lambda _: True}):
+            self.assertEqual(self.compare('run', DELAY_UNDER_NEW_RULES)[0], 0)
+            self.assertEqual(self.compare('run', DELAY)[0], 1)
 
     def test_each_kind_of_fault_is_generated(self):
         schema = json.loads((HERE.parents[1] / 'scenarios/scenario.schema.json').read_text())

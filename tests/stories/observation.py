@@ -1,6 +1,7 @@
 """Runs a command, and keeps all of its result that depends on neither wording nor real time."""
 import array
 import collections
+import contextlib
 import http.client
 import json
 import os
@@ -50,7 +51,7 @@ def explorer_steps(program, scenario, folder):
             def ask(*request):
                 connection = http.client.HTTPConnection('127.0.0.1', port, timeout=MOST_SECONDS)
                 connection.request(*request, headers={'Content-Type': 'application/json'})
-                with connection.getresponse() as response:
+                with contextlib.closing(connection), connection.getresponse() as response:
                     assert response.status == 200, response.read()
                     return response.read()
 
