@@ -31,10 +31,12 @@ def bounds_drift(runs):
 
 
 def copies_timers(runs):
-    """A written fault makes a running server Byzantine, and nothing differs without its twin."""
-    first = json.loads(runs.old.repros[0]).get('faults', [{}])[0] if runs.old.repros else {}
+    """The first entry makes a running server Byzantine, and nothing differs without its twin."""
+    scenario = json.loads(runs.old.repros[0]) if runs.old.repros else {}
+    key = 'events' if 'events' in scenario else 'faults'
+    first = (scenario.get(key) or [{}])[0]
     return 'byzantine' in first and first.get('at') != '0s' and runs.agrees_with(
-        '/faults/0/byzantine={"target": "n1", "behaviours": ["omit", "lie"]}')
+        f'/{key}/0/byzantine={{"target": "n1", "behaviours": ["omit", "lie", "replay"]}}')
 
 
 CHANGES = {

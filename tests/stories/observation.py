@@ -80,9 +80,9 @@ class Observation:
             env={**os.environ, 'XDG_CACHE_HOME': str(folder / '.cache')}, timeout=MOST_SECONDS,
             capture_output=True, encoding='utf-8', errors='replace', check=False)
         self.status, self.errors = done.returncode, done.stderr
-        self.report = json.loads(done.stdout or '{}')
-        if self.report.get('old_rules') == engine:  # for the baseline, they are not old
-            del self.report['old_rules']
+        own_rules = ('old_rules', engine)  # for the baseline, they are not old
+        self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: dict(
+            pair for pair in pairs if pair != own_rules))
         self.values = collections.defaultdict(list, status=[self.status])
         flatten(self.report, 'report', self.values)
         self.repros = [path.read_text(encoding='utf-8') for path in sorted(folder.glob('*.json'))
