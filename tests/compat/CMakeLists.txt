@@ -67,7 +67,7 @@ add_executable(released_crash ${crash}/main.cc)
 target_compile_options(released_crash PRIVATE ${ordain_quick} -g0 -w)
 target_link_libraries(released_crash PRIVATE ordain::ordain)
 add_test(NAME compat.crash.scenario
-  COMMAND released_crash run ${crash}/scenario.json --seed 1 --set /expect/violates=no_crash)
+  COMMAND released_crash run ${crash}/scenario.json --seed 1 --set /expect/verdict=violation)
 foreach(name assert segv)
   add_test(NAME compat.crash.${name} COMMAND released_crash replay ${crash}/${name}.json --strict)
 endforeach()
