@@ -63,6 +63,16 @@ enum class ProgramEnd : uint8_t {
   too_many_threads,  // or processes
 };
 
+// An error that a sanitizer has found in one of a program's processes.
+struct SanitizerReport {
+  std::string summary{};    // "ThreadSanitizer: data race in serve (store.c:21)"
+  std::string stacks{};     // their first frames; each line follows a line break
+  std::string signature{};  // the same for this error in every run
+  bool is_fatal = false;    // it is a crash or a memory error
+  bool halts = true;        // the user has not set halt_on_error=0
+  std::string guest{};      // to which the process belongs, if any
+};
+
 struct ProgramOutput {
   static constexpr int64_t kNever = std::numeric_limits<int64_t>::max();
 
@@ -100,6 +110,7 @@ struct ProgramOutput {
   std::vector<ThreadStall> stalls{};
   std::shared_ptr<const SocketUse> sockets{};  // since its start; null without a network
   std::vector<GuestReport> guests{};
+  std::vector<SanitizerReport> sanitizer_reports{};
 };
 
 class Program {

@@ -217,7 +217,7 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
   constexpr size_t kRefusalsKept = 5;
   running_ = output.end == ProgramEnd::running;
   running_ ? program_.arm(HostTimer::wake, output, ctx) : ctx.cancel_timer(HostTimer::wake);
-  if (has_disk_ && (!running_ || !output.assertions.empty())) {
+  if (has_disk_ && (!running_ || !output.assertions.empty() || !output.sanitizer_reports.empty())) {
     for (const ProgramOutput::Piece& piece : output.pieces) {
       unstored_.insert(unstored_.end(), piece.changes.begin(), piece.changes.end());
     }
@@ -249,8 +249,30 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
   return output;
 }
 
+void Host::check_sanitizers(const ProgramOutput& output, Ctx& ctx,
+                            const AssertionReader::Excuse& excuse) const {
+  for (const SanitizerReport& report : output.sanitizer_reports) {
+    const std::string headline =
+        (report.guest.empty() ? name() : report.guest) + " got a report from " + report.summary;
+    if (!report.halts) {
+      ctx.remark(Remark::warning, "halt_on_error=0 allows a report from " + report.summary);
+      continue;
+    }
+    if (excuse && excuse(headline + report.stacks)) continue;
+    if (report.is_fatal && !running_ && !output.gaps.empty()) throw crash(output);  // undecided
+    // The guest's own node does not get the log of a step that fails.
+    for (const GuestReport& guest : output.guests) {
+      if (guest.guest != report.guest) continue;
+      for (const std::string& line : StderrTail().take(guest.log, true))
+        ctx.log(guest.guest + ": " + line);
+    }
+    throw NodeError("no_crash", headline + report.stacks, report.signature);
+  }
+}
+
 AssertionReader::Records Host::check_assertions(const ProgramOutput& output, Ctx& ctx,
                                                 const AssertionReader::Excuse& excuse) {
+  if (checks_sanitizers_) check_sanitizers(output, ctx, excuse);
   AssertionReader::Records records = assertions_.take(output.assertions, options_.name, excuse);
   for (const std::string& line : records.events) ctx.log(line);
   report_facts(records.probes, ctx);

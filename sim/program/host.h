@@ -85,12 +85,13 @@ class Host {
                                                      : ctx.send_urgent(to, std::move(message));
   }
 
-  // Checks the program's own assertions (AssertionReader::take). Call it after logging the output.
-  // Logs the SDK's other events, and reports the probes.
+  // Checks the program's sanitizers and its own assertions (AssertionReader::take). Call it after
+  // logging the output. Logs the SDK's other events, and reports the probes.
   AssertionReader::Records check_assertions(const ProgramOutput& output, Ctx& ctx,
                                             const AssertionReader::Excuse& excuse = {});
   const std::string& unfinished_record() const { return assertions_.unfinished_record(); }
   void only_log_assertions() { assertions_.only_logs_failures = true; }
+  void ignore_sanitizers() { checks_sanitizers_ = false; }
   bool is_announcement(std::string_view line) { return assertions_.is_announcement(line); }
 
   // Call it when the faults end. Stalled threads then continue at once.
@@ -124,6 +125,8 @@ class Host {
   ProgramOutput finish_step(ProgramOutput output, Ctx& ctx);
   DiskErrors disk_errors(const Ctx& ctx) const;
   void note_failed_calls(const ProgramOutput& output, Ctx& ctx);
+  void check_sanitizers(const ProgramOutput& output, Ctx& ctx,
+                        const AssertionReader::Excuse& excuse) const;
   void count_bytes(const ProgramOutput& output);
   std::string refusals() const;
 
@@ -133,6 +136,7 @@ class Host {
   NodeFiles files_;
   StderrTail tail_;
   AssertionReader assertions_;
+  bool checks_sanitizers_ = true;
   std::vector<std::string> refused_;  // the last few
   Payload predecessor_;               // a KilledProgram, or empty
   int64_t uptime_ = 0, wall_offset_ = 0;

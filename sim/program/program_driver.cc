@@ -87,6 +87,8 @@ std::string ProgramDriver::describe(const ProgramOutput& output) {
   describe_lines("logged ", output.log, out);
   for (const GuestReport& report : output.guests)
     describe_lines("logged for " + report.guest + ' ', report.log + report.why_ended, out);
+  for (const SanitizerReport& report : output.sanitizer_reports)
+    out += "got a report from " + report.summary + '\n';
   describe_lines("asserted ", output.assertions, out);
   if (output.end != ProgramEnd::running) return out + output.why_ended;
   out += output.wake_at == ProgramOutput::kNever

@@ -118,6 +118,8 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
     more.gaps.insert(more.gaps.begin(), all.gaps.begin(), all.gaps.end());
   more.loopback_ports.insert(more.loopback_ports.begin(), all.loopback_ports.begin(),
                              all.loopback_ports.end());
+  more.sanitizer_reports.insert(more.sanitizer_reports.begin(), all.sanitizer_reports.begin(),
+                                all.sanitizer_reports.end());
   more.log.insert(0, all.log);
   more.assertions.insert(0, all.assertions);
   if (!more.crash_point) more.crash_point = all.crash_point;

@@ -89,6 +89,8 @@ inline constexpr Quirk silent_pending_errors = ended_by("0.10");
 inline constexpr Quirk no_name_server = ended_by("0.11");
 // glibc's malloc starts with its default thresholds, and so makes more mappings.
 inline constexpr Quirk needless_stops = ended_by("0.10");
+// A sanitizer's report fails no run, UBSan prints no stacks, and threads stall within a runtime.
+inline constexpr Quirk sanitizers_ignored = ended_by("0.13");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

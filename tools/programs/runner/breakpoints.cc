@@ -9,6 +9,8 @@
 #include <csignal>
 #include <cstddef>
 
+#include "sim/base/strings.h"
+
 namespace ordain::runner {
 namespace {
 
@@ -25,13 +27,19 @@ bool is_system_library(std::string_view path) {
   return std::find(std::begin(kStems), std::end(kStems), stem) != std::end(kStems);
 }
 
+bool is_sanitizer_library(std::string_view path) {
+  const std::string_view name = after_last_slash(path);
+  return is_listed(name.substr(0, name.find('.')),
+                   {"libtsan", "libubsan", "libasan", "liblsan", "libclang_rt"});
+}
+
 // Keeps only the part of each mapping that lies before the range.
 void release_code(Process& process, const Tracee& tracee, uint64_t begin, uint64_t size) {
   for (MappedCode& code : process.code) {
     if (begin >= code.end || begin + size <= code.begin) continue;
     const uint64_t from = std::max(begin, code.begin);
     if (code.changes_applied > 0) {
-      const std::shared_ptr<const CodeSites> sites = code_sites(code.path);
+      const std::shared_ptr<const CodeSites> sites = code_sites(code.path, code.has_sanitizer);
       for (const CodeSite& site : *sites) {
         if (code.address_of(site.offset) >= from) set_breakpoint(tracee, code, site, false);
       }
@@ -89,7 +97,11 @@ void note_mapped_code(const Machine& machine, Process& process, const MemoryRegi
                       bool is_library) {
   if (!machine.may_stall || (region.protection & PROT_WRITE) != 0) return;
   if (machine.folder.inner_path(region.name) || is_system_library(region.name)) return;
-  process.code.push_back({region.begin, region.end, region.file_offset, region.name, is_library});
+  const bool has_sanitizer =
+      !process.sanitizers.empty() && process.sanitizers.back().begin == region.begin;
+  if (process.serves_sanitizer || (has_sanitizer && is_sanitizer_library(region.name))) return;
+  process.code.push_back(
+      {region.begin, region.end, region.file_offset, region.name, is_library, has_sanitizer});
 }
 
 void release_changed_code(Process& process, const Tracee& tracee) {

@@ -11,6 +11,7 @@
 #include "tools/programs/runner/file_calls.h"
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/quiet_calls.h"
+#include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/stops.h"
 #include "tools/programs/runner/timers.h"
@@ -122,6 +123,7 @@ Outcome handle_call(Machine& machine, Thread& thread) {
   if (call.number != processor::kClockExhausted) thread.only_reads_clock = false;
   if (!call.waited) add_to_hash(machine, thread);
   report_call(call);
+  read_sanitizer_output(call);
   const size_t piece = machine.streams.ended_pieces();
   machine.has_missed_path = false;
   machine.gaps.begin_call(thread.id);

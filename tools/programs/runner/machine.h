@@ -22,6 +22,7 @@
 #include "tools/programs/runner/os.h"
 #include "tools/programs/runner/project_view.h"
 #include "tools/programs/runner/runner.h"
+#include "tools/programs/runner/sanitizer_output.h"
 #include "tools/programs/runner/streams.h"
 #include "tools/programs/runner/tracee.h"
 
@@ -197,6 +198,10 @@ struct Process {
   std::vector<MappedCode> code{};        // these two are kept only if Machine::may_stall
   TrapSignal trap{};
   std::string guest{};  // to which it belongs; empty: the machine's own program
+  // See sanitizers.h.
+  std::vector<MappedSanitizer> sanitizers{};
+  SanitizerOutput sanitizer_output{};
+  bool serves_sanitizer = false;  // a runtime has started it, to name the frames of a stack
 };
 
 // See guests.h.
@@ -328,7 +333,8 @@ struct Machine {
   std::set<std::string> host_directories;      // which path walks need not look up again
   std::set<std::string> refusals;
   std::vector<std::string> new_refusals;
-  std::vector<std::string> real_randomness;  // for ProgramOutput
+  std::vector<std::string> real_randomness;        // for ProgramOutput
+  std::vector<SanitizerReport> sanitizer_reports;  // likewise
   Gaps gaps;
   bool has_missed_path = false;  // the last call named a missing file outside the working folder
   const char* reached_host_limit = nullptr;  // its name

@@ -2,8 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
+
+#include "tools/programs/runner/code/sanitizer_runtime.h"
 
 namespace ordain::runner {
 
@@ -14,9 +17,15 @@ struct MappedCode {
 
   uint64_t begin = 0, end = 0, file_offset = 0;
   std::string path{};
-  bool is_library = false;
+  bool is_library = false, has_sanitizer = false;
   std::optional<size_t> file{};  // its number in Stalls, once it may have breakpoints
   size_t changes_applied = 0;    // of that file
+};
+
+// An executable part of a file that has a sanitizer's runtime.
+struct MappedSanitizer {
+  uint64_t begin = 0, end = 0, file_offset = 0;
+  std::shared_ptr<const code::SanitizerRuntime> runtime{};
 };
 
 // The program's settings that concern SIGTRAP.

@@ -175,7 +175,11 @@ std::optional<HostFile> process_file(const Machine& machine, const ProcessPath& 
   if (name == "/comm" || name == "/stat" || name == "/status")
     return HostFile{describe_process(machine, path)};
   if (name == "/cmdline" || name == "/environ") {
-    return HostFile{process.status ? "" : contents_of(proc_entry(process.real, name.substr(1)))};
+    if (process.status) return HostFile{};
+    // Sanitizers read their options here, so the program's own variables need no change.
+    const bool has_options = name == "/environ" && !process.sanitizers.empty();
+    return HostFile{(has_options ? process.sanitizer_output.variable_for_stacks() : "") +
+                    contents_of(proc_entry(process.real, name.substr(1)))};
   }
   if (name == "/net/tcp" || name == "/net/tcp6" || name == "/net/udp" || name == "/net/udp6") {
     return HostFile{socket_table(machine, name.starts_with("/net/tcp"),

@@ -18,6 +18,7 @@
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/process_handles.h"
+#include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/scripts.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/spawn.h"
@@ -47,7 +48,7 @@ bool has_room_for_child(Machine& machine, bool is_thread) {
   return !machine.has_ended();
 }
 
-Process child_of(const Process& parent, int id) {
+Process child_of(const Process& parent, int id, bool serves_sanitizer) {
   return {.id = id,
           .parent = parent.id,
           .group = parent.group,
@@ -62,7 +63,10 @@ Process child_of(const Process& parent, int id) {
           .emulated = parent.emulated,
           .code = parent.code,
           .trap = parent.trap,
-          .guest = parent.guest};
+          .guest = parent.guest,
+          .sanitizers = parent.sanitizers,
+          .sanitizer_output = parent.sanitizer_output.for_child(),
+          .serves_sanitizer = serves_sanitizer};
 }
 
 void retire_thread(Thread& thread) {
@@ -178,6 +182,9 @@ std::string describe_end(int status) {
 
 void end_process(Machine& machine, Process& process, int status) {
   if (process.status) return;
+  for (auto& [id, each] : machine.processes) {  // the first process ends all others
+    if (id == process.id || process.id == machine.first_id) end_sanitizer_output(machine, each);
+  }
   if (process.id != machine.first_id) end_if_child_crashed(machine, process, status);
   if (process.id == machine.first_id || machine.has_ended()) {
     const bool is_exit = WIFEXITED(status) || WTERMSIG(status) == machine.stop_signal;
@@ -219,12 +226,14 @@ Outcome create_child(Call& call, const Tracee::Arguments& request) {
   }
   const bool is_thread = (flags & CLONE_THREAD) != 0;
   if (!has_room_for_child(machine, is_thread)) return Outcome::suspend;
+  const bool serves_sanitizer = is_call_of_sanitizer(call.process, call.tracee);
   std::optional<Tracee> tracee = call.tracee.clone(flags & kRealCloneFlags, stack, storage);
   if (!tracee) return call.answer(-EINVAL);
   tracee->skip_call(0);
   const int id = machine.next_id++;
-  Thread& child = is_thread ? machine.threads[id] = {*tracee, id, call.process.id}
-                            : add_process(machine, child_of(call.process, id), *tracee);
+  Thread& child = is_thread
+                      ? machine.threads[id] = {*tracee, id, call.process.id}
+                      : add_process(machine, child_of(call.process, id, serves_sanitizer), *tracee);
   if ((flags & CLONE_PARENT_SETTID) != 0) call.tracee.put(parent_id_at, id);
   if ((flags & CLONE_PIDFD) != 0) {
     call.tracee.put(parent_id_at, static_cast<int>(open_process_handle(call, id, 0)));

@@ -14,6 +14,7 @@
 #include "tools/programs/runner/layout.h"
 #include "tools/programs/runner/probe.h"
 #include "tools/programs/runner/random_code.h"
+#include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/stops.h"
 
 namespace ordain::runner {
@@ -36,6 +37,7 @@ void finish_mmap(Machine& machine, Thread& thread, const Tracee::Arguments& requ
     MemoryRegion code{uint64_t(result), result + size, offset, true, "", protection};
     hide_random_instructions(machine, thread.tracee, link, code);
     if (machine.may_stall) code.name = link_target(proc_entry(thread.tracee.id(), link));
+    find_sanitizer(machine, thread, link, code);
     note_mapped_code(machine, process, code, true);
   }
 }

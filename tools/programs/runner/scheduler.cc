@@ -183,6 +183,8 @@ bool Scheduler::run_to_next_call(Thread& thread) {
 bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   if (nap_in_query_loop(machine_, thread)) return true;
   if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
+  // A fault or the end of the run could cut the report short.
+  if (machine_.process_of(thread).sanitizer_output.is_in_report()) return false;
   // The length of a search through the host's PATH must not change the schedule.
   if (machine_.has_missed_path && !machine_.has(quirk::startup_is_visible)) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;

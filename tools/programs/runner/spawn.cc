@@ -27,6 +27,7 @@
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/processes.h"
 #include "tools/programs/runner/random_code.h"
+#include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/scripts.h"
 #include "tools/programs/runner/stored_dates.h"
 #include "tools/programs/runner/user_scope.h"
@@ -287,9 +288,12 @@ void prepare_image(Machine& machine, Thread& thread) {
   const std::string executable = link_target(proc_entry(process.real, "exe"));
   if (!machine.folder.inner_path(executable)) note_opened_outside(executable);
   note_new_image(process);
+  end_sanitizer_output(machine, process);
+  process.sanitizers.clear();
   for (const MemoryRegion& region : memory_regions(tracee)) {
     if (!region.is_executable || region.name != executable) continue;
     hide_random_instructions(machine, tracee, "exe", region);
+    find_sanitizer(machine, thread, "exe", region);
     note_mapped_code(machine, process, region, false);
   }
 

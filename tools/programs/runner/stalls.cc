@@ -6,6 +6,7 @@
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/call_table.h"
+#include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/stops.h"
 
 namespace ordain::runner {
@@ -80,8 +81,8 @@ size_t Stalls::number_of_file(const MappedCode& code) {
   size_t file = 0;
   while (file < files_.size() && files_[file].path != code.path) ++file;
   if (file < files_.size()) return file;
-  files_.push_back(
-      {code.path, code.is_library ? library_name(code.path) : "", code_sites(code.path)});
+  files_.push_back({code.path, code.is_library ? library_name(code.path) : "",
+                    code_sites(code.path, code.has_sanitizer)});
   sample_sites(file);
   for (Waiting& waiting : waiting_) resolve(waiting, file);
   return file;
@@ -197,7 +198,11 @@ bool Stalls::parks_at_call(Machine& machine, Thread& thread, bool is_quiet) {
   resumes_at_ = 0;
   quiet_calls_ = is_quiet ? quiet_calls_ + 1 : 0;
   if (machine.has_ended() || !is_stall_site(thread.last_call)) return false;
-  if (std::optional<ThreadStall> stall = arrive({.offset = uint64_t(thread.last_call)}, is_quiet)) {
+  const Process& process = machine.process_of(thread);
+  std::optional<ThreadStall> stall;
+  if (!is_call_of_sanitizer(process, thread.tracee) && !process.sanitizer_output.is_in_report())
+    stall = arrive({.offset = uint64_t(thread.last_call)}, is_quiet);
+  if (stall) {
     park(machine, thread, std::move(*stall));
   } else if (quiet_calls_ >= kQuietCallsPerNap && has_stalled_thread(machine)) {
     thread.wait = {.deadline = {machine.clock.now + kNap}};  // it may poll a stalled thread's lock

@@ -205,6 +205,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   output.why_ended = machine_.why_ended;
   output.refused = std::exchange(machine_.new_refusals, {});
   output.real_randomness = std::exchange(machine_.real_randomness, {});
+  output.sanitizer_reports = std::exchange(machine_.sanitizer_reports, {});
   output.failed_calls = std::exchange(machine_.disk.failed_calls, {});
   output.calls = machine_.call_hash;
   if (const std::optional<int> status = machine_.wait_status) {
@@ -223,6 +224,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
     output.pieces.clear();
     output.guests.clear();
     output.assertions.clear();
+    output.sanitizer_reports.clear();
     output.calls = calls_before;
   }
   return output;

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstring>
 #include <set>
 
 namespace ordain::runner::code {
@@ -65,12 +66,13 @@ const Function* function_at(const Functions& sorted, uint64_t address) {
   return next != sorted.begin() && next[-1].contains(address) ? &next[-1] : nullptr;
 }
 
-ElfFile::ElfFile(int descriptor) : descriptor_(descriptor) {
+ElfFile::ElfFile(int descriptor, Processor processor) : descriptor_(descriptor) {
   const std::string start = read_file_range(descriptor, 0, sizeof header_);
   const auto header = value_at<Elf64_Ehdr>(start, 0);
   struct stat file {};
   if (!start.starts_with(ELFMAG) || header.e_ident[EI_CLASS] != ELFCLASS64 ||
-      header.e_machine != EM_X86_64 || header.e_ident[EI_DATA] != ELFDATA2LSB ||
+      (header.e_machine != EM_X86_64 && processor != Processor::any) ||
+      header.e_ident[EI_DATA] != ELFDATA2LSB ||
       std::max(header.e_shnum, header.e_phnum) > kMostHeaders || fstat(descriptor, &file) != 0 ||
       uint64_t(file.st_size) > kLargestElfFile) {
     return;
@@ -160,6 +162,19 @@ ElfFile::Pointer ElfFile::pointer_at(uint64_t address) const {
                                           [&](const Pointer& p) { return p.address < address; });
   if (found != relocated_->end() && found->address == address) return *found;
   return {address, value_at<uint64_t>(bytes_at(address), 0)};
+}
+
+bool ElfFile::has_constant(std::string_view text) const {
+  constexpr uint64_t kBlock = 1 << 16;
+  for (const Section& each : sections_) {
+    if (each.name != ".rodata") continue;
+    for (uint64_t at = 0; at < each.header.sh_size; at += kBlock) {
+      const uint64_t size = std::min(kBlock + text.size(), each.header.sh_size - at);
+      const std::string block = read_file_range(descriptor_, each.header.sh_offset + at, size);
+      if (memmem(block.data(), block.size(), text.data(), text.size()) != nullptr) return true;
+    }
+  }
+  return false;
 }
 
 bool ElfFile::is_code(const Function& function) const {

@@ -1,4 +1,4 @@
-// The sections, symbols, relocations and unwind table of an ELF file for x86-64.
+// The sections, symbols, relocations and unwind table of a 64-bit ELF file.
 //
 // The file may be damaged, so whatever lies outside its section reads as empty or as zero.
 #pragma once
@@ -54,7 +54,10 @@ class ElfFile {
     std::string_view symbol{};
   };
 
-  explicit ElfFile(int descriptor);  // any other kind of file has no sections
+  enum class Processor : uint8_t { x86_64, any };
+
+  // Any other kind of file has no sections.
+  explicit ElfFile(int descriptor, Processor processor = Processor::x86_64);
   ElfFile(const ElfFile&) = delete;
   ElfFile& operator=(const ElfFile&) = delete;
 
@@ -64,6 +67,7 @@ class ElfFile {
   std::string_view bytes(const Section& section) const;
   std::string_view bytes_at(uint64_t address) const;  // up to the end of its section
   Pointer pointer_at(uint64_t address) const;
+  bool has_constant(std::string_view text) const;  // in .rodata, which it does not keep in memory
 
   // These three know only code that is mapped executable and not writable.
   bool is_code(const Function& function) const;
@@ -76,7 +80,7 @@ class ElfFile {
  private:
   void read_headers(uint64_t file_size);
   std::vector<Pointer> read_relocations() const;  // sorted
-  const Section& section(size_t index) const;  // an empty one if there is none
+  const Section& section(size_t index) const;     // an empty one if there is none
 
   int descriptor_;
   Elf64_Ehdr header_{};

@@ -55,7 +55,7 @@ class SiteSearch {
     notes_.resize(functions_.size() + 1);
   }
 
-  CodeSites run() {
+  CodeSites run(bool omits_sanitizer) {
     const Functions symbols = file_.named_functions();
     is_python_ = std::any_of(symbols.begin(), symbols.end(),
                              [](const Function& each) { return each.name == "PyEval_SaveThread"; });
@@ -76,6 +76,7 @@ class SiteSearch {
         search(i);
       }
     }
+    if (omits_sanitizer) omit_sanitizer(symbols);
     notes_.back() = {};
     for (int depth = 0; depth < kDeepestWrapper; ++depth) mark_callers_of_locks();
     return certain_sites();
@@ -150,6 +151,23 @@ class SiteSearch {
     return file_.pointer_at(jump.operand);
   }
 
+  // Some functions of a runtime have plain names, such as its operator new, but call its internals.
+  void omit_sanitizer(const Functions& symbols) {
+    std::vector<bool> is_internal(notes_.size()), is_omitted(notes_.size());
+    for (const Function& symbol : symbols) {
+      const size_t index = index_at(symbol.begin);
+      if (index == functions_.size() || !is_of_sanitizer(symbol.name)) continue;
+      is_omitted[index] = true;
+      if (is_sanitizer_internal(symbol.name)) is_internal[index] = true;
+      if (symbol.name.starts_with("__tsan_atomic")) notes_[index].is_lock = true;
+    }
+    for (const Candidate& each : candidates_) {
+      if (is_internal[each.callee]) is_omitted[each.function] = true;
+    }
+    std::erase_if(candidates_,
+                  [&](const Candidate& each) -> bool { return is_omitted[each.function]; });
+  }
+
   void mark_callers_of_locks() {
     for (Candidate& each : candidates_) {
       if (notes_[each.callee].is_lock) {
@@ -193,6 +211,8 @@ class SiteSearch {
 
 }  // namespace
 
-CodeSites find_sites(const ElfFile& file) { return SiteSearch(file).run(); }
+CodeSites find_sites(const ElfFile& file, bool omits_sanitizer) {
+  return SiteSearch(file).run(omits_sanitizer);
+}
 
 }  // namespace ordain::runner::code

@@ -6,6 +6,6 @@
 
 namespace ordain::runner::code {
 
-CodeSites find_sites(const ElfFile& file);
+CodeSites find_sites(const ElfFile& file, bool omits_sanitizer);
 
 }  // namespace ordain::runner::code

@@ -13,7 +13,8 @@ namespace ordain::runner {
 namespace {
 
 struct KnownCode {
-  std::shared_ptr<const CodeSites> sites;
+  std::shared_ptr<const CodeSites> sites, sites_without_sanitizer;
+  std::optional<std::shared_ptr<const code::SanitizerRuntime>> sanitizer;
   std::unique_ptr<code::SourceMap> source;
 };
 
@@ -55,14 +56,24 @@ code::SourceMap* source_map_of(const std::string& path) {
 
 }  // namespace
 
-std::shared_ptr<const CodeSites> code_sites(const std::string& path) {
+std::shared_ptr<const CodeSites> code_sites(const std::string& path, bool omits_sanitizer) {
   const Descriptor file = open_code(path);
   KnownCode* known = known_code(file);
   if (known == nullptr) return std::make_shared<CodeSites>();
-  if (!known->sites) {
-    known->sites = std::make_shared<CodeSites>(code::find_sites(code::ElfFile(file.get())));
+  auto& sites = omits_sanitizer ? known->sites_without_sanitizer : known->sites;
+  if (!sites) {
+    sites =
+        std::make_shared<CodeSites>(code::find_sites(code::ElfFile(file.get()), omits_sanitizer));
   }
-  return known->sites;
+  return sites;
+}
+
+std::shared_ptr<const code::SanitizerRuntime> sanitizer_runtime(const std::string& path) {
+  const Descriptor file = open_code(path);
+  KnownCode* known = known_code(file);
+  if (known == nullptr) return nullptr;
+  if (!known->sanitizer) known->sanitizer = code::SanitizerRuntime::find(file.get());
+  return *known->sanitizer;
 }
 
 CodePlace code_place(const std::string& path, uint64_t offset) {

@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/programs/runner/code/sanitizer_runtime.h"
+
 namespace ordain::runner {
 
 // A call or an atomic instruction, which has at least two bytes.
@@ -31,7 +33,10 @@ inline std::string why_no_code_sites() {
 
 // Never returns null. Leaves out Go's runtime and standard library, and any bytes that may be data.
 // A file that is damaged, unreadable or not for x86-64 has no sites.
-std::shared_ptr<const CodeSites> code_sites(const std::string& path);
+std::shared_ptr<const CodeSites> code_sites(const std::string& path, bool omits_sanitizer = false);
+
+std::shared_ptr<const code::SanitizerRuntime> sanitizer_runtime(
+    const std::string& path);  // or null
 
 struct CodePlace {
   // Returns "flush (store.go:19)", "flush" or "".

@@ -1,0 +1,3 @@
+int largest = 2147483647;
+
+int main(void) { largest++; }

@@ -1,0 +1,68 @@
+#include "tools/programs/runner/sanitizers.h"
+
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/base/quirks/runner.h"
+#include "tools/programs/runner/code/sanitizer_runtime.h"
+#include "tools/programs/runner/code/sites.h"
+#include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/transfer.h"
+
+namespace ordain::runner {
+namespace {
+
+bool is_in_runtime(const Process& process, const Tracee& tracee) {
+  const std::vector<MappedSanitizer>& files = process.sanitizers;
+  return std::any_of(files.begin(), files.end(), [&](const MappedSanitizer& file) {
+    const uint64_t address = tracee.registers().instruction_pointer() - 1;
+    return file.begin <= address && address < file.end &&
+           file.runtime->has_call_at(address - file.begin + file.file_offset);
+  });
+}
+
+// A sanitizer turns a crash into a fatal report.
+void add_sanitizer_report(Machine& machine, const Process& process, SanitizerReport report) {
+  const int first =
+      process.guest.empty() ? machine.first_id : machine.guests.at(process.guest).first_id;
+  if (report.is_fatal && machine.allows_child_crashes && process.id != first) return;
+  report.guest = process.guest;
+  machine.sanitizer_reports.push_back(std::move(report));
+}
+
+}  // namespace
+
+// The variables are read now, because a server may overwrite them with its title.
+void find_sanitizer(Machine& machine, const Thread& thread, const std::string& link,
+                    const MemoryRegion& region) {
+  if (machine.has(quirk::sanitizers_ignored)) return;
+  auto runtime = sanitizer_runtime(proc_entry(thread.tracee.id(), link));
+  if (!runtime) return;
+  Process& process = machine.process_of(thread);
+  if (process.sanitizers.empty())
+    process.sanitizer_output = SanitizerOutput(contents_of(proc_entry(process.real, "environ")));
+  process.sanitizers.push_back({region.begin, region.end, region.file_offset, std::move(runtime)});
+}
+
+bool is_call_of_sanitizer(const Process& process, const Tracee& tracee) {
+  return process.serves_sanitizer || is_in_runtime(process, tracee);
+}
+
+void read_sanitizer_output(Call& call) {
+  if (call.process.sanitizers.empty() || call.waited) return;
+  if (!call.machine.network) trace_writes(call);  // those of a server are always traced
+  if (call.number != SYS_write || !is_in_runtime(call.process, call.tracee)) return;
+  for (SanitizerReport& report :
+       call.process.sanitizer_output.take(call.integer(0), bytes_to_write(call))) {
+    add_sanitizer_report(call.machine, call.process, std::move(report));
+  }
+}
+
+void end_sanitizer_output(Machine& machine, Process& process) {
+  if (process.sanitizer_output.is_in_report())
+    add_sanitizer_report(machine, process, process.sanitizer_output.finish_report());
+}
+
+}  // namespace ordain::runner
