@@ -51,7 +51,8 @@ GroupMonitor::GroupMonitor(const GroupMonitor& other)
       reached_(other.reached_),
       news_(other.news_),
       livelock_(other.livelock_),
-      need_honest_servers_(other.need_honest_servers_) {
+      need_honest_servers_(other.need_honest_servers_),
+      restart_watchers_(other.restart_watchers_) {
   for (const auto& property : other.properties_) properties_.push_back(property->clone());
 }
 
@@ -92,7 +93,20 @@ void GroupMonitor::on_lifecycle(NodeId node, Lifecycle change, const FactEvent& 
   for (const auto& property : properties_) property->on_lifecycle(node, change, place, report);
 }
 
+void GroupMonitor::note_restart(NodeId node, RestartKind kind) {
+  if (!restart_watchers_) {
+    restart_watchers_.emplace();
+    for (size_t i = 0; i < properties_.size(); ++i) {
+      if (dynamic_cast<RestartEvidence*>(properties_[i].get()) != nullptr)
+        restart_watchers_->push_back(i);
+    }
+  }
+  for (const size_t i : *restart_watchers_)
+    dynamic_cast<RestartEvidence&>(*properties_[i]).note_restart(node, kind);
+}
+
 void GroupMonitor::on_byzantine(NodeId server) {
+  restart_watchers_.reset();
   news_ = true;
   for (const size_t i : std::exchange(need_honest_servers_, {}))
     properties_[i] = std::make_unique<SwitchedOff>(properties_[i]->name());

@@ -4,11 +4,13 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/check/livelock.h"
 #include "sim/check/property.h"
+#include "sim/core/restart_evidence.h"
 #include "sim/run/run_spec.h"
 
 namespace ordain {
@@ -25,6 +27,7 @@ class GroupMonitor {
   void on_operation(const OpRecord& record, Report& report);
   void on_lifecycle(NodeId node, Lifecycle change, const FactEvent& place, Report& report);
   void on_byzantine(NodeId server);
+  void note_restart(NodeId node, RestartKind kind);
 
   void heal(const std::vector<NodeId>& core);
   bool core_suffices(const std::vector<NodeId>& core) const;
@@ -59,6 +62,8 @@ class GroupMonitor {
   bool news_ = true;                         // and whether anything has happened since
   LivelockDetector livelock_;                // fed after healing, told with a missed goal
   std::vector<size_t> need_honest_servers_;  // numbers of properties
+  // The properties with RestartEvidence. Most runs are short, so the first restart finds them.
+  std::optional<std::vector<size_t>> restart_watchers_;
 };
 
 // The type's place, or the free one where it would stand. Half of all are free.

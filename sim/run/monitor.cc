@@ -42,6 +42,8 @@ void Monitor::on_lifecycle(const LifecycleEvent& change) {
     if (group < (*members_)[whole].parties) listeners(whole).on_byzantine(NodeId(group));
     if (change.up) listeners(group).on_lifecycle(node, Lifecycle::crashed, place, report_);
   } else if (!is_faulty(change.node)) {
+    if (change.restart != RestartKind::unobserved)
+      groups_[group].note_restart(node, change.restart);
     listeners(group).on_lifecycle(node, kind, place, report_);
   }
 }

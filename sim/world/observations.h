@@ -6,6 +6,7 @@
 
 #include "sim/core/fact.h"
 #include "sim/core/operation.h"
+#include "sim/core/restart_evidence.h"
 
 namespace ordain {
 
@@ -16,6 +17,7 @@ struct LifecycleEvent {
   uint64_t event = 0;
   uint32_t incarnation = 0;
   bool becomes_faulty = false;  // it neither starts nor stops; `up` is its state
+  RestartKind restart = RestartKind::unobserved;
 };
 
 // A node whose code threw: it has stopped, as a process would.

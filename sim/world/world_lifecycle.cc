@@ -137,6 +137,8 @@ void World::boot(NodeId node) {
   const uint64_t number = trace_.count();
   trace_.plain(now_, EventKind::start, 0, node, status.incarnation, 0);
   observations_.lifecycle.push_back({node, true, now_, number, status.incarnation});
+  if (again && !hosts_program(node))
+    observations_.lifecycle.back().restart = simulated_restart(is_damaged(node), engine_rules_);
   const uint32_t slot = population_.slot(node);
   NodeTable& table = population_.table(node);
   const CtxSource sight = window(node, group(node));
@@ -152,6 +154,10 @@ void World::boot(NodeId node) {
 
 void World::fail(NodeId node, const std::exception& error) {
   if (dynamic_cast<const RunAborted*>(&error) != nullptr) throw;
+  if (counts_as_abort(error, engine_rules_)) {
+    effects_.clear();
+    population_.table(node).abandon(slot(node));
+  }
   for (const Effect& effect : effects_.effects) {
     const Payload& what = effect.payload;
     if (what.is<LogLine>() || what.is<FileReport>() || what.is<PowerLoss>()) output(node, effect);

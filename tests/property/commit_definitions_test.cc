@@ -4,6 +4,7 @@
 #include "protocols/commit/paxos/server.h"
 #include "protocols/commit/three_phase/server.h"
 #include "protocols/commit/two_phase/server.h"
+#include "sim/base/strings.h"
 #include "tests/property/definitions.h"
 
 namespace ordain::commit {
@@ -36,11 +37,18 @@ const Site* site_at(const World& world, NodeId node) {
 }
 
 // A site decides when it logs the outcome, gives it to the client, or votes no on its writes.
-class EachTransaction {
+class SiteActions {
  public:
-  explicit EachTransaction(bool (*holds)(const Past&)) : holds_(holds) {}
+  struct Change {
+    Txn txn;
+    NodeBits Past::*set = nullptr;
+    bool is_promise = false;  // a yes vote that is not read-only
+  };
 
-  std::string operator()(const RunState& state) {
+  Past& past(Txn txn) { return past_[txn]; }
+
+  // Returns the votes and decisions that have become durable since the previous state.
+  std::vector<std::pair<NodeId, Change>> take(const RunState& state) {
     for (const RecordedStep& step : state.steps) {
       const Site* site = site_at(state.world, step.node);
       if (site == nullptr) continue;
@@ -52,19 +60,10 @@ class EachTransaction {
         for (const auto& [holder, parts] : work.parts) past_[txn].participants.add(holder);
       }
     }
-    for (const auto& [site, change] : changes_.take(state.world)) {
-      (past_[change.txn].*change.set).add(site);
-      if (!holds_(past_[change.txn])) return "violated by " + name_of(change.txn);
-    }
-    return "";
+    return changes_.take(state.world);
   }
 
  private:
-  struct Change {
-    Txn txn;
-    NodeBits Past::*set = nullptr;
-  };
-
   void read(const RecordedStep::Output& output, const RecordedStep& step, const Site& site) {
     const auto decide = [&](Txn txn, bool commits) {
       changes_.add(output.after, {txn, commits ? &Past::committed : &Past::aborted});
@@ -74,7 +73,8 @@ class EachTransaction {
     };
     const auto read_vote = [&](const auto* cast, const auto* request) {
       if (cast == nullptr) return;
-      if (cast->vote != Vote::no) return changes_.add(output.after, {cast->txn, &Past::voted_yes});
+      if (cast->vote != Vote::no)
+        return changes_.add(output.after, {cast->txn, &Past::voted_yes, cast->vote == Vote::yes});
       if (find(request->participants, step.node)->writes) decide(cast->txn, false);
     };
     const Payload& value = output.value;
@@ -93,11 +93,76 @@ class EachTransaction {
       decide(asked->second, reply->result.status == kv::Status::ok);
   }
 
-  bool (*holds_)(const Past&);
   std::map<Txn, Past> past_;
   std::map<NodeId, std::map<std::pair<NodeId, uint64_t>, Txn>> voting_;  // by site and request
   test::UntilDurable<Change> changes_;
 };
+
+class EachTransaction {
+ public:
+  explicit EachTransaction(bool (*holds)(const Past&)) : holds_(holds) {}
+
+  std::string operator()(const RunState& state) {
+    for (const auto& [site, change] : actions_.take(state)) {
+      Past& past = actions_.past(change.txn);
+      (past.*change.set).add(site);
+      if (!holds_(past)) return "violated by " + name_of(change.txn);
+    }
+    return "";
+  }
+
+ private:
+  bool (*holds_)(const Past&);
+  SiteActions actions_;
+};
+
+// AC5: by the end of the run, each healthy site has followed each yes vote that it sent before
+// healing with a decision. A restart closes no vote, but reopens one whose decision it has lost.
+struct VotersDecide {
+  SiteActions actions;
+  std::set<std::pair<NodeId, Txn>> open;
+
+  void reopen(NodeId node, const Site& site) {
+    for (const auto& [txn, share] : site.shares) open.emplace(node, txn);
+  }
+
+  std::string operator()(const RunState& state) {
+    for (const auto& [site, change] : actions.take(state)) {
+      if (change.set != &Past::voted_yes) open.erase({site, change.txn});
+      if (change.is_promise && state.core.empty()) open.emplace(site, change.txn);
+    }
+    for (const RecordedStep& step : state.steps) {
+      const Site* site = site_at(state.world, step.node);
+      if (step.is_start && site != nullptr) reopen(step.node, *site);
+    }
+    if (!state.has_ended) return "";
+    for (const auto& [site, txn] : open) {
+      if (is_listed(site, state.core)) return "a voter has not decided " + name_of(txn);
+    }
+    return "";
+  }
+};
+
+// n1 crashes just after its yes vote. With `flaws`, it never decides.
+void expect_voters_decide(const std::string& protocol, const std::vector<std::string>& flaws) {
+  const std::string events = R"(/events=[
+      {"drop": {"message": "Decision", "to": "n1"}, "for": "1s"},
+      {"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"},
+      {"when": {"fact": "voted", "node": "n1"}, "after": "1ms", "crash": "n1", "for": "1ms"},
+      {"wait": "1s"}])";
+  const test::DefinitionCase sound{
+      "two_phase_commit/short_story",
+      {"/protocol=" + protocol, R"(/liveness={"bound": "5s"})", events},
+      4};
+  test::DefinitionCase flawed = sound;
+  flawed.settings.insert(flawed.settings.end(), flaws.begin(), flaws.end());
+  test::expect_agreement({.protocol = protocol,
+                          .property = "ac5_termination",
+                          .definition = VotersDecide{},
+                          .further_cases = {sound, flawed},
+                          .runs_liveness_phase = true,
+                          .reads_replica_groups = false});
+}
 
 // No operational site is uncertain about a transaction that a site has committed.
 struct NobodyUncertain {
@@ -176,6 +241,18 @@ TEST(CommitDefinitions, IrrevocabilityInTwoPhaseCommit) {
 TEST(CommitDefinitions, ValidityInTwoPhaseCommit) {
   test::expect_agreement(
       {"two_phase_commit", "ac3_commit_validity", EachTransaction(commit_validity)});
+}
+
+TEST(CommitDefinitions, TerminationInTwoPhaseCommit) {
+  expect_voters_decide("two_phase_commit", {R"(/mutants=["tp.prepare_not_forced"])"});
+}
+
+TEST(CommitDefinitions, TerminationInThreePhaseCommit) {
+  expect_voters_decide("three_phase_commit", {"/config/timeout=1000s"});
+}
+
+TEST(CommitDefinitions, TerminationInPaxosCommit) {
+  expect_voters_decide("paxos_commit", {"/config/decision_timeout=1000s", "/config/repeat=1000s"});
 }
 
 TEST(CommitDefinitions, AgreementInThreePhaseCommit) {

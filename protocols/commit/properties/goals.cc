@@ -36,6 +36,7 @@ void Termination::on(const Decided& decided, const FactEvent& at, Report&) {
 
 void Termination::on(const Recovered& recovered, const FactEvent& at, Report&) {
   if (!speakers.take_over(recovered, at)) return;
+  if (latest_restart(at.node) != RestartKind::unobserved) return;
   forget(at.node, uncertain);
   forget(at.node, owed);
 }

@@ -1,7 +1,8 @@
 // What must come once the cluster has healed: AC5 of BHG 7.3, and that nothing stays locked.
 //
-// A crash may leave a decision on the disk that nobody has heard of. So what a site had open before
-// it does not count any more: what is still in doubt it reports anew.
+// A yes vote stays open until the site reports a decision, whatever it remembers after a crash. The
+// exceptions are a real process and a replica group, which can lose the report of a durable
+// decision. They report anew what is still in doubt, as every site does for its locks.
 #pragma once
 
 #include <map>
@@ -9,11 +10,12 @@
 
 #include "protocols/commit/properties/speakers.h"
 #include "sim/check/hears.h"
+#include "sim/core/restart_evidence.h"
 
 namespace ordain::commit {
 
 // Every site decides in the end, provided that the cluster heals and stays healthy long enough.
-struct Termination : Hears<Termination, Voted, Decided, Recovered, InDoubt> {
+struct Termination : Hears<Termination, Voted, Decided, Recovered, InDoubt>, RestartEvidence {
   static constexpr PropertyText kText{
       "ac5_termination",
       "after healing, each site decides every transaction on which it voted yes (AC5)",

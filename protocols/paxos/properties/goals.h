@@ -7,11 +7,13 @@
 #include "protocols/paxos/properties/vote_ledger.h"
 #include "sim/check/by_node.h"
 #include "sim/check/hears.h"
+#include "sim/core/restart_evidence.h"
 
 namespace ordain::paxos {
 
 // Of the core's learners, if any of its acceptors had accepted anything.
-class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> {
+class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned>,
+                      public RestartEvidence {
  public:
   static constexpr PropertyText kText{
       "decided_in_core",
@@ -25,7 +27,8 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
   }
   void on(const Recovered& kept, const FactEvent& at, Report&) {
     votes_.note(kept, at.node);
-    servers_[at.node].voted = kept.voted.valid();
+    bool& voted = servers_[at.node].voted;
+    voted = kept.voted.valid() || (voted && latest_restart(at.node) == RestartKind::intact_disk);
   }
   void on(const Learned&, const FactEvent& at, Report&) { servers_[at.node].learned = true; }
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override;

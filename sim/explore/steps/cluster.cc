@@ -264,6 +264,7 @@ void SteppedCluster::boot(NodeId id) {
   const bool again = node.starts > 0;
   node.up = true;
   seen_.lifecycle.push_back({id, true, now_, events_++, node.starts++});
+  if (again) seen_.lifecycle.back().restart = simulated_restart(node.damaged, rules_);
   handle(id, population_.group(id), [&](const HandlerCall& call) {
     const Durable& disk = node.barrier ? node.barrier->disk.contents() : Durable::none();
     call.boot(again ? &disk : nullptr);

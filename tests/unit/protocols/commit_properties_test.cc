@@ -130,7 +130,7 @@ TEST(CommitTermination, AsksNothingOfThoseOutsideTheCoreNorOfLaterVotes) {
   EXPECT_EQ(told.property.pending(), "");
 }
 
-// The disk had the decision, but the crash came before it could be reported.
+// Nobody has observed this restart, so the crash may have lost the report of a durable decision.
 TEST(CommitTermination, WhoComesBackWithoutADoubtHasDecided) {
   Told<Termination> told;
   told.fact(n2, kYes).fact(n2, Recovered{1, 0}).heal();

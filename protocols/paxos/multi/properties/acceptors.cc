@@ -1,6 +1,7 @@
 #include "protocols/paxos/multi/properties/acceptors.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ordain::multi_paxos {
 
@@ -14,6 +15,20 @@ void PromiseMonotonic::keep(const paxos::Ballot& now, const char* did, const Fac
                     at, at.fact.type->name);
   }
   before = std::max(before, now);
+}
+
+void PromiseMonotonic::on(const DiskLost&, const FactEvent& at, Report& report) {
+  const paxos::Ballot before = std::exchange(promised_[at.node], {});
+  if (!before.valid() || latest_restart(at.node) != RestartKind::intact_disk) return;
+  report.violated(name(),
+                  name_of(at.node) + " has lost its promise of ballot " + paxos::name_of(before) +
+                      ", although no fault has damaged its disk",
+                  at, at.fact.type->name);
+}
+
+void Durability::on(const DiskLost&, const FactEvent& at, Report& report) {
+  if (latest_restart(at.node) == RestartKind::intact_disk) on(Recovered{}, at, report);
+  accepted_[at.node].clear();
 }
 
 void Durability::on(const Accepted& vote, const FactEvent& at, Report&) {
