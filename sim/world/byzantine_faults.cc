@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/core/deviation.h"
 #include "sim/fault/story.h"
@@ -31,6 +32,17 @@ std::vector<NodeId> choose_traitors(std::vector<NodeId> servers, size_t wanted, 
   servers = choose_some(std::move(servers), wanted, FaultAspect::target, id, choices);
   if (wanted > 0 && choose_between(FaultAspect::shape, 0, 2, id, choices) == 0) servers[0] = first;
   return servers;
+}
+
+ByzantineNodes::Deadlines armed_deadlines(const NodeTimers& timers, const Clock& clock, Time now) {
+  const LocalTime monotonic{clock.read(now).ns - clock.steps(now).ns};
+  ByzantineNodes::Deadlines out;
+  for (const TimerSlot& timer : timers.slots()) {
+    if (!timer.armed()) continue;
+    const Duration rest = std::clamp(timer.deadline - now, Duration{}, kForever);
+    out[{timer.name, timer.key}] = monotonic + Clock().rescaled(rest, clock.drift_ppm());
+  }
+  return out;
 }
 
 const char* counted_as(DeviationKind kind) {
@@ -123,7 +135,12 @@ void ByzantineFaults::begin(uint32_t index) {
   for (const NodeId node : struck.nodes) {
     const bool was_faulty = world_.is_faulty(node);
     if (was_faulty && !fault.behaviours && fault.twins.empty()) continue;
-    world_.population_.make_faulty(node).corrupt(world_.slot(node), node, fault);
+    ByzantineNodes::Deadlines armed;
+    if (!was_faulty && !world_.engine_rules_.has(quirk::twins_lack_earlier_timers)) {
+      const Clock clock = world_.clocks_.empty() ? Clock() : world_.clocks_[node.value];
+      armed = armed_deadlines(world_.timers(node), clock, world_.now());
+    }
+    world_.population_.make_faulty(node).corrupt(world_.slot(node), node, fault, std::move(armed));
     struck.changed = true;
     if (was_faulty) continue;
     ++struck.affected_nodes;

@@ -345,9 +345,10 @@ std::unique_ptr<NodeTable> ByzantineNodes::clone() const {
   return std::make_unique<ByzantineNodes>(*this);
 }
 
-void ByzantineNodes::corrupt(uint32_t slot, NodeId node, const faults::Byzantine& fault) {
-  Server& server =
-      faulty_.try_emplace(slot, Server{.node = node, .first = {slot, true}}).first->second;
+void ByzantineNodes::corrupt(uint32_t slot, NodeId node, const faults::Byzantine& fault,
+                             Deadlines armed) {
+  const Copy first{slot, true, std::move(armed)};
+  Server& server = faulty_.try_emplace(slot, Server{.node = node, .first = first}).first->second;
   server.fault = fault;
   if (!fault.behaviours) server.fault.behaviours.emplace();
   if (!server.twin.runs) server.epoch.reset();

@@ -19,10 +19,14 @@ namespace ordain {
 
 class ByzantineNodes final : public ForwardingTable {
  public:
+  // By timer and key, on the server's monotonic clock.
+  using Deadlines = std::map<std::pair<uint8_t, uint64_t>, LocalTime>;
+
   explicit ByzantineNodes(std::unique_ptr<NodeTable> honest);
 
   // Makes the server faulty, or gives a faulty one other orders. Unset behaviours mean none.
-  void corrupt(uint32_t slot, NodeId node, const faults::Byzantine& fault);
+  // `armed` has the timers of a server that was honest until now.
+  void corrupt(uint32_t slot, NodeId node, const faults::Byzantine& fault, Deadlines armed = {});
   // Prepares for another run from the start, with the same faulty servers.
   void rewind();
   const MessageMemory& memory(uint32_t slot) const { return faulty_.at(slot).memory; }
@@ -42,7 +46,7 @@ class ByzantineNodes final : public ForwardingTable {
   struct Copy {
     uint32_t slot = 0;  // in the inner table, where twins follow the nodes
     bool runs = false;
-    std::map<std::pair<uint8_t, uint64_t>, LocalTime> deadlines{};  // by timer and key
+    Deadlines deadlines{};
   };
   struct Server {
     NodeId node;

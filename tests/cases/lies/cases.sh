@@ -133,3 +133,18 @@ case_unselected_liars() {
   done
   [ "${liars[*]}" = '0 1' ]
 }
+
+# A twin has the timers that its server set while it was honest, so both send the next heartbeat
+# at the same time, whatever their clock's errors.
+case_late_twin_keeps_timers() {
+  for clocks in '{}' '{"skew": "1m", "drift_ppm": 250000}'; do
+    exits 0,1 "$ORDAIN" run late_twin.json --seed 1 --set "/clocks=$clocks" --format json \
+      --trace t.ndjson
+    begun=$(value 'min(e["time_ns"] for e in trace("t.ndjson") if e["kind"] == "byzantine")')
+    for peer in n2 n4; do
+      value "min(e['time_ns'] for e in trace('t.ndjson') if e['kind'] == 'send'
+        and (e['node'], e['peer']) == ('n1', '$peer') and e['time_ns'] > $begun + 60e6)" >$peer
+    done
+    holds "abs($(<n2) - $(<n4)) < 10"
+  done
+}
