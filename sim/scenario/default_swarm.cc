@@ -11,6 +11,7 @@
 #include "sim/scenario/codec.h"
 #include "sim/scenario/default_faults.h"
 #include "sim/scenario/default_ranges.h"
+#include "sim/scenario/drift_bound.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/paced_clients.h"
@@ -58,10 +59,12 @@ Value with_settings(Value tree, const Value& settings) {
 
 class Expansion {
  public:
-  Expansion(const Scenario& scenario, const Registry& registry)
+  Expansion(const Scenario& scenario, const Value& request, const Registry& registry)
       : scenario_(scenario), registry_(registry) {
     take_tolerance(scenario);
     for (const Scenario& drawn : sample_ranges(scenario, registry)) take_tolerance(drawn);
+    drift_.cover_swarm(request);
+    if (scenario.rules().has(quirk::default_drift_unbounded)) drift_ = {};
     for (const ScenarioGroup& group : scenario.groups) {
       const Protocol& protocol = *registry.find(group.protocol);
       // A program need not report its elections.
@@ -116,6 +119,7 @@ class Expansion {
     if (!ranges.keys.empty()) out.set("config", std::move(ranges));
     for (const RangeRow& row : kRanges) {
       if (!applies(row.kind, row.needs) || is_set(row.setting)) continue;
+      if (row.kind == &Tolerance::clock_drift && drift_.is_set()) continue;
       if (std::optional<Value> values = range(row)) out.set(row.key, std::move(*values));
     }
     out.set("faults", rules(scales_.main));
@@ -152,6 +156,7 @@ class Expansion {
 
   void take_tolerance(const Scenario& sample) {
     common_.restrict_to(sample, registry_);
+    drift_.cover(sample);
     for (const ScenarioGroup& group : sample.groups) {
       const Protocol& protocol = *registry_.find(group.protocol);
       // A larger cluster may tolerate one, even if this one does not.
@@ -247,7 +252,9 @@ class Expansion {
   Value usual_rules(TimeScale scale) const {
     Value out = Value::array();
     for (const RuleRow& row : kRules) {
-      if (applies(row.kind, row.needs)) out.items.push_back(rule(row, scale));
+      if (!applies(row.kind, row.needs)) continue;
+      Value each = rule(row, scale);
+      if (drift_.confine(each, common_.kinds.clock_skew)) out.items.push_back(std::move(each));
     }
     if (interrupts_broadcasts() && !common_.kinds.loss) {
       out.items.push_back(read_json(kCrashWhileSending, "the default swarm")
@@ -339,6 +346,7 @@ class Expansion {
   const Scenario& scenario_;
   const Registry& registry_;
   CommonTolerance common_;
+  DriftBound drift_;
   TimeScales scales_;
   std::optional<Scenario> scaled_;  // at the main scale, if that changes a setting
   std::set<std::string> byzantine_groups_;
@@ -424,7 +432,7 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
   const At at{request, nullptr, "/swarm"};
   const Value* base = request.find("base");
   codec::read_choice(base != nullptr ? At{*base, &at, "/base"} : at, {"default"}, reading);
-  default_swarm::Expansion expansion(scenario, registry);
+  default_swarm::Expansion expansion(scenario, request, registry);
   if (!find_byzantine_fault(written).empty()) expansion.leave_out_byzantine();
   if (const Value* without = request.find("without")) {
     expansion.leave_out({*without, &at, "/without"}, reading);

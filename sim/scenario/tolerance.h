@@ -41,7 +41,9 @@ struct Tolerance {
   bool torn_writes = false;  // a crash leaves half a record behind
   bool bit_rot = false;      // durable records fail their checksum, on servers that can be spared
   bool clock_skew = false;   // clocks differ and jump
-  bool clock_drift = false;  // clocks run at a wrong rate, or stop
+  // Clocks and timers run up to 30% fast or slow, and wall clocks stop. A scenario's own
+  // "drift_ppm" sets another bound.
+  bool clock_drift = false;
 
   // How many servers may be down or recovering at once: a number, MaxDown::kMinority or
   // MaxDown::kUnlimited. Unset: as many as a quorum can spare.

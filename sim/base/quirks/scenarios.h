@@ -10,6 +10,8 @@ namespace ordain::quirk {
 inline constexpr Quirk inexact_rules = ended_by("0.8");
 // The default swarm adds no clients to a scenario with groups.
 inline constexpr Quirk groups_without_clients = ended_by("0.11");
+// The default swarm's clock faults ignore the scenario's own bound on drift.
+inline constexpr Quirk default_drift_unbounded = ended_by("0.13");
 // Any override turns off aimed faults, and the default swarm's ranges and time scales. A sample
 // that lacks an override's node is sampled again.
 inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");

@@ -102,3 +102,39 @@ case_small_fast_quorum() {
   echo '{"name": "x", "protocol": "fast_paxos", "swarm": "default", "nodes": 3, "config": {"q1": 3, "q2": 3}}' >fast.json
   exits 0 "$ORDAIN" fuzz fast.json --runs 40 --seed 10470000 --jobs 1 --no-shrink
 }
+
+# Each way to bound clock drift also bounds the default swarm's faults, but not the scenario's own.
+case_drift_bound() {
+  drifts() {
+    exits 0 "$ORDAIN" validate clients.json --print "${@:2}"
+    holds "[f['clock']['drift_ppm'] for f in r['swarm']['faults'] if 'drift_ppm' in str(f)] == $1"
+  }
+  drifts '[[-200000, 200000]]'
+  drifts '[[-200000, 200000]]' --set /swarm/drift_ppm=500000
+  drifts '[[-100, 100]]' --set '/swarm/drift_ppm=[1, 100]'
+  drifts '[[-5, 70]]' --set '/clocks/drift_ppm=[-5, 70]'
+  drifts '[[-20, 70]]' --set '/clocks/drift_ppm=[-5, 70]' --set /swarm/drift_ppm=20
+  drifts '[]' --set /clocks/drift_ppm=0
+  drifts '[[-9, 30]]' --set '/swarm/config={"/clocks/drift_ppm": {"any": [[-9, 9], [0, 30]]}}'
+  holds "'drift_ppm' not in r['swarm']"
+  drifts '[900, [-20, 20]]' --set /swarm/drift_ppm=20 \
+    --set '/swarm/faults=[{"every": "1s", "clock": {"target": "any", "drift_ppm": 900}}]'
+  exits 2 "$ORDAIN" validate clients.json --set '/swarm/drift_ppm=[100, 1]'
+  grep -q /swarm/drift_ppm stderr
+}
+
+# Under a bound on drift, a wall clock stops only if it may also jump.
+case_bounded_clocks_stop_with_skew() {
+  exits 0 "$ORDAIN" validate drift.json --print
+  holds "'freeze' in str(r['swarm'])"
+  exits 0 "$ORDAIN" validate drift.json --print --set '/swarm/without=["clock_skew"]'
+  holds "'freeze' not in str(r['swarm'])"
+}
+
+# A token of 0.12 keeps the drift that exceeded its scenario's bound.
+case_token_of_unbounded_drift() {
+  read -r token digest <"$SCENARIOS/../tests/released/0.12/quirks/default_drift_unbounded.txt"
+  exits 1 "$ORDAIN" run drift.json --mutant rf.no_uptodate --seed "$token" --format json \
+    --trace t.ndjson
+  holds "r['digest'] == '$digest' and any(abs(e.get('drift_ppm', 0)) > 100 for e in trace('t.ndjson'))"
+}
