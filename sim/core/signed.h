@@ -14,6 +14,10 @@ class Ctx;
 template <class T>
 class Signed {
   static constexpr bool kHasFields = DescribedStruct<T> && !WritesJson<T>;
+  // A nested class is instantiated only when it is used, so T's description may follow Signed<T>.
+  struct DeferredShape {
+    using JsonShape = std::conditional_t<kHasFields, T, void*>;
+  };
 
  public:
   Signed() = default;  // signed by nobody
@@ -36,7 +40,7 @@ class Signed {
   }
 
   // The rest is for Ordain.
-  using JsonShape = std::conditional_t<kHasFields, T, void*>;
+  using JsonShape = DeferredShape;
   void encode(Encoder& out) const {
     detail::EncodeField{out}({}, value_);
     out.node(seal_.signer);

@@ -5,6 +5,7 @@
 #include "sim/base/per_server.h"
 #include "sim/core/context.h"
 #include "sim/core/signed.h"
+#include "sim/core/state_shape.h"
 #include "sim/core/wire.h"
 
 namespace ordain::message_parts_test {
@@ -101,6 +102,22 @@ TEST(Signed, OnlyItsSignerCanChangeIt) {
   EXPECT_EQ(to_json(assemble(tree, {NodeId(2)})), R"({"view":4,"signed_by":1,"forged":true})");
   EXPECT_EQ(assemble(tree, {NodeId(1), 1}).as<Signed<Vote>>().signer_group(), 1);
   EXPECT_FALSE(Signed<Vote>().is_signed_by(kNoNode));
+}
+
+struct LateVote {
+  uint64_t view = 0;
+};
+struct LateProof {
+  Signed<LateVote> vote;
+};
+BOOST_DESCRIBE_STRUCT(LateVote, (), (view))
+BOOST_DESCRIBE_STRUCT(LateProof, (), (vote))
+
+TEST(Signed, MayPrecedeTheDescriptionOfItsValue) {
+  EXPECT_EQ(to_json(Payload::make(LateProof{signed_by(1, LateVote{4})})),
+            R"({"vote":{"view":4,"signed_by":1}})");
+  EXPECT_EQ(state_shape<Signed<LateVote>>().kind, state_shape<LateVote>().kind);
+  EXPECT_EQ(state_shape<Signed<uint64_t>>().kind, StateShape::Kind::opaque);
 }
 
 TEST(Signed, SurvivesCorruptionTheWireAndRenaming) {
