@@ -53,11 +53,12 @@ bool start_child_ahead() {
   // The child may come to need as much memory again, which a precaution does not justify.
   if (!expects_crashes && peak_resident_bytes() > usable_memory() / 4) return false;
   try {
-    child_ahead = new ChildAhead(seconds(first_own_crash != nullptr ? 3 : 20));
+    child_ahead = new ChildAhead(seconds(first_own_crash != nullptr ? 2 : 20));
   } catch (const std::system_error&) {
     return false;
   }
-  if (child_ahead->is_child()) worker_record = nullptr;
+  if (child_ahead->is_child() && worker_record != nullptr)
+    own_record = *std::exchange(worker_record, nullptr);
   return true;
 }
 
@@ -147,6 +148,8 @@ void expect_handler_crashes() {
 }
 
 bool are_crashes_expected() { return expects_crashes; }
+
+bool has_blocked_handler() { return !blocked_handlers.empty(); }
 
 FirstRunProtection::FirstRunProtection() {
   protects_first_runs = !is_under_debugger();

@@ -33,6 +33,7 @@ struct RunAheadScope {
 };
 inline bool is_child_ahead() { return false; }
 inline bool are_handlers_watched() { return false; }
+inline bool has_blocked_handler() { return false; }
 inline uint64_t handler_crashes() { return 0; }
 #else
 
@@ -57,6 +58,8 @@ void exit_if_child_ahead();
 // From now on, a child runs ahead of every run.
 void expect_handler_crashes();
 bool are_crashes_expected();
+// Whether a crash in this process has left a handler unable to return, so that runs do not repeat.
+bool has_blocked_handler();
 
 // While it lives, a child also runs ahead of first runs, and a crash outside a handler ends the
 // process with status 1. It does nothing under a debugger.

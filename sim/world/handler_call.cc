@@ -41,6 +41,16 @@ std::string name_of_handler(const HandlerCall& call, std::string_view function,
   return out.append("::").append(function).append("(").append(argument).append(")");
 }
 
+NodeId own_id(const HandlerCall& call) {
+  const CtxSource& source = call.source;
+  return source.groups != nullptr ? (*source.groups)[source.group].inside(source.node) : kNoNode;
+}
+
+// Leaves the same state as NodeTable::abandon(), which a digest covers, but leaks nothing.
+void replace_with_placeholder(NodeTable& table, uint32_t slot, NodeId self) {
+  const_cast<NodeTable&>(table.inner_table(self)).boot(slot, kNoNode, nullptr);
+}
+
 NodeError crash_error(const std::string& node, const std::string& handler,
                       const platform::CrashCause& cause) {
   return {"no_crash", node + " " + cause.what + cause.place + " in " + handler,
@@ -106,6 +116,7 @@ class ChoiceNotes {
     call.table.abandon(call.slot);
   } else {
     ChoiceNotes::repeat(call, outcome.notes);
+    replace_with_placeholder(call.table, call.slot, own_id(call));
   }
   // Their number may depend on the size of the stack.
   if (call.source.effects != nullptr) call.source.effects->clear();
@@ -144,7 +155,7 @@ void HandlerCall::invoke(std::string_view function, std::string_view argument,
 
 void HandlerCall::boot(const Durable* disk) const {
   if (is_of_protocol(*this)) platform::prepare_handler_guard();
-  const NodeId self = (*source.groups)[source.group].inside(source.node);
+  const NodeId self = own_id(*this);
   invoke(disk != nullptr ? "recover" : table.kind(), {},
          [&](const CtxSource&) { table.boot(slot, self, disk); });
   invoke("on_start", {}, [&](const CtxSource& ctx) { table.start(slot, ctx); });
@@ -236,6 +247,12 @@ void HandlerCall::throw_crash([[maybe_unused]] HandlerCall call,
 #endif
 }
 
+bool counts_as_abort(const std::exception& error, EngineRules rules) {
+  const auto* thrown = dynamic_cast<const HandlerException*>(&error);
+  return thrown != nullptr && thrown->kind == HandlerException::Kind::foreign &&
+         rules.has(quirk::foreign_exceptions_abort);
+}
+
 NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable& table,
                        const Groups& groups, Time time, uint64_t event, EngineRules rules) {
   NodeFailure out{node, error.what(), time, event};
@@ -253,8 +270,7 @@ NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable
     out.signature = out.what.empty() ? thrown->handler : out.what;
     out.what += " (thrown by " + groups.name(node) + " in " + thrown->handler + ")";
     out.is_assertion = thrown->kind == HandlerException::Kind::assertion;
-    if (thrown->kind == HandlerException::Kind::foreign &&
-        rules.has(quirk::foreign_exceptions_abort))
+    if (counts_as_abort(error, rules))
       take(crash_error(groups.name(node), thrown->handler, {"crashed with SIGABRT", ""}));
   } else {
     out.is_assertion = is_exception<AssertionError>(error);

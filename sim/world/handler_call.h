@@ -1,8 +1,8 @@
 // Calls a node's handlers for timed runs, stepped replays and the model checker.
 //
 // Whatever a protocol's handler throws leaves it as a std::exception, and a crash as a NodeError
-// for `no_crash`. If the crash was in this process, the node's state may be half written, so it is
-// replaced by a placeholder, and never read or destroyed.
+// for `no_crash`. A crash may leave the node's state half written, so it is
+// replaced by a placeholder.
 #pragma once
 
 #include <exception>
@@ -69,6 +69,9 @@ struct HandlerCall {
   [[noreturn, gnu::cold]] static void throw_crash(HandlerCall call, std::string_view function,
                                                   std::string_view argument);
 };
+
+// Whether the rules treat the exception as a crash, which discards the state and all effects.
+bool counts_as_abort(const std::exception& error, EngineRules rules);
 
 // Describes an exception from the node's handler or disk.
 NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable& table,

@@ -11,6 +11,7 @@
 #include "sim/explore/exhaustive/path_walk.h"
 #include "sim/explore/exhaustive/timed_repro.h"
 #include "sim/explore/steps/quiet_scenario.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/default_swarm.h"
@@ -215,9 +216,19 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   out.result.unchecked = unchecked_properties(registry, bounded);
   std::vector<std::string> refuted;
   for (FoundViolation& found : std::exchange(out.result.violations, {})) {
-    found.violation = violation_on_path(search.model(), found);
-    if (auto path = counterexample_of(registry, bounded, search, found, options.save_repros, file,
-                                      refuted)) {
+    std::optional<Counterexample> path;
+    try {
+      found.violation = violation_on_path(search.model(), found);
+      path =
+          counterexample_of(registry, bounded, search, found, options.save_repros, file, refuted);
+    } catch (const std::exception&) {
+      if (!platform::has_blocked_handler()) throw;
+    }
+    if (!path && platform::has_blocked_handler()) {
+      path.emplace().violation = found.violation;
+      path->no_repro = "the crash has left this process unable to repeat the path";
+    }
+    if (path) {
       out.counterexamples.push_back(std::move(*path));
       out.result.violations.push_back(std::move(found));
     }

@@ -130,7 +130,7 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
     if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
   }
   state.named_now = json_of(walk.run().world(), state.node, JsonUse::text);
-  if (!state.up && platform::handler_crashes() != crashes) {  // it has no later state
+  if (!state.up && platform::handler_crashes() != crashes) {  // only a placeholder is left
     state.now = std::exchange(state.before, "");
     state.named_now = std::exchange(state.named_before, "");
   }

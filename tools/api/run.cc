@@ -6,6 +6,7 @@
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/counterexample/mutant_effects.h"
 #include "sim/explore/record/run_recorder.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/without_mutants.h"
@@ -42,6 +43,23 @@ void record_steps_of(RunWatch& watch, std::optional<RunRecorder>& recorder) {
       recorder->end_step(world);
       if (also) also(world);
     };
+  }
+}
+
+// Each of these repeats the run.
+void add_descriptions(const Registry& registry, const PreparedRun& prepared,
+                      const RunOptions& options, RunOutcome& out) {
+  const Scenario& scenario = prepared.scenario;
+  const RunResult& result = out.result;
+  if (const Violation* violation = main_violation(scenario, result)) {
+    if (options.explain) out.cause = explain(registry, prepared, options.control);
+    if (options.number_steps) {
+      out.steps = counterexample(registry, prepared, *violation, options.control);
+    }
+  }
+  if (options.find_mutant_steps && result.events <= kMostComparedEvents) {
+    out.mutants =
+        find_mutant_activity(registry, scenario, prepared.spec, scenario.seed, result.virtual_time);
   }
 }
 
@@ -148,15 +166,10 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
   summary = std::move(judged.summary);
   set_conclusion(out, conclude(scenario, summary));
   out.warnings = in_vain(scenario, result, heeded);
-  if (const Violation* violation = main_violation(scenario, result)) {
-    if (options.explain) out.cause = explain(registry, prepared, options.control);
-    if (options.number_steps) {
-      out.steps = counterexample(registry, prepared, *violation, options.control);
-    }
-  }
-  if (options.find_mutant_steps && result.events <= kMostComparedEvents) {
-    out.mutants =
-        find_mutant_activity(registry, scenario, prepared.spec, scenario.seed, result.virtual_time);
+  try {
+    add_descriptions(registry, prepared, options, out);
+  } catch (const std::exception&) {
+    if (!platform::has_blocked_handler()) throw;  // the verdict stands without them
   }
   if (recorder) out.record = std::make_shared<RunRecord>(recorder->finish(result));
   if (options.verify) set_divergence(out, verify(prepared.spec, scenario.seed));

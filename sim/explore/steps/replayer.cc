@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/platform/run_ahead.h"
 #include "sim/run/run.h"
 
 namespace ordain::stepwise {
@@ -57,8 +58,11 @@ bool Replayer::fails(StepList& steps, Fallback fallback) {
   if (next_id_ == 0) next_id_ = steps.back().id + 1;
   const uint32_t unused_id = next_id_;
   Timetable timetable(heals);
+  const uint64_t crashes = platform::handler_crashes();
   play(steps, fallback, heals ? &timetable : nullptr);
   limits_.fix();
+  constexpr uint64_t kStepsPerCrash = 200;  // each one costs two child processes
+  work_ += kStepsPerCrash * (platform::handler_crashes() - crashes);
 
   const std::vector<Violation>& violations = monitor_->report().violations();
   if (!heals && violations.empty()) monitor_->finish();

@@ -36,6 +36,13 @@ struct Knock {
   uint64_t number = 0;
 };
 BOOST_DESCRIBE_STRUCT(Knock, (), (number))
+struct Poison {
+  bool is_set = false;
+  ~Poison() {
+    if (is_set) std::abort();
+  }
+};
+BOOST_DESCRIBE_STRUCT(Poison, (), (is_set))
 
 volatile int opaque_zero = 0;
 volatile int* volatile opaque_null = nullptr;
@@ -56,7 +63,7 @@ struct Fragile {
 
   std::vector<uint64_t> knocks;
   uint64_t ticks = 0;
-  std::shared_ptr<void> poison;
+  Poison poison;
 
   Fragile(const Config&, NodeId) {}
   static Node recover(const Config& config, NodeId self, const Durable&) {
@@ -121,7 +128,7 @@ struct Fragile {
       void* volatile block = std::malloc(4096);
       for (int i = opaque_zero; i < 2; ++i) std::free(block);  // NOLINT(*-unix.Malloc)
     }
-    if (mistake == Mistake::poison) poison.reset(this, [](void*) { std::abort(); });
+    if (mistake == Mistake::poison) poison.is_set = true;
     if (mistake == Mistake::trap) std::raise(SIGTRAP);
     if (mistake == Mistake::exit) std::exit(0);
     if (mistake == Mistake::raw_exit) _exit(0);
@@ -145,11 +152,11 @@ struct Door : Fragile<Door> {
   using Records = std::variant<Knock>;
   using Fragile::Fragile;
 };
-BOOST_DESCRIBE_STRUCT(Door, (), (knocks, ticks))
+BOOST_DESCRIBE_STRUCT(Door, (), (knocks, ticks, poison))
 struct Diskless : Fragile<Diskless> {
   using Fragile::Fragile;
 };
-BOOST_DESCRIBE_STRUCT(Diskless, (), (knocks, ticks))
+BOOST_DESCRIBE_STRUCT(Diskless, (), (knocks, ticks, poison))
 
 }  // namespace
 

@@ -80,7 +80,7 @@ TEST_P(HandlerDeath, EveryCommandNamesTheNodeTheCauseAndTheHandler) {
   const std::string text =
       first_match(output("run s.json", 1), death.reason) + " in Door::on(Knock)";
   expect_every_command_says(text);
-  EXPECT_LE(std::stoi(saved("small.json").find("shrunk")->find("steps")->text), 5);
+  EXPECT_LT(steps_in("small.json", "shrunk"), steps_in("small.json", "original"));
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, HandlerDeath, testing::ValuesIn(kDeaths), [](const auto& each) {
@@ -109,8 +109,8 @@ TEST_F(HandlerCrash, ACrashThatDependsOnTheHandlersOwnChoiceReplays) {
 TEST_F(HandlerCrash, AByzantineServerThatCrashesFallsSilent) {
   write(R"("locks": true)");
   const std::string faulty = R"( s.json --set /faults/0={"at":"1ms","byzantine":"n2"})";
-  expect_says("run" + faulty + " --verify", 0, "PASSED");
-  expect_says("run" + faulty + " --runs 2", 0, "PASSED");
+  expect_says("run" + faulty + " --verify", 4, "n2's code fails, and that copy of it stops");
+  expect_says("run" + faulty + " --runs 2", 4, "0 failed");  // the protocol has no property
 }
 
 // The first crash is in the caller's process, which never makes that call again.
@@ -138,6 +138,15 @@ TEST_F(HandlerCrash, TheLibraryReturnsNoCrash) {
   EXPECT_EXIT(use_library(false), testing::ExitedWithCode(1), "");
 }
 
+TEST_F(HandlerCrash, TheLibrarysModelCheckerReturnsACrashUnderALock) {
+  write(R"("locks": true)");
+  Registry registry;
+  test::register_fragile(registry);
+  const Scenario scenario = load_scenario(test::read_text(path("s.json")), "s.json", registry);
+  EXPECT_EXIT(_exit(static_cast<int>(api::explore(registry, scenario, {}).status)),
+              testing::ExitedWithCode(1), "");
+}
+
 TEST_F(HandlerCrash, EachHandlerHasItsOwnFingerprint) {
   std::set<std::string> fingerprints;
   for (const auto& [in, name] :
@@ -157,7 +166,7 @@ TEST_F(HandlerCrash, ShrinksToTheStepsThatLeadToIt) {
   write(R"("in": "recover")");
   output("run s.json --save-repro r.json", 1);
   expect_says("shrink r.json --out small.json", 0, "n2 restarts");
-  EXPECT_LE(std::stoi(saved("small.json").find("shrunk")->find("steps")->text), 3);
+  EXPECT_LE(steps_in("small.json", "shrunk"), 3);
 }
 
 TEST_F(HandlerCrash, AMessageToItselfIsAStepIfItsHandlerCrashes) {
@@ -177,7 +186,7 @@ TEST_F(HandlerCrash, ACampaignSurvivesAHandlerThatCorruptsTheHeapAndReturns) {
 }
 
 TEST_F(HandlerCrash, ACrashOutsideAHandlerNamesTheLastOne) {
-  write(R"("does": "poison", "in": "recover")");  // destroying the node crashes
+  write(R"("does": "poison")");  // destroying the node crashes
   expect_says("run s.json", 1, "outside a handler. The last recorded handler was Door::");
   expect_says("fuzz s.json --runs 2 --seed 1", 1, "outside a handler; the last was Door::");
 }

@@ -20,7 +20,8 @@ class UserProgram : public testing::Test {
  protected:
   void write(const std::string& config, const std::string& more = "") const {
     folder_.file("s.json", R"({"protocol": "fragile", "nodes": 2, "seed": 1, "duration": "200ms",
-        "faults": [{"at": "100ms", "crash": "n2", "for": "10ms"}], "explore": {"crashes": 1},
+        "faults": [{"at": "100ms", "crash": "n2", "for": "10ms"}],
+        "explore": {"crashes": 1, "picks": 3},
         "config": {)" + config +
                                "}" + more + "}");
   }
@@ -30,7 +31,8 @@ class UserProgram : public testing::Test {
     std::fflush(nullptr);
     const pid_t child = fork();
     if (child == 0) {
-      const rlimit no_core{0, 0};
+      const rlimit no_core{0, 0}, small_stack{1 << 20, 1 << 20};
+      setrlimit(RLIMIT_STACK, &small_stack);  // overflows sooner
       setrlimit(RLIMIT_CORE, &no_core);
       if (chdir(folder_.path("").c_str()) != 0 || std::freopen("out", "w", stdout) == nullptr)
         _exit(99);
@@ -59,14 +61,18 @@ class UserProgram : public testing::Test {
   void expect_every_command_says(const std::string& text, const std::string& format = "") const {
     expect_says("run s.json --save-repro r.json" + format, 1, text);
     expect_says("replay r.json --strict" + format, 0, text);
-    expect_says("shrink r.json --out small.json" + format, 0, text);
+    expect_says("shrink r.json --out small.json --replays 5" + format, 0, text);
     expect_says("replay small.json --strict" + format, 0, text);
-    expect_says("fuzz s.json --runs 3 --seed 1 --jobs 2" + format, 1, text);
+    expect_says("fuzz s.json --runs 3 --seed 1 --jobs 2 --shrink-replays 2" + format, 1, text);
     expect_says("explore s.json" + format, 1, text);
   }
 
   Value saved(const std::string& name) const {
     return *read_json(test::read_text(folder_.path(name)), name).find("repro");
+  }
+
+  int steps_in(const std::string& name, const char* run) const {
+    return std::stoi(saved(name).find(run)->find("steps")->text);
   }
 
   std::string path(const std::string& name) const { return folder_.path(name); }

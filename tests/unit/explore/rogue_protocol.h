@@ -8,7 +8,7 @@ namespace ordain::test {
 
 const Registry& rogue_registry();
 
-// `does`: nothing, hang, allocate, throw_error, throw_number, crash, leave, or differ.
+// `does`: nothing, hang, allocate, throw_error, throw_number, crash, leave, lose_process or differ.
 Scenario rogue_scenario(const std::string& does);
 
 // The seeds from `first` on, of `count`, with which it does so.
