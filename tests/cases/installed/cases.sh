@@ -40,3 +40,13 @@ case_hint_keeps_the_folder() {
   exits 2 "$ORDAIN" run ./scenarios/raft/leader_crash.json
   grep -q 'did you mean.*/raft/leader_crash.json' stderr
 }
+
+# A run gives the same digest under a preloaded allocator.
+case_preloaded_allocator() {
+  cc -shared -fPIC allocator.c -o allocator.so
+  exits 0 "$ORDAIN" run mapreduce --seed 1 --format json
+  digest=$(value 'r["digest"]')
+  exits 0 env LD_PRELOAD="$PWD/allocator.so" "$ORDAIN" run mapreduce --seed 1 --format json
+  ! grep LD_PRELOAD stderr || fail 'the allocator was not loaded'
+  holds "r['digest'] == '$digest'"
+}
