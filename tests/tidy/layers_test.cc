@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <regex>
-
 #include "tests/support/paths.h"
 
 namespace ordain::tidy {
@@ -124,12 +122,15 @@ class LayersOfTheTree : public testing::Test {
 
 // A caller that builds a run by itself forgets the swarm's draws. Naming the nodes is no run.
 TEST_F(LayersOfTheTree, MakeRunsThroughPrepareRunAlone) {
-  const std::regex own_run(R"(draw_ranges\(|make_run_spec\()");
-  const std::regex names_only(R"(make_cast\(make_run_spec\()");
   for (const SourceFile& file : files_) {
     if (!starts_with_any(file.path, {"sim/explore/", "tools/"})) continue;
-    const std::string code = std::regex_replace(code_only(file.text), names_only, "");
-    EXPECT_FALSE(std::regex_search(code, own_run)) << file.path << " must call prepare_run";
+    const std::string code = code_only(file.text);
+    for (const char* call : {"draw_ranges(", "make_run_spec("}) {
+      for (size_t at = code.find(call); at != code.npos; at = code.find(call, at + 1)) {
+        EXPECT_TRUE(code.substr(0, code.find('(', at)).ends_with("make_cast(make_run_spec"))
+            << file.path << " must call prepare_run";
+      }
+    }
   }
 }
 

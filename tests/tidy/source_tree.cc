@@ -23,7 +23,7 @@ class Blanker {
   explicit Blanker(std::string_view text) : text_(text), out_(text) {}
 
   std::string run() {
-    while (at_ < text_.size()) {
+    while ((at_ = text_.find_first_of("/R\"'", at_)) != std::string_view::npos) {
       if (starts("//")) {
         blank_until("\n");
       } else if (starts("/*")) {

@@ -234,7 +234,8 @@ void meet_lines(const SourceFile& file, std::string_view code, std::vector<Met>&
 std::vector<Met> meet(const SourceFile& file) {
   std::vector<Met> out;
   const std::string code = code_only(file.text);
-  for (const Token& token : tokens_of(code)) {
+  const bool has_bans = applies(Where::below_tools, file.path);
+  for (const Token& token : has_bans ? tokens_of(code) : std::vector<Token>()) {
     for (const Ban& ban : kBans) {
       if (matches(ban, token) && applies(ban.where, file.path)) {
         out.push_back({token.line, std::string(token.word), ban.reason});
