@@ -153,8 +153,8 @@ set_tests_properties(configurations.sample PROPERTIES LABELS configurations TIME
 add_test(NAME search.seed_tokens COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptance/seed_tokens.py
   $<TARGET_FILE:ordain> --part 13 --runs 12 --seed 201)
 set_tests_properties(search.seed_tokens PROPERTIES LABELS search TIMEOUT 600)
-add_test(NAME stories.oracle
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/stories_test.py $<TARGET_FILE:ordain> --stories 180)
+add_test(NAME stories.oracle COMMAND sh -c [["$0" "$1" --stories $((ORDAIN_QUICK == 1 ? 36 : 180))]]
+  ${CMAKE_CURRENT_SOURCE_DIR}/stories/stories_test.py $<TARGET_FILE:ordain>)
 add_test(NAME stories.counts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/counts_test.py $<TARGET_FILE:ordain>)
 add_test(NAME stories.lies

@@ -7,6 +7,7 @@
 
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/samples.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain::test {
@@ -69,7 +70,7 @@ class ExportedHistories : public testing::TestWithParam<size_t> {};
 TEST_P(ExportedHistories, AgreeWithTheRunsOwnCheck) {
   const std::vector<std::string> files = scenario_files("", Deep::yes);
   ASSERT_GT(files.size(), kShares);
-  const size_t stride = is_thorough() ? 1 : 6;  // no protocol with clients has fewer scenarios
+  const size_t stride = sample(30, 6, 1);  // no protocol with clients has fewer than 6 scenarios
   for (size_t i = GetParam() * stride; i < files.size(); i += kShares * stride) {
     if (!files[i].ends_with(".schema.json")) expect_agreement(files[i]);
   }

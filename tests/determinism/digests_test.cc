@@ -9,6 +9,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/samples.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {
@@ -37,7 +38,9 @@ TEST_P(Digest, DependsOnTheSeed) {
 }
 
 TEST_P(Digest, IsTheSameWhenTracedAndAfterACopy) {
-  for (const std::string& file : files()) {
+  const std::vector<std::string> all = files();
+  for (size_t i = 0; i < all.size(); i += test::sample(4, 1)) {
+    const std::string& file = all[i];
     const RunSpec spec = spec_of(file, 7);
     ordain::Run original(spec, 7);
     const auto advance = [](ordain::Run& one, uint64_t events) {

@@ -9,6 +9,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/samples.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {
@@ -36,7 +37,7 @@ TEST_P(PinnedSeeds, KeepTheirRuns) {
   const std::vector<std::string> pinned = pinned_digests(GetParam());
   ASSERT_EQ(pinned.size(), 100U);
   const Scenario swarm = test::load(test::scenario_path(GetParam() + "/swarm"));
-  for (uint64_t seed = 1; seed <= pinned.size(); ++seed) {
+  for (uint64_t seed = 1; seed <= test::sample<size_t>(20, pinned.size()); ++seed) {
     const RunResult result = prepare_run(swarm, builtin_registry(), seed).run();
     EXPECT_EQ(result.digest.hex().substr(0, 8), pinned[seed - 1])
         << "`ordain run " << GetParam() << " --seed " << seed << "` has changed its run";

@@ -114,6 +114,8 @@ BEHAVIOURS = {
 # Programs are slow, so only these of their behaviours take every path by default. They have each
 # failing status, and a rule about a whole campaign.
 SAMPLE = ("lost update", "no damage", "random")
+# The quick sample has each status for each subject that can have it.
+QUICK = ("correct", "lost update", "violation", "limit", "random")
 problems: list[str] = []
 
 
@@ -277,7 +279,8 @@ def main() -> None:
                        cwd=scratch.name, check=True)
         if "rdrand" not in Path("/proc/cpuinfo").read_text():
             del BEHAVIOURS["random"]
-    for name in sys.argv[4:] or BEHAVIOURS:
+    is_quick = os.environ.get("ORDAIN_QUICK") == "1"
+    for name in sys.argv[4:] or [each for each in BEHAVIOURS if each in QUICK or not is_quick]:
         if SUBJECT in BEHAVIOURS[name].rules:
             Trial(name, BEHAVIOURS[name]).run()
     sys.exit("\n".join(problems) or 0)

@@ -11,6 +11,7 @@
 #include "sim/check/lin/prefix.h"
 #include "tests/property/check_histories.h"
 #include "tests/support/paths.h"
+#include "tests/support/samples.h"
 
 namespace ordain::check {
 namespace {
@@ -106,8 +107,9 @@ void compare(const History& history, Model model) {
 TEST(CheckLinearizableTest, EveryHistoryOfACorrectObjectPasses) {
   for (const Model model : kModels) {
     Draws draws(derive_key(1, static_cast<uint64_t>(model)));
+    const int histories = test::sample(12, 60);
     int decided = 0;
-    for (int i = 0; i < 60; ++i) {
+    for (int i = 0; i < histories; ++i) {
       Shape shape = shape_for(model, draws);
       shape.operations = 60;
       const History history = testing::random_history(shape, draws);
@@ -118,14 +120,14 @@ TEST(CheckLinearizableTest, EveryHistoryOfACorrectObjectPasses) {
       ASSERT_NE(report.verdict, lin::Verdict::NotLinearizable) << name_of(model) << "\n"
                                                                << testing::print(history);
     }
-    EXPECT_GE(decided, 40) << name_of(model);
+    EXPECT_GE(decided, histories * 2 / 3) << name_of(model);
   }
 }
 
 TEST(CheckLinearizableTest, TheSearchAgreesWithBruteForceOnMutatedHistories) {
   for (const Model model : kModels) {
     Draws draws(derive_key(2, static_cast<uint64_t>(model)));
-    for (int i = 0; i < (test::is_thorough() ? 400 : 100); ++i) {
+    for (int i = 0; i < test::sample(20, 100, 400); ++i) {
       History history = testing::random_history(shape_for(model, draws), draws);
       compare(history, model);
       testing::mutate(history, draws);

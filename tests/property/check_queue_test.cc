@@ -6,6 +6,7 @@
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/online.h"
 #include "tests/property/check_histories.h"
+#include "tests/support/samples.h"
 
 namespace ordain::check {
 namespace {
@@ -89,7 +90,8 @@ void expect_valid_explanation(const History& history, const lin::Report& report,
 TEST(UniqueQueue, MonitorAndSortingAgreeWithTheSearch) {
   testing::Draws draws(5);
   int refuted = 0;
-  for (uint32_t i = 0; i < 1500; ++i) {
+  const uint32_t histories = test::sample(300, 1500);
+  for (uint32_t i = 0; i < histories; ++i) {
     History history = queue_history(12, 2 + i % 3, i % 2 * 6, draws);
     for (uint32_t changes = 1 + i % 5; changes > 0; --changes) disturb_queue(history, draws);
     const lin::Report report = lin::check(history, queue_options(lin::Method::Automatic));
@@ -109,8 +111,8 @@ TEST(UniqueQueue, MonitorAndSortingAgreeWithTheSearch) {
     ASSERT_NO_FATAL_FAILURE(expect_valid_explanation(history, report, failing))
         << testing::print(history);
   }
-  EXPECT_GT(refuted, 300);
-  EXPECT_LT(refuted, 1200);
+  EXPECT_GT(refuted, static_cast<int>(histories / 5));
+  EXPECT_LT(refuted, static_cast<int>(histories * 4 / 5));
 }
 
 TEST(UniqueQueue, MonitorAndSortingAgreeOnLongerHistories) {

@@ -5,6 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "tests/property/history_shapes.h"
+#include "tests/support/samples.h"
 
 namespace ordain::check {
 namespace {
@@ -168,25 +169,29 @@ Count judge_all(int cases, uint64_t key, Next next) {
 }
 
 TEST(CheckShapes, NoShapeChangesAVerdict) {
-  const Count count = judge_all(4000, 11, [](Draws& draws) { return random_case(Value(), draws); });
-  EXPECT_GT(count.legal, 1000);
-  EXPECT_GT(count.illegal, 1000);
-  EXPECT_GT(count.refutable, 500);
+  const int cases = test::sample(800, 4000);
+  const Count count =
+      judge_all(cases, 11, [](Draws& draws) { return random_case(Value(), draws); });
+  EXPECT_GT(count.legal, cases / 4);
+  EXPECT_GT(count.illegal, cases / 4);
+  EXPECT_GT(count.refutable, cases / 8);
   // The others had nothing to judge, or their shape leaves open what decides them.
   EXPECT_GT(count.held, count.legal * 7 / 10);
   EXPECT_GT(count.refuted, count.refutable * 8 / 10);
 }
 
 TEST(CheckShapes, RegistersThatBeganWithAnotherValueAreNotAccused) {
-  const Count count = judge_all(1500, 12, [](Draws& draws) { return random_case(77, draws); });
-  EXPECT_GT(count.legal, 400);
+  const int cases = test::sample(750, 1500);
+  const Count count = judge_all(cases, 12, [](Draws& draws) { return random_case(77, draws); });
+  EXPECT_GT(count.legal, cases * 4 / 15);
   EXPECT_GT(count.refuted, count.illegal * 7 / 10);
 }
 
 TEST(CheckShapes, NoShapeChangesAVerdictOfTransactions) {
-  const Count count = judge_all(2000, 13, random_transactions);
-  EXPECT_GT(count.legal, 400);
-  EXPECT_GT(count.illegal, 300);
+  const int cases = test::sample(400, 2000);
+  const Count count = judge_all(cases, 13, random_transactions);
+  EXPECT_GT(count.legal, cases / 5);
+  EXPECT_GT(count.illegal, cases * 3 / 20);
   EXPECT_GT(count.held, count.legal * 7 / 10);
   EXPECT_GT(count.refuted, count.illegal * 7 / 10);
 }

@@ -16,6 +16,7 @@
 #include "sim/scenario/requested_mutants.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/samples.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain::test {
@@ -76,6 +77,8 @@ class DefinitionComparison {
     for (uint64_t seed = 1; seed <= seeds && !armed.empty(); ++seed)
       compare(armed[seed % armed.size()], seed, " --mutant " + mutant);
   }
+
+  bool has_both_verdicts() const { return violated_ > 0 && held_ > 0; }
 
   void expect_both_verdicts() const {
     std::cout << defined_.property << ": " << violated_ << " of " << held_ + violated_
@@ -162,10 +165,20 @@ void expect_agreement(const DefinedProperty& defined) {
   std::vector<Scenario> swarms = swarms_of_protocol(defined.protocol);
   if (!defined.reads_replica_groups)
     std::erase_if(swarms, [](const Scenario& swarm) { return swarm.groups.size() > 1; });
-  for (const Scenario& swarm : swarms) {
-    for (uint64_t seed = 1; seed <= seeds; ++seed) comparison.compare(swarm, seed);
+  // The quick sample has the property's own mutants, and enough other runs for both verdicts.
+  const size_t stride = sample(6, 1);
+  for (size_t i = 0; i < swarms.size(); i += stride) {
+    for (uint64_t seed = 1; seed <= seeds; ++seed) comparison.compare(swarms[i], seed);
   }
-  for (const MutantEntry& mutant : builtin_registry().find(defined.protocol)->mutants) {
+  size_t others = 0;
+  std::vector<MutantEntry> mutants = builtin_registry().find(defined.protocol)->mutants;
+  std::stable_partition(mutants.begin(), mutants.end(), [&](const MutantEntry& mutant) {
+    return mutant.violates == defined.property;
+  });
+  for (const MutantEntry& mutant : mutants) {
+    if (mutant.violates != defined.property && comparison.has_both_verdicts() &&
+        others++ % stride != 0)
+      continue;
     if (!mutant.scenario.empty()) {
       const Scenario own = load(source_dir() + "/" + mutant.scenario);
       if (own.protocol == defined.protocol) comparison.compare(own, own.seed);

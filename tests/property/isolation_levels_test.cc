@@ -10,6 +10,7 @@
 #include "sim/check/isolation/check.h"
 #include "sim/check/isolation/import.h"
 #include "tests/property/reference_database.h"
+#include "tests/support/samples.h"
 
 namespace ordain::check::isolation {
 namespace {
@@ -19,7 +20,7 @@ constexpr DataType kTypes[] = {DataType::ListAppend, DataType::Register};
 // For each level and data type.
 uint64_t histories() {
   const char* wanted = std::getenv("ORDAIN_GENERATED_HISTORIES");
-  return parse_u64(wanted == nullptr ? "" : wanted).value_or(40);
+  return parse_u64(wanted == nullptr ? "" : wanted).value_or(test::sample(10, 40));
 }
 
 Result checked(const Mechanisms& mechanisms, DataType type, uint32_t transactions, uint64_t seed) {

@@ -7,6 +7,7 @@
 #include <random>
 
 #include "sim/check/verdict/check_judgement.h"
+#include "tests/support/samples.h"
 
 namespace ordain::check::polled {
 namespace {
@@ -56,7 +57,8 @@ void compare(const char* model, const char* property, Generate generate, Define 
              size_t verdicts) {
   std::map<std::string, int> seen;
   Dice dice(1);
-  for (int i = 0; i < 2000; ++i) {
+  const int histories = test::sample(500, 2000);
+  for (int i = 0; i < histories; ++i) {
     Calls calls = generate(dice);
     verdict::CheckRequest request;
     request.text = schedule(calls, dice);
@@ -71,7 +73,7 @@ void compare(const char* model, const char* property, Generate generate, Define 
     ++seen[found];
   }
   EXPECT_EQ(seen.size(), verdicts);
-  for (const auto& [name, times] : seen) EXPECT_GE(times, 20) << name;
+  for (const auto& [name, times] : seen) EXPECT_GE(times, histories / 100) << name;
 }
 
 template <class Fits>

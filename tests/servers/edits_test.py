@@ -162,6 +162,8 @@ def difference(kind, tool, seed):
         edits = [name for name in dir(project) if name.startswith("edit_")]
         edits += project.random.choices(edits, k=seed % 12)
         project.random.shuffle(edits)
+        if os.environ.get("ORDAIN_QUICK") == "1":
+            del edits[4:]
         project.test("kept")
         for count, edit in enumerate(edits, 1):
             getattr(project, edit)()

@@ -138,7 +138,7 @@ class Builds(unittest.TestCase):
                  'printf "#!/bin/sh\\necho ${2##*/}/$5 \\$1 >>$LOG" >"$2/$5"\n'
                  'echo "; echo \\$ORDAIN_SPEED_ADVICE" >>"$2/$5"\n'
                  'chmod +x "$2/$5"; shift 4; echo "$*" >targets',
-        "ctest": 'echo "ctest ${2##*/}" >>$LOG; echo "$*"',
+        "ctest": 'echo "ctest ${2##*/}" >>$LOG; echo "$*"; echo "quick=$ORDAIN_QUICK."',
     }
 
     def setUp(self):
@@ -228,6 +228,12 @@ class Builds(unittest.TestCase):
         self.assertIn("-LE ^(page|slow|compat|consumer|fuzz)$", self.output)
         self.assertEqual((self.root / "targets").read_text(), "tests_net tests_cli ordain\n")
         self.assertIn("./dev test page", self.output)
+
+    def test_only_the_quick_build_takes_quick_samples_by_default(self):
+        for environment, quick in (({}, "1"), ({"ORDAIN_PRESET": "release"}, ""),
+                                   ({"ORDAIN_QUICK": "0"}, "0"), ({"ORDAIN_THOROUGH": "1"}, "0")):
+            self.dev("test", **environment)
+            self.assertIn(f"quick={quick}.", self.output)
 
     def test_an_area_builds_and_runs_only_its_own_tests(self):
         both = "tests_net tests_cli ordain"

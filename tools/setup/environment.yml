@@ -14,3 +14,5 @@ dependencies:
   - gtest
   - benchmark
   - jsonschema
+  - make
+  - xz

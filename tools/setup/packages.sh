@@ -58,6 +58,7 @@ available() {
     g++-aarch64-linux-gnu) command -v aarch64-linux-gnu-g++ >/dev/null ;;
     qemu-system-arm) command -v qemu-system-aarch64 >/dev/null ;;
     procps) command -v ps >/dev/null ;;
+    iproute2) command -v ip >/dev/null ;;
     xz-utils) command -v xz >/dev/null ;;
     dpkg-dev) command -v dpkg-shlibdeps >/dev/null ;;
     *) command -v "$1" >/dev/null ;;

@@ -4,6 +4,10 @@
 # The areas of `./dev test slow`. All but the first are slow to compile.
 slow_areas='slow|compat|consumer|fuzz'
 
+# The packages of the programs that tests start. CI hides all others; see .ci/plain_debian.
+test_programs=(g++ make xz-utils python3 python3-jsonschema procps golang-go nodejs gdb)
+test_extras=(iproute2) # the tests pass without these, but check less
+
 # tests/areas.cmake writes areas.txt, whose lines are "AREA TARGET".
 all_areas() { cut -d' ' -f1 "${build:?}/areas.txt" | sort -u; }
 
@@ -44,8 +48,9 @@ run_tests() {
   local how=(--output-on-failure --no-tests=error --no-label-summary -j "$("$root/tools/setup/jobs")")
   local word previous='' areas='' pattern targets=all status=0
   [ ! -t 1 ] || how+=(--progress)
-  # shellcheck disable=SC2034  # build() reads it
   preset=${ORDAIN_PRESET:-quick}
+  [ "$preset" != quick ] || export ORDAIN_QUICK=${ORDAIN_QUICK:-1}
+  [ -z "${ORDAIN_THOROUGH:-}" ] || export ORDAIN_QUICK=0
   [ $# = 0 ] || build build.ninja
   for word in "$@"; do
     if [ "$word" = --rerun-failed ]; then
@@ -73,7 +78,8 @@ run_tests() {
     how+=(-LE '^page$')
   fi
   if [ "$areas" != simulator ]; then
-    need g++ make xz-utils python3 python3-jsonschema procps golang-go nodejs gdb
+    need "${test_programs[@]}"
+    (need "${test_extras[@]}") || say "continuing; the tests will not start a real cluster"
     unpack_chart_js || (need libjs-chart.js) || say "the tests of --report will fail"
     # A wrapper such as pyenv's costs more than a small test. The PATH that it sets leads past it.
     PATH=$(python3 -c 'import os; print(os.environ["PATH"])')

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/rng.h"
+#include "tests/support/samples.h"
 
 namespace ordain::check::isolation {
 namespace {
@@ -46,8 +47,8 @@ bool by_trying_all(uint32_t nodes, const Edges& fixed, const std::vector<Choice>
 TEST(OrderSolver, AgreesWithTryingEveryCombination) {
   uint32_t possible = 0;
   uint64_t conflicts = 0;
-  constexpr uint32_t kRuns = 1500;
-  for (uint64_t seed = 0; seed < kRuns; ++seed) {
+  const uint32_t runs = test::sample(300, 1500);
+  for (uint64_t seed = 0; seed < runs; ++seed) {
     uint64_t ordinal = 0;
     const auto pick = [&](uint32_t bound) {
       return static_cast<uint32_t>(below(draw(derive_key(seed, 3), ordinal++), bound));
@@ -85,9 +86,9 @@ TEST(OrderSolver, AgreesWithTryingEveryCombination) {
     possible += expected ? 1 : 0;
     conflicts += solver.conflicts();
   }
-  EXPECT_GT(possible, kRuns / 8);
-  EXPECT_LT(possible, kRuns * 7 / 8);
-  EXPECT_GT(conflicts, kRuns);
+  EXPECT_GT(possible, runs / 8);
+  EXPECT_LT(possible, runs * 7 / 8);
+  EXPECT_GT(conflicts, runs);
 }
 
 TEST(IncrementalOrder, KeepsAnOrderOrNamesACycleOfFewAddedEdges) {

@@ -7,6 +7,7 @@
 
 #include "sim/base/rng.h"
 #include "sim/check/isolation/check.h"
+#include "tests/support/samples.h"
 #include "tests/unit/check_isolation/brute_force.h"
 #include "tests/unit/check_isolation/random_history.h"
 
@@ -65,20 +66,22 @@ HistoryShape small(DataType type, uint64_t seed) {
 
 TEST(RandomHistories, OfRegistersAreJudgedAsByDefinition) {
   uint32_t violated = 0;
-  for (uint64_t seed = 0; seed < 4000 && !HasFailure(); ++seed) {
+  const uint32_t runs = test::sample(800, 4000);
+  for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
     violated += compare(small(DataType::Register, seed), seed);
   }
-  EXPECT_GT(violated, 2000U);
-  EXPECT_LT(violated, 18000U);
+  EXPECT_GT(violated, runs / 2);
+  EXPECT_LT(violated, runs * 9 / 2);
 }
 
 TEST(RandomHistories, OfListsAreJudgedAsByDefinition) {
   uint32_t violated = 0;
-  for (uint64_t seed = 0; seed < 4000 && !HasFailure(); ++seed) {
+  const uint32_t runs = test::sample(800, 4000);
+  for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
     violated += compare(small(DataType::ListAppend, seed), seed);
   }
-  EXPECT_GT(violated, 2000U);
-  EXPECT_LT(violated, 18000U);
+  EXPECT_GT(violated, runs / 2);
+  EXPECT_LT(violated, runs * 9 / 2);
 }
 
 TEST(RandomHistories, OfASerialStoreHoldAtEveryLevel) {
@@ -103,8 +106,8 @@ TEST(RandomHistories, OfASerialStoreHoldAtEveryLevel) {
 
 TEST(RandomHistories, MutatedAreJudgedTheSameBySearchesOverFrontiersAndOverOrders) {
   uint32_t violated = 0;
-  constexpr uint32_t kRuns = 400;
-  for (uint64_t seed = 0; seed < kRuns && !HasFailure(); ++seed) {
+  const uint32_t runs = test::sample(80, 400);
+  for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
     HistoryShape shape;
     shape.type = seed % 4 == 0 ? DataType::ListAppend : DataType::Register;
     shape.sessions = 3;
@@ -125,8 +128,8 @@ TEST(RandomHistories, MutatedAreJudgedTheSameBySearchesOverFrontiersAndOverOrder
     search.search_only = true;
     EXPECT_EQ(check_isolation(history, search).levels, result.levels) << "seed " << seed;
   }
-  EXPECT_GT(violated, kRuns / 10);
-  EXPECT_LT(violated, kRuns * 9 / 10);
+  EXPECT_GT(violated, runs / 10);
+  EXPECT_LT(violated, runs * 9 / 10);
 }
 
 TEST(RandomHistories, GiveTheSameReportEveryTime) {

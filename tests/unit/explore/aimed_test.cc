@@ -10,6 +10,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/samples.h"
 
 namespace ordain {
 namespace {
@@ -170,7 +171,7 @@ TEST(Aimed, EveryRunIsTheSameWithoutTheStrategy) {
         load_scenario(test::read_text(path), path, builtin_registry(),
                       {"/duration=800ms", R"(/swarm/stall=["20%", "40%"])", "/disk/stall=30%"});
     Aimed strategy;
-    for (uint64_t seed = 1; seed <= 20; ++seed) {
+    for (uint64_t seed = 1; seed <= test::sample(6U, 20U); ++seed) {
       const RunSummary summary =
           run_one({scenario, builtin_registry(), strategy, kVerifyEach - 1, seed});
       strategy.learn(summary.learned);

@@ -14,6 +14,7 @@
 #include "sim/scenario/repro.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tests/support/samples.h"
 #include "tests/unit/explore/rogue_protocol.h"
 
 namespace ordain {
@@ -272,7 +273,7 @@ TEST(Campaign, ItsShardsComeToWhatItComesToAtOnce) {
     CampaignOptions all = options("portfolio", 300);
     all.until_failure = until_failure;
     const std::string whole = text_of(run_campaign(scenarios, builtin_registry(), all));
-    for (uint32_t of : {1u, 2u, 5u}) {
+    for (uint32_t of : test::sample<std::vector<uint32_t>>({2}, {1, 2, 5})) {
       TemporaryFolder folder;
       std::vector<std::string> files;
       for (uint32_t number = of; number-- > 0;) {

@@ -6,6 +6,7 @@
 #include "protocols/builtin.h"
 #include "sim/explore/exhaustive/search.h"
 #include "sim/scenario/scenario.h"
+#include "tests/support/samples.h"
 
 namespace ordain {
 namespace {
@@ -106,7 +107,8 @@ TEST(Ledgers, OfPaxosSayAllThatDecides) {
   const std::string two_proposers = R"(, "nodes": 3, "config": {"proposers": 2, "learners": 2},
       "clients": {"count": 2, "operations": 2})";
   const std::string bounds =
-      R"(, "explore": {"timers": {"think": "any", "back_off": 1}, "timeouts": 0, "depth": 10})";
+      R"(, "explore": {"timers": {"think": "any", "back_off": 1}, "timeouts": 0, "depth": )" +
+      std::to_string(test::sample(8, 10)) + "}";
   for (const char* mutants :
        {"", "px.ignore_accepted", "px.accept_nocheck", "px.accept_keeps_promise", "px.adopt_lowest",
         "px.nonunique_ballot", "px.learner_mixes_ballots"}) {

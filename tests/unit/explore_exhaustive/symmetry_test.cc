@@ -9,6 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/explore/exhaustive/search.h"
+#include "tests/support/samples.h"
 #include "tests/support/two_phase.h"
 
 namespace ordain {
@@ -73,7 +74,7 @@ ExploreSpec as_in_tla(bool symmetry) {
 }
 
 TEST(Symmetry, LeavesOneStateOfEachOrbit) {
-  for (uint32_t managers : {1u, 2u, 3u, 4u, 5u}) {
+  for (uint32_t managers = 1; managers <= test::sample(4U, 5U); ++managers) {
     const uint64_t expected = orbits_by_hand(managers);
     Search whole(two_phase::spec(managers), as_in_tla(false), {});
     whole.run();

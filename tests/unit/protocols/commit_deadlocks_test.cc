@@ -3,6 +3,7 @@
 
 #include "protocols/builtin.h"
 #include "tests/support/commit_steps.h"
+#include "tests/support/samples.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain::two_phase {
@@ -97,7 +98,8 @@ TEST(CommitDeadlocks, NoCircleIsLeftToTheCoordinatorsPatience) {
   RunOptions options;
   options.record_trace = true;
   uint64_t found = 0;
-  for (uint64_t seed = 1; seed <= 20; ++seed) {
+  const uint64_t seeds = test::sample(5, 20);
+  for (uint64_t seed = 1; seed <= seeds; ++seed) {
     for (const TraceEvent& event : run(spec, seed, options).trace) {
       if (event.kind != EventKind::fact) continue;
       EXPECT_FALSE(event.fact.is<commit::Suspected>()) << "seed " << seed;
@@ -105,7 +107,7 @@ TEST(CommitDeadlocks, NoCircleIsLeftToTheCoordinatorsPatience) {
         found += event.fact.as<RolledBack>().reason == Reason::deadlock ? 1 : 0;
     }
   }
-  EXPECT_GT(found, 200u);
+  EXPECT_GT(found, 10 * seeds);
 }
 
 TEST(CommitDeadlocks, WithWaitDieTheYoungerOneDiesInsteadOfWaiting) {

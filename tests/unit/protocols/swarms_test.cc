@@ -10,12 +10,12 @@
 
 #include "protocols/builtin.h"
 #include "sim/scenario/prepared_run.h"
+#include "tests/support/samples.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {
 namespace {
 
-constexpr uint64_t kSeeds = 100;
 constexpr Duration kVeryLate = seconds(2);
 constexpr const char* kFileFormat = "it describes an input file, not the protocol";
 
@@ -89,7 +89,7 @@ TEST(Swarms, DrawEveryEnumValueAndSwitchOfTheirProtocol) {
     const Scenario swarm = test::load(file);
     const Protocol& protocol = *builtin_registry().find(swarm.protocol);
     const std::vector<Choice> choices = choices_of(protocol);
-    for (uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    for (uint64_t seed = 1; seed <= test::sample(30U, 100U); ++seed) {
       const Value tree = prepare_run(swarm, builtin_registry(), seed).scenario.tree;
       for (const Choice& choice : choices) {
         const Value* value = tree.at_pointer(choice.pointer);
