@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -24,13 +25,30 @@ namespace {
 constexpr Duration kLongestCall = seconds(10);  // of CPU time, including a sanitizer's report
 constexpr size_t kMostOutput = size_t{1} << 20;
 
-// The parent repeats the child's calls, so a handler's log would get each line twice.
+// A forked process shares the positions in its parent's files.
+void use_own_position(int file, int flags) {
+  struct stat status {};
+  if (::fstat(file, &status) != 0 || !S_ISREG(status.st_mode)) return;
+  const int own = ::open(("/proc/self/fd/" + std::to_string(file)).c_str(), flags & O_ACCMODE);
+  if (own < 0) return;
+  ::lseek(own, ::lseek(file, 0, SEEK_CUR), SEEK_SET);
+  ::dup2(own, file);
+  ::close(own);
+}
+
+// The parent repeats the child's calls, so a handler's log would get each line twice, and its
+// input would be gone.
 void divert_open_files() {
   constexpr int kDescriptors = 64;
   const int scratch = make_anonymous_file();
   for (int file = STDERR_FILENO + 1; file < kDescriptors; ++file) {
     const int flags = ::fcntl(file, F_GETFL);
-    if (flags >= 0 && (flags & O_ACCMODE) == O_WRONLY) ::dup2(scratch, file);
+    if (flags < 0 || file == scratch) continue;
+    if ((flags & O_ACCMODE) == O_WRONLY || (flags & O_APPEND) != 0) {
+      ::dup2(scratch, file);
+    } else {
+      use_own_position(file, flags);
+    }
   }
 }
 
@@ -45,7 +63,7 @@ struct ChildAhead::Shared {
   alignas(std::max_align_t) std::array<std::byte, kNotesSize> notes;
 };
 
-ChildAhead::ChildAhead(Duration patience) : patience_(patience) {
+ChildAhead::ChildAhead() {
   const std::array<int, 2> pipe = make_pipe();
   void* memory =
       ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -80,7 +98,7 @@ void ChildAhead::become_child(int output) {
     step_hook = nullptr;
     if (std::get_new_handler() != nullptr) std::set_new_handler([] { ::_exit(kWatchdogStatus); });
     note_crash_in(shared_->crash);
-    start_watchdog(kLongestCall, patience_);
+    start_watchdog(kLongestCall, kForever);  // an alarm would interrupt a handler's sleep
   } catch (const std::exception&) {
     ::_exit(kWatchdogStatus);
   }
@@ -93,22 +111,33 @@ void ChildAhead::pass(uint32_t mark) {
     if (position_ == shared_->marks.size()) ::_exit(kWatchdogStatus);
     shared_->marks[position_] = mark;
     shared_->count.store(position_ + 1, std::memory_order_release);
-    reset_watchdog(kLongestCall, patience_);
+    reset_watchdog(kLongestCall, kForever);
   }
   ++position_;
 }
 
 bool ChildAhead::survives(uint32_t mark,
                           const std::function<bool(const CrashCause&)>& wants_report) {
+  constexpr int kWaitsPerLook = 100, kLooksIfBlocked = 20;
+  int waits = 0, looks_asleep = 0;
+  bool is_reporting = false;  // the child may then wait for a symbolizer
   while (shared_->count.load(std::memory_order_acquire) < position_ + 2) {
     if (has_ended_) return false;
-    if (!read_output() || sanitizer_error(output_).empty()) continue;
-    if (const auto cause = reported_cause(); cause && !wants_report(*cause)) reap();
+    if (read_output()) {
+      is_reporting = !sanitizer_error(output_).empty();
+      const std::optional<CrashCause> cause = is_reporting ? reported_cause() : std::nullopt;
+      if (cause && !wants_report(*cause)) reap();
+    } else if (!has_ended_ && ++waits % kWaitsPerLook == 0) {
+      if (const auto usage = process_usage(pid_))
+        looks_asleep = usage->asleep ? looks_asleep + 1 : 0;
+      was_blocked_ = looks_asleep >= kLooksIfBlocked * (is_reporting ? 15 : 1);
+      if (was_blocked_) reap();
+    }
   }
   return position_ < shared_->marks.size() && shared_->marks[position_] == mark;
 }
 
-// Waits briefly, and returns whether there is new output.
+// Waits for a millisecond, and returns whether there is new output.
 bool ChildAhead::read_output() {
   pollfd wait{pipe_, POLLIN, 0};
   const bool is_readable = ::poll(&wait, 1, 1) > 0;
@@ -132,6 +161,7 @@ bool ChildAhead::read_output() {
 void ChildAhead::reap() {
   if (has_ended_) return;
   has_ended_ = true;
+  status_ = SIGKILL;  // it stays if the program ignores SIGCHLD
   if (::waitpid(pid_, &status_, WNOHANG) != 0) return;
   ::kill(pid_, SIGKILL);
   while (::waitpid(pid_, &status_, 0) < 0 && errno == EINTR) {

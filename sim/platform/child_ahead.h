@@ -12,16 +12,14 @@
 #include <span>
 #include <string>
 
-#include "sim/base/time.h"
 #include "sim/platform/handler_guard.h"
 
 namespace ordain::platform {
 
 class ChildAhead {
  public:
-  // Returns in both processes. The child gives up if a call is blocked for `patience`. Throws
-  // std::system_error.
-  explicit ChildAhead(Duration patience);
+  // Returns in both processes. Throws std::system_error.
+  ChildAhead();
   ChildAhead(const ChildAhead&) = delete;
   ChildAhead& operator=(const ChildAhead&) = delete;
   ~ChildAhead();  // ends the child, in whichever process it is called
@@ -41,6 +39,8 @@ class ChildAhead {
   // Requires that the child did not survive its first call. Returns nothing if the call is not to
   // blame, or has not finished.
   std::optional<CrashCause> crash() const;
+  // Whether the child was killed because it slept for two seconds in one call.
+  bool was_blocked() const { return was_blocked_; }
   const std::string& output() const { return output_; }
 
  private:
@@ -51,13 +51,13 @@ class ChildAhead {
   void reap();
   std::optional<CrashCause> reported_cause() const;
 
-  Duration patience_;
   Shared* shared_ = nullptr;
   pid_t pid_ = -1;
   int pipe_ = -1;
   uint32_t position_ = 0;
   std::string output_;
   bool has_ended_ = false;
+  bool was_blocked_ = false;
   int status_ = 0;
 };
 

@@ -274,7 +274,7 @@ extern "C" [[gnu::weak]] void __assert_fail(const char* condition, const char* f
 // worker's output is discarded, so nobody would learn of it. Clang's runtime keeps its own hook.
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" [[gnu::weak]] void __ubsan_on_report() {
-  if (!handler_exit.is_set || !is_handler_guard_disabled) return;
+  if (!handler_exit.is_set || !is_handler_guard_disabled || !stops_at_undefined_behaviour) return;
   const char* options = std::getenv("UBSAN_OPTIONS");
   for (const char* refusal : {"halt_on_error=0", "halt_on_error=false", "halt_on_error=no"}) {
     if (options != nullptr && std::strstr(options, refusal) != nullptr) return;

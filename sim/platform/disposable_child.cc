@@ -42,10 +42,11 @@ void start_watchdog(Duration cpu, Duration wall) {
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
   std::signal(SIGPROF, on_watchdog_tick);
-  std::signal(SIGALRM, on_watchdog_tick);
   constexpr timeval kTick{0, kWatchdogTick.ns / 1000};
   const itimerval ticks{kTick, kTick};
   ::setitimer(ITIMER_PROF, &ticks, nullptr);
+  if (wall == kForever) return;
+  std::signal(SIGALRM, on_watchdog_tick);
   ::setitimer(ITIMER_REAL, &ticks, nullptr);
 }
 

@@ -13,7 +13,7 @@ inline constexpr int kWatchdogStatus = 121;
 void detach_child(int output);
 
 // Ends the child if it grows by 2 GB, or if it makes no progress for either time. The watchdog
-// counts ticks, so a suspended child loses no time.
+// counts ticks, so a suspended child loses no time. `wall` may be kForever.
 void start_watchdog(Duration cpu, Duration wall);
 // Records progress, and sets the times until the next call.
 void reset_watchdog(Duration cpu, Duration wall);

@@ -20,6 +20,9 @@ struct CrashCause {
   std::string place;  // " at FILE:LINE" for an assertion
 };
 
+// Whether a report of UndefinedBehaviorSanitizer in a handler ends a worker or a child.
+inline thread_local bool stops_at_undefined_behaviour = true;
+
 #ifdef __wasi__  // a trap cannot be caught
 inline void prepare_handler_guard() {}
 template <class Work, class... Arguments>

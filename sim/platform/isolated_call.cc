@@ -23,6 +23,7 @@ namespace {
   std::atexit([] { ::_exit(1); });
   HandlerRecord unread;
   become_worker(unread);
+  ::setenv("UBSAN_OPTIONS", "halt_on_error=0", 1);  // the result must not depend on the build
   detach_child(-1);
   start_watchdog(seconds(60), seconds(60));
   try {

@@ -16,17 +16,19 @@
 namespace ordain::platform {
 namespace {
 
-std::atomic<bool> expects_crashes = false, protects_first_runs = false, is_worker = false;
+std::atomic<bool> expects_crashes = false, is_protected = false, is_worker = false;
 // Describes the first crash in this process itself. It is never freed.
 std::atomic<const std::string*> first_own_crash = nullptr;
 
 // These have no destructors, which a handler's exit() would run.
-thread_local int scope_depth = 0, first_run_depth = 0;
+thread_local int scope_depth = 0;
 thread_local ChildAhead* child_ahead = nullptr;
 thread_local HandlerRecord own_record;
 thread_local HandlerRecord* worker_record = nullptr;
 
-thread_local std::set<std::string> shown_crashes, blocked_handlers;
+thread_local std::set<std::string> shown_crashes;
+using HandlerKey = std::array<const void*, 3>;
+thread_local std::set<HandlerKey> blocked_handlers;  // in a child
 
 void end_child_ahead() { delete std::exchange(child_ahead, nullptr); }
 
@@ -53,7 +55,7 @@ bool start_child_ahead() {
   // The child may come to need as much memory again, which a precaution does not justify.
   if (!expects_crashes && peak_resident_bytes() > usable_memory() / 4) return false;
   try {
-    child_ahead = new ChildAhead(seconds(first_own_crash != nullptr ? 2 : 20));
+    child_ahead = new ChildAhead();
   } catch (const std::system_error&) {
     return false;
   }
@@ -67,18 +69,23 @@ bool is_to_be_shown(const CrashCause& cause) {
   return !is_worker && !shown_crashes.contains(handler_record().handler.str() + cause.what);
 }
 
-CallOutcome blocked_call() { return {CallOutcome::End::blocked, {*first_own_crash, ""}}; }
+// The names are static, and their addresses also tell equal names of two protocols apart.
+HandlerKey key_of(const HandlerName& name) {
+  return {name.kind.data(), name.function.data(), name.argument.data()};
+}
+
+// After a crash in this process, the handler probably waits for a lock. Otherwise it may need a
+// thread, which no child has, so it is called here.
+std::optional<CallOutcome> outcome_if_blocked() {
+  if (first_own_crash == nullptr) return std::nullopt;
+  return CallOutcome{CallOutcome::End::blocked, {*first_own_crash, ""}};
+}
 
 // Requires that a new child has not survived the call. Returns nothing if it is to be made here.
 std::optional<CallOutcome> outcome_in_child() {
   const std::string handler = handler_record().handler.str();
   const std::optional<CrashCause> cause = child_ahead->crash();
-  if (!cause) {
-    protects_first_runs = false;  // the handler may need a thread, which no child has
-    if (first_own_crash == nullptr) return std::nullopt;
-    blocked_handlers.insert(handler);
-    return blocked_call();
-  }
+  if (!cause) return std::nullopt;
   if (is_to_be_shown(*cause)) {
     shown_crashes.insert(handler + cause->what);
     if (is_under_debugger()) return std::nullopt;  // which must stop at the fault
@@ -91,17 +98,26 @@ std::optional<CallOutcome> outcome_in_child() {
 }
 
 // Returns the outcome of a call that this process must skip. It also returns in a new child.
-std::optional<CallOutcome> ask_child_ahead(uint32_t mark) {
+std::optional<CallOutcome> ask_child_ahead(const HandlerName& name, uint32_t mark) {
+  if (blocked_handlers.contains(key_of(name))) {
+    end_child_ahead();
+    return outcome_if_blocked();
+  }
   if (child_ahead != nullptr) {
     if (child_ahead->survives(mark, [](const CrashCause&) { return false; })) return std::nullopt;
     end_child_ahead();
   }
   if (!start_child_ahead()) {
-    protects_first_runs = false;
+    is_protected = false;
     return std::nullopt;
   }
   if (child_ahead->is_child() || child_ahead->survives(mark, is_to_be_shown)) return std::nullopt;
   std::optional<CallOutcome> out = outcome_in_child();
+  if (!out && child_ahead->was_blocked()) {
+    is_protected = false;
+    blocked_handlers.insert(key_of(name));
+    out = outcome_if_blocked();
+  }
   end_child_ahead();
   return out;
 }
@@ -123,18 +139,14 @@ class MarkedCall {
 
 HandlerRecord& handler_record() { return worker_record != nullptr ? *worker_record : own_record; }
 
-RunAheadScope::RunAheadScope(RunKind kind)
-    : protects_(kind == RunKind::first && protects_first_runs) {
+RunAheadScope::RunAheadScope() : protects_(is_protected) {
   ++scope_depth;
-  if (!protects_) return;
-  ++first_run_depth;
-  ++handler_watchers;
+  if (protects_) ++handler_watchers;
 }
 
 RunAheadScope::~RunAheadScope() {
   if (protects_) --handler_watchers;
-  const bool ends_protection = protects_ && --first_run_depth == 0 && !expects_crashes;
-  if (--scope_depth == 0 || ends_protection) end_child_ahead();
+  if (--scope_depth == 0) end_child_ahead();
 }
 
 bool is_child_ahead() { return child_ahead != nullptr && child_ahead->is_child(); }
@@ -147,27 +159,25 @@ void expect_handler_crashes() {
   if (!expects_crashes.exchange(true)) record_handlers();
 }
 
-bool are_crashes_expected() { return expects_crashes; }
+bool may_run_ahead() { return expects_crashes || is_protected; }
 
-bool has_blocked_handler() { return !blocked_handlers.empty(); }
+bool has_blocked_handler() { return first_own_crash != nullptr && !blocked_handlers.empty(); }
 
-FirstRunProtection::FirstRunProtection() {
-  protects_first_runs = !is_under_debugger();
-  exit_after_stray_crash(protects_first_runs);
+CrashProtection::CrashProtection() {
+  is_protected = !is_under_debugger();
+  exit_after_stray_crash(is_protected);
 }
 
-FirstRunProtection::~FirstRunProtection() {
-  protects_first_runs = false;
+CrashProtection::~CrashProtection() {
+  is_protected = false;
   exit_after_stray_crash(false);
 }
-
-bool FirstRunProtection::is_on() { return protects_first_runs; }
 
 void become_worker(HandlerRecord& record) {
   disable_handler_guard();
   is_worker = true;
-  expects_crashes = protects_first_runs = false;
-  handler_watchers = scope_depth = first_run_depth = 0;
+  expects_crashes = is_protected = false;
+  handler_watchers = scope_depth = 0;
   child_ahead = nullptr;  // it belongs to the parent
   worker_record = &record;
 }
@@ -175,17 +185,14 @@ void become_worker(HandlerRecord& record) {
 void record_handlers() { ++handler_watchers; }
 
 CallOutcome call_watched(const HandlerName& name, int64_t time, const WatchedCall& call) {
+  const bool wants_child = expects_crashes || (is_protected && scope_depth > 0);
   const RunAheadScope scope;
-  HandlerRecord& record = handler_record();
-  record.begin(name);
+  handler_record().begin(name);
   const uint32_t mark = mark_of(name, time);
   std::span<std::byte> notes;
   std::optional<CallOutcome> skipped;
-  if (first_own_crash != nullptr && blocked_handlers.contains(record.handler.str())) {
-    skipped = blocked_call();
-  } else if (!is_child_ahead() &&
-             (expects_crashes || (first_run_depth > 0 && protects_first_runs))) {
-    skipped = ask_child_ahead(mark);
+  if (wants_child && !is_child_ahead()) {
+    skipped = ask_child_ahead(name, mark);
     if (is_child_ahead()) notes = child_ahead->notes();
   }
   const MarkedCall marked(mark);

@@ -7,7 +7,8 @@
 // 2. A call has crashed if a child that was forked just before it dies in it. This process then
 //    skips the call, and reports how the child died.
 //
-// That doubles the cost of a run, so it begins when a handler has crashed, here or in a worker.
+// That doubles the cost of a run, so it begins when a handler has crashed, here or in a worker,
+// or if CrashProtection is on.
 #pragma once
 
 #include <atomic>
@@ -22,15 +23,8 @@
 
 namespace ordain::platform {
 
-enum class RunKind : uint8_t {
-  repeated,
-  first,  // no worker need have made this run before
-};
-
 #ifdef __wasi__  // a browser has no processes
-struct RunAheadScope {
-  explicit RunAheadScope(RunKind /*kind*/ = RunKind::repeated) {}
-};
+struct RunAheadScope {};
 inline bool is_child_ahead() { return false; }
 inline bool are_handlers_watched() { return false; }
 inline bool has_blocked_handler() { return false; }
@@ -41,7 +35,7 @@ inline uint64_t handler_crashes() { return 0; }
 // Any other call needs a child of its own. The child exits where the outermost scope ends.
 class RunAheadScope {
  public:
-  explicit RunAheadScope(RunKind kind = RunKind::repeated);
+  RunAheadScope();
   RunAheadScope(const RunAheadScope&) = delete;
   RunAheadScope& operator=(const RunAheadScope&) = delete;
   ~RunAheadScope();
@@ -57,19 +51,18 @@ void exit_if_child_ahead();
 
 // From now on, a child runs ahead of every run.
 void expect_handler_crashes();
-bool are_crashes_expected();
+bool may_run_ahead();  // for that reason, or for CrashProtection
 // Whether a crash in this process has left a handler unable to return, so that runs do not repeat.
 bool has_blocked_handler();
 
-// While it lives, a child also runs ahead of first runs, and a crash outside a handler ends the
-// process with status 1. It does nothing under a debugger.
-class FirstRunProtection {
+// While it lives, a child runs ahead in each scope even before the first crash, and a crash outside
+// a handler ends the process with status 1. It does nothing under a debugger.
+class CrashProtection {
  public:
-  FirstRunProtection();
-  FirstRunProtection(const FirstRunProtection&) = delete;
-  FirstRunProtection& operator=(const FirstRunProtection&) = delete;
-  ~FirstRunProtection();
-  static bool is_on();
+  CrashProtection();
+  CrashProtection(const CrashProtection&) = delete;
+  CrashProtection& operator=(const CrashProtection&) = delete;
+  ~CrashProtection();
 };
 
 // Call this in a forked worker. A handler's crash then ends it, unless it expects crashes.
@@ -102,5 +95,10 @@ CallOutcome call_watched(const HandlerName& name, int64_t time, const WatchedCal
 CrashCause record_crash_here(const HandlerName& name);
 inline uint64_t handler_crashes() { return handler_record().crashes; }
 #endif
+
+// Asks a caller's function whether to stop, which only the parent may do.
+inline bool asks_to_stop(const std::function<bool()>& stop) {
+  return stop && !is_child_ahead() && stop();
+}
 
 }  // namespace ordain::platform

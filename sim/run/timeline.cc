@@ -1,5 +1,7 @@
 #include "sim/run/timeline.h"
 
+#include "sim/platform/run_ahead.h"
+
 namespace ordain {
 namespace {
 
@@ -83,6 +85,7 @@ bool Timeline::step(const See& see) {
 }
 
 void Timeline::move_to(uint32_t step) {
+  const platform::RunAheadScope scope;
   const auto nearest = std::prev(copies_.upper_bound(step));
   if (step < step_ || nearest->first > step_) {
     run_ = nearest->second;

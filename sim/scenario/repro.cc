@@ -114,8 +114,11 @@ const Violation* recurrence(const Repro& repro, const RunResult& result) {
   for (const Violation& violation : result.violations) {
     if (violation.fingerprint == repro.fingerprint) return &violation;
   }
+  // A run that has corrupted its process may end it in another way each time.
+  const bool may_differ =
+      repro.engine != kEngineVersion || (repro.digest.empty() && repro.property == "no_crash");
   for (const Violation& violation : result.violations) {
-    if (repro.engine != kEngineVersion && violation.property == repro.property) return &violation;
+    if (may_differ && violation.property == repro.property) return &violation;
   }
   return nullptr;
 }

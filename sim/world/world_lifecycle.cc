@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/base/over_budget.h"
+#include "sim/base/quirks/runner.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/core/disk_misuse.h"
 #include "sim/core/file_changes.h"
@@ -139,6 +140,7 @@ void World::boot(NodeId node) {
   observations_.lifecycle.push_back({node, true, now_, number, status.incarnation});
   if (again && !hosts_program(node))
     observations_.lifecycle.back().restart = simulated_restart(is_damaged(node), engine_rules_);
+  platform::stops_at_undefined_behaviour = !engine_rules_.has(quirk::sanitizers_ignored);
   const uint32_t slot = population_.slot(node);
   NodeTable& table = population_.table(node);
   const CtxSource sight = window(node, group(node));

@@ -81,7 +81,7 @@ int main(int argc, char** argv) {
   for (int i = 1; i < argc; ++i) {
     if (std::strcmp(argv[i], "--json") == 0) {
       json = true;
-    } else {
+    } else if (std::strcmp(argv[i], "--gate") != 0) {  // ./dev bench applies that
       filter = argv[i];
     }
   }

@@ -31,7 +31,7 @@ class Walk {
 
   bool step() {
     if (ended_) return false;
-    if (++steps_ % 4096 == 0 && control_.stopped()) throw Interrupted{};
+    if (++steps_ % 4096 == 0 && platform::asks_to_stop(control_.stop)) throw Interrupted{};
     run_.world().trace().forget_events();
     ended_ = !run_.step();
     return true;

@@ -155,16 +155,18 @@ class Saver {
 
   // The crash may be the effect of an earlier handler that corrupts memory and returns. This
   // process would call that one, so a worker first tries the beginning of the work.
-  bool is_safe_to_repeat(const CampaignScenario& scenario, const SavedFailure& saved) {
+  bool is_safe_to_repeat(const CampaignScenario& scenario, const SavedFailure& saved) const {
     PoolTasks trial;
     trial.count = 1;
     trial.stop = [this] { return control_.stopped() || RunDeadline::has_passed(); };
     trial.work = [&](uint32_t) {
-      limit_shrinking(seconds(1));
+      const Control unstoppable;
+      Saver brief(registry_, options_, unstoppable);
+      brief.limit_shrinking(seconds(1));
       try {
-        shrunk_run(scenario, saved);
-      } catch (const Interrupted&) {
-        return "stopped";
+        brief.shrunk_run(scenario, saved);
+      } catch (...) {
+        return "thrown";  // this process will meet it too
       }
       return "shrunk";
     };
@@ -319,7 +321,7 @@ class Saver {
   std::set<std::pair<size_t, uint64_t>> verified_;  // by scenario and run
 };
 
-bool may_repeat(Saver& saver, const std::vector<CampaignScenario>& scenarios,
+bool may_repeat(const Saver& saver, const std::vector<CampaignScenario>& scenarios,
                 const std::vector<SavedFailure>& failures, const ReproOptions& options) {
   bool has_crash = false, is_safe = true;
   for (const SavedFailure& saved : failures) {

@@ -130,7 +130,7 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
     if (seen.insert(text).second) write_lines(stderr, "warning", text);
   });
   set_only_bundled_protocols(more == nullptr);
-  std::optional<platform::FirstRunProtection> protection;
+  std::optional<platform::CrashProtection> protection;
   if (more != nullptr) {
     protection.emplace();
     register_also(more);

@@ -40,7 +40,7 @@ JudgedRun judged_run(const Scenario& sampled, RunResult result, const Activity& 
 
 RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& watch,
                 const Steering& steering) {
-  const platform::RunAheadScope scope(platform::RunKind::first);
+  const platform::RunAheadScope scope;
   const bool is_traced = watch.keep_trace || watch.on_event || steering.needs_trace;
   const bool is_watched = watch.stop || watch.before_step;
   Run run(spec, sampled.seed,

@@ -267,7 +267,8 @@ void Pool::take_answers(Worker& worker) {
     if (crash == crashes_.end() || has_crashed_handler) {
       result.answer = worker.received.substr(used + 16, size);
     } else {
-      result = crash->second;  // a crash counts even if it does not recur
+      result = crash->second;
+      result.answer += " (a new process does not crash, so runs may share state)";
     }
     used += 16 + size;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/platform/run_ahead.h"
 
 namespace ordain {
@@ -66,10 +67,19 @@ class WorkerBatch {
     }
   }
 
+  // A crash counts even if it needs the earlier runs of its worker.
+  SeriesRun repeat_here(uint32_t i, const WorkResult& result) const {
+    SeriesRun out = series_.make(first_ + i);
+    if (result.end == WorkResult::End::crashed && out.summary.violations.empty()) {
+      out.summary.verdict = Verdict::violation;
+      out.summary.violations = {violation_of(result)};
+    }
+    return out;
+  }
+
   SeriesRun received(uint32_t i, const WorkResult& result) const {
     if (!is_answered(result)) {
-      return options_.lost ? SeriesRun{options_.lost(first_ + i, result)}
-                           : series_.make(first_ + i);
+      return options_.lost ? SeriesRun{options_.lost(first_ + i, result)} : repeat_here(i, result);
     }
     WireReader in(result.answer);
     return {decode_summary(in.text()), in.text()};
@@ -114,7 +124,7 @@ RunPlace in_workers(WorkerRuns options) {
 }
 
 RunPlace in_jobs(unsigned jobs, const TimeLimit& time) {
-  if (jobs <= 1 && !time.is_set() && !platform::FirstRunProtection::is_on()) return {};
+  if (jobs <= 1 && !time.is_set() && !platform::may_run_ahead()) return {};
   return in_workers({.limits = {jobs, seconds(86'400), UINT64_MAX},
                      .ends_at_lost_run = true,
                      .allows_gaps = [time] { return time.has_ended(TimeLimit::Work::new_runs); }});

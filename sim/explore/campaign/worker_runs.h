@@ -23,7 +23,7 @@ struct WorkerRuns {
 RunPlace in_workers(WorkerRuns options);
 // Returns a place without limits for a run. That is this process for a single job, unless the
 // series has a time limit: only a worker can be stopped inside a handler. A worker is also the
-// cheaper way to protect first runs from crashes.
+// cheaper alternative to a child that runs ahead.
 RunPlace in_jobs(unsigned jobs, const TimeLimit& time = {});
 
 }  // namespace ordain

@@ -10,6 +10,7 @@
 #include "sim/explore/counterexample/step_fields.h"
 #include "sim/explore/counterexample/step_summary.h"
 #include "sim/explore/counterexample/step_wording.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/prepared_run.h"
@@ -258,7 +259,7 @@ void describe_mutant_effects(const RunSpec& spec, const RunSpec& correct, uint64
   world.log_writes(writes);
   World without = twin.world();
   for (uint32_t call = 0; !by_call.empty(); ++call) {
-    if (stop && stop()) throw Interrupted{};
+    if (platform::asks_to_stop(stop)) throw Interrupted{};
     const auto wanted = by_call.extract(call);
     const NodeId node = wanted ? wanted.mapped()->mutant->node : kNoNode;
     const std::string before = node.valid() && call > 0 ? state_of(world, node) : "";

@@ -29,7 +29,7 @@ namespace {
 constexpr size_t kMostChanges = 16, kLongestValue = 100;
 
 void throw_if_stopped(const RecordStepsOptions& options) {
-  if (options.stop && options.stop()) throw Interrupted{};
+  if (platform::asks_to_stop(options.stop)) throw Interrupted{};
 }
 
 // Simulates up to the end of the step that violates the property. A property may report that late.

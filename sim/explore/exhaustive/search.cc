@@ -29,7 +29,7 @@ Search::Search(const RunSpec& spec, const ExploreSpec& bounds, ExploreOptions op
 }
 
 ExploreResult Search::run() {
-  const platform::RunAheadScope scope(platform::RunKind::first);
+  const platform::RunAheadScope scope;
   try {
     if (begin()) bounds_.order == SearchOrder::breadth_first ? breadth_first() : depth_first();
   } catch (const std::bad_alloc& error) {

@@ -385,11 +385,6 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   finish(last);
 }
 
-RunResult first_run(const RunSpec& spec, uint64_t seed, bool needs_history) {
-  const platform::RunAheadScope scope(platform::RunKind::first);
-  return run(spec, seed, {.record_history = needs_history});
-}
-
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
@@ -398,8 +393,8 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     return out;
   }
   const RunSpec spec = prepare_run(failing, registry).spec;
-  const RunResult found =
-      with_undecided_label(first_run(spec, failing.seed, has_programs(failing, registry)));
+  const RunResult found = with_undecided_label(
+      run(spec, failing.seed, {.record_history = has_programs(failing, registry)}));
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
@@ -466,7 +461,9 @@ ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
     if (failing.repro() != nullptr && read_repro(failing).property == kNoCrash)
       platform::expect_handler_crashes();
     const platform::RunAheadScope scope;
-    return shrink_drawn(drawn, registry, options);
+    ShrinkOptions own = options;
+    own.stop = [&] { return platform::asks_to_stop(options.stop); };
+    return shrink_drawn(drawn, registry, own);
   }
   ShrinkOptions limits = options;
   limits.jobs = 1;  // the candidates of several jobs would fork from threads

@@ -10,6 +10,7 @@
 #include "sim/explore/counterexample/related_steps.h"
 #include "sim/explore/shrink/repeating_turn.h"
 #include "sim/platform/crash_guard.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/run/export/names.h"
 #include "sim/run/run.h"
 #include "sim/run/undecided_label.h"
@@ -185,7 +186,7 @@ Violation with_witnesses(const RunSpec& spec, uint64_t seed, Violation violation
       if (event.number <= violation.event && !search.take(event)) return violation;
     }
     if (!more || trace.count() > violation.event) break;
-    if (stop && stop()) throw Interrupted{};
+    if (platform::asks_to_stop(stop)) throw Interrupted{};
     trace.forget_events();
   }
   Witnesses found = search_in_child(search);

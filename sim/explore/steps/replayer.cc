@@ -54,6 +54,7 @@ Replayer::Replayer(ReplaySetting setting)
       first_monitor_(monitor_without_probes(setting_.spec, setting_.seed)) {}
 
 bool Replayer::fails(StepList& steps, Fallback fallback) {
+  const platform::RunAheadScope scope;
   const bool heals = setting_.spec.liveness.on;
   if (next_id_ == 0) next_id_ = steps.back().id + 1;
   const uint32_t unused_id = next_id_;

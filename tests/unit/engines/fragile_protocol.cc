@@ -18,8 +18,8 @@ namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun,
                         small_overrun, double_free, trap, exit, raw_exit, terminate, throw_error,
-                        throw_text, throw_number, overflow, spin, poison, gap, overwrite,
-                        wrong_type, wrong_receiver)
+                        throw_text, throw_number, overflow, spin, poison, wear, second_run,
+                        read_file, smaller_cluster, gap, overwrite, wrong_type, wrong_receiver)
 BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness, own_message, pick,
                         buggify)
 BOOST_DEFINE_ENUM_CLASS(FragilePick, die, detour)
@@ -47,6 +47,7 @@ BOOST_DESCRIBE_STRUCT(Poison, (), (is_set))
 volatile int opaque_zero = 0;
 volatile int* volatile opaque_null = nullptr;
 std::mutex fragile_mutex;
+int fragile_starts = 0;
 
 // NOLINTNEXTLINE(misc-no-recursion)
 int recurse_for_ever(const volatile int* outer) {
@@ -74,6 +75,10 @@ struct Fragile {
   void on_start(Context<Node>& ctx) {
     ctx.set_timer(Timer::tick, milliseconds(10));
     reach(Handler::start, ctx);
+    // Like a heap that a handler corrupts a little in each run.
+    if (ctx.config().does == Mistake::wear && ++fragile_starts > 12) poison.is_set = true;
+    if (ctx.config().does == Mistake::second_run && ++fragile_starts > 3) std::abort();
+    if (ctx.config().does == Mistake::smaller_cluster && ctx.servers() < 3) _exit(0);
   }
   void on_timer(Timer, Context<Node>& ctx) {
     ctx.broadcast(Knock{++ticks});
@@ -129,11 +134,15 @@ struct Fragile {
       for (int i = opaque_zero; i < 2; ++i) std::free(block);  // NOLINT(*-unix.Malloc)
     }
     if (mistake == Mistake::poison) poison.is_set = true;
+    if (char byte = 0; mistake == Mistake::read_file) {
+      if (::read(kFragileInput, &byte, 1) != 1 || ::write(kFragileLog, &byte, 1) != 1) std::abort();
+    }
     if (mistake == Mistake::trap) std::raise(SIGTRAP);
     if (mistake == Mistake::exit) std::exit(0);
     if (mistake == Mistake::raw_exit) _exit(0);
     if (mistake == Mistake::terminate) std::terminate();
-    if (mistake == Mistake::throw_error) throw std::out_of_range("no such term");
+    if (mistake == Mistake::throw_error || mistake == Mistake::smaller_cluster)
+      throw std::out_of_range("no such term");
     if (mistake == Mistake::throw_text) throw "bad term";
     if (mistake == Mistake::throw_number) throw 7;
     if (mistake == Mistake::overflow) {
@@ -143,7 +152,7 @@ struct Fragile {
     }
     while (mistake == Mistake::spin && opaque_zero == 0) {
     }
-    if (mistake == Mistake::null) *opaque_null = 1;
+    if (mistake == Mistake::null || mistake == Mistake::wear) *opaque_null = 1;
   }
 };
 

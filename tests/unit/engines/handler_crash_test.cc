@@ -1,4 +1,5 @@
 // The command line of a user's program, whose handlers crash or misuse their disks.
+#include <fcntl.h>
 #include <ordain/explore.h>
 #include <ordain/run.h>
 #include <regex.h>
@@ -183,6 +184,35 @@ TEST_F(HandlerCrash, ShowsTheStateBeforeTheHandler) {
 TEST_F(HandlerCrash, ACampaignSurvivesAHandlerThatCorruptsTheHeapAndReturns) {
   write(R"("does": "small_overrun")");
   expect_says("fuzz s.json --runs 3 --seed 1", 1, "FAILED");
+}
+
+TEST_F(HandlerCrash, ACampaignIsReportedIfRepeatingItsFailureEndsTheProcess) {
+  write(R"("does": "wear")");
+  const std::string text = output("fuzz s.json --runs 1 --seed 1", 1);
+  for (const char* part :
+       {"n2 crashed with SIGSEGV in Door::on(Knock)", "repeating a failing run corrupted memory"})
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, part, text);
+}
+
+TEST_F(HandlerCrash, ACrashThatNeedsAnEarlierRunIsNotHidden) {
+  write(R"("does": "second_run")");
+  for (const std::string verb : {"run", "fuzz"})
+    expect_says(verb + " s.json --runs 2 --seed 1 --jobs 1", 1, "runs may share state");
+}
+
+TEST_F(HandlerCrash, ShrinkingSurvivesACandidateThatEndsItsProcess) {
+  write(R"("does": "smaller_cluster")");
+  expect_says("fuzz s.json --runs 1 --seed 1 --jobs 2 --nodes 3 --shrink-replays 20", 1, "shrunk");
+}
+
+TEST_F(HandlerCrash, AHandlerReadsAndWritesItsFilesOnce) {
+  write(R"("does": "read_file")");
+  before_each_command([] {
+    dup2(open("s.json", O_RDONLY), test::kFragileInput);
+    dup2(creat("log", 0600), test::kFragileLog);
+  });
+  output("run s.json --format json", 4);
+  EXPECT_EQ(test::read_text(path("log")), "{\"");
 }
 
 TEST_F(HandlerCrash, ACrashOutsideAHandlerNamesTheLastOne) {

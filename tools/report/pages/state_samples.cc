@@ -80,7 +80,7 @@ void write_samples(const PreparedRun& prepared, std::vector<SampledNode> nodes,
   Trace& trace = run.world().trace();
   uint64_t first = 0;
   for (bool goes_on = true;; goes_on = run.step()) {
-    if (control.stopped()) throw Interrupted{};
+    if (platform::asks_to_stop(control.stop)) throw Interrupted{};
     for (const TraceEvent& event : trace.events()) {
       for (SampledNode& node : nodes) node.is_stale |= node.id == event.node;
     }
