@@ -186,6 +186,8 @@ std::optional<CrashCause> ChildAhead::crash() const {
     return CrashCause{"crashed with " + std::string(name), ""};
   }
   if (WEXITSTATUS(status_) == kWatchdogStatus) return std::nullopt;
+  if (output_.find(": runtime error: ") != output_.npos)
+    return CrashCause{"failed a sanitizer's check (UndefinedBehaviorSanitizer)", ""};
   return CrashCause{"exited with status " + std::to_string(WEXITSTATUS(status_)), ""};
 }
 

@@ -126,6 +126,15 @@ std::string strict_outcome(const api::ReplayOutcome& outcome) {
          "; the verdict is the same, which --lenient accepts";
 }
 
+std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette) {
+  const Violation* found = run.violation();
+  if (found == nullptr) return "";
+  return labelled(palette, "violated", found->property + ": " + found->reason) +
+         labelled(palette, "hint",
+                  "The run was in a worker process. For a debugger or a sanitizer's report, use "
+                  "`run` with this file.");
+}
+
 std::string lenient_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
   if (!repro.fingerprint) {
@@ -229,7 +238,8 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     if (told.output.quiet) return write_to(stdout, line);
     report.headline =
         (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
-    return write_to(stdout, outcome.in_worker ? report.headline : report_text(report, palette));
+    return write_to(stdout, outcome.in_worker ? report.headline + lost_run_rows(run, palette)
+                                              : report_text(report, palette));
   }
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);

@@ -1,5 +1,6 @@
 #include "tools/cli/verb_shrink.h"
 
+#include <ordain/replay.h>
 #include <ordain/run.h>
 
 #include <CLI/CLI.hpp>
@@ -201,7 +202,10 @@ int ShrinkVerb::execute() const {
       write_to(stdout, result_line({"there is nothing to shrink", {{VerdictRule::replay}}},
                                    output.palette()));
     }
-    write_lines(stderr, "error", "the violation does not recur: " + outcome.found);
+    const bool is_lost_run = failing.repro() != nullptr && api::needs_worker(failing);
+    write_lines(stderr, "error",
+                is_lost_run ? outcome.found + ", so it cannot be shrunk"
+                            : "the violation does not recur: " + outcome.found);
     return 1;
   }
   return interrupted() ? kInterruptedStatus : 0;

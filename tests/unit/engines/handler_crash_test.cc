@@ -196,8 +196,8 @@ TEST_F(HandlerCrash, ACampaignIsReportedIfRepeatingItsFailureEndsTheProcess) {
 
 TEST_F(HandlerCrash, ACrashThatNeedsAnEarlierRunIsNotHidden) {
   write(R"("does": "second_run")");
-  for (const std::string verb : {"run", "fuzz"})
-    expect_says(verb + " s.json --runs 2 --seed 1 --jobs 1", 1, "runs may share state");
+  expect_says("run s.json --runs 2 --seed 1 --jobs 1", 1, "runs may share state");
+  expect_says("fuzz s.json --runs 2 --seed 1 --jobs 1", 3, "differed when repeated");
 }
 
 TEST_F(HandlerCrash, ShrinkingSurvivesACandidateThatEndsItsProcess) {
@@ -247,7 +247,8 @@ TEST_F(HandlerCrash, ARunThatWasSavedWithoutADigestStillReplays) {
   write("", R"(, "expect": {"verdict": "violation"}, "repro": {"property": "no_crash",
       "fingerprint": "0000000000000000", "engine": "0.11",
       "limits": {"time": "60s", "memory_mb": 2048}})");
-  expect_says("replay s.json --strict", 0, "no_crash");
+  expect_says("replay s.json --strict", 0, "no_crash: n2 crashed with SIGSEGV in Door::on(Knock)");
+  expect_says("shrink s.json", 1, "cannot be shrunk");
 }
 
 // With the longest latency, the write reaches the disk only in the crash.
