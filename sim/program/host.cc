@@ -6,6 +6,7 @@
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/text.h"
 #include "sim/core/node_undecided.h"
+#include "sim/core/sanitizer_error.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/program/cut_write.h"
 #include "sim/program/declared_fact.h"
@@ -266,7 +267,7 @@ void Host::check_sanitizers(const ProgramOutput& output, Ctx& ctx,
       for (const std::string& line : StderrTail().take(guest.log, true))
         ctx.log(guest.guest + ": " + line);
     }
-    throw NodeError("no_crash", headline + report.stacks, report.signature);
+    throw SanitizerError(headline + report.stacks, report.signature);
   }
 }
 

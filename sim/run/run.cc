@@ -117,6 +117,16 @@ void start_nodes(World& world) {
   }
 }
 
+// The violation is from another run, so no step of this one is to blame.
+void fail_at_end(Violation violation, const World& world, RunResult& out) {
+  violation.event = world.trace().count() - 1;
+  violation.time = world.now();
+  violation.node = kNoNode;
+  out.violations = {std::move(violation)};
+  out.set_undecided({});
+  out.verdict = Verdict::violation;
+}
+
 }  // namespace
 
 void RunResult::count(const OpEvent& op) {
@@ -451,7 +461,9 @@ RunResult Run::finish() {
   out.digest = world_.final_digest();
   out.objections = report().objections();
   if (out.undecided.empty() && report().undecided().empty()) apply_run_rules(out);
+  const std::vector<Violation> of_reruns = std::exchange(out.violations, {});
   out.conclude(monitor_);
+  if (out.violations.empty() && !of_reruns.empty()) fail_at_end(of_reruns.front(), world_, out);
   out.virtual_time = world_.now();
   out.events = world_.trace().count();
   out.messages = world_.messages();

@@ -5,6 +5,7 @@
 
 #include "sim/check/job_judge.h"
 #include "sim/check/recovery_property.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/run/run.h"
 
@@ -65,15 +66,25 @@ RunSpec control_spec(RunSpec spec) {
   return spec;
 }
 
-void make_control_run(const RunSpec& with_faults, uint64_t seed, RecoveryProperty& property) {
+// A sanitizer's report in a repetition of a run fails that run too; see Run::finish().
+void keep_sanitizer_report(const std::vector<Violation>& repeated, const std::string& difference,
+                           RunResult& out) {
+  const auto found = std::find_if(repeated.begin(), repeated.end(), is_sanitizer_report);
+  if (found == repeated.end()) return;
+  out.violations = {*found};
+  out.violations.front().reason.insert(0, "in a rerun without " + difference + ", ");
+}
+
+void make_control_run(const RunSpec& with_faults, RunResult& out, RecoveryProperty& property) {
   const RunSpec spec = control_spec(with_faults);
   RunOptions options;
   options.record_history = true;
-  Run control(spec, seed, options);
+  Run control(spec, out.seed, options);
   while (control.step()) {
   }
   pass_sockets(control.world(), property);
   const RunResult result = control.finish();
+  keep_sanitizer_report(result.violations, "faults", out);
   property.take_control_run(result.history, result.liveness.outcome != LivenessOutcome::unchecked &&
                                                 result.violations.empty() &&
                                                 result.objections.empty());
@@ -104,7 +115,7 @@ Undecided reason_to_stay_down(const World& world, const Report& report,
 
 // A server may refuse writes until it is restarted with free space, but that restart also ends a
 // deadlock. This repeats the run without it.
-Undecided hang_without_restart(RunSpec spec, uint64_t seed) {
+Undecided hang_without_restart(RunSpec spec, RunResult& out) {
   const auto restart =
       std::find_if(spec.faults.begin(), spec.faults.end(),
                    [](const FaultRule& rule) { return rule.name == kRestartWithSpace; });
@@ -113,7 +124,9 @@ Undecided hang_without_restart(RunSpec spec, uint64_t seed) {
   restart->share_of_runs = {0, 1};  // the other rules keep their positions, and so their choices
   GroupSpec& group = spec.group();
   group.properties.resize(group.properties.size() - std::exchange(group.listeners, 0));
-  Undecided cause = run(spec, seed).undecided_cause;
+  const RunResult result = run(spec, out.seed);
+  keep_sanitizer_report(result.violations, "the restart that follows the full disk", out);
+  Undecided cause = result.undecided_cause;
   if (cause.signature != kHangAfterDiskError) return {};
   cause.reason = "without the restart that follows the full disk, " + cause.reason;
   return cause;
@@ -158,7 +171,7 @@ std::set<std::string_view> judges_of_job(const Monitor& monitor) {
 }
 
 // Returns how the seed of a failed run fails without its faults, or "".
-std::string failure_without_faults(const Run& failed, const RunSpec& with_faults, uint64_t seed) {
+std::string failure_without_faults(const Run& failed, const RunSpec& with_faults, RunResult& out) {
   const auto own_failure = [](const Run& run) {
     const auto& violations = run.report().violations();
     const bool has_faults =
@@ -168,19 +181,20 @@ std::string failure_without_faults(const Run& failed, const RunSpec& with_faults
   if (std::string reason = own_failure(failed); !reason.empty()) return reason;
   RunSpec spec = control_spec(with_faults);
   spec.disk.latency = with_faults.disk.latency;
-  Run control(spec, seed);
+  Run control(spec, out.seed);
   while (control.step()) {
   }
+  keep_sanitizer_report(control.report().violations(), "faults", out);
   return own_failure(control);
 }
 
 // A few runs have determined the job's expected result, and may have missed a rare variation.
-void excuse_varying_job(const Run& failed, const RunSpec& spec, uint64_t seed, Report& report) {
-  const std::string reason = failure_without_faults(failed, spec, seed);
+void excuse_varying_job(const Run& failed, const RunSpec& spec, RunResult& out, Report& report) {
+  const std::string reason = failure_without_faults(failed, spec, out);
   if (reason.empty()) return;
   const Report withdrawn = std::exchange(report, {});
   report.undecided(withdrawn.violations().front().property,
-                   "runs without faults already differ: with the seed " + std::to_string(seed) +
+                   "runs without faults already differ: with the seed " + std::to_string(out.seed) +
                        ", " + reason.substr(0, reason.find('\n')));
 }
 
@@ -197,7 +211,7 @@ void Run::follow_recovery() {
     wait = liveness_.bound + cluster_grace(*cluster_) / 5 * 4;
   Payload notice = property->take_notice(world_.now(), wait);
   if (!notice && property->needs_control_run()) {
-    make_control_run(*cluster_, result_.seed, *property);
+    make_control_run(*cluster_, result_, *property);
     notice = property->take_notice(world_.now(), wait);
   }
   notify_clients(world_, sizes_[0].clients, notice);
@@ -225,7 +239,7 @@ void Run::reach_cluster_deadline() {
   if (would_fail_now(monitor_, world_)) return;
   pass_sockets(world_, *property);
   if (!property->passes_without_faults().has_value())
-    make_control_run(*cluster_, result_.seed, *property);
+    make_control_run(*cluster_, result_, *property);
   if (property->passes_without_faults() == false) {
     stuck_excuse_ = stuck_because(
         "without faults", "the test does not pass without faults either, so check that first");
@@ -239,7 +253,7 @@ void Run::reach_cluster_deadline() {
 void Run::judge_recovery() {
   if (const auto judges = judges_of_job(monitor_); !judges.empty()) {
     if (report().violations().size() == 1 && judges.contains(report().violations()[0].property))
-      excuse_varying_job(*this, *cluster_, result_.seed, monitor_.report());
+      excuse_varying_job(*this, *cluster_, result_, monitor_.report());
     if (!report().undecided().empty()) result_.liveness = {};
     return monitor_.report().note_response();
   }
@@ -249,7 +263,7 @@ void Run::judge_recovery() {
   std::optional<StuckSymptom> symptom = has_waited ? property->symptom(world_.now()) : std::nullopt;
   if (!symptom) {
     if (!property->has_seen_timeout() || !world_.fault_counts().contains(kDiskError)) return;
-    Undecided hang = hang_without_restart(*cluster_, result_.seed);
+    Undecided hang = hang_without_restart(*cluster_, result_);
     if (!hang.reason.empty()) result_.set_undecided(std::move(hang));
     return;
   }

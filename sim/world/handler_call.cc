@@ -6,6 +6,7 @@
 #include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
+#include "sim/core/sanitizer_error.h"
 
 namespace ordain {
 namespace {
@@ -263,6 +264,7 @@ NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable
   };
   if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
     take(*named);
+    out.is_assertion = is_exception<SanitizerError>(error);
   } else if (const auto* misuse = dynamic_cast<const DiskMisuse*>(&error)) {
     const std::optional<uint8_t> area = misuse->area();
     out.what = misuse->text(groups.name(node), area ? table.area_name(*area) : "");

@@ -70,6 +70,32 @@ class Reports(Sanitized):
         self.assertIn("TZ=UTC", log)
         self.assertNotIn("SAN_OPTIONS", log)
 
+    def test_an_early_report_is_no_problem_of_the_set_up(self):
+        self.build(UBSAN)
+        for flags in (), ("--runs", "2"):
+            self.assertNotRegex(self.finds("overflow", "db: ./bugs overflow", *flags),
+                                "did not start|set-up")
+
+    def test_a_report_in_the_control_run_of_a_job(self):
+        self.build(UBSAN)
+        self.write("Procfile", "job: sleep 3; cat out\n"
+                   "w: mkdir once && sleep 2 && ./bugs overflow exit && echo 1 >out; sleep 99\n")
+        self.write("cluster.json", json.dumps({"procfile": "Procfile", "shared_machine": True}))
+        output = self.ordain("test", "--cluster", ".", "--no-shrink", "--set",
+                             '/faults=[{"at": "1.5s", "kill": "w", "for": "0.1s"}]', status=1)
+        self.assert_reports(output, "overflow", "in a rerun without faults, w")
+
+    def test_a_report_in_the_control_run_of_a_cluster(self):
+        self.build(UBSAN)
+        self.write("client", """#!/bin/sh
+put() { echo '{"type": "invoke", "f": "write", "key": 0, "value": 1}'; sleep 1; echo "$1"; }
+put '{"type": "ok"}'
+while :; do put '{"type": "fail"}'; done
+""")
+        self.finds("overflow", "db: mkdir once && sleep 3 && ./bugs overflow; sleep 999",
+                   node="in a rerun without faults, db",
+                   faults=[{"at": "2.5s", "kill": "db", "for": "0.1s"}])
+
     def test_a_maelstrom_node(self):
         self.build(UBSAN)
         self.assert_reports(self.ordain("test", "-w", "echo", "--node-count", "1", "--no-shrink",

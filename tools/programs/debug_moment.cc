@@ -8,6 +8,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/error.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/core/node_error.h"
 #include "sim/core/output.h"
 #include "sim/program/stderr_tail.h"
@@ -232,6 +233,7 @@ DebugMoment MomentFinder::find(std::optional<uint64_t> wanted) const {
   if (end.kind >= Stop::Kind::exit && end.step >= steps_[number]) {
     return moment(number, stops_.size() - 1);
   }
+  if (is_blamed && is_sanitizer_report(*violation)) return moment(number, stops_.size() - 1);
   if (is_blamed && violation->kind == ViolationKind::node_failure) {  // its output was refused
     for (size_t i = stops_.size(); i-- > stops_before(steps_[number]);) {
       if (stops_[i].kind == Stop::Kind::print) return moment(number, i);

@@ -3,6 +3,7 @@
 #include <boost/describe/enum_from_string.hpp>
 
 #include "sim/base/error.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
@@ -236,6 +237,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.number(summary.can_shrink_undecided ? 1 : 0);
   out.text(enum_name(summary.loss_context));
   write_story_evidence(out, summary.evidence.story);
+  for (const Violation& each : summary.violations) out.number(is_sanitizer_report(each) ? 1 : 0);
   return out.take();
 }
 
@@ -274,6 +276,9 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   }
   if (!in.at_end()) boost::describe::enum_from_string(in.text().c_str(), out.loss_context);
   out.evidence.story = read_story_evidence(in);
+  for (Violation& each : out.violations) {
+    if (!in.at_end() && in.number() != 0) each.kind = ViolationKind::assertion;
+  }
   return out;
 }
 

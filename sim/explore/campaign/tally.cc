@@ -5,6 +5,7 @@
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/explore/campaign/activity.h"
 #include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
@@ -36,10 +37,12 @@ bool has_uncounted_faults(const Scenario& scenario) {
          swarm.drift_ppm || !scenario.overrides.empty();
 }
 
-// An assertion or an invariant of the user can find a real bug before the first operation. The
+// An assertion, an invariant or a sanitizer can find a real bug before the first operation. The
 // clients run only once the cluster has started.
 bool may_prevent_start(const DistinctFailure& failure, const std::vector<NodeId>& clients) {
   if (std::count(clients.begin(), clients.end(), failure.violation.node) > 0) return false;
+  const std::vector<Violation>& of_run = failure.first.violations;
+  if (std::any_of(of_run.begin(), of_run.end(), is_sanitizer_report)) return false;
   const std::string& property = failure.violation.property;
   return !failure.expected && failure.first.evidence.runs > 0 && !had_faults(failure.first) &&
          (property == "no_crash" || property == "becomes_ready" || property == "well_formed" ||

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/sanitizer_violation.h"
 #include "sim/core/output.h"
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_sentence.h"
@@ -126,7 +127,8 @@ void StepCollector::take(const TraceEvent& event) {
     settled_ = event.time + (violation_.time - event.time) / 2;
   }
   const bool to_itself = arrives && event.node == event.peer;
-  const bool handler_fails = call_.violates && violation_.kind == ViolationKind::node_failure;
+  const bool handler_fails = call_.violates && (violation_.kind == ViolationKind::node_failure ||
+                                                is_sanitizer_report(violation_));
   if (to_itself) current_ = handler_fails ? nullptr : step_in_progress(event);
   const bool begins = current_ == nullptr || !(to_itself || continues(*current_, event));
   if (begins) current_ = &begin_step(event, call_.number > 0 && is_numbered(event));

@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/shrink/after_healing.h"
 #include "sim/explore/shrink/budget.h"
@@ -222,7 +223,7 @@ bool is_wanted(const Wanted& wanted, const Violation& violation) {
   if (violation.property != wanted.property || violation.fingerprint != wanted.fingerprint) {
     return false;
   }
-  if (violation.kind == ViolationKind::assertion) {
+  if (violation.kind == ViolationKind::assertion && !is_sanitizer_report(violation)) {
     return wanted.reason.empty() || violation.reason == wanted.reason;
   }
   if (wanted.pending.empty() || has_signature(violation)) return true;

@@ -87,8 +87,8 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
 void TestCommand::isolate_failed_start() {
   if (options_.is_campaign() && !std::exchange(until_failure_, true)) {
     write_lines(stderr, "warning",
-                "the cluster did not start in a run without faults, so the campaign ends at its "
-                "first failure");
+                "a run without faults ended before the cluster was ready, so the campaign ends at "
+                "its first failure");
   }
   if (scenario_.faults.empty() || !options_.settings.empty() || is_seed_token(options_.seed))
     return;

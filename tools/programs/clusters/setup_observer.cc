@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/core/frame.h"
 #include "sim/core/output.h"
 #include "sim/core/socket_use.h"
@@ -114,6 +115,8 @@ void SetupObserver::take(const TraceEvent& event, const Names& names) {
 SetupFindings SetupObserver::finish(const api::RunOutcome& run,
                                     const api::SavedFailure& saved) const {
   if (run.result.verdict == Verdict::pass) return {};
+  const Violation* violation = run.violation();
+  if (violation != nullptr && is_sanitizer_report(*violation)) return {};
   const bool needs_faults = had_faults(summarize(run.scenario, run.result)) &&
                             !(saved.shrunk && saved.shrunk->faults == 0);
   const bool is_job = run.names.groups().clients().empty();  // it has succeeded without faults
@@ -140,7 +143,6 @@ SetupFindings SetupObserver::finish(const api::RunOutcome& run,
     }
     out.nodes.push_back(std::move(setup));
   }
-  const Violation* violation = run.violation();
   const bool has_wrong_result =
       has_success_ && violation != nullptr && violation->property == cluster::kConsistent;
   if ((is_job || has_wrong_result) &&

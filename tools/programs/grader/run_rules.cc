@@ -9,6 +9,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
+#include "sim/check/sanitizer_violation.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain::grader {
@@ -186,7 +187,7 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
         is_stuck ? failure(RuleKind::progress, reason)
                  : Finding{TestStatus::failed, {RuleKind::property, violation.property}, reason};
     out.fingerprint = violation.fingerprint;
-    out.worth_shrinking = !fails_at_start(result);
+    out.worth_shrinking = is_sanitizer_report(violation) || !fails_at_start(result);
     return out;
   }
   if (counts.facts(kFactType<maelstrom::DriverBroken>.name) > 0) return ungraded(result.undecided);
