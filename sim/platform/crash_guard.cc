@@ -69,7 +69,7 @@ void report_stray_crash() {
   text.assign({"error: no_crash is violated: the process ", own_crash.what.view(),
                " outside a handler.\n       The last recorded handler was ", last.handler.view(),
                " of ", last.node.view(),
-               ".\n       A property may have crashed, or a handler may have corrupted memory."
+               ".\n       A property may have crashed, or a handler may have corrupted memory.",
                "\n       To find the cause, build with -fsanitize=address.\n"});
   [[maybe_unused]] const auto size = ::write(STDERR_FILENO, text.view().data(), text.view().size());
   if (exits_after_stray_crash) ::_exit(1);

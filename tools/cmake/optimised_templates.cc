@@ -5,7 +5,9 @@
 #include <vector>
 
 #ifdef __GLIBCXX__
+// NOLINTBEGIN(cert-dcl58-cpp): libstdc++ supports explicit instantiation
 template class std::basic_string<char>;
 template class std::basic_string_view<char>;
 template class std::vector<std::string>;
+// NOLINTEND(cert-dcl58-cpp)
 #endif
