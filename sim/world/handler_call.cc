@@ -270,8 +270,10 @@ NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable
     out.what = misuse->text(groups.name(node), area ? table.area_name(*area) : "");
   } else if (const auto* thrown = dynamic_cast<const HandlerException*>(&error)) {
     out.signature = out.what.empty() ? thrown->handler : out.what;
-    out.what += " (thrown by " + groups.name(node) + " in " + thrown->handler + ")";
     out.is_assertion = thrown->kind == HandlerException::Kind::assertion;
+    // The shrinker keeps an assertion's reason, but may move the failure to another node.
+    out.what += out.is_assertion ? " (in " : " (thrown by " + groups.name(node) + " in ";
+    out.what += thrown->handler + ")";
     if (counts_as_abort(error, rules))
       take(crash_error(groups.name(node), thrown->handler, {"crashed with SIGABRT", ""}));
   } else {
