@@ -4,7 +4,7 @@
 #include <ordain/protocol.h>
 #include <ordain/script.h>
 
-#include <cstdlib>
+#include <csignal>
 
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/seed_token.h"
@@ -57,7 +57,7 @@ struct Mirror {
     Mirror out(config, self);
     out.version = version_of(File::data);
     out.lacks_data = version_of(File::header) > out.version;
-    if (out.lacks_data && config.exits) std::_Exit(1);
+    if (out.lacks_data && config.exits) std::raise(SIGXCPU);  // which loses the run
     return out;
   }
   void save(Handler handler, Ctx& ctx) {
@@ -179,7 +179,7 @@ TEST(StepAims, TheReproOfALostProcessHasTheAimsOfItsRun) {
   const ScenarioOutcome found = search(scenario);
   ASSERT_EQ(found.failures.size(), 1U);
   const Scenario saved = repro_of(scenario, found.failures.front().first);
-  EXPECT_EXIT(api::run(registry(), saved), testing::ExitedWithCode(1), "");
+  EXPECT_EXIT(api::run(registry(), saved), testing::KilledBySignal(SIGXCPU), "");
 }
 
 TEST(StepAims, ALongCounterexampleShowsTheStepWhoseWritesWereCut) {

@@ -208,7 +208,8 @@ TEST(Search, ANodeThatThrowsIsAFinding) {
   const ExploreResult result = explore(puppets(script), {});
   ASSERT_EQ(result.violations.size(), 1u);
   EXPECT_EQ(result.violations[0].violation.property, "no_exception");
-  EXPECT_EQ(result.violations[0].violation.reason, "one is too many");
+  EXPECT_EQ(result.violations[0].violation.reason,
+            "one is too many (thrown by n3 in Puppet::on(Poke))");
   EXPECT_EQ(result.violations[0].path.steps.size(), 1u);
 }
 

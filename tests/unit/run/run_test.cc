@@ -435,7 +435,9 @@ TEST(BrokenCode, IsAViolationThatNamesNodeAndReason) {
     EXPECT_EQ(result.verdict, Verdict::violation);
     ASSERT_EQ(result.violations.size(), 1u);
     EXPECT_EQ(result.violations[0].property, "no_exception");
-    EXPECT_EQ(result.violations[0].reason, "no such entry");
+    const std::string handler = at_start ? "on_start()" : "on_timer(first)";
+    EXPECT_EQ(result.violations[0].reason,
+              "no such entry (thrown by n2 in Puppet::" + handler + ")");
     EXPECT_EQ(result.violations[0].node, n1);
     EXPECT_EQ(result.digest, run(puppets(3, script), 1).digest);
   }

@@ -138,7 +138,8 @@ TEST(SameFailure, AnExceptionIsNotReplacedByAnother) {
   const Registry registry = twin_registry();
   const Scenario failing =
       twin_scenario(registry, R"(, "config": {"throws": true, "finish_after": "5ms"})");
-  EXPECT_EQ(shrink_briefly(failing, registry, 200).violation.reason, "slot 3 is missing");
+  EXPECT_EQ(shrink_briefly(failing, registry, 200).violation.reason,
+            "slot 3 is missing (thrown by n1 in TwinNode::on_timer(finish))");
 }
 
 TEST(SameFailure, SignaturesLeaveOutNumbersNodesAndPaths) {

@@ -283,7 +283,8 @@ TEST(BrokenNode, StopsAndIsReportedWithWhatItSaid) {
   EXPECT_TRUE(test::numbers_heard(world, 1).empty());  // half a handler has no effects
   ASSERT_EQ(world.observations().failures.size(), 1u);
   EXPECT_EQ(world.observations().failures[0].node, n0);
-  EXPECT_EQ(world.observations().failures[0].what, "no such entry");
+  EXPECT_EQ(world.observations().failures[0].what,
+            "no such entry (thrown by n1 in Puppet::on_timer(first))");
   EXPECT_EQ(world.observations().failures[0].time, test::at(milliseconds(5)));
   test::expect_deterministic(lab, milliseconds(100));
 }
