@@ -2,7 +2,7 @@
 //
 // A yes vote stays open until the site reports a decision, whatever it remembers after a crash. The
 // exceptions are a real process and a replica group, which can lose the report of a durable
-// decision. They report anew what is still in doubt, as every site does for its locks.
+// decision. They report again what is still in doubt, as every site does for its locks.
 #pragma once
 
 #include <map>
