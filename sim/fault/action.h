@@ -1,7 +1,5 @@
-// What a fault does, and to whom: a struct for each kind. Its name in scenarios, the reference,
-// `list faults`, the words of `--why` and whom it strikes all follow from that struct. A new kind
-// says in sim/world/world_faults.cc what it does, and in sim/scenario/action_text.cc how it is
-// spelled, if it has more than a target.
+// What a fault does, and to whom: the struct of each kind. fault_table.h has the properties of the
+// kinds, and tools/docs/architecture.md says how to add one.
 #pragma once
 
 #include <memory>
@@ -221,15 +219,24 @@ struct Byzantine {
 
 }  // namespace faults
 
+namespace detail {
+// The structs that are not part of faults::Any.
+using LaterFaults =
+    std::optional<std::variant<faults::Maintenance, faults::Stall, faults::Byzantine>>;
+template <class Kind>
+inline constexpr bool kIsLaterFault =
+    boost::mp11::mp_contains<LaterFaults::value_type, Kind>::value;
+struct StoredFault;  // fault_table.h
+}  // namespace detail
+
 // One of those kinds, and what can be asked of any.
 class Action {
  public:
   Action();  // everybody crashes
   template <class Kind, class = decltype(Kind::kText)>
   Action(Kind kind) : kind_(std::move(kind)) {}
-  Action(faults::Maintenance maintenance);
-  Action(faults::Stall stall);
-  Action(faults::Byzantine byzantine);
+  template <class Kind, std::enable_if_t<detail::kIsLaterFault<Kind>, int> = 0>
+  Action(Kind kind) : kind_(faults::Restart{{TargetKind::nodes, {}}}), later_(std::move(kind)) {}
   // Not inline: each is a case for every kind.
   Action(const Action&);
   Action(Action&&) noexcept;
@@ -252,23 +259,26 @@ class Action {
   }
   template <class Kind>
   Kind* as() {
-    if (maintenance_ || stall_ || byzantine_) return nullptr;
-    if constexpr (std::is_same_v<Kind, faults::Crash>) {
-      if (auto* kill = std::get_if<faults::Kill>(&kind_)) return kill;
+    if constexpr (detail::kIsLaterFault<Kind>) {
+      return later_ ? std::get_if<Kind>(&*later_) : nullptr;
+    } else {
+      if constexpr (std::is_same_v<Kind, faults::Crash>) {
+        if (auto* kill = std::get_if<faults::Kill>(&kind_)) return kill;
+      }
+      return later_ ? nullptr : std::get_if<Kind>(&kind_);
     }
-    return std::get_if<Kind>(&kind_);
   }
   // For maintenance, stalls and Byzantine servers, this is a Restart of no node.
   const faults::Any& kind() const { return kind_; }
-  const faults::Maintenance* maintenance() const { return maintenance_ ? &*maintenance_ : nullptr; }
-  const faults::Stall* stall() const { return stall_ ? &*stall_ : nullptr; }
-  const faults::Byzantine* byzantine() const { return byzantine_ ? &*byzantine_ : nullptr; }
+  const faults::Maintenance* maintenance() const { return as<faults::Maintenance>(); }
+  const faults::Stall* stall() const { return as<faults::Stall>(); }
+  const faults::Byzantine* byzantine() const { return as<faults::Byzantine>(); }
 
  private:
+  friend struct detail::StoredFault;
+
   faults::Any kind_;
-  std::optional<faults::Maintenance> maintenance_;
-  std::optional<faults::Stall> stall_;
-  std::optional<faults::Byzantine> byzantine_;
+  detail::LaterFaults later_;
 };
 
 // Of all kinds.

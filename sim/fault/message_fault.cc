@@ -1,7 +1,5 @@
 #include "sim/fault/message_fault.h"
 
-#include <array>
-
 #include "sim/base/text.h"
 #include "sim/core/group_names.h"
 
@@ -21,21 +19,6 @@ const MessageFault* message_fault(const Action& action) {
 bool awaits_single_message(const Action& action) {
   const MessageFault* fault = message_fault(action);
   return fault != nullptr && fault->single;
-}
-
-const ActionText& message_fault_text(MessageEffect effect) {
-  constexpr std::string_view kNoMatch = "it selected no message";
-  constexpr ActionText kHold = faults::Hold::kText;
-  static constexpr std::array<ActionText, 6> kTexts{
-      {{"drop", "the selected messages are lost", "the loss of ", kNoMatch},
-       {"delay", "the selected messages arrive later", "the delay of ", kNoMatch},
-       {"duplicate", "the selected messages arrive twice", "the duplication of ", kNoMatch},
-       {kHold.name, kHold.about, "the hold on ", kNoMatch},
-       {"reset", "a real server's TCP connection loses a segment, and is reset",
-        "the connection reset at ", kNoMatch},
-       {"lie", "a Byzantine server changes fields of the selected messages", "the lie in ",
-        kNoMatch}}};
-  return kTexts.at(static_cast<size_t>(effect));
 }
 
 bool involves_messages(const FaultRule& rule) {

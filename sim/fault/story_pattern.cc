@@ -1,40 +1,8 @@
 #include "sim/fault/story_pattern.h"
 
-#include <algorithm>
-
-#include "sim/base/strings.h"
 #include "sim/fault/fault_engine.h"
 
 namespace ordain {
-
-bool NodeRoles::is(const Target& target) const {
-  if (target.group != kAnyGroup && target.group != group) return false;
-  if (!target.within.empty() && !is_listed(id, target.within)) return false;
-  switch (target.kind) {
-    case TargetKind::nodes:
-      return is_listed(id, target.nodes);
-    case TargetKind::leader:
-      return leads;
-    case TargetKind::follower:
-    case TargetKind::followers:
-      return is_server && is_up && !leads;
-    case TargetKind::crashed:
-      return is_server && !is_up;
-    case TargetKind::paused:
-      return is_server && is_paused;
-    case TargetKind::any_client:
-      return !is_server;
-    case TargetKind::reporter:
-      return true;
-    default:
-      return is_server;
-  }
-}
-
-bool NodeRoles::is_among(const std::vector<Target>& targets) const {
-  return targets.empty() || std::any_of(targets.begin(), targets.end(),
-                                        [&](const Target& target) { return is(target); });
-}
 
 bool StoryPattern::has_type_of(const Sighting& seen) const {
   if (!seen.message) return !trigger.message && trigger.fact.type == seen.fact.fact.type;

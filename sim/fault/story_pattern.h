@@ -4,21 +4,11 @@
 #include <tuple>
 
 #include "sim/fault/message_fault.h"
+#include "sim/fault/node_condition.h"
 
 namespace ordain {
 
 class StateCondition;  // sim/world/state_condition.h
-
-// A node, with the roles that it has at one moment.
-struct NodeRoles {
-  NodeId id{};
-  uint16_t group = 0;
-  bool is_server = false, is_up = false, is_paused = false, leads = false;
-
-  // A target that chooses one node of a kind stands for all of that kind.
-  bool is(const Target& target) const;
-  bool is_among(const std::vector<Target>& targets) const;  // an empty list has every node
-};
 
 // A fact, a step, or the sending or receipt of a message.
 struct Sighting {
