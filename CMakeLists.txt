@@ -19,8 +19,10 @@ ordain_layer(sim_clock     sim/clock     sim_core)
 ordain_layer(sim_machine   sim/machine   sim_core)
 ordain_layer(sim_fault     sim/fault     sim_net sim_disk sim_clock)
 ordain_layer(sim_world     sim/world     sim_fault sim_machine sim_platform)
+ordain_layer(sim_story     sim/story     sim_world)
+target_link_libraries(sim_world INTERFACE sim_story)  # for observer_of(), in world_observer.h
 ordain_layer(sim_check     sim/check     sim_core)
-ordain_layer(sim_run       sim/run       sim_world sim_check)
+ordain_layer(sim_run       sim/run       sim_story sim_check)
 ordain_layer(sim_scenario  sim/scenario  sim_run)
 ordain_layer(sim_explore   sim/explore   sim_scenario)
 

@@ -4,8 +4,8 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/program_actions.h"
+#include "sim/story/story.h"
 
 namespace ordain::maelstrom {
 namespace actions {

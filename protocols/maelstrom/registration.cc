@@ -16,12 +16,12 @@
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/strings.h"
 #include "sim/check/verdict/check_isolation.h"
-#include "sim/fault/story.h"
 #include "sim/program/declared_invariant.h"
 #include "sim/program/limits_table.h"
 #include "sim/scenario/common_tolerance.h"
 #include "sim/scenario/program_actions.h"
 #include "sim/scenario/server_names.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace maelstrom {

@@ -23,8 +23,8 @@
 #include "sim/run/no_deadline.h"
 #include "sim/run/signature.h"
 #include "sim/run/work_watcher.h"
+#include "sim/story/story_director.h"
 #include "sim/world/driver_node.h"
-#include "sim/world/story_director.h"
 
 namespace ordain {
 namespace {

@@ -3,7 +3,7 @@
 #include "sim/core/group_names.h"
 #include "sim/run/no_deadline.h"
 #include "sim/run/run.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 
 namespace ordain {
 

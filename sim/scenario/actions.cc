@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/fault/story.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 

@@ -3,8 +3,8 @@
 #include <set>
 
 #include "sim/base/strings.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/byzantine_text.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace {

@@ -6,10 +6,10 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/comparison.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/scenario/scenario.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace field_bound {

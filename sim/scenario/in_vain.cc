@@ -5,11 +5,11 @@
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
+#include "sim/story/story.h"
 #include "sim/world/byzantine_faults.h"
 
 namespace ordain {

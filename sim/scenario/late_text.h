@@ -1,8 +1,8 @@
-// Finds the names and roles in a part of a story's entry (sim/fault/late_servers.h).
+// Finds the names and roles in a part of a story's entry (sim/story/late_servers.h).
 #pragma once
 
-#include "sim/fault/late_servers.h"
 #include "sim/scenario/reading.h"
+#include "sim/story/late_servers.h"
 
 namespace ordain {
 

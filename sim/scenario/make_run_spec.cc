@@ -5,7 +5,6 @@
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/strings.h"
 #include "sim/check/healing_adviser.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
 #include "sim/scenario/continuation.h"
@@ -16,6 +15,7 @@
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace {

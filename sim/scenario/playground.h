@@ -1,4 +1,4 @@
-// A playground is a story whose cluster does not depend on its entries (sim/fault/story.h). Its
+// A playground is a story whose cluster does not depend on its entries (sim/story/story.h). Its
 // key "playground" lists the explorer's controls.
 #pragma once
 

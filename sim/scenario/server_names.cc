@@ -5,8 +5,8 @@
 
 #include "sim/base/text.h"
 #include "sim/fault/action.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/protocol.h"
+#include "sim/story/story.h"
 #include "sim/world/driver_node.h"
 
 namespace ordain {

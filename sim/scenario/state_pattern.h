@@ -7,7 +7,7 @@
 #include "sim/core/story_words.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/scenario.h"
-#include "sim/world/state_condition.h"
+#include "sim/story/state_condition.h"
 
 namespace ordain {
 

@@ -1,8 +1,8 @@
 // Reads the entries that change one timer, message, link, action or fault in force.
 #pragma once
 
-#include "sim/fault/story.h"
 #include "sim/scenario/scenario.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 

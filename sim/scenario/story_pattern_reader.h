@@ -1,8 +1,8 @@
 // Reads the object under a story's "when", "expect" or "never".
 #pragma once
 
-#include "sim/fault/story_pattern.h"
 #include "sim/scenario/story_reader.h"
+#include "sim/story/story_pattern.h"
 
 namespace ordain {
 

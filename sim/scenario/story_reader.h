@@ -2,11 +2,11 @@
 // name those nodes.
 #pragma once
 
-#include "sim/fault/story.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/story_intervention.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 

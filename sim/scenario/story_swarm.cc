@@ -2,8 +2,8 @@
 
 #include "sim/base/quirks/stories.h"
 #include "sim/fault/message_fault.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/common_tolerance.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace {

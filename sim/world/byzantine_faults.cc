@@ -5,7 +5,7 @@
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/core/deviation.h"
-#include "sim/fault/story.h"
+#include "sim/story/story.h"
 #include "sim/world/byzantine_nodes.h"
 
 namespace ordain {

@@ -1,9 +1,9 @@
 // Applies a `lie` to the messages that it selects, in the queue and among the held ones.
 #include "sim/core/deviation.h"
 #include "sim/fault/chosen_lie.h"
+#include "sim/story/story_director.h"
 #include "sim/world/byzantine_faults.h"
 #include "sim/world/message_faults.h"
-#include "sim/world/story_director.h"
 
 namespace ordain {
 namespace {

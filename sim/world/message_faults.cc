@@ -4,7 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/fault/targets.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 
 namespace ordain {
 namespace {

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
+#include "sim/story/story_director.h"
 #include "sim/world/message_faults.h"
-#include "sim/world/story_director.h"
 
 namespace ordain {
 

@@ -4,7 +4,7 @@
 
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
-#include "sim/world/story_progress.h"
+#include "sim/story/story_progress.h"
 #include "sim/world/world.h"
 
 namespace ordain {

@@ -4,10 +4,10 @@
 #include "sim/base/quirks/simulator.h"
 #include "sim/core/causal_step.h"
 #include "sim/core/disk_misuse.h"
+#include "sim/story/story_director.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
-#include "sim/world/story_director.h"
 #include "sim/world/unknown_receiver.h"
 #include "sim/world/world.h"
 

@@ -1,10 +1,10 @@
 // What a strike of a fault rule does, and how it is undone.
 #include "sim/base/quirks/simulator.h"
 #include "sim/fault/effect_phrase.h"
+#include "sim/story/story_progress.h"
 #include "sim/world/byzantine_faults.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
-#include "sim/world/story_progress.h"
 #include "sim/world/world.h"
 
 namespace ordain {

@@ -5,11 +5,11 @@
 #include "sim/base/quirks/runner.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/fault/maintenance.h"
-#include "sim/fault/story.h"
+#include "sim/story/story.h"
+#include "sim/story/story_director.h"
 #include "sim/world/byzantine_faults.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
-#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {

@@ -10,13 +10,13 @@
 #include "sim/core/guest.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
+#include "sim/story/story_director.h"
 #include "sim/world/byzantine_faults.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/handler_call.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/message_faults.h"
-#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {

@@ -2,11 +2,11 @@
 #include <algorithm>
 
 #include "sim/base/quirks/simulator.h"
+#include "sim/story/story_director.h"
 #include "sim/world/handler_call.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
-#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {

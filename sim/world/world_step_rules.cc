@@ -1,7 +1,7 @@
 // Shows each step to the observer, and fires the rules that wait for a step.
 #include <algorithm>
 
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {

@@ -6,7 +6,7 @@
 #include "sim/core/job_result.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/maintenance.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {

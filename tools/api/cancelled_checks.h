@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <functional>
 
-#include "sim/fault/story.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
+#include "sim/story/story.h"
 
 namespace ordain::api {
 

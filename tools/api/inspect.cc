@@ -3,8 +3,8 @@
 #include "sim/base/text.h"
 #include "sim/core/group_names.h"
 #include "sim/explore/campaign/execute.h"
-#include "sim/fault/story.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/story/story.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {

@@ -5,10 +5,10 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
 #include "sim/scenario/systems.h"
+#include "sim/story/story.h"
 #include "tools/cli/program_options.h"
 
 namespace ordain::cli {

@@ -2,8 +2,8 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/story_swarm.h"
+#include "sim/story/story.h"
 #include "tools/api/cancelled_checks.h"
 #include "tools/cli/paragraph.h"
 

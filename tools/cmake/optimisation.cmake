@@ -15,7 +15,7 @@ if(ordain_release)
 elseif(CMAKE_BUILD_TYPE MATCHES "^(Quick|First)$")
   ordain_own_options(-O1 sim_base)  # xxHash 0.8.2 forces inlining that GCC cannot do at -Og
   if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-    set(optimised ${event_loop} sim_clock sim_machine sim_fault sim_run)
+    set(optimised ${event_loop} sim_clock sim_machine sim_fault sim_story sim_run)
     ordain_own_options(-O1 ${optimised})
     # Of the copies of a template or an inline function, the linker keeps the first. As options, the
     # optimised objects precede all others.

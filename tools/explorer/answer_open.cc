@@ -6,9 +6,9 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/counterexample/step_collector.h"
 #include "sim/explore/record/run_record.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
+#include "sim/story/story.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/play_offer.h"
 

@@ -8,7 +8,7 @@
 #include "sim/scenario/additions.h"
 #include "sim/scenario/story_action.h"
 #include "sim/scenario/story_reader.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 #include "tools/api/cancelled_checks.h"
 #include "tools/explorer/answers.h"
 

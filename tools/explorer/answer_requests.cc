@@ -1,7 +1,7 @@
 // Each node's latest request, with its result.
 #include "sim/core/group_names.h"
 #include "sim/run/export/event_text.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 #include "tools/explorer/answers.h"
 
 namespace ordain::explorer {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/story/story.h"
 
 namespace ordain::explorer {
 namespace {

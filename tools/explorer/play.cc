@@ -4,7 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/prepared_run.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 
 namespace ordain::explorer {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 #include "tools/explorer/editable_fields.h"
 
 namespace ordain::explorer {

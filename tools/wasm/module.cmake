@@ -14,7 +14,7 @@ set_target_properties(tools_api PROPERTIES LINK_LIBRARIES sim_explore INTERFACE_
 # Every saved page contains the module, so only the event loop and Raft keep the faster -Os.
 ordain_own_options(-Oz sim_check sim_scenario sim_explore tools_api tools_explorer protocols_ping
   protocols_paxos protocols_commit protocols_sharding protocols_mapreduce protocols_rdd
-  tools_authoring protocols_pbft protocols_kv sim_fault sim_run)
+  tools_authoring protocols_pbft protocols_kv sim_fault sim_story sim_run)
 
 ordain_sources_of(tools/wasm sources)
 add_executable(ordain_core ${sources})

@@ -6,10 +6,10 @@
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
-#include "sim/fault/story.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/story_swarm.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace {

@@ -7,11 +7,11 @@
 #include "sim/base/text.h"
 #include "sim/check/sanitizer_violation.h"
 #include "sim/explore/campaign/activity.h"
-#include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/setting_times.h"
+#include "sim/story/story.h"
 #include "sim/world/driver_node.h"
 
 namespace ordain {

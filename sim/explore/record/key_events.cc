@@ -8,10 +8,10 @@
 #include "sim/base/rng.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/fault/story.h"
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
+#include "sim/story/story.h"
 #include "sim/world/liveness_stop.h"
 
 namespace ordain {

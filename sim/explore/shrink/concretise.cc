@@ -7,8 +7,8 @@
 #include "sim/explore/shrink/kept_faults.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/fault/message_fault.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/fault_writer.h"
+#include "sim/story/story.h"
 
 namespace ordain::shrinking {
 namespace {

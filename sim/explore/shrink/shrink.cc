@@ -18,13 +18,13 @@
 #include "sim/explore/shrink/tree.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/explore/steps/quiet_scenario.h"
-#include "sim/fault/story.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 namespace {

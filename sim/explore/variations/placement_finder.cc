@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/world/story_progress.h"
+#include "sim/story/story_progress.h"
 
 namespace ordain::variations {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/time_scales.h"
-#include "sim/world/story_progress.h"
+#include "sim/story/story_progress.h"
 
 namespace ordain::variations {
 namespace {

@@ -7,7 +7,7 @@
 #include "protocols/runs_library.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/world/story_progress.h"
+#include "sim/story/story_progress.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tools/explorer/session.h"

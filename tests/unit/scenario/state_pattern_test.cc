@@ -4,10 +4,10 @@
 
 #include "protocols/builtin.h"
 #include "sim/core/group_names.h"
-#include "sim/fault/story.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/story/story.h"
 #include "tests/support/draws.h"
 #include "tests/support/paths.h"
 #include "tests/support/scenarios.h"

@@ -1,7 +1,7 @@
 // Removes the entries of a story, by delta debugging.
 #include "sim/explore/shrink/ddmin.h"
 #include "sim/explore/shrink/passes.h"
-#include "sim/fault/story.h"
+#include "sim/story/story.h"
 
 namespace ordain::shrinking {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 
 #include <algorithm>
 

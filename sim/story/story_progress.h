@@ -3,10 +3,10 @@
 
 #include <map>
 
-#include "sim/fault/story.h"
 #include "sim/fault/story_note.h"
 #include "sim/fault/targets.h"
-#include "sim/world/background_writes.h"
+#include "sim/story/background_writes.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 

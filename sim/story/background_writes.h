@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/core/operation.h"
-#include "sim/fault/story.h"
+#include "sim/story/story.h"
 
 namespace ordain {
 

@@ -1,9 +1,9 @@
 // Carries out the entries that change one timer, message, link, action or fault in force.
 #include <algorithm>
 
+#include "sim/story/story_director.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/program_timers.h"
-#include "sim/world/story_director.h"
 
 namespace ordain {
 namespace {

@@ -1,5 +1,5 @@
 // A story: the entries of a scenario's "events". Each has a fault rule, which decides when it
-// fires. sim/world/story_director.h carries the entries out.
+// fires. sim/story/story_director.h carries the entries out.
 #pragma once
 
 #include <set>
@@ -8,8 +8,8 @@
 #include "sim/core/action_call.h"
 #include "sim/core/story_words.h"
 #include "sim/fault/fault_spec.h"
-#include "sim/fault/late_servers.h"
-#include "sim/fault/story_pattern.h"
+#include "sim/story/late_servers.h"
+#include "sim/story/story_pattern.h"
 
 namespace ordain {
 

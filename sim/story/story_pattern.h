@@ -8,7 +8,7 @@
 
 namespace ordain {
 
-class StateCondition;  // sim/world/state_condition.h
+class StateCondition;  // sim/story/state_condition.h
 
 // A fact, a step, or the sending or receipt of a message.
 struct Sighting {

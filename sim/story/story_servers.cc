@@ -3,7 +3,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/world/story_director.h"
+#include "sim/story/story_director.h"
 
 namespace ordain {
 

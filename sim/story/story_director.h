@@ -2,7 +2,7 @@
 // compares their results with the expected ones. tools/docs/scenarios.md has the rules of a story.
 #pragma once
 
-#include "sim/world/story_progress.h"
+#include "sim/story/story_progress.h"
 #include "sim/world/world.h"
 
 namespace ordain {

@@ -3,10 +3,10 @@
 #include <map>
 
 #include "sim/base/strings.h"
+#include "sim/story/story_director.h"
 #include "sim/world/byzantine_faults.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
-#include "sim/world/story_director.h"
 
 namespace ordain {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/fault/story_pattern.h"
+#include "sim/story/story_pattern.h"
 
 #include "sim/fault/fault_engine.h"
 

@@ -1,4 +1,4 @@
-#include "sim/fault/story.h"
+#include "sim/story/story.h"
 
 #include <algorithm>
 

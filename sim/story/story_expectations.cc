@@ -8,9 +8,9 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/story/state_condition.h"
+#include "sim/story/story_director.h"
 #include "sim/world/driver_node.h"
-#include "sim/world/state_condition.h"
-#include "sim/world/story_director.h"
 
 namespace ordain {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/world/background_writes.h"
+#include "sim/story/background_writes.h"
 
 #include <algorithm>
 

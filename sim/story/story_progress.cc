@@ -1,4 +1,4 @@
-#include "sim/world/story_progress.h"
+#include "sim/story/story_progress.h"
 
 #include <algorithm>
 
