@@ -3,12 +3,17 @@
 #include <array>
 
 namespace ordain {
-namespace fault_table {
+namespace fault_kinds {
 namespace {
 
 using enum FaultKind;
 
 constexpr std::string_view kNoMatch = "it selected no message";
+
+constexpr FaultSupport kSimulated{.live = false};
+constexpr FaultSupport kProtocols{.programs = false, .clusters = false, .live = false};
+constexpr FaultSupport kPrograms{.protocols = false, .live = false};
+constexpr FaultSupport kClusters{.protocols = false, .programs = false, .live = false};
 
 constexpr auto kRows = std::to_array<FaultRow>({
     {.kind = crash,
@@ -48,50 +53,61 @@ constexpr auto kRows = std::to_array<FaultRow>({
     {.kind = drop,
      .text = {"drop", "the selected messages are lost", "the loss of ", kNoMatch},
      .scope = FaultScope::links,
-     .lasts = true},
+     .lasts = true,
+     .support = kSimulated},
     {.kind = delay,
      .text = {"delay", "the selected messages arrive later", "the delay of ", kNoMatch},
      .scope = FaultScope::links,
-     .lasts = true},
+     .lasts = true,
+     .support = kSimulated},
     {.kind = duplicate,
      .text = {"duplicate", "the selected messages arrive twice", "the duplication of ", kNoMatch},
      .scope = FaultScope::links,
-     .lasts = true},
+     .lasts = true,
+     .support = kSimulated},
     {.kind = reset,
      .text = {"reset", "a real server's TCP connection loses a segment, and is reset",
               "the connection reset at ", kNoMatch},
-     .scope = FaultScope::links},
+     .scope = FaultScope::links,
+     .support = kPrograms},
     {.kind = lie,
      .text = {"lie", "a Byzantine server changes fields of the selected messages", "the lie in ",
               kNoMatch},
      .scope = FaultScope::links,
-     .lasts = true},
+     .lasts = true,
+     .support = kProtocols},
     {.kind = terminate,
      .text = {"terminate", "a real server gets SIGTERM, and is killed after a grace period",
               "the termination of "},
      .scope = FaultScope::programs,
      .lasts = true,
-     .ended_by = restart},
+     .ended_by = restart,
+     .support = kClusters},
     {.kind = rolling_restart,
      .text = {"rolling_restart", "real servers stop, restart and become ready, one at a time",
               "the rolling restart of "},
-     .scope = FaultScope::programs},
+     .scope = FaultScope::programs,
+     .support = kClusters},
     {.kind = upgrade,
      .text = {"upgrade", "a rolling restart with another version of the cluster file",
               "the upgrade of "},
-     .scope = FaultScope::programs},
+     .scope = FaultScope::programs,
+     .support = kClusters},
     {.kind = admin,
      .text = {"admin", "runs an admin task of the cluster file", "the admin task for "},
-     .scope = FaultScope::programs},
+     .scope = FaultScope::programs,
+     .support = kClusters},
     {.kind = stall,
      .text = {"stall", "one thread of a program is delayed, while the others run", "the stall of "},
      .scope = FaultScope::programs,
-     .lasts = true},
+     .lasts = true,
+     .support = kPrograms},
     {.kind = byzantine,
      .text = {"byzantine",
               "the server may equivocate, omit messages or lie, and properties ignore it",
               "the Byzantine fault of ", "the server was already Byzantine"},
-     .needs = {.honest = true}},
+     .needs = {.honest = true},
+     .support = kProtocols},
 });
 
 constexpr bool has_each_kind_in_order() {
@@ -130,20 +146,20 @@ struct KindOfStruct {
 };
 
 }  // namespace
-}  // namespace fault_table
+}  // namespace fault_kinds
 
-std::span<const FaultRow> fault_rows() { return fault_table::kRows; }
+std::span<const FaultRow> fault_rows() { return fault_kinds::kRows; }
 
-const FaultRow& row_of(FaultKind kind) { return fault_table::kRows.at(static_cast<size_t>(kind)); }
+const FaultRow& row_of(FaultKind kind) { return fault_kinds::kRows.at(static_cast<size_t>(kind)); }
 
-FaultKind kind_of(const Action& fault) { return visit_fault(fault, fault_table::KindOfStruct{}); }
+FaultKind kind_of(const Action& fault) { return visit_fault(fault, fault_kinds::KindOfStruct{}); }
 
 const ActionText& message_fault_text(MessageEffect effect) {
   constexpr ActionText kHold = faults::Hold::kText;
   static constexpr ActionText kSelectiveHold{kHold.name, kHold.about, "the hold on ",
-                                             fault_table::kNoMatch};
+                                             fault_kinds::kNoMatch};
   if (effect == MessageEffect::hold) return kSelectiveHold;
-  return row_of(fault_table::KindOfStruct{}(MessageFault{effect})).text;
+  return row_of(fault_kinds::KindOfStruct{}(MessageFault{effect})).text;
 }
 
 std::string_view unmet_need(const Action& fault, const NodeCondition& node) {

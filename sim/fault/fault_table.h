@@ -28,6 +28,12 @@ struct NodeNeeds {
   bool paused = false, unpaused = false, honest = false;
 };
 
+// The kinds of run that can inject a fault. `programs` are those of --bin.
+struct FaultSupport {
+  bool protocols = true, programs = true, clusters = true;
+  bool live = true;  // unless its rule selects single messages
+};
+
 struct FaultRow {
   FaultKind kind{};
   ActionText text{};
@@ -35,6 +41,7 @@ struct FaultRow {
   NodeNeeds needs{};
   bool lasts = false;                   // it may have a duration
   std::optional<FaultKind> ended_by{};  // the fault that ends it sooner
+  FaultSupport support{};
 
   // Such a fault counts against max_down.
   constexpr bool takes_node_down() const { return ended_by == FaultKind::restart; }
