@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,6 +27,10 @@ struct At {
 };
 
 std::string allowed_nodes(const Groups& nodes);  // "n1 to n5, c1 to c3"
+
+namespace detail {
+class ServerWords;  // server_words.h
+}  // namespace detail
 
 class Reading {
  public:
@@ -62,6 +67,8 @@ class Reading {
   std::vector<Problem> problems() const;
 
  private:
+  friend class detail::ServerWords;
+
   struct Located {
     Place place;
     Problem problem;
@@ -73,6 +80,7 @@ class Reading {
   std::vector<Problem> warnings_;
   size_t unlisted_ = 0;
   Groups nodes_;
+  std::shared_ptr<detail::ServerWords> server_words_;  // null outside a story's entry
 };
 
 }  // namespace ordain
