@@ -6,6 +6,8 @@
 
 namespace ordain {
 
+struct StoryAccount;
+
 // A run has at most one note of each kind for an entry.
 struct StoryNote {
   enum class Kind : uint8_t {

@@ -27,8 +27,10 @@ struct StruckFault {
   Time awaits_error_until{};  // a call that fails before then shortens `lasts`
   // The targets on which it acted at once. Prolonging an earlier crash or pause does not count.
   uint32_t affected_nodes{};
-  bool met_no_message = false;  // of a partition or a hold; set only in a run's result
-  std::string obstacle{};       // why a lie left a selected message as it was
+  bool met_no_message = false;     // of a partition or a hold; set only in a run's result
+  std::string obstacle{};          // why a lie left a selected message as it was
+  uint64_t messages = 0;           // that it selected and affected
+  std::vector<NodeId> deviated{};  // those of a story's Byzantine `nodes` that have misbehaved
 };
 
 }  // namespace ordain

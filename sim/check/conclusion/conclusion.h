@@ -3,6 +3,7 @@
 
 #include <array>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,7 @@ std::string_view name_of(Status status);
 }  // namespace api
 
 class JsonWriter;
+struct StoryAccount;
 
 // Returns the names whose count is 0.
 std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& counts);
@@ -44,6 +46,8 @@ struct StoryEvidence {
   uint64_t runs = 0, disturbed = 0;
   uint64_t as_written = 0;             // each entry happened, and each expectation held
   std::map<uint64_t, Check> checks{};  // by the index of the entry
+  // Null without a story. Copies share it until one of them adds to it.
+  std::shared_ptr<StoryAccount> account{};
 
   void add(const StoryEvidence& more);
 };
