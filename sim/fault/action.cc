@@ -1,7 +1,6 @@
 #include "sim/fault/action.h"
 
 #include "sim/fault/fault_table.h"
-#include "sim/fault/maintenance.h"
 
 namespace ordain {
 
@@ -41,12 +40,6 @@ Target* Action::other() {
 std::vector<ActionText> action_texts() {
   std::vector<ActionText> out;
   boost::mp11::mp_for_each<faults::Any>([&](const auto& kind) { out.push_back(kind.kText); });
-  return out;
-}
-
-std::vector<ActionText> action_texts_with_maintenance() {
-  std::vector<ActionText> out;
-  for (const FaultRow& row : fault_rows()) out.push_back(row.text);
   return out;
 }
 

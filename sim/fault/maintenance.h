@@ -16,9 +16,6 @@ namespace ordain {
 
 inline constexpr std::string_view kInitialVersion = "initial";
 
-// action_texts() has only the kinds of faults::Any, which every protocol accepts.
-std::vector<ActionText> action_texts_with_maintenance();
-
 // The names that faults may use, each with the servers that it applies to.
 struct MaintenanceCatalog {
   using Names = std::map<std::string, std::vector<NodeId>>;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/fault/fault_table.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/targets.h"
 
@@ -87,8 +88,8 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
                 SwarmDraw& out) {
   faults.reserve(faults.size() + spec.rules.size());
   for (uint32_t i = 0; i < spec.rules.size(); ++i) {
-    const bool is_once = spec.rules[i].action.byzantine() != nullptr &&
-                         spec.rules[i].trigger.kind == TriggerKind::at;
+    const bool is_once =
+        row_of(spec.rules[i].action).is_permanent && spec.rules[i].trigger.kind == TriggerKind::at;
     if (!drawer.on(100 + i, is_once ? spec.rules[i].share_of_runs : spec.chance)) continue;
     FaultRule rule = spec.rules[i];
     if (is_once) rule.share_of_runs = {1, 1};

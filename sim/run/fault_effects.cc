@@ -5,29 +5,18 @@
 #include <utility>
 
 #include "sim/base/assert.h"
-#include "sim/fault/message_fault.h"
+#include "sim/fault/fault_table.h"
 
 namespace ordain {
-namespace {
-
-bool may_find_no_node(const Action& action) {
-  return action.as<faults::Crash>() != nullptr || action.as<faults::Restart>() != nullptr ||
-         action.as<faults::Pause>() != nullptr || action.as<faults::Resume>() != nullptr ||
-         action.as<faults::Wipe>() != nullptr || action.as<faults::Disk>() != nullptr;
-}
-
-}  // namespace
 
 void mark_unused_cuts(const Cuts& cuts, std::vector<StruckFault>& struck) {
   std::vector<uint64_t> used = cuts.used_ids();
   std::sort(used.begin(), used.end());
   for (StruckFault& fault : struck) {
-    const auto* hold = fault.action.as<faults::Hold>();
-    if (hold != nullptr && hold->messages) {
-      fault.met_no_message = !fault.changed;
-    } else if (hold != nullptr || fault.action.as<faults::Partition>() != nullptr) {
-      fault.met_no_message = !std::binary_search(used.begin(), used.end(), fault.id.packed());
-    }
+    if (!row_of(fault.action).blocks_links()) continue;
+    fault.met_no_message = message_fault(fault.action) != nullptr
+                               ? !fault.changed
+                               : !std::binary_search(used.begin(), used.end(), fault.id.packed());
   }
 }
 
@@ -35,10 +24,13 @@ std::map<std::string, uint64_t> fault_effects(const RunResult& result) {
   std::map<std::string, uint64_t> out = result.faults;
   std::set<NodeId> byzantine;
   for (const StruckFault& fault : result.struck) {
-    if (fault.action.byzantine()) byzantine.insert(fault.nodes.begin(), fault.nodes.end());
-    const MessageFault* selects = message_fault(fault.action);
-    const bool is_lie = selects != nullptr && selects->lie;  // its messages are counted as well
-    const bool found_no_node = fault.affected_nodes == 0 && may_find_no_node(fault.action);
+    if (fault.action.byzantine()) {
+      byzantine.insert(fault.nodes.begin(), fault.nodes.end());
+      continue;
+    }
+    const FaultRow& row = row_of(fault.action);
+    const bool is_lie = row.selects == MessageEffect::lie;  // its messages are counted as well
+    const bool found_no_node = fault.affected_nodes == 0 && row.needs != NodeNeeds{};
     if (!found_no_node && !fault.met_no_message && !is_lie) continue;
     uint64_t& times = out[std::string(fault.action.text().name)];
     SIM_ASSERT(times > 0);

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/message_fault_text.h"
+#include "sim/scenario/late_fault.h"
 
 namespace ordain {
 namespace action_text {
@@ -159,11 +161,11 @@ void read(const At& at, Clock& clock, Reading& reading) {
   }
 }
 
-bool overlap(const std::vector<std::vector<NodeId>>& groups) {
+bool are_disjoint(const std::vector<std::vector<NodeId>>& groups) {
   std::vector<NodeId> all;
   for (const auto& group : groups) all.insert(all.end(), group.begin(), group.end());
   std::sort(all.begin(), all.end());
-  return std::adjacent_find(all.begin(), all.end()) != all.end();
+  return std::adjacent_find(all.begin(), all.end()) == all.end();
 }
 
 void read(const At& at, Partition& partition, Reading& reading) {
@@ -190,7 +192,8 @@ void read(const At& at, Partition& partition, Reading& reading) {
     partition = {shape.one_way->target, shape.one_way->other, PartitionShape::one_way};
   } else if (shape.groups) {
     partition = {{}, {}, PartitionShape::symmetric, *shape.groups};
-    if (overlap(partition.groups)) reading.problem(at, "a node is in two groups");
+    LateSides(at.value.items.front(), partition.groups, reading.nodes())
+.require(at, are_disjoint, {"", "a node is in two groups", "", ""}, reading);
   } else if (shape.bridge) {
     partition = {*shape.bridge, {}, PartitionShape::bridge};
   } else {
@@ -271,8 +274,9 @@ Value partition_schema(const Limits&) {
 }
 
 template <class Kind>
-Field field_of(const Kind&) {
-  Field out = nested_field(Kind::kText.name, NestedAs::object, nullptr, Kind::kText.about);
+Field field_of(const Kind& blank) {
+  const ActionText text = row_of(blank).text;
+  Field out = nested_field(text.name, NestedAs::object, nullptr, text.about);
   if constexpr (std::is_same_v<Kind, Partition>) {
     out.words = "`ring`, `random`, or an object with one shape";
     out.schema = partition_schema;
@@ -294,7 +298,13 @@ Field field_of(const Kind&) {
   return out;
 }
 
+Field field_of(const MessageFault& blank) { return message_fault_field(blank.effect); }
 Field field_of(const Hold&) { return message_fault_field(MessageEffect::hold); }
+Field field_of(const faults::Byzantine&) { return byzantine_field(); }
+
+Value write(const faults::Byzantine& fault, const WriteContext& context) {
+  return write_byzantine(fault, context);
+}
 
 // --- Maintenance is its target, or an object that also names a version or task.
 
@@ -313,20 +323,20 @@ std::shared_ptr<const AnyTable> maintenance_table(MaintenanceKind kind) {
       .share();
 }
 
-template <MaintenanceKind kKind>
-Field maintenance_field() {
-  const ActionText text = Action(faults::Maintenance{kKind}).text();
+Field field_of(const faults::Maintenance& blank) {
+  const MaintenanceKind kind = blank.kind;
+  const ActionText text = row_of(blank).text;
   Field out = nested_field(text.name, NestedAs::object, nullptr, text.about);
-  if (name_key(kKind) != nullptr) {
-    out.nested = maintenance_table(kKind);
+  if (name_key(kind) != nullptr) {
+    out.nested = maintenance_table(kind);
   } else {
     out.words = Codec<Target>::words();
     out.schema = Codec<Target>::schema;
   }
-  out.read = +[](const At& at, void* object, const Limits&, Reading& reading) {
-    faults::Maintenance work{kKind};
-    name_key(kKind) != nullptr ? maintenance_table(kKind)->read(at, &work, reading)
-                               : Codec<Target>::read(at, work.target, {}, reading);
+  out.read = [kind](const At& at, void* object, const Limits&, Reading& reading) {
+    faults::Maintenance work{kind};
+    name_key(kind) != nullptr ? maintenance_table(kind)->read(at, &work, reading)
+                              : Codec<Target>::read(at, work.target, {}, reading);
     static_cast<SpelledAction*>(object)->action = work;
   };
   return out;
@@ -382,8 +392,8 @@ void read_stall(const At& at, void* object, const Limits&, Reading& reading) {
   static_cast<SpelledAction*>(object)->action = faults::Stall{text.target, site, text.nth};
 }
 
-Field stall_field() {
-  const ActionText text = Action(faults::Stall{}).text();
+Field field_of(const faults::Stall& blank) {
+  const ActionText text = row_of(blank).text;
   Field out = nested_field(text.name, NestedAs::object, nullptr, text.about);
   out.words =
       "a target, or an object with `target` and a site: `call`, or `offset` with `function` and "
@@ -408,18 +418,10 @@ Value write(const faults::Stall& stall, const WriteContext& context) {
 
 Table<SpelledAction> action_table() {
   Table<SpelledAction> out("action");
-  boost::mp11::mp_for_each<faults::Any>(
-      [&](const auto& kind) { out.field(action_text::field_of(kind)); });
-  for (const auto effect : {MessageEffect::drop, MessageEffect::delay, MessageEffect::duplicate,
-                            MessageEffect::reset, MessageEffect::lie}) {
-    out.field(message_fault_field(effect));
+  for (const FaultRow& row : fault_rows()) {
+    out.field(visit_fault(blank_fault(row.kind),
+                          [](const auto& blank) { return action_text::field_of(blank); }));
   }
-  out.field(action_text::maintenance_field<MaintenanceKind::terminate>());
-  out.field(action_text::maintenance_field<MaintenanceKind::rolling_restart>());
-  out.field(action_text::maintenance_field<MaintenanceKind::upgrade>());
-  out.field(action_text::maintenance_field<MaintenanceKind::admin>());
-  out.field(action_text::stall_field());
-  out.field(byzantine_field());
   return out;
 }
 
@@ -428,12 +430,12 @@ Value write_target(const Target& target, const WriteContext& context) {
 }
 
 Value write_action(const Action& action, const WriteContext& context) {
-  if (message_fault(action) != nullptr) return write_message_fault(action, context);
-  if (action.byzantine()) return write_byzantine(*action.byzantine(), context);
-  if (action.stall()) return action_text::write(*action.stall(), context);
-  if (action.maintenance()) return action_text::write(*action.maintenance(), context);
-  return std::visit([&](const auto& kind) { return action_text::write(kind, context); },
-                    action.kind());
+  return visit_fault(action, [&]<class Kind>(const Kind& kind) {
+    if constexpr (!std::is_same_v<Kind, MessageFault>) {
+      if (message_fault(action) == nullptr) return action_text::write(kind, context);
+    }
+    return write_message_fault(action, context);
+  });
 }
 
 }  // namespace ordain

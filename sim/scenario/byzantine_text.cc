@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/sampled_rules.h"
 #include "sim/scenario/codec_model.h"
+#include "sim/scenario/late_fault.h"
 
 namespace ordain {
 namespace byzantine_text {
@@ -82,11 +83,11 @@ void read(const At& at, void* object, const Limits& /*limits*/, Reading& reading
   if (reading.count() > before) return;
   Byzantine fault{.target = text.target, .behaviours = text.behaviours};
   if (text.count.value != nullptr) read_count(text.count.at(), fault, reading);
-  if (text.twins && !are_two_sides(*text.twins)) {
-    reading.problem({*at.value.find("twins"), &at, "/twins"},
-                    "\"twins\" needs two lists that share no node", "",
-                    R"(for example: [["n2", "c1"], ["n3", "c2"]])");
-  } else if (text.twins) {
+  if (text.twins) {
+    const At twins{*at.value.find("twins"), &at, "/twins"};
+    const Problem problem{"", "\"twins\" needs two lists that share no node", "",
+                    R"(for example: [["n2", "c1"], ["n3", "c2"]])"};
+    LateSides(twins.value, *text.twins, reading.nodes()).require(twins, are_two_sides, problem, reading);
     fault.twins = *text.twins;
   }
   static_cast<SpelledAction*>(object)->action = fault;
@@ -124,20 +125,6 @@ Value write_byzantine(const faults::Byzantine& fault, const WriteContext& contex
     for (const NodeId node : side) names.items.push_back(Value::string(context.nodes.name(node)));
   }
   return out.items.size() == 1 ? out.items.front() : out;
-}
-
-void check_byzantine(const At& at, const FaultRule& rule, bool runs_programs, Reading& reading) {
-  const Target& target = *rule.action.target();
-  const auto is_client = [&](NodeId node) { return !reading.nodes().is_server(node); };
-  if (runs_programs) {
-    reading.problem(at, R"("byzantine" applies only to C++ protocols)", "",
-                    R"(use "drop", "delay" or "duplicate" for a program's messages)");
-  } else if (target.kind == TargetKind::any_client ||
-             std::any_of(target.nodes.begin(), target.nodes.end(), is_client)) {
-    reading.problem(at, "only servers can be Byzantine", "", R"(name a server, or use "any")");
-  } else if (rule.for_high.ns > 0) {
-    reading.problem(at, "a Byzantine server never becomes honest again", "", R"(remove "for")");
-  }
 }
 
 bool is_byzantine_count(const std::string& word) {

@@ -9,7 +9,6 @@ namespace ordain {
 // Returns the action's field of a SpelledAction.
 Field byzantine_field();
 Value write_byzantine(const faults::Byzantine& fault, const WriteContext& context);
-void check_byzantine(const At& at, const FaultRule& rule, bool runs_programs, Reading& reading);
 
 // Returns whether the word is a value of "count", such as 2 or f+1.
 bool is_byzantine_count(const std::string& word);

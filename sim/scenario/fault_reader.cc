@@ -7,9 +7,9 @@
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/disk/file_pattern.h"
-#include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/fact_pattern.h"
+#include "sim/scenario/fault_key.h"
 #include "sim/scenario/fault_text.h"
 #include "sim/scenario/maintenance_check.h"
 #include "sim/scenario/message_pattern.h"
@@ -61,8 +61,7 @@ void check_step(const At& when, const FaultContext& context, Reading& reading) {
 }
 
 void check_after_writes(const At& at, const FaultRule& rule, Reading& reading) {
-  const bool cuts_power =
-      rule.action.as<faults::Crash>() != nullptr && rule.action.as<faults::Kill>() == nullptr;
+  const bool cuts_power = row_of(rule.action).cuts_power();
   if (!rule.trigger.after_writes || (cuts_power && rule.trigger.after_high.ns == 0)) return;
   reading.problem(at, R"("after_writes" requires a "crash" without "after")", "",
                   R"(use "crash": "reporter")");
@@ -144,7 +143,11 @@ void read_trigger(const At& at, const std::string& chosen, const Rule& text,
 
 // Only what has an end can be undone by itself.
 void check_duration(const At& at, const FaultRule& rule, Reading& reading) {
-  if (rule.for_high.ns > 0 && !rule.action.lasts()) {
+  if (rule.for_high.ns <= 0 || rule.action.lasts()) return;
+  if (const FaultRow& row = row_of(rule.action); row.is_permanent) {
+    reading.problem(at, "a \"" + std::string(row.text.name) + "\" fault never ends", "",
+                    R"(remove "for")");
+  } else {
     reading.problem(at, "\"for\" needs a lasting fault, but \"" +
                             std::string(rule.action.text().name) + "\" is instantaneous here");
   }
@@ -179,19 +182,19 @@ void check_leader(const At& at, const FaultRule& rule, const FaultContext& conte
 
 void check_program_keys(const At& at, const FaultRule& rule, const FaultContext& context,
                         Reading& reading) {
-  const bool stops = rule.action.as<faults::Crash>() != nullptr;
+  const FaultRow& row = row_of(rule.action);
   if ((rule.crash_point || rule.loss_seed != 0) && !context.runs_programs) {
     reading.problem(at, "\"crash_point\" and \"loss_seed\" apply only to programs", "",
                     "use \"when\" to aim a fault at a fact");
   } else if (awaits_single_message(rule.action) && !context.runs_programs) {
-    reading.problem(at, R"("reset" and "single" apply only to programs)", "",
+    reading.problem(at, R"("single" applies only to programs)", "",
                     R"(use "drop" or "delay" with "first": 1)");
-  } else if (rule.crash_point && !stops) {
+  } else if (rule.crash_point && !row.crashes_node()) {
     reading.problem(at, "\"crash_point\" requires \"kill\" or \"crash\"");
-  } else if (rule.loss_seed != 0 && (!stops || rule.action.as<faults::Kill>() != nullptr)) {
+  } else if (rule.loss_seed != 0 && !row.cuts_power()) {
     reading.problem(at, "\"loss_seed\" requires \"crash\"");
   } else if (rule.crash_point && rule.crash_point->kept_pages &&
-             (!rule.crash_point->tearable || rule.action.as<faults::Kill>() == nullptr)) {
+             (!rule.crash_point->tearable || row.cuts_power())) {
     reading.problem(at, R"("kept_pages" requires "kill" and "tearable": true)", "",
                     R"("loss_seed" decides what a "crash" keeps)");
   } else if (rule.await_error_until && (!context.runs_programs || rule.for_low.ns <= 0 ||
@@ -201,16 +204,36 @@ void check_program_keys(const At& at, const FaultRule& rule, const FaultContext&
   }
 }
 
-void complete_stall(const At& at, FaultRule& rule, const FaultContext& context, Reading& reading) {
-  const std::vector<NodeId>& nodes = rule.action.target()->nodes;
-  const auto is_client = [&](NodeId node) { return !reading.nodes().is_server(node); };
-  if (!context.runs_programs) {
-    reading.problem(at, R"("stall" applies only to programs)", "",
-                    R"(use "pause", or a "disk" fault with "stall")");
-  } else if (rule.action.target()->kind == TargetKind::any_client ||
-             std::any_of(nodes.begin(), nodes.end(), is_client)) {
-    reading.problem(at, R"("stall" applies only to servers)", "", R"(use "pause" for a client)");
-  } else if (at.value.find("for") == nullptr) {
+// Returns whether this scenario can have the fault's kind, on the nodes that it names.
+bool check_support(const At& at, const Action& action, const FaultContext& context,
+                   Reading& reading) {
+  const FaultRow& row = row_of(action);
+  const FaultSupport& support = row.support;
+  const auto refuse = [&](const char* subjects, std::string_view suggestion) {
+    reading.problem(at, '"' + std::string(row.text.name) + "\" applies only to " + subjects, "",
+                    std::string(suggestion));
+    return false;
+  };
+  const bool is_supported = context.maintenance != nullptr ? support.clusters
+                            : context.runs_programs        ? support.programs
+                                                           : support.protocols;
+  if (!is_supported) {
+    return refuse(support.protocols  ? "C++ protocols"
+                  : support.programs ? "programs"
+                                     : "the servers of a cluster file (--cluster)",
+                  support.instead);
+  }
+  if (!row.servers_only) return true;
+  const Target& target = *action.target();
+  const auto is_server = [&](NodeId node) { return reading.nodes().is_server(node); };
+  if (target.kind != TargetKind::any_client &&
+      std::all_of(target.nodes.begin(), target.nodes.end(), is_server))
+    return true;
+  return refuse("servers that faults may hit", R"(name such a server, or use "any")");
+}
+
+void complete_stall(const At& at, FaultRule& rule, Reading& reading) {
+  if (at.value.find("for") == nullptr) {
     rule.for_low = milliseconds(1);
     rule.for_high = seconds(1);
   } else if (rule.for_low.ns <= 0) {
@@ -274,8 +297,9 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   static const std::vector<std::string> actions = action_table().keys();
   const bool sound = reading.count() == before;
   const std::vector<std::string> triggers{"at", "every", "when"};
+  const FaultRow* row = fault_row_in(at.value);
   const bool from_start =
-      (message_fault(text.what.action) != nullptr || at.value.find("byzantine") != nullptr) &&
+      (message_fault(text.what.action) != nullptr || (row != nullptr && row->is_permanent)) &&
       given(at, triggers).empty();
   const auto trigger = from_start ? "at" : exactly_one(at, triggers, "trigger", sound, reading);
   const auto chosen = exactly_one(at, actions, "action", sound, reading);
@@ -292,10 +316,10 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (target != nullptr && target->kind == TargetKind::nodes && target->nodes.empty()) {
     reading.problem(at, "this fault's target has no server", "a region with servers, or nodes");
   }
-  rule.action.byzantine() ? check_byzantine(at, rule, context.runs_programs, reading)
-                          : check_duration(at, rule, reading);
+  if (!check_support(at, rule.action, context, reading)) return rule;
+  check_duration(at, rule, reading);
   check_after_writes(at, rule, reading);
-  if (rule.action.stall() != nullptr) complete_stall(at, rule, context, reading);
+  if (rule.action.stall() != nullptr) complete_stall(at, rule, reading);
   check_program_keys(at, rule, context, reading);
   if (*chosen == "disk") check_disk_keys({action, &at, "/disk"}, context, reading);
   if (text.unsent_to) read_unsent(at, *text.unsent_to, rule.action, reading);

@@ -35,20 +35,7 @@ void restrict_to_name(const At& at, const std::string& noun, const MaintenanceCa
 void check_maintenance(const At& at, const MaintenanceCatalog* catalog, Action& action,
                        Reading& reading) {
   const faults::Maintenance* work = action.maintenance();
-  if (work == nullptr) return;
-  const std::string key = '"' + std::string(action.text().name) + '"';
-  if (catalog == nullptr) {
-    return reading.problem(at, key + " applies only to the servers of a cluster file (--cluster)",
-                           "", R"(use "kill" or "crash" to stop other nodes)");
-  }
-  const std::vector<NodeId>& nodes = work->target.nodes;
-  const auto is_server = [&](NodeId node) { return reading.nodes().is_server(node); };
-  if (work->target.kind == TargetKind::any_client ||
-      !std::all_of(nodes.begin(), nodes.end(), is_server)) {
-    return reading.problem(at, key + " applies only to servers that faults may hit", "",
-                           R"(name such a server, or use "any")");
-  }
-  if (!catalog->is_known) return;
+  if (work == nullptr || catalog == nullptr || !catalog->is_known) return;
   if (work->kind == MaintenanceKind::upgrade) {
     restrict_to_name(at, "version", catalog->versions, action, reading);
   } else if (work->kind == MaintenanceKind::admin) {

@@ -4,6 +4,7 @@
 
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
+#include "sim/scenario/fault_key.h"
 #include "sim/scenario/timing_probe.h"
 
 namespace ordain::default_swarm {
@@ -23,12 +24,11 @@ Value every_client(const Scenario& scenario) {
 
 // A restart would end the client's pause, so one crashed client stays down until healing.
 void keep_crashed_client_down(Value& rule) {
-  for (const char* action : {"crash", "kill"}) {
-    const Value* target = rule.find(action);
-    if (target == nullptr || target->text != "any_client") continue;
-    rule.erase("for");
-    rule.set("times", Value::number(1));
-  }
+  const FaultRow* row = fault_row_in(rule);
+  if (row == nullptr || !row->crashes_node() || rule.find(row->text.name)->text != "any_client")
+    return;
+  rule.erase("for");
+  rule.set("times", Value::number(1));
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/typed_number.h"
 #include "sim/base/utf8.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
@@ -113,6 +114,7 @@ void rewrite_type(Value& fault, std::string_view key) {
   const std::string type = named->text == "recover" ? "restart" : named->text;
   const Place place = named->place;
   const Field* action = fault_table()->find(type);
+  const FaultRow* row = find_fault_row(type);
   if (type == "loss" || type == "drop" || type == "duplicate") {
     rename_key(fault, {"rate", "probability"}, type);
     if (type == "drop" && !has(fault, type) && has(fault, "to")) {
@@ -121,7 +123,7 @@ void rewrite_type(Value& fault, std::string_view key) {
   } else if (type == "partition") {
     for (const char* shape : {"groups", "isolate", "bridge"}) move_into(fault, shape, type);
     rename_key(fault, {"node", "target"}, type);  // the loader then asks for a shape
-  } else if (type == "heal" || type == "release") {
+  } else if (row != nullptr && blank_fault(row->kind).target() == nullptr) {
     if (!has(fault, type)) add(fault, type, Value::string("all"), place);
   } else if (action != nullptr && action->nested && !is_link_setting(fault, type)) {
     rename_key(fault, {"node", "nodes"}, "target");
@@ -155,14 +157,23 @@ std::vector<std::string> trigger_keys(const Value& fault) {
   return keys;
 }
 
+// Returns the kinds that select a protocol's messages.
+std::vector<std::string> selecting_faults() {
+  std::vector<std::string> out;
+  for (const FaultRow& row : fault_rows()) {
+    if (row.selects && row.support.protocols) out.emplace_back(row.text.name);
+  }
+  return out;
+}
+
 void rewrite_fault(Value& fault) {
-  const auto selecting = {"drop", "delay", "duplicate", "hold", "lie"};
-  const auto is_given = [&](const char* key) { return has(fault, key); };
+  static const std::vector<std::string> selecting = selecting_faults();
+  const auto is_given = [&](const std::string& key) { return has(fault, key); };
   if (has(fault, "from") || std::any_of(selecting.begin(), selecting.end(), is_given) ||
       has_unknown_key(fault, *fault_table())) {
     move_units_to_values(fault);
     rewrite_times(fault);
-    for (const char* action : selecting) rewrite_message_fault(fault, action);
+    for (const std::string& action : selecting) rewrite_message_fault(fault, action);
     for (const char* key : {"type", "kind", "action"}) rewrite_type(fault, key);
     rename_key(fault, {"recover"}, "restart");
     move_into(fault, "isolate", "partition");

@@ -1,7 +1,7 @@
 #include "sim/scenario/story_swarm.h"
 
 #include "sim/base/quirks/stories.h"
-#include "sim/fault/message_fault.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/common_tolerance.h"
 #include "sim/story/story.h"
 
@@ -10,12 +10,14 @@ namespace {
 
 constexpr const char* kDefaultLimits = "default_limits";
 
-bool tolerates_link_fault(const Tolerance& kinds, const faults::Link& link) {
-  if (link.messages) {
-    if (link.messages->lie) return true;  // if its sender is Byzantine
-    if (link.messages->effect == MessageEffect::duplicate) return kinds.duplication;
-    return link.messages->effect == MessageEffect::delay ? kinds.long_delays : kinds.loss;
-  }
+// These say whether a fault's fields stay within the tolerance.
+bool tolerates_fields(const Tolerance&, const auto&) { return false; }
+
+bool tolerates_fields(const Tolerance& kinds, const faults::Clock& clock) {
+  return clock.change == ClockChange::jump ? kinds.clock_skew : kinds.clock_drift;
+}
+
+bool tolerates_fields(const Tolerance& kinds, const faults::Link& link) {
   const auto allows = [&](bool is_tolerated, std::string_view key) {
     return is_tolerated || (link.settings & setting_bit<LinkConfig>(key)) == 0;
   };
@@ -24,26 +26,43 @@ bool tolerates_link_fault(const Tolerance& kinds, const faults::Link& link) {
          allows(kinds.long_delays, "delay") && allows(kinds.reordering, "fifo");
 }
 
-// No protocol declares that it tolerates a wiped or lying disk.
+// No protocol declares that it tolerates a lying disk.
+bool tolerates_fields(const Tolerance& kinds, const faults::Disk& disk) {
+  const auto allows = [&](bool is_tolerated, std::string_view key) {
+    return is_tolerated || (disk.settings & setting_bit<DiskConfig>(key)) == 0;
+  };
+  return allows(kinds.torn_writes, "torn") && allows(kinds.bit_rot, "bit_rot") &&
+         allows(kinds.slow_nodes, "stall") && allows(kinds.slow_nodes, "latency") &&
+         allows(false, "lying");
+}
+
 bool tolerates_fault(const Tolerance& kinds, const Action& fault) {
-  if (const auto* link = fault.as<faults::Link>()) return tolerates_link_fault(kinds, *link);
-  if (const auto* crash = fault.as<faults::Crash>()) return kinds.crashes && !crash->damage;
-  if (const auto* clock = fault.as<faults::Clock>())
-    return clock->change == ClockChange::jump ? kinds.clock_skew : kinds.clock_drift;
-  if (const auto* disk = fault.as<faults::Disk>()) {
-    const auto allows = [&](bool is_tolerated, std::string_view key) {
-      return is_tolerated || (disk->settings & setting_bit<DiskConfig>(key)) == 0;
-    };
-    return allows(kinds.torn_writes, "torn") && allows(kinds.bit_rot, "bit_rot") &&
-           allows(kinds.slow_nodes, "stall") && allows(kinds.slow_nodes, "latency") &&
-           allows(false, "lying");
+  if (const auto* crash = fault.as<faults::Crash>(); crash != nullptr && crash->damage)
+    return false;
+  switch (row_of(fault).tolerance) {
+    case ToleratedWith::always:
+      return true;
+    case ToleratedWith::by_fields:
+      return visit_fault(fault,
+                         [&](const auto& fields) { return tolerates_fields(kinds, fields); });
+    case ToleratedWith::loss:
+      return kinds.loss;
+    case ToleratedWith::duplication:
+      return kinds.duplication;
+    case ToleratedWith::long_delays:
+      return kinds.long_delays;
+    case ToleratedWith::partitions:
+      return kinds.partitions;
+    case ToleratedWith::pauses:
+      return kinds.pauses;
+    case ToleratedWith::crashes:
+      return kinds.crashes;
+    case ToleratedWith::slow_nodes:
+      return kinds.slow_nodes;
+    case ToleratedWith::never:
+      break;
   }
-  if (fault.byzantine()) return true;  // the run compares their number with the tolerance
-  if (fault.as<faults::Partition>()) return kinds.partitions;
-  if (fault.as<faults::Pause>()) return kinds.pauses;
-  if (fault.as<faults::Slow>()) return kinds.slow_nodes;
-  if (fault.as<faults::Hold>()) return kinds.long_delays;
-  return fault.as<faults::Wipe>() == nullptr;
+  return false;
 }
 
 bool tolerates_entry(const Tolerance& kinds, const StoryEntry& entry) {

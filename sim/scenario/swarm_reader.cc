@@ -1,6 +1,7 @@
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/default_swarm.h"
+#include "sim/scenario/fault_key.h"
 #include "sim/scenario/fault_reader.h"
 
 namespace ordain {
@@ -107,7 +108,8 @@ SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading
     const bool known = i < text.spec.rules.size();
     const bool whenever = known && text.spec.rules[i].trigger.kind == TriggerKind::fact &&
                           text.spec.rules[i].trigger.times == 0;
-    const bool is_permanent = rule.value.find("byzantine") != nullptr;
+    const FaultRow* row = fault_row_in(rule.value);
+    const bool is_permanent = row != nullptr && row->is_permanent;
     if (rule.value.is(Value::Kind::object) && rule.value.find("every") == nullptr && !whenever &&
         !is_permanent) {
       reading.problem(rule, "a swarm fault must recur",

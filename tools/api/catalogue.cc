@@ -5,7 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/strategy/strategy.h"
-#include "sim/fault/maintenance.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/json_reader.h"
@@ -107,7 +107,8 @@ std::string subjects_of_meaning(const NamedFault& row) {
 
 Value faults(const Registry&) {
   Value out = Value::array();
-  for (const ActionText& fault : action_texts_with_maintenance()) {
+  for (const FaultRow& kind : fault_rows()) {
+    const ActionText& fault = kind.text;
     std::vector<std::string> words;
     Value subjects = Value::object();
     for (const NamedFault& row : named_faults()) {

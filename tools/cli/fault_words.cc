@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/fault/fault_table.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/fault_effects.h"
 #include "tools/cli/run_report.h"
@@ -12,32 +13,33 @@
 namespace ordain::cli {
 namespace {
 
-// The most disruptive kinds come first. A kind that is not listed is its own noun.
-constexpr std::pair<const char*, const char*> kFaultNouns[] = {{"byzantine", "Byzantine server"},
-                                                               {"lie", "lie"},
-                                                               {"equivocation", "twin message"},
-                                                               {"omission", "withheld message"},
-                                                               {"replay", "replayed message"},
-                                                               {"crash", "crash"},
-                                                               {"kill", "kill"},
-                                                               {"partition", "partition"},
-                                                               {"pause", "pause"},
-                                                               {"wipe", "disk wipe"},
-                                                               {"loss", "lost message"},
-                                                               {"hold", "network delay"},
-                                                               {"link", "link fault"},
-                                                               {"slow", "slowdown"},
-                                                               {"clock", "clock error"},
-                                                               {"duplicate", "duplicated message"},
-                                                               {"corrupt", "corrupted message"},
-                                                               {"drop", "dropped message"},
-                                                               {"delay", "delayed message"},
-                                                               {"disk", "disk degradation"},
-                                                               {"full", "full disk"},
-                                                               {"lying_fsync", "ignored fsync"},
-                                                               {"bit_rot", "disk corruption"},
-                                                               {"buggify", "BUGGIFY fault"}};
-constexpr const char* kRepairKinds[] = {"restart", "resume", "heal", "release"};
+// What a run counts apart from its fault rules, and where each stands in the summary.
+struct CountedEffect {
+  const char *name, *noun;
+  FaultKind follows;
+};
+constexpr CountedEffect kCountedEffects[] = {{"equivocation", "twin message", FaultKind::lie},
+                                             {"omission", "withheld message", FaultKind::lie},
+                                             {"replay", "replayed message", FaultKind::lie},
+                                             {"loss", "lost message", FaultKind::wipe},
+                                             {"corrupt", "corrupted message", FaultKind::duplicate},
+                                             {"full", "full disk", FaultKind::disk},
+                                             {"lying_fsync", "ignored fsync", FaultKind::disk},
+                                             {"bit_rot", "disk corruption", FaultKind::disk},
+                                             {"buggify", "BUGGIFY fault", FaultKind::disk}};
+
+std::multimap<uint8_t, const FaultRow*> ranked_faults() {
+  std::multimap<uint8_t, const FaultRow*> out;
+  for (const FaultRow& row : fault_rows()) {
+    if (row.counted.rank != FaultCounting::kUnranked) out.emplace(row.counted.rank, &row);
+  }
+  return out;
+}
+
+std::string fault_noun(const std::string& kind) {
+  const FaultRow* row = find_fault_row(kind);
+  return row == nullptr || row->counted.noun.empty() ? words(kind) : std::string(row->counted.noun);
+}
 
 std::string counted_faults(uint64_t times, const std::string& noun) {
   std::string out = count(times, noun);
@@ -111,18 +113,26 @@ std::string faults_text(const RunResult& result, bool is_brief) {
   constexpr size_t kMostKinds = 6;
   std::map<std::string, uint64_t> counts = fault_effects(result);
   const uint64_t data_losses = std::exchange(counts["lost_write"], 0);  // follow from other faults
-  for (const char* kind : kRepairKinds) counts.erase(kind);
+  for (const FaultRow& row : fault_rows()) {
+    if (row.is_repair()) counts.erase(std::string(row.text.name));
+  }
   std::vector<std::string> parts;
   const auto add = [&](const std::string& kind, const std::string& noun) {
     const uint64_t times = std::exchange(counts[kind], 0);
     if (times == 0 || is_disk_effect(kind)) return;
     parts.push_back(counted_faults(times, noun) + fault_detail(result, kind, times));
   };
-  for (const auto& [kind, noun] : kFaultNouns) add(kind, noun);
+  for (const auto& [rank, row] : ranked_faults()) {
+    const std::string kind(row->text.name);
+    add(kind, fault_noun(kind));
+    for (const CountedEffect& effect : kCountedEffects) {
+      if (effect.follows == row->kind) add(effect.name, effect.noun);
+    }
+  }
   const auto stalls_thread = [](const StruckFault& one) { return one.action.stall() != nullptr; };
   if (std::none_of(result.struck.begin(), result.struck.end(), stalls_thread))
     add("stall", "disk stall");
-  for (const auto& [kind, times] : counts) add(kind, words(kind));
+  for (const auto& [kind, times] : counts) add(kind, fault_noun(kind));
   if (is_brief && parts.size() > kMostKinds + 1) {
     const size_t others = parts.size() - kMostKinds;
     parts.resize(kMostKinds);

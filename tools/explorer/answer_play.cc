@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/fault_key.h"
 #include "sim/scenario/story_action.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/story/story_director.h"
@@ -26,14 +27,11 @@ std::string link_key(const Setting& setting) {
 
 // Returns "drop Vote from n3 to n2" for a fault on one message, and otherwise the entry's own text.
 std::string listed_text(const Value& entry, const StoryEntry& read) {
-  const char* verb = "drop";
-  for (const char* other : {"hold", "duplicate", "delay", "lie"}) {
-    if (entry.find(other) != nullptr) verb = other;
-  }
+  const FaultRow* row = fault_row_in(entry);
+  if (row == nullptr || !row->selects) return read.text;
+  const std::string verb(row->text.name);
   const Value* selector = entry.find(verb);
-  if (selector == nullptr || selector->find("message") == nullptr ||
-      selector->find("nth") == nullptr)
-    return read.text;
+  if (selector->find("message") == nullptr || selector->find("nth") == nullptr) return read.text;
   const std::string& nth = selector->find("nth")->text;
   std::string out =
       verb + ((entry.find("lie") != nullptr ? " in " : " ") + selector->find("message")->text);

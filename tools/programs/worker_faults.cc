@@ -4,6 +4,7 @@
 
 #include "protocols/cluster/job.h"
 #include "sim/base/error.h"
+#include "sim/fault/fault_table.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/job_span.h"
 #include "tools/programs/prepared_cluster.h"
@@ -60,11 +61,11 @@ void check_worker_faults(const FaultSelection& faults, bool has_others) {
   }
 }
 
-// The worker's own node refuses maintenance.
+// The worker's own node refuses the kinds that only a cluster's servers support.
 bool reaches_workers(const Action& action) {
   if (const auto* crash = action.as<faults::Crash>()) return !crash->damage;
-  return action.as<faults::Restart>() != nullptr || action.as<faults::Pause>() != nullptr ||
-         action.as<faults::Resume>() != nullptr || action.maintenance() != nullptr;
+  const FaultSupport& support = row_of(action).support;
+  return support.workers || !support.programs;
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/explore/campaign/run_summary.h"
+#include "sim/fault/fault_table.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
 #include "sim/run/undecided_label.h"
@@ -133,8 +134,7 @@ LossContext loss_context_of(const RunResult& result) {
   }
   const bool restarts =
       std::any_of(result.struck.begin(), result.struck.end(), [&](const StruckFault& fault) {
-        return fault.time >= since && (fault.action.as<faults::Crash>() != nullptr ||
-                                       fault.action.maintenance() != nullptr);
+        return fault.time >= since && row_of(fault.action).harm == FaultHarm::process;
       });
   return restarts ? LossContext::restart : LossContext::none;
 }

@@ -8,13 +8,9 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/disk/power_loss.h"
+#include "sim/fault/fault_table.h"
 
 namespace ordain {
-
-// A `forced_stop` is a clean restart whose server ignores the signal until it is killed.
-BOOST_DEFINE_ENUM_CLASS(NeededFault, power_loss, kill, forced_stop, clean_restart, upgrade,
-                        admin_task, wiped_disk, damaged_file, disk_fault, partition, pause,
-                        thread_stall, slowdown, clock_change, clock_skew, message_fault)
 
 // What the power losses must leave of an unsynced write: all or nothing, zeros, some of its pages,
 // or some of its sectors.

@@ -6,6 +6,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/world/driver_node.h"
 
@@ -198,7 +199,13 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
       }
     }
   }
-  if (interchangeable) permitted_.on_first_server = {"crash", "kill", "pause"};
+  if (interchangeable) {
+    permitted_.on_first_server.clear();
+    for (const FaultRow& row : fault_rows()) {
+      if (row.stops_node() && row.support.protocols)
+        permitted_.on_first_server.emplace(row.text.name);
+    }
+  }
   const bool has_driver = driver_node(start_.nodes).valid();  // it may rely on every server
   job_ = job_ || has_driver;
   fixed_nodes_ = fixed_nodes_ || has_driver || timing == Timing::deadline;

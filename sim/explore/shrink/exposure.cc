@@ -4,23 +4,12 @@
 #include <limits>
 
 #include "sim/base/strings.h"
-#include "sim/fault/message_fault.h"
+#include "sim/fault/fault_table.h"
 
 namespace ordain::shrinking {
 namespace {
 
 constexpr Time kNoEnd{std::numeric_limits<int64_t>::max()};
-
-bool stops_a_node(const Action& action) {
-  return action.as<faults::Crash>() != nullptr || action.as<faults::Pause>() != nullptr ||
-         (action.maintenance() != nullptr && action.lasts());
-}
-
-// A kill ends as a crash does.
-std::string_view crash_for_kill(std::string_view action) {
-  return action == faults::Kill::kText.name || action == "terminate" ? faults::Crash::kText.name
-                                                                     : action;
-}
 
 // Returns the triggers that wait for a fact or a message, by the rule's id.
 std::map<uint32_t, const Trigger*> waiting_triggers(const Scenario& scenario) {
@@ -41,16 +30,13 @@ std::map<uint32_t, const Trigger*> waiting_triggers(const Scenario& scenario) {
   return out;
 }
 
-// Returns the action that this one ends, or "". A node's final crash ends its partition: scenarios
-// use that pair for messages that are lost in a crash.
-std::string_view undone_by(const Action& action, bool final_crash) {
-  if (action.as<faults::Restart>() != nullptr) return faults::Crash::kText.name;
-  if (action.as<faults::Resume>() != nullptr) return faults::Pause::kText.name;
-  if (action.as<faults::Release>() != nullptr) return faults::Hold::kText.name;
-  const bool heals = action.as<faults::Heal>() != nullptr ||
-                     (final_crash && action.as<faults::Crash>() != nullptr);
-  return heals ? faults::Partition::kText.name : "";
+// A node's final crash also ends its partition: scenarios use that pair for messages that are lost
+// in a crash.
+bool ends_exposure(const FaultRow& fault, bool is_final, const FaultRow& earlier) {
+  return earlier.ended_by == (is_final && fault.crashes_node() ? FaultKind::heal : fault.kind);
 }
+
+bool restarts_node(const Action& action) { return kind_of(action) == FaultKind::restart; }
 
 // Of a partition, these are the nodes that it separates from the largest side.
 std::vector<NodeId> affected_nodes(const StruckFault& fault) {
@@ -93,33 +79,31 @@ class ExposureMeter {
   explicit ExposureMeter(const Scenario& scenario)
       : nodes_(scenario.nodes),
         waiting_(waiting_triggers(scenario)),
-        restarts_(std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const auto& rule) {
-          return rule.action.template as<faults::Restart>() != nullptr;
-        })) {}
+        restarts_(std::any_of(scenario.faults.begin(), scenario.faults.end(),
+                              [](const auto& rule) { return restarts_node(rule.action); })) {}
 
   void add(const StruckFault& fault) {
-    const std::string_view undone = undone_by(fault.action, !restarts_ && fault.lasts.ns == 0);
+    const FaultRow& row = row_of(fault.action);
+    const bool is_final = !restarts_ && fault.lasts.ns == 0;
     close(fault.time, [&](const Span& span) {
       const bool named = fault.action.target() == nullptr ||
                          std::count(fault.nodes.begin(), fault.nodes.end(), span.node) > 0;
-      return span.end < fault.time || (crash_for_kill(span.action) == undone && named);
+      return span.end < fault.time || (ends_exposure(row, is_final, *span.row) && named);
     });
     note_single_delay(fault.action, out_);
     if (!fault.action.lasts()) return;
     const std::string action(fault.action.text().name), kind = action + shape_of(fault.action);
     const Time end = fault.lasts.ns > 0 ? fault.time + fault.lasts : kNoEnd;
     for (const NodeId node : affected_nodes(fault)) {
-      if (stops_a_node(fault.action)) note_stop(fault, node);
+      if (row.stops_node()) note_stop(fault, node);
       const bool covered = std::any_of(open_.begin(), open_.end(), [&](const Span& span) {
         return span.node == node && span.kind == kind && span.end >= end;
       });
-      if (!covered) open_.push_back({action, kind, node, fault.time, end});
+      if (!covered) open_.push_back({&row, action, kind, node, fault.time, end});
     }
     count(kind, [&](const Span& span) { return span.kind == kind; });
-    if (stops_a_node(fault.action)) {
-      count(kDown, [](const Span& span) {
-        return crash_for_kill(span.kind) == "crash" || span.kind == "pause";
-      });
+    if (row.stops_node()) {
+      count(kDown, [](const Span& span) { return span.row->stops_node(); });
     }
   }
 
@@ -136,6 +120,7 @@ class ExposureMeter {
 
   // One fault in force on one node.
   struct Span {
+    const FaultRow* row;
     std::string action, kind;
     NodeId node;
     Time begin, end;
@@ -147,7 +132,7 @@ class ExposureMeter {
       if (!ended(span)) continue;
       const Time end = std::min(span.end, now);
       out_.longest[span.action] = std::max(out_.longest[span.action], end - span.begin);
-      if (crash_for_kill(span.action) == "crash") restarted_[span.node] = end;
+      if (span.row->takes_node_down()) restarted_[span.node] = end;
     }
     std::erase_if(open_, ended);
   }
@@ -156,7 +141,7 @@ class ExposureMeter {
     if (nodes_.is_server(node) && nodes_[nodes_.of(node)].first == node.value) {
       out_.on_first_server.emplace(fault.action.text().name);
     }
-    if (fault.action.as<faults::Crash>() == nullptr || waiting_.count(fault.id.rule) > 0) return;
+    if (!row_of(fault.action).crashes_node() || waiting_.count(fault.id.rule) > 0) return;
     for (const auto& [other, time] : restarted_) {
       if (other == node) continue;
       out_.shortest_recovery = std::min(out_.shortest_recovery, fault.time - time);
@@ -202,7 +187,7 @@ void add_byzantine_excess(const Scenario& scenario, const Registry& registry,
                           const RunResult& result, Exposure& exposure) {
   std::map<uint16_t, std::set<NodeId>> byzantine, faulty;
   for (const StruckFault& fault : result.struck) {
-    if (!fault.action.byzantine() && !fault.action.as<faults::Crash>()) continue;
+    if (!fault.action.byzantine() && !row_of(fault.action).crashes_node()) continue;
     for (const NodeId node : fault.nodes) {
       if (fault.action.byzantine()) byzantine[scenario.nodes.of(node)].insert(node);
       if (scenario.nodes.is_server(node)) faulty[scenario.nodes.of(node)].insert(node);
@@ -228,16 +213,17 @@ void add_permitted(const Scenario& scenario, Exposure& exposure) {
     const std::string action(rule.action.text().name);
     exposure.longest[action] = std::max(exposure.longest[action], rule.for_high);
     note_single_delay(rule.action, exposure);
-    const std::string_view undone = undone_by(rule.action, rule.for_high.ns == 0);
-    std::erase_if(exposure.never_undone,
-                  [&](const std::string& open) { return crash_for_kill(open) == undone; });
+    const FaultRow& row = row_of(rule.action);
+    std::erase_if(exposure.never_undone, [&](const std::string& open) {
+      return ends_exposure(row, rule.for_high.ns == 0, *find_fault_row(open));
+    });
     const auto* partition = rule.action.as<faults::Partition>();
     if (partition != nullptr && partition->shape == PartitionShape::random) {  // it may isolate one
       for (const char* kind : {"partition", "partition in a group"}) {
         exposure.at_once[kind] = std::max<uint64_t>(exposure.at_once[kind], 1);
       }
     }
-    if (!stops_a_node(rule.action)) continue;
+    if (!row.stops_node()) continue;
     for (const TargetKind kind : {TargetKind::any, TargetKind::all, TargetKind::majority,
                                   TargetKind::minority, TargetKind::leader}) {
       if (rule.action.target()->kind == kind) exposure.on_first_server.insert(action);
@@ -259,14 +245,15 @@ bool has_chained_faults(const Scenario& scenario, const Registry& registry,
   for (const StruckFault& fault : result.struck) {
     if (const auto rule = waiting.find(fault.id.rule); rule != waiting.end()) {
       const Trigger& trigger = *rule->second;
-      const bool first_stop = seen.insert(fault.id.rule).second && stops_a_node(fault.action);
+      const bool first_stop =
+          seen.insert(fault.id.rule).second && row_of(fault.action).stops_node();
       const bool at_restart = trigger.after_low == trigger.after_high &&
                               restarts.contains(Time{fault.time.ns - trigger.after_low.ns});
       const bool recovery = at_restart || is_listed(trigger.fact.type, recovered);
       if ((first_stop || recovery) && fault.time >= *restarts.begin()) return true;
     }
-    if (fault.action.as<faults::Restart>() != nullptr ||
-        (fault.action.as<faults::Crash>() != nullptr && fault.lasts.ns > 0)) {
+    if (restarts_node(fault.action) ||
+        (row_of(fault.action).crashes_node() && fault.lasts.ns > 0)) {
       restarts.insert(fault.time + fault.lasts);
     }
   }

@@ -8,29 +8,13 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/early_responses.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/scenario/fault_key.h"
 #include "sim/scenario/named_faults.h"
 
 namespace ordain::shrinking {
 namespace {
 
 constexpr size_t kEveryStop = SIZE_MAX;
-
-// Returns nothing for the end of a fault.
-std::optional<NeededFault> needed_fault_of(const Action& action) {
-  using enum NeededFault;
-  static const std::map<std::string_view, NeededFault> by_name{
-      {"crash", power_loss},        {"kill", kill},
-      {"terminate", clean_restart}, {"rolling_restart", clean_restart},
-      {"upgrade", upgrade},         {"admin", admin_task},
-      {"wipe", wiped_disk},         {"disk", disk_fault},
-      {"partition", partition},     {"pause", pause},
-      {"stall", thread_stall},      {"slow", slowdown},
-      {"clock", clock_change}};
-  if (action.as<faults::Link>() != nullptr || action.as<faults::Hold>() != nullptr)
-    return message_fault;
-  const auto found = by_name.find(action.text().name);
-  return found == by_name.end() ? std::nullopt : std::optional(found->second);
-}
 
 // Counts a fault of a kind that covers several words of --nemesis under its own word.
 void count_nemesis_word(NeededFault kind, const Action& action, FaultNeeds& out) {
@@ -56,7 +40,7 @@ bool ends_with_kill(const StruckFault& stop, const RunResult& result) {
 FaultNeeds count_needed_faults(const Value& tree, const RunResult& result, Time violated) {
   FaultNeeds out;
   for (const StruckFault& fault : result.struck) {
-    std::optional<NeededFault> kind = needed_fault_of(fault.action);
+    std::optional<NeededFault> kind = row_of(fault.action).needed_as;
     if (!kind || !fault.changed || fault.time > violated) continue;
     if (kind == NeededFault::clean_restart && ends_with_kill(fault, result))
       kind = NeededFault::forced_stop;
@@ -85,7 +69,8 @@ FaultNeeds count_needed_faults(const Value& tree, const RunResult& result, Time 
 }
 
 bool is_stop_rule(const Value& fault) {
-  return fault.find("crash") != nullptr || fault.find("kill") != nullptr;
+  const FaultRow* row = fault_row_in(fault);
+  return row != nullptr && row->crashes_node();
 }
 
 // Turns power losses and kills into `action`: all of them, or the one at `place`.
@@ -95,7 +80,7 @@ Value with_stops_as(const std::string& action, Value tree, size_t place = kEvery
     Value& fault = faults[i];
     if (!is_stop_rule(fault) || (place != kEveryStop && place != i)) continue;
     for (auto& key : fault.keys) {
-      if (key.name == "crash" || key.name == "kill") key.name = action;
+      if (find_fault_row(key.name) != nullptr) key.name = action;
     }
     fault.erase("loss_seed");
     if (action == "kill" || fault.find("crash_point") == nullptr) continue;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/explore/counterexample/late_timers.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/prepared_run.h"
@@ -43,7 +44,8 @@ LinkRules rules_of_every_link(const Scenario& scenario) {
 }
 
 bool delays_timers(const FaultRule& rule) {
-  return rule.action.as<faults::Pause>() != nullptr || rule.action.as<faults::Slow>() != nullptr;
+  const FaultRow& row = row_of(rule.action);
+  return row.harm == FaultHarm::speed && row.scope == FaultScope::nodes;
 }
 
 // Returns whether a target of `original` can be the node of `failing`, whose numbers may differ.
@@ -150,7 +152,7 @@ std::set<std::string> timed_properties(const Scenario& scenario, const Registry&
 bool has_free_crashes(const Scenario& scenario) {
   const std::vector<FaultRule> rules = every_rule_of(scenario);
   return std::any_of(rules.begin(), rules.end(), [](const FaultRule& rule) {
-    return rule.action.as<faults::Crash>() != nullptr && rule.trigger.kind == TriggerKind::every;
+    return row_of(rule.action).crashes_node() && rule.trigger.kind == TriggerKind::every;
   });
 }
 

@@ -12,6 +12,7 @@
 #include "sim/explore/steps/random_schedule.h"
 #include "sim/explore/steps/smaller_cluster.h"
 #include "sim/explore/steps/smaller_settings.h"
+#include "sim/fault/fault_table.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/prepared_run.h"
 
@@ -418,16 +419,12 @@ StepResult shrink_steps(const Scenario& original, const Scenario& failing, const
   if (!failing.swarm.empty() || last.first + last.servers + last.clients > kMostSteppedNodes) {
     return {};
   }
-  // A step cannot be a kill, and a crash in its place would be a harsher fault.
-  const auto kills = [](const FaultRule& rule) {
-    return rule.action.as<faults::Kill>() != nullptr;
+  // A step cannot be a chosen lie or a kill, and a crash in its place would be a harsher fault.
+  const auto has_no_step = [](const FaultRule& rule) {
+    const FaultRow& row = row_of(rule.action);
+    return (row.crashes_node() && !row.cuts_power()) || row.selects == MessageEffect::lie;
   };
-  if (std::any_of(failing.faults.begin(), failing.faults.end(), kills)) return {};
-  const auto tells_chosen_lie = [](const FaultRule& rule) {
-    const MessageFault* fault = message_fault(rule.action);
-    return fault != nullptr && fault->effect == MessageEffect::lie;
-  };
-  if (std::any_of(failing.faults.begin(), failing.faults.end(), tells_chosen_lie)) return {};
+  if (std::any_of(failing.faults.begin(), failing.faults.end(), has_no_step)) return {};
   try {
     return StepShrinker(original, failing, registry, task).shrink();
   } catch (const InputError&) {

@@ -6,6 +6,7 @@
 #include "sim/base/quirks/simulator.h"
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/explore/strategy/step_aims.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/drawn_nodes.h"
 #include "sim/scenario/time_scales.h"
@@ -184,7 +185,7 @@ class AimDrawer {
     std::vector<size_t> out;
     for (size_t source = 0; source < plan_.sources.size(); ++source) {
       const Action& action = plan_.sources[source].rule->action;
-      size_t weight = action.as<faults::Crash>() != nullptr ? 2 : 1;
+      size_t weight = row_of(action).crashes_node() ? 2 : 1;
       if (action.as<faults::Partition>() != nullptr) weight = 4;
       out.insert(out.end(), weight, source);
     }

@@ -4,6 +4,7 @@
 
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/time_scales.h"
 
 namespace ordain {
@@ -14,13 +15,13 @@ bool injects_a_fault(const FaultRule& rule) {
   if (const auto* clock = rule.action.as<faults::Clock>()) {
     if (clock->change == ClockChange::jump) return true;
   }
-  return rule.for_high.ns > 0 || rule.action.as<faults::Crash>() != nullptr ||
+  return rule.for_high.ns > 0 || row_of(rule.action).crashes_node() ||
          rule.action.as<faults::Partition>() != nullptr;
 }
 
 bool only_delays_or_drops(const Action& action) {
-  return action.as<faults::Crash>() == nullptr && action.as<faults::Clock>() == nullptr &&
-         action.as<faults::Disk>() == nullptr && action.maintenance() == nullptr;
+  const FaultHarm harm = row_of(action).harm;
+  return harm == FaultHarm::messages || harm == FaultHarm::speed;
 }
 
 FaultSpacing spacing_of(const FaultRule& rule, bool of_swarm, bool synchronous) {
@@ -100,10 +101,11 @@ std::vector<FaultSource> unspaced_sources(const Scenario& scenario, Time from) {
   for (uint32_t place = 0; place < scenario.faults.size(); ++place) {
     const FaultRule& rule = scenario.faults[place];
     const Action& action = rule.action;
-    const bool may_overlap =
-        action.as<faults::Crash>() != nullptr || action.as<faults::Partition>() != nullptr ||
-        action.as<faults::Pause>() != nullptr || action.as<faults::Clock>() != nullptr;
-    if (!may_overlap || !injects_a_fault(rule)) continue;
+    const FaultRow& row = row_of(action);
+    const bool may_overlap = row.scope == FaultScope::nodes ? row.stops_node()
+                                                            : row.scope == FaultScope::machines ||
+                                                                  row.scope == FaultScope::cluster;
+    if (!may_overlap || row.is_repair() || !injects_a_fault(rule)) continue;
     const TargetKind target = action.target()->kind;  // a repro names its nodes
     if (target == TargetKind::reporter || target == TargetKind::nodes) continue;
     out.push_back({&rule, false, place, {from, {}, {}, kRepetitions}});

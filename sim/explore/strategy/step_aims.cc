@@ -1,6 +1,7 @@
 #include "sim/explore/strategy/step_aims.h"
 
 #include "sim/explore/strategy/aim_dice.h"
+#include "sim/fault/fault_table.h"
 #include "sim/fault/message_fault.h"
 
 namespace ordain {
@@ -10,10 +11,7 @@ constexpr uint64_t kMostStepAims = 32;  // of each sort, in one run
 // The percentages of runs with each sort of aim:
 constexpr uint64_t kRareSteps = 15, kRareStepsWithoutFacts = 60, kInterruptedWrites = 85;
 
-bool is_power_loss(const FaultSource& source) {
-  const Action& action = source.rule->action;
-  return action.as<faults::Crash>() != nullptr && action.as<faults::Kill>() == nullptr;
-}
+bool is_power_loss(const FaultSource& source) { return row_of(source.rule->action).cuts_power(); }
 
 bool hits_any_server(const Action& crash) {
   return crash.target()->kind == TargetKind::any || crash.target()->kind == TargetKind::writing;

@@ -6,7 +6,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/strings.h"
-#include "sim/fault/maintenance.h"
+#include "sim/fault/fault_table.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/requested_faults.h"
@@ -65,10 +65,8 @@ TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
 }
 
 TEST(Request, TheFaultTableNamesRealActionsAndSettings) {
-  std::vector<std::string_view> actions{""};
-  for (const ActionText& text : action_texts_with_maintenance()) actions.push_back(text.name);
   for (const NamedFault& row : named_faults()) {
-    EXPECT_TRUE(is_listed(row.action, actions)) << row.name;
+    EXPECT_TRUE(row.action.empty() || find_fault_row(row.action) != nullptr) << row.name;
     if (row.setting.empty()) continue;
     EXPECT_NO_THROW(requested("", {parse_settings({std::string(row.setting)})})) << row.name;
   }

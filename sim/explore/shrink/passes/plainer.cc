@@ -5,6 +5,7 @@
 
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/scenario/fault_key.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -37,23 +38,21 @@ std::vector<Value> rounded(const Value& base, size_t i, const char* key) {
 // Lists of nodes that name one of them.
 std::vector<Value> single_targets(const Value& base, size_t i) {
   const Value& fault = faults_of(base)[i];
+  const FaultRow* row = fault_row_in(fault);
+  if (row == nullptr || row->is_permanent) return {};
+  const std::string_view action = row->text.name;
+  const Value* nodes = fault.find(action);
+  // Of the kinds with further fields, only those that can lose data are worth the replays.
+  const bool is_nested =
+      nodes->is(Value::Kind::object) && (row->harm == FaultHarm::process || row->needs.disk);
+  if (is_nested) nodes = nodes->find("target");
+  if (nodes == nullptr || !nodes->is(Value::Kind::array) || row->scope == FaultScope::cluster)
+    return {};
   std::vector<Value> out;
-  for (const char* action : {"crash", "kill", "restart", "pause", "resume", "wipe", "terminate",
-                             "rolling_restart", "upgrade", "admin"}) {
-    const Value* nodes = fault.find(action);
-    const bool is_nested = nodes != nullptr && nodes->is(Value::Kind::object);
-    if (is_nested) nodes = nodes->find("target");
-    if (nodes == nullptr || !nodes->is(Value::Kind::array)) continue;
-    for (const Value& node : nodes->items) {
-      Value single = fault;
-      is_nested ? single.find(action)->set("target", node) : single.set(action, node);
-      out.push_back(with_fault(base, i, std::move(single)));
-    }
-  }
-  if (const Value* nodes = fault.at_pointer("/disk/target")) {
-    for (const Value& node : nodes->items) {
-      out.push_back(with_fault(base, i, with_member(fault, "disk", "target", node)));
-    }
+  for (const Value& node : nodes->items) {
+    Value single = fault;
+    is_nested ? single.find(action)->set("target", node) : single.set(action, node);
+    out.push_back(with_fault(base, i, std::move(single)));
   }
   return out;
 }
