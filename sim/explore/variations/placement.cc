@@ -10,10 +10,10 @@ constexpr Duration kInstant = nanoseconds(1);
 
 FaultRule server_rule(const Placement& fault, Duration length, uint32_t id) {
   const Target server{TargetKind::nodes, {fault.node}};
-  if (fault.kind == FaultKind::restart) length = kInstant;
+  if (fault.kind == PlacementKind::restart) length = kInstant;
   FaultRule out{id, "", {}, faults::Crash{server}, length, length};
-  if (fault.kind == FaultKind::pause) out.action = faults::Pause{server};
-  if (fault.kind == FaultKind::isolate) out.action = faults::Partition{server};
+  if (fault.kind == PlacementKind::pause) out.action = faults::Pause{server};
+  if (fault.kind == PlacementKind::isolate) out.action = faults::Partition{server};
   if (fault.name.empty()) {
     out.trigger.at = fault.point.time + kInstant;
     return out;
@@ -31,29 +31,29 @@ void override_message(const Placement& fault, Duration length, Overrides& out) {
     out[{Stream::link, static_cast<uint8_t>(aspect), fault.node.value, fault.receiver.value,
          fault.nth}] = static_cast<uint64_t>(value);
   };
-  if (fault.kind == FaultKind::drop) return set(LinkAspect::drop, 1);
-  if (fault.kind == FaultKind::delay) return set(LinkAspect::delay, length.ns);
+  if (fault.kind == PlacementKind::drop) return set(LinkAspect::drop, 1);
+  if (fault.kind == PlacementKind::delay) return set(LinkAspect::delay, length.ns);
   set(LinkAspect::duplicate, 1);
-  if (fault.kind == FaultKind::late_duplicate) set(LinkAspect::duplicate_delay, length.ns);
+  if (fault.kind == PlacementKind::late_duplicate) set(LinkAspect::duplicate_delay, length.ns);
 }
 
-std::string predicate_of(FaultKind kind, const std::string& length) {
+std::string predicate_of(PlacementKind kind, const std::string& length) {
   switch (kind) {
-    case FaultKind::drop:
+    case PlacementKind::drop:
       return "is dropped";
-    case FaultKind::duplicate:
+    case PlacementKind::duplicate:
       return "is duplicated";
-    case FaultKind::delay:
+    case PlacementKind::delay:
       return "is delayed by " + length;
-    case FaultKind::late_duplicate:
+    case PlacementKind::late_duplicate:
       return "is duplicated, with a delay of " + length;
-    case FaultKind::isolate:
+    case PlacementKind::isolate:
       return "is isolated for " + length;
-    case FaultKind::pause:
+    case PlacementKind::pause:
       return "is paused for " + length;
-    case FaultKind::restart:
+    case PlacementKind::restart:
       return "crashes and restarts at once";
-    case FaultKind::crash:
+    case PlacementKind::crash:
       break;
   }
   return "crashes for " + length;

@@ -23,10 +23,10 @@
 namespace ordain::variations {
 
 // A restart is a crash of 1 ns. The other faults that last have one common length.
-BOOST_DEFINE_ENUM_CLASS(FaultKind, drop, duplicate, delay, late_duplicate, isolate, pause, restart,
-                        crash)
+BOOST_DEFINE_ENUM_CLASS(PlacementKind, drop, duplicate, delay, late_duplicate, isolate, pause,
+                        restart, crash)
 
-constexpr bool is_message_fault(FaultKind kind) { return kind < FaultKind::isolate; }
+constexpr bool is_message_fault(PlacementKind kind) { return kind < PlacementKind::isolate; }
 
 struct RunPoint {
   Time time{};
@@ -40,7 +40,7 @@ struct Placement {
   std::string name{};  // of the message or handler; empty after an instant
   uint64_t nth = 0;    // message on its link, or match of the handler's trigger
   NodeId receiver{};
-  FaultKind kind = FaultKind::drop;
+  PlacementKind kind = PlacementKind::drop;
   uint64_t unsynced = 0, lost = 0;
   std::optional<uint32_t> after_writes{};
   uint64_t disk_crash = 0;  // the number of this crash for its disk, if an override sets `lost`

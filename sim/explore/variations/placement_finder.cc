@@ -42,12 +42,12 @@ bool has_programs(const World& world) { return world.groups().subject() != TestS
 
 }  // namespace
 
-PlacementFinder::PlacementFinder(std::vector<FaultKind> kinds, const Variation& earlier)
+PlacementFinder::PlacementFinder(std::vector<PlacementKind> kinds, const Variation& earlier)
     : kinds_(std::move(kinds)) {
   if (earlier.empty()) return;
   after_ = earlier.back().point;
   for (const Placement& fault : earlier) {
-    if (fault.kind >= FaultKind::restart && fault.point.time == after_->time)
+    if (fault.kind >= PlacementKind::restart && fault.point.time == after_->time)
       crashing_.push_back(fault.node);
   }
 }
@@ -88,7 +88,7 @@ void PlacementFinder::on_step(World& world, const HandlerStep& step) {
     fault.lost = lost;
     fault.after_writes = kept;
     if (kept + lost != writes) fault.disk_crash = disk_crashes_[server] + 1;
-    add(std::move(fault), FaultKind::restart, FaultKind::crash);
+    add(std::move(fault), PlacementKind::restart, PlacementKind::crash);
   }
   if (sends_to_itself(step)) add_crashes(here, is_written_at_once ? 0 : unsynced);
 }
@@ -120,7 +120,7 @@ void PlacementFinder::follow(World& world) {
                    event.a,
                    event.peer};
     here.shared_steps = steps_before_latest();
-    add(std::move(here), FaultKind::drop, FaultKind::late_duplicate);
+    add(std::move(here), PlacementKind::drop, PlacementKind::late_duplicate);
   }
   trace.forget_events();
   for (auto& [server, state] : active_) {
@@ -155,7 +155,7 @@ void PlacementFinder::end_instant() {
     if (!state.is_running) continue;
     Placement here{{instant_, order_of_end(server)}, server};
     here.shared_steps = steps_before_latest();
-    add(here, FaultKind::isolate, FaultKind::pause);
+    add(here, PlacementKind::isolate, PlacementKind::pause);
     if (state.may_crash) add_crashes(here, state.unsynced);
   }
   active_.clear();
@@ -164,12 +164,13 @@ void PlacementFinder::end_instant() {
 void PlacementFinder::add_crashes(Placement fault, uint64_t unsynced) {
   fault.unsynced = unsynced;
   if (unsynced > 0) fault.disk_crash = disk_crashes_[fault.node] + 1;
-  for (; fault.lost <= unsynced; ++fault.lost) add(fault, FaultKind::restart, FaultKind::crash);
+  for (; fault.lost <= unsynced; ++fault.lost)
+    add(fault, PlacementKind::restart, PlacementKind::crash);
 }
 
-void PlacementFinder::add(Placement fault, FaultKind first, FaultKind last) {
+void PlacementFinder::add(Placement fault, PlacementKind first, PlacementKind last) {
   if (after_ && fault.point <= *after_) return;
-  for (const FaultKind kind : kinds_) {
+  for (const PlacementKind kind : kinds_) {
     fault.kind = kind;
     if (kind >= first && kind <= last) found_.push_back(fault);
   }

@@ -12,7 +12,7 @@ namespace ordain::variations {
 class PlacementFinder final : private StepObserver {
  public:
   // `earlier` has the faults of the run.
-  PlacementFinder(std::vector<FaultKind> kinds, const Variation& earlier);
+  PlacementFinder(std::vector<PlacementKind> kinds, const Variation& earlier);
 
   Steering steering();  // for that run, which needs RunWatch::keep_trace and keeps its digest
   // Requires that the run has ended. The result is not sorted.
@@ -33,9 +33,9 @@ class PlacementFinder final : private StepObserver {
   std::optional<uint64_t> steps_before_latest() const;
   void end_instant();
   void add_crashes(Placement fault, uint64_t unsynced);
-  void add(Placement fault, FaultKind first, FaultKind last);
+  void add(Placement fault, PlacementKind first, PlacementKind last);
 
-  std::vector<FaultKind> kinds_;
+  std::vector<PlacementKind> kinds_;
   std::optional<RunPoint> after_;
   std::vector<NodeId> crashing_;  // in or 1 ns after the instant of `after_`
   std::vector<Placement> found_;

@@ -23,7 +23,7 @@ class StorySearch {
     coverage_.checks_liveness = story_.workload().spec.liveness.on;
     run_without_faults();
     if (!end_) deepen();
-    for (const FaultKind kind : kinds_) coverage_.kinds.emplace_back(enum_name(kind));
+    for (const PlacementKind kind : kinds_) coverage_.kinds.emplace_back(enum_name(kind));
     coverage_.cut_by = end_.value_or(End::none);
     return {std::move(coverage_), tally_.finish(), std::move(failure_)};
   }
@@ -167,7 +167,7 @@ class StorySearch {
   TimeLimit time_;
   Tally tally_;
   StoryCoverage coverage_;
-  std::set<FaultKind> kinds_;  // that were tried
+  std::set<PlacementKind> kinds_;  // that were tried
   uint64_t runs_left_ = 0;
   std::optional<End> end_;
   std::optional<StorySearchResult::Failure> failure_;

@@ -52,15 +52,15 @@ CommonTolerance tolerance_of(const Scenario& story, const Registry& registry) {
   return out;
 }
 
-std::vector<FaultKind> tolerated_kinds(const Tolerance& tolerates) {
-  std::vector<FaultKind> out;
-  if (tolerates.loss) out.push_back(FaultKind::drop);
-  if (tolerates.duplication) out.push_back(FaultKind::duplicate);
-  if (tolerates.long_delays) out.push_back(FaultKind::delay);
-  if (tolerates.duplication && tolerates.long_delays) out.push_back(FaultKind::late_duplicate);
-  if (tolerates.partitions) out.push_back(FaultKind::isolate);
-  if (tolerates.pauses) out.push_back(FaultKind::pause);
-  if (tolerates.crashes) out.insert(out.end(), {FaultKind::restart, FaultKind::crash});
+std::vector<PlacementKind> tolerated_kinds(const Tolerance& tolerates) {
+  std::vector<PlacementKind> out;
+  if (tolerates.loss) out.push_back(PlacementKind::drop);
+  if (tolerates.duplication) out.push_back(PlacementKind::duplicate);
+  if (tolerates.long_delays) out.push_back(PlacementKind::delay);
+  if (tolerates.duplication && tolerates.long_delays) out.push_back(PlacementKind::late_duplicate);
+  if (tolerates.partitions) out.push_back(PlacementKind::isolate);
+  if (tolerates.pauses) out.push_back(PlacementKind::pause);
+  if (tolerates.crashes) out.insert(out.end(), {PlacementKind::restart, PlacementKind::crash});
   return out;
 }
 
@@ -160,7 +160,7 @@ JudgedRun VariationRunner::run(const Variation& variation) {
       !std::equal(earlier_.begin(), earlier_.end(), variation.begin(), variation.end() - 1)) {
     earlier_.assign(variation.begin(), variation.end() - 1);
     Variation reserved = earlier_;
-    reserved.push_back({.point = {kNever}, .node = last.node, .kind = FaultKind::pause});
+    reserved.push_back({.point = {kNever}, .node = last.node, .kind = PlacementKind::pause});
     prefix_.emplace(story_.workload_.scenario, story_.spec_with(reserved));
   }
   if (!prefix_->advance_to(*last.shared_steps)) return story_.run(variation);

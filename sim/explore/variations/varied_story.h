@@ -31,7 +31,7 @@ class VariedStory {
   std::string end_of_faults(const Variation& variation) const;
 
   PreparedRun as_written_, workload_;
-  std::vector<FaultKind> kinds_;
+  std::vector<PlacementKind> kinds_;
   Duration length_;
   uint32_t first_id_ = 0;
 };
