@@ -12,6 +12,7 @@ struct FieldEdit {
   Kind kind = Kind::assign;
   std::string text{};  // the new value
   size_t length = 0;   // of the resized list
+  NodeId late{};       // the placeholder for `text`, until a story binds its name or role
 };
 
 class ChosenLie {
@@ -29,6 +30,7 @@ class ChosenLie {
   Outcome apply(const Payload& truth, Signer liar, const std::vector<Payload>& heard,
                 const FieldText& text) const;
 
+  const std::vector<FieldEdit>& edits() const { return edits_; }
   const std::string& written() const { return written_; }
 
  private:

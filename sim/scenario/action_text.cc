@@ -6,8 +6,8 @@
 #include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/examples.h"
-#include "sim/scenario/message_fault_text.h"
 #include "sim/scenario/late_fault.h"
+#include "sim/scenario/message_fault_text.h"
 
 namespace ordain {
 namespace action_text {
@@ -193,7 +193,7 @@ void read(const At& at, Partition& partition, Reading& reading) {
   } else if (shape.groups) {
     partition = {{}, {}, PartitionShape::symmetric, *shape.groups};
     LateSides(at.value.items.front(), partition.groups, reading.nodes())
-.require(at, are_disjoint, {"", "a node is in two groups", "", ""}, reading);
+        .require(at, are_disjoint, {"", "a node is in two groups", "", ""}, reading);
   } else if (shape.bridge) {
     partition = {*shape.bridge, {}, PartitionShape::bridge};
   } else {

@@ -86,8 +86,9 @@ void read(const At& at, void* object, const Limits& /*limits*/, Reading& reading
   if (text.twins) {
     const At twins{*at.value.find("twins"), &at, "/twins"};
     const Problem problem{"", "\"twins\" needs two lists that share no node", "",
-                    R"(for example: [["n2", "c1"], ["n3", "c2"]])"};
-    LateSides(twins.value, *text.twins, reading.nodes()).require(twins, are_two_sides, problem, reading);
+                          R"(for example: [["n2", "c1"], ["n3", "c2"]])"};
+    LateSides(twins.value, *text.twins, reading.nodes())
+        .require(twins, are_two_sides, problem, reading);
     fault.twins = *text.twins;
   }
   static_cast<SpelledAction*>(object)->action = fault;

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/server_words.h"
 
 namespace ordain {
 namespace {
@@ -30,9 +32,23 @@ std::string node_advice(const Value& value, const std::vector<std::string>& know
   return value.is(Value::Kind::string) ? reading.suggest(value.text, known) : "";
 }
 
+// A name may stand for a node that the protocol adds, which a scenario cannot address.
+std::optional<NodeId> read_late_node(const At& at, Reading& reading) {
+  const std::optional<NodeId> out = read_server_ref(at, reading);
+  if (!out) return out;
+  check_servers(at, {*out}, reading, [](const std::vector<NodeId>& nodes, Binding& binding) {
+    for (const NodeId node : nodes) {
+      const std::string name = binding.nodes().name(node);
+      if (!binding.nodes().find(name)) binding.refuse(name + " is no node of the scenario");
+    }
+  });
+  return out;
+}
+
 bool read_node(const At& at, NodeId& out, Reading& reading) {
   std::optional<NodeId> node;
   if (at.value.is(Value::Kind::string)) node = reading.nodes().find(at.value.text);
+  if (!node) node = read_late_node(at, reading);
   if (!node) {
     const std::vector<std::string> regions = region_names(reading.nodes());
     reading.problem(at, "expected a node, got " + describe(at.value),
@@ -63,10 +79,12 @@ void read_nodes(const At& at, std::vector<NodeId>& out, Reading& reading) {
   if (at.value.items.empty()) {
     return reading.problem(at, "the list of nodes is empty", "nodes: " + reading.allowed_nodes());
   }
+  std::vector<NodeId> implied, late;
   for (size_t i = 0; i < at.value.items.size(); ++i) {
     std::vector<NodeId> some(1);
     if (auto members = members_of(at.value.items[i].text, reading.nodes())) {
       some = std::move(*members);
+      implied.insert(implied.end(), some.begin(), some.end());
     } else if (!read_node(at.element(i), some.front(), reading)) {
       continue;
     }
@@ -74,8 +92,15 @@ void read_nodes(const At& at, std::vector<NodeId>& out, Reading& reading) {
       if (std::find(out.begin(), out.end(), node) != out.end())
         return reading.problem(at.element(i), "the node is given twice");
       out.push_back(node);
+      if (is_placeholder(node)) late.push_back(node);
     }
   }
+  if (late.empty() || implied.empty()) return;
+  check_servers(at, late, reading, [implied](const std::vector<NodeId>& nodes, Binding& binding) {
+    for (const NodeId node : nodes) {
+      if (is_listed(node, implied)) binding.refuse("the node is given twice");
+    }
+  });
 }
 
 }  // namespace
@@ -99,8 +124,9 @@ void Codec<std::vector<NodeId>>::read(const At& at, std::vector<NodeId>& out, co
   }
   if (at.value.is(Value::Kind::string) && at.value.text == "clients") {
     out = reading.nodes().clients();
-    if (out.empty()) reading.problem(at, "there are no clients");
-    return;
+    if (!out.empty()) return;
+    const std::optional<NodeId> late = read_late_node(at, reading);
+    return late ? out.push_back(*late) : reading.problem(at, "there are no clients");
   }
   if (const auto group = members_of(at.value.text, reading.nodes())) {
     out = *group;
@@ -160,6 +186,10 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
     if (std::find(words.begin(), words.end(), text) != words.end()) {
       return Codec<TargetKind>::read(at, out.kind, {}, reading);
     }
+  }
+  if (const std::optional<NodeId> late = read_late_node(at, reading)) {
+    out = {TargetKind::nodes, {*late}};
+    return;
   }
   if (text == "coordinator") {
     return reading.problem(

@@ -6,14 +6,17 @@
 
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/strings.h"
 #include "sim/disk/file_pattern.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/fault_key.h"
+#include "sim/scenario/fault_parts.h"
 #include "sim/scenario/fault_text.h"
 #include "sim/scenario/maintenance_check.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/scenario/regions.h"
+#include "sim/scenario/server_words.h"
 
 namespace ordain {
 namespace {
@@ -60,9 +63,8 @@ void check_step(const At& when, const FaultContext& context, Reading& reading) {
                   names.empty() ? "" : "steps: " + join(names, ", "), reading.suggest(name, names));
 }
 
-void check_after_writes(const At& at, const FaultRule& rule, Reading& reading) {
-  const bool cuts_power = row_of(rule.action).cuts_power();
-  if (!rule.trigger.after_writes || (cuts_power && rule.trigger.after_high.ns == 0)) return;
+void check_after_writes(const At& at, const Trigger& trigger, bool cuts_power, Reading& reading) {
+  if (!trigger.after_writes || (cuts_power && trigger.after_high.ns == 0)) return;
   reading.problem(at, R"("after_writes" requires a "crash" without "after")", "",
                   R"(use "crash": "reporter")");
 }
@@ -101,14 +103,17 @@ void read_when(const At& at, const fault_text::When& text, const FaultContext& c
 
 void read_unsent(const At& at, const Target& missed, Action& action, Reading& reading) {
   auto* stop = action.as<faults::Crash>();
+  const At receivers{*at.value.find("unsent_to"), &at, "/unsent_to"};
   const bool is_word = (missed.kind == TargetKind::all || missed.kind == TargetKind::any) &&
                        missed.group == kAnyGroup && missed.region.empty();
   if (stop == nullptr) {
     reading.problem(at, R"("unsent_to" requires "kill" or "crash")");
-  } else if (missed.kind != TargetKind::nodes && !is_word) {
-    reading.expected({*at.value.find("unsent_to"), &at, "/unsent_to"}, R"(nodes, "all" or "any")");
-  } else {
+  } else if (missed.kind == TargetKind::nodes || is_word) {
     stop->unsent_to = missed;
+  } else if (const std::optional<NodeId> role = read_server_ref(receivers, reading, /*rank=*/1)) {
+    stop->unsent_to = Target{TargetKind::nodes, {*role}};
+  } else {
+    reading.expected(receivers, R"(nodes, "all" or "any")");
   }
 }
 
@@ -153,23 +158,21 @@ void check_duration(const At& at, const FaultRule& rule, Reading& reading) {
   }
 }
 
+bool has_fact_named(const FaultContext& context, std::string_view name) {
+  return std::any_of(context.facts.begin(), context.facts.end(),
+                     [&](const FactType* fact) { return fact->name == name; });
+}
+
 void check_leader(const At& at, const FaultRule& rule, const FaultContext& context,
                   Reading& reading) {
-  const auto needs = [](const Target* target) {
-    return target != nullptr &&
-           (target->kind == TargetKind::leader || target->kind == TargetKind::follower ||
-            target->kind == TargetKind::followers);
-  };
-  const auto reports = [&](std::string_view name) {
-    return std::any_of(context.facts.begin(), context.facts.end(),
-                       [&](const FactType* fact) { return fact->name == name; });
+  const auto needs = [&](const Target* target) {
+    return target != nullptr && lacks_role(context, target->kind);
   };
   const MessageTrigger* message = rule.trigger.message.get();
   const bool awaits = message != nullptr && ((message->from && needs(&*message->from)) ||
                                              (message->to && needs(&*message->to)));
-  if (!context.has_leader && !reports("elected") &&
-      (awaits || needs(rule.action.target()) || needs(rule.action.other()))) {
-    const bool commits = reports("votes_requested");
+  if (awaits || needs(rule.action.target()) || needs(rule.action.other())) {
+    const bool commits = has_fact_named(context, "votes_requested");
     reading.problem(
         at, "this protocol elects no leader, or does not declare its leader fact",
         with_example(
@@ -209,27 +212,28 @@ bool check_support(const At& at, const Action& action, const FaultContext& conte
                    Reading& reading) {
   const FaultRow& row = row_of(action);
   const FaultSupport& support = row.support;
-  const auto refuse = [&](const char* subjects, std::string_view suggestion) {
-    reading.problem(at, '"' + std::string(row.text.name) + "\" applies only to " + subjects, "",
-                    std::string(suggestion));
-    return false;
-  };
+  const std::string only = '"' + std::string(row.text.name) + "\" applies only to ";
   const bool is_supported = context.maintenance != nullptr ? support.clusters
                             : context.runs_programs        ? support.programs
                                                            : support.protocols;
   if (!is_supported) {
-    return refuse(support.protocols  ? "C++ protocols"
-                  : support.programs ? "programs"
-                                     : "the servers of a cluster file (--cluster)",
-                  support.instead);
+    const char* subjects = support.protocols  ? "C++ protocols"
+                           : support.programs ? "programs"
+                                              : "the servers of a cluster file (--cluster)";
+    reading.problem(at, only + subjects, "", std::string(support.instead));
+    return false;
   }
   if (!row.servers_only) return true;
-  const Target& target = *action.target();
-  const auto is_server = [&](NodeId node) { return reading.nodes().is_server(node); };
-  if (target.kind != TargetKind::any_client &&
-      std::all_of(target.nodes.begin(), target.nodes.end(), is_server))
-    return true;
-  return refuse("servers that faults may hit", R"(name such a server, or use "any")");
+  const size_t before = reading.count();
+  const bool is_client = action.target()->kind == TargetKind::any_client;
+  const auto check = [only, is_client](const std::vector<NodeId>& nodes, Binding& binding) {
+    const auto is_server = [&](NodeId node) { return binding.nodes().is_server(node); };
+    if (!is_client && std::all_of(nodes.begin(), nodes.end(), is_server)) return;
+    binding.refuse(
+        {"", only + "servers that faults may hit", "", R"(name such a server, or use "any")"});
+  };
+  check_servers(at, action.target()->nodes, reading, check);
+  return reading.count() == before;
 }
 
 void complete_stall(const At& at, FaultRule& rule, Reading& reading) {
@@ -318,7 +322,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   }
   if (!check_support(at, rule.action, context, reading)) return rule;
   check_duration(at, rule, reading);
-  check_after_writes(at, rule, reading);
+  check_after_writes(at, rule.trigger, row_of(rule.action).cuts_power(), reading);
   if (rule.action.stall() != nullptr) complete_stall(at, rule, reading);
   check_program_keys(at, rule, context, reading);
   if (*chosen == "disk") check_disk_keys({action, &at, "/disk"}, context, reading);
@@ -366,6 +370,31 @@ Trigger read_pattern(const At& at, const FaultContext& context, Reading& reading
   out.nth = text.nth;
   read_when(at, text, context, out, reading);
   return out;
+}
+
+bool lacks_role(const FaultContext& context, TargetKind role) {
+  const bool needs_leader =
+      role == TargetKind::leader || role == TargetKind::follower || role == TargetKind::followers;
+  return needs_leader && !context.has_leader && !has_fact_named(context, "elected");
+}
+
+FaultRule read_timing(const At& at, const FaultContext& context, Reading& reading) {
+  Value keys = at.value;
+  for (const Key& key : at.value.keys) {
+    if (!is_listed(key.name, {"at", "every", "from", "times", "when", "after", "name"}))
+      keys.erase(key.name);
+  }
+  const At timing{keys, at.parent, at.step};
+  const size_t before = reading.count();
+  Rule text;
+  fault_text::rule_table()->read(timing, &text, reading);
+  FaultRule rule;
+  rule.name = text.name;
+  const bool sound = reading.count() == before;
+  if (const auto trigger = exactly_one(timing, {"at", "every", "when"}, "trigger", sound, reading))
+    read_trigger(timing, *trigger, text, context, rule, reading);
+  if (reading.count() == before) check_after_writes(timing, rule.trigger, false, reading);
+  return rule;
 }
 
 FaultRule read_fault(const At& at, const FaultContext& context, Reading& reading) {

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/story_words.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/server_words.h"
 
 namespace ordain {
 namespace lie_reader {
@@ -92,7 +94,7 @@ class EditReader {
     return protocol_->field_meanings.empty();
   }
 
-  void check(const At& at, const FieldEdit& edit, const MessageShape& shape) {
+  void check(const At& at, FieldEdit& edit, const MessageShape& shape) {
     const std::string name(shape.name);
     if (shape.kind == MessageShape::Kind::object) {
       return reading_.problem(at, name + " needs values for its own fields",
@@ -114,14 +116,53 @@ class EditReader {
     const FieldText text(reading_.nodes(), 0);
     const std::string holds = text.read({name, &example}, edit.text);
     if (holds.empty()) return;
+    const auto takes = [&](NodeId node) {
+      MessagePart changed = example;
+      return text.read({name, &changed}, reading_.nodes().name(node)).empty();
+    };
+    if (read_late(at, name + " is " + holds, takes, edit)) return;
     reading_.problem(at, wrong_value_text(name, holds, edit.text), "",
                      reading_.suggest(edit.text, text.choices(example)));
+  }
+
+  // Accepts a name or role if the field takes the name of some node.
+  bool read_late(const At& at, const std::string& rule, const std::function<bool(NodeId)>& takes,
+                 FieldEdit& edit) {
+    std::vector<NodeId> fitting = reading_.nodes().servers();
+    for (const NodeId client : reading_.nodes().clients()) fitting.push_back(client);
+    std::erase_if(fitting, std::not_fn(takes));
+    if (!fitting.empty()) edit.late = read_server_ref(at, reading_).value_or(kNoNode);
+    if (!edit.late.valid()) return false;
+    check_servers(at, {edit.late}, reading_,
+                  [fitting, rule](const std::vector<NodeId>& nodes, Binding& binding) {
+                    if (nodes.size() > 1 || !is_listed(nodes.front(), fitting))
+                      binding.refuse(rule + ", not " + short_node_list(nodes, binding.nodes()));
+                  });
+    return true;
   }
 
   const Protocol* protocol_;  // null only without a shape
   Reading& reading_;
   std::vector<FieldEdit> edits_;
 };
+
+// Several types may have the name, or be meant by "*". The fields must suit one of them, and one
+// that takes the words as they are has precedence. Returns the first type if none suits.
+const MessageShape* type_for(const At& set, const MessagePattern& pattern, MessageCatalog& catalog,
+                             const Protocol* protocol, const Reading& reading) {
+  const MessageShape *first = nullptr, *with_refs = nullptr;
+  for (const MessageShape& type : catalog.types()) {
+    if (pattern.type != kAnyMessage && pattern.type != type.name) continue;
+    if (first == nullptr) first = &type;
+    Reading trial = trial_reading(reading);
+    const std::vector<FieldEdit> edits = EditReader(protocol, trial).read_all(set, &type);
+    if (!trial.clean()) continue;
+    const auto is_late = [](const FieldEdit& edit) { return edit.late.valid(); };
+    if (std::none_of(edits.begin(), edits.end(), is_late)) return &type;
+    if (with_refs == nullptr) with_refs = &type;
+  }
+  return with_refs != nullptr ? with_refs : first;
+}
 
 }  // namespace
 }  // namespace lie_reader
@@ -139,17 +180,20 @@ std::shared_ptr<const ChosenLie> read_lie(const At& set, const MessagePattern& p
     protocol = catalog->registry().find(catalog->scenario().groups.back().protocol);
     if (protocol != nullptr && protocol->runs_programs)
       reading.problem(set, "only the servers of a C++ protocol can lie");
-    // Several types may have the name, or be meant by "*". The fields must suit one of them.
-    for (const MessageShape& type : catalog->types()) {
-      if (pattern.type != kAnyMessage && pattern.type != type.name) continue;
-      Reading trial;
-      trial.set_nodes(reading.nodes());
-      EditReader(protocol, trial).read_all(set, &type);
-      if (shape == nullptr || trial.clean()) shape = &type;
-    }
+    shape = lie_reader::type_for(set, pattern, *catalog, protocol, reading);
   }
   return std::make_shared<const ChosenLie>(EditReader(protocol, reading).read_all(set, shape),
                                            write_value_inline(set.value));
+}
+
+std::shared_ptr<const ChosenLie> bound_lie(const ChosenLie& lie, std::string written,
+                                           Binding& binding) {
+  std::vector<FieldEdit> edits = lie.edits();
+  for (FieldEdit& edit : edits) {
+    if (edit.late.valid())
+      edit.text = binding.nodes().name(binding.one(std::exchange(edit.late, kNoNode)));
+  }
+  return std::make_shared<const ChosenLie>(std::move(edits), std::move(written));
 }
 
 std::vector<std::string> value_words_in(const Value& set) {

@@ -1,8 +1,8 @@
 #include "sim/scenario/maintenance_check.h"
 
-#include <algorithm>
-
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/server_words.h"
 
 namespace ordain {
 namespace {
@@ -22,11 +22,14 @@ void restrict_to_name(const At& at, const std::string& noun, const MaintenanceCa
   }
   const std::vector<NodeId>& servers = found->second;
   Target& target = *action.target();
-  for (const NodeId node : target.nodes) {
-    if (std::find(servers.begin(), servers.end(), node) != servers.end()) continue;
-    reading.problem(at, "the " + subject + " does not apply to " + reading.nodes().name(node), "",
-                    R"(name a server of its role, or use "any")");
-  }
+  const auto check = [servers, subject](const std::vector<NodeId>& nodes, Binding& binding) {
+    for (const NodeId node : nodes) {
+      if (is_listed(node, servers)) continue;
+      binding.refuse({"", "the " + subject + " does not apply to " + binding.nodes().name(node), "",
+                      R"(name a server of its role, or use "any")"});
+    }
+  };
+  for (const NodeId node : target.nodes) check_servers(at, {node}, reading, check);
   if (target.kind != TargetKind::nodes && target.within.empty()) target.within = servers;
 }
 

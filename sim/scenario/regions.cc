@@ -7,6 +7,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/story/late_servers.h"
 
 namespace ordain {
 namespace regions {
@@ -181,17 +182,25 @@ void add_latencies(const std::vector<LinkRule>& latencies, const Value* links,
   network.links = std::move(rules);
 }
 
+bool names_region(const Value& text, const Groups& nodes) {
+  return regions::mentions(
+      text, [&](const std::string& name) { return nodes.find_region(name) != nullptr; });
+}
+
+void isolate_region(const Groups& nodes, Action& action) {
+  auto* partition = action.as<faults::Partition>();
+  if (partition == nullptr || partition->shape != PartitionShape::isolate) return;
+  const std::vector<NodeId>& side = partition->target.nodes;
+  if (std::none_of(side.begin(), side.end(), is_placeholder)) regions::isolate(nodes, *partition);
+}
+
 void apply_regions(const Value& text, const Groups& nodes, Action& action) {
-  const auto is_region = [&](const std::string& name) {
-    return nodes.find_region(name) != nullptr;
-  };
-  if (action.target() == nullptr || !regions::mentions(text, is_region)) return;
-  if (auto* partition = action.as<faults::Partition>()) {
-    if (partition->shape == PartitionShape::isolate) regions::isolate(nodes, *partition);
-  } else if (action.other() == nullptr) {
+  if (action.target() == nullptr || !names_region(text, nodes)) return;
+  isolate_region(nodes, action);
+  if (action.other() == nullptr) {
     std::erase_if(action.target()->nodes, [&](NodeId node) {
       const auto is_node = [&](const std::string& name) { return nodes.find(name) == node; };
-      return !nodes.is_server(node) && !regions::mentions(text, is_node);
+      return !is_placeholder(node) && !nodes.is_server(node) && !regions::mentions(text, is_node);
     });
   }
 }

@@ -26,5 +26,8 @@ void add_latencies(const std::vector<LinkRule>& latencies, const Value* links,
 // Applies what a region's name means in the fault that was read from `text`: its servers for a
 // fault of nodes, and its clients too for a fault of the network.
 void apply_regions(const Value& text, const Groups& nodes, Action& action);
+// That leaves an isolation with names or roles as it is. These complete it once they are bound.
+bool names_region(const Value& text, const Groups& nodes);
+void isolate_region(const Groups& nodes, Action& action);
 
 }  // namespace ordain

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/server_words.h"
 #include "sim/story/story.h"
 
 namespace ordain {
@@ -25,7 +26,7 @@ std::string intervention_text(const Value& entry);
 // Returns the entry with a message's name, "n1>n2#17", as an object of its three parts.
 Value with_split_message_name(Value entry);
 // Reads the result of that function. It requires a `key` other than "end".
-Intervention read_intervention(const At& at, const std::string& key,
-                               const std::vector<NamedNode>& nodes, Reading& reading);
+Unbound<Intervention> read_intervention(const At& at, const std::string& key,
+                                        const std::vector<NamedNode>& nodes, Reading& reading);
 
 }  // namespace ordain

@@ -4,58 +4,14 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/late_text.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/fault_parts.h"
+#include "sim/scenario/late_fault.h"
 #include "sim/scenario/story_pattern_reader.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/scenario/tree_edits.h"
 
 namespace ordain {
 namespace {
-
-// A copy of a StoryContext, with which a run reads a part again.
-class SavedStoryContext {
- public:
-  explicit SavedStoryContext(const StoryContext& context)
-      : scenario_(context.scenario),
-        nodes_(context.nodes),
-        facts_(context.faults.facts),
-        has_leader_(context.faults.has_leader),
-        runs_programs_(context.faults.runs_programs),
-        maintenance_(context.faults.maintenance) {
-    for (const ScenarioGroup& group : scenario_.groups) {
-      if (const Protocol* used = context.registry.find(group.protocol)) registry_.replace(*used);
-    }
-  }
-
-  template <class Part, class Read>
-  BoundPart<Part> read_again(const LateText& text, const ServerSets& servers,
-                             const Read& read) const {
-    MessageCatalog messages(scenario_, registry_);
-    const FaultContext faults{
-        facts_,      scenario_.network, scenario_.disk, scenario_.fault_semantics,
-        has_leader_, runs_programs_,    maintenance_,   &messages};
-    Reading reading;
-    reading.set_nodes(scenario_.nodes);
-    Part part = read({text.with(servers, scenario_.nodes), nullptr, text.pointer()},
-                     {faults, scenario_, registry_, nodes_}, reading);
-    if (reading.clean()) return {std::make_shared<const Part>(std::move(part)), "", servers};
-    std::string problem;
-    for (size_t i = 0; i < servers.size(); ++i) {
-      problem += '"' + text.refs().refs[i].text + "\" was " +
-                 short_node_list(servers[i], scenario_.nodes) + "; ";
-    }
-    return {nullptr, problem + reading.problems().front().message, servers};
-  }
-
- private:
-  Scenario scenario_;
-  Registry registry_;
-  std::vector<NamedNode> nodes_;
-  std::vector<const FactType*> facts_;
-  bool has_leader_, runs_programs_;
-  const MaintenanceCatalog* maintenance_;  // the protocol shares it
-};
 
 class StoryRuleReader {
  public:
@@ -99,36 +55,37 @@ class StoryRuleReader {
 
   FaultRule read_rule(const At& at, uint32_t index) {
     StoryEntry& entry = story_.entries[index];
-    Value text = entry.kind == Kind::fault ? fault_of(at) : trigger_of(at);
+    Value text = entry.kind == Kind::fault ? fault_of(at) : at.value;
     if (Value* when = text.find("when")) {
       const size_t before = reading_.count();
-      entry.when = read_late<StoryPattern>({*when, &at, "/when"}, index, read_story_trigger);
+      entry.when = read_late_pattern({*when, &at, "/when"}, index, read_story_trigger);
       *when = event_type_of(*when);
       if (reading_.count() > before) text.erase("when");
     }
     if (!has_trigger(text)) tree_edits::add(text, "at", Value::string("0s"), text.place);
     const At rule{text, at.parent, at.step};
-    if (entry.kind != Kind::fault) return read_fault(rule, context_.faults, reading_);
+    if (entry.kind != Kind::fault) return read_timing(rule, context_.faults, reading_);
     entry.fault = read_late<FaultRule>(
-        rule, index, [](const At& part, const StoryContext& context, Reading& reading) {
-          return read_fault(part, context.faults, reading);
-        });
+        rule, index, [&] { return read_late_fault(rule, context_.faults, reading_); });
     return *entry.fault.example;
   }
 
-  template <class Part, class Read>
-  LatePart<Part> read_late(const At& at, uint32_t index, Read read) {
-    const LateText text(
-        at, reading_.nodes(), [&](const Value& word) { return find_ref(word, index); },
-        [&](const At& part, Reading& trial) { read(part, context_, trial); });
-    LatePart<Part> out{text.refs(), std::make_shared<const Part>(read(
-                                        {text.example(), at.parent, at.step}, context_, reading_))};
-    if (out.refs.empty()) return out;
-    if (!saved_) saved_ = std::make_shared<const SavedStoryContext>(context_);
-    out.read = [saved = saved_, text, read](const ServerSets& servers) {
-      return saved->read_again<Part>(text, servers, read);
-    };
-    return out;
+  template <class Part>
+  LatePart<Part> read_late(const At& at, uint32_t index,
+                           const std::function<Unbound<Part>()>& read) {
+    return read_late_part(
+        at, [&](const Value& word) { return find_ref(word, index); }, nodes_, reading_, read);
+  }
+
+  LatePart<StoryPattern> read_late_pattern(const At& at, uint32_t index,
+                                           decltype(read_story_trigger) read) {
+    return read_late<StoryPattern>(at, index, [&] {
+      return [written = read(at, context_, reading_)](Binding& binding) {
+        StoryPattern out = written;
+        bind_servers(out, binding);
+        return out;
+      };
+    });
   }
 
   // A role takes precedence over an entry of the same name.
@@ -138,7 +95,7 @@ class StoryRuleReader {
       Reading trial;
       trial.set_nodes(reading_.nodes());
       Codec<Target>::read({word}, out.role, {}, trial);
-      if (trial.clean() && has_role(context_.faults, out.role.kind)) return out;
+      if (trial.clean() && !lacks_role(context_.faults, out.role.kind)) return out;
     }
     out.entry = entry_named(events_.value, before, word.text);
     return out.entry ? std::optional(out) : std::nullopt;
@@ -162,11 +119,10 @@ class StoryRuleReader {
       out.example = std::make_shared<const Intervention>(
           Intervention{.kind = Intervention::Kind::end, .entry = ended});
     } else if (!context_.nodes.empty()) {
+      const Value text = with_split_message_name(at.value);
+      const At part{text, at.parent, at.step};
       out = read_late<Intervention>(
-          {with_split_message_name(at.value), at.parent, at.step}, index,
-          [key](const At& part, const StoryContext& context, Reading& reading) {
-            return read_intervention(part, key, context.nodes, reading);
-          });
+          part, index, [&] { return read_intervention(part, key, context_.nodes, reading_); });
     }
   }
 
@@ -209,7 +165,7 @@ class StoryRuleReader {
     StoryEntry& entry = story_.entries[index];
     const char* key = entry.kind == Kind::never ? "never" : "expect";
     const At pattern{*at.value.find(key), &at, pointer_step(key)};
-    entry.pattern = read_late<StoryPattern>(pattern, index, read_story_expectation);
+    entry.pattern = read_late_pattern(pattern, index, read_story_expectation);
     const Value* since = at.value.find("since");
     if (since != nullptr) {
       cause = entry_named(events_.value, index, since->text);
@@ -229,17 +185,6 @@ class StoryRuleReader {
     rule.trigger =
         read_pattern({event_type_of(pattern.value), &at, pattern.step}, context_.faults, reading_);
     add(std::move(rule), cause);
-  }
-
-  // The rule's own action is never applied.
-  static Value trigger_of(const At& at) {
-    Value out = at.value;
-    for (const Key& key : at.value.keys) {
-      if (!is_listed(key.name, {"at", "every", "from", "times", "when", "after", "name"})) {
-        out.erase(key.name);
-      }
-    }
-    return std::move(out).with("heal", Value::string("all"));
   }
 
   Value fault_of(const At& at) {
@@ -276,7 +221,7 @@ class StoryRuleReader {
   StorySpec& story_;
   Reading& reading_;
   const std::vector<std::string> roles_ = target_words();
-  std::shared_ptr<const SavedStoryContext> saved_;  // null until a part has a name or role
+  const std::shared_ptr<const Groups> nodes_ = std::make_shared<Groups>(context_.scenario.nodes);
 };
 
 bool needs_built_nodes(const Value& entry) {

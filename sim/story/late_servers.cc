@@ -10,7 +10,7 @@ std::vector<NodeId> Binding::servers(NodeId node) const {
   if (!is_placeholder(node)) return {node};
   const auto ref = std::find_if(refs_.begin(), refs_.end(),
                                 [&](const ServerRef& one) { return one.placeholder == node; });
-  SIM_ASSERT(ref != refs_.end(), "a placeholder has no name or role");
+  SIM_ASSERT(ref != refs_.end());
   return servers_[ref - refs_.begin()];
 }
 

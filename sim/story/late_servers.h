@@ -62,7 +62,7 @@ class Binding {
   // Replaces each placeholder with those of its servers that the list lacks.
   void splice(std::vector<NodeId>& list) const;
 
-  // `problem.where` is the JSON pointer of the refused value, or empty for the whole part.
+  // `problem.place` is the JSON pointer of the refused value, or empty for the whole part.
   void refuse(Problem problem);
   void refuse(std::string reason) { refuse(Problem{"", std::move(reason), "", ""}); }
   const std::optional<Problem>& problem() const { return problem_; }
