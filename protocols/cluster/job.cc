@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "protocols/cluster/job_judge.h"
 #include "protocols/cluster/judge_history.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/check/job_judge.h"
 #include "sim/check/timed_property.h"
 #include "sim/core/node_undecided.h"
 #include "sim/core/volatile_paths.h"

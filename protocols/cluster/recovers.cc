@@ -8,6 +8,7 @@
 #include "protocols/cluster/availability.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
+#include "protocols/cluster/recovery_property.h"
 #include "protocols/cluster/replicas_by_name.h"
 #include "protocols/cluster/server_links.h"
 #include "sim/base/assert.h"
@@ -15,7 +16,6 @@
 #include "sim/base/text.h"
 #include "sim/check/declared_model.h"
 #include "sim/check/named_call.h"
-#include "sim/check/recovery_property.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain::cluster {

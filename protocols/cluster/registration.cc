@@ -6,6 +6,7 @@
 #include "protocols/cluster/client.h"
 #include "protocols/cluster/guest.h"
 #include "protocols/cluster/properties.h"
+#include "protocols/cluster/recovery_policy.h"
 #include "protocols/cluster/server.h"
 #include "protocols/cluster/setup.h"
 #include "sim/base/quirks/runner.h"
@@ -193,6 +194,7 @@ Protocol protocol(Layout layout) {
   out.naming.loses_power = true;
   out.runs_programs = true;
   out.clients_are_programs = true;
+  out.run_policy = recovery_policy();
   out.history_check = [shared](const ClusterPlan& plan) {
     HistoryCheck how = shared->check;
     how.availability = plan.config_as<ScenarioConfig>().availability;

@@ -3,110 +3,27 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/over_budget.h"
-#include "sim/base/quirks/program_host.h"
-#include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/step_hook.h"
-#include "sim/base/text.h"
-#include "sim/check/conclusion/listed_names.h"
-#include "sim/check/conclusion/rules.h"
-#include "sim/check/timed_property.h"
 #include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
-#include "sim/core/shared_boot.h"
-#include "sim/disk/disk_effect.h"
-#include "sim/fault/sampled_rules.h"
 #include "sim/platform/run_ahead.h"
-#include "sim/run/fault_effects.h"
+#include "sim/run/exceeded_limits.h"
+#include "sim/run/faults_so_far.h"
 #include "sim/run/grace_period.h"
-#include "sim/run/no_deadline.h"
+#include "sim/run/healer.h"
+#include "sim/run/make_world.h"
+#include "sim/run/policy.h"
 #include "sim/run/signature.h"
 #include "sim/run/work_watcher.h"
-#include "sim/story/story_director.h"
-#include "sim/world/driver_node.h"
 
 namespace ordain {
 namespace {
 
-constexpr uint64_t kStepsPerFaultCheck = 1024;
-
-uint64_t default_message_limit(uint64_t nodes) {
-  constexpr uint64_t kPerLink = 2'000;
-  constexpr uint64_t kLeastMessageLimit = 100'000;
-  return std::max(kLeastMessageLimit, kPerLink * nodes * nodes);
-}
-
-// Requires that the history has no response.
-bool has_only_requests(const RunResult& result, const Report& report) {
-  return result.operations.invoked > 0 && !report.has_response();
-}
-
-// A fault without an end of its own counts until healing, and so does a disk that may be full.
-[[gnu::noinline]] bool is_between_faults(const World& world) {
-  for (const NodeId server : world.groups().servers()) {
-    if (!world.is_up(server) || world.disk_config(server).capacity > 0) return false;
-  }
-  return std::all_of(world.struck().begin(), world.struck().end(), [&](const StruckFault& fault) {
-    return !fault.action.lasts() || (fault.lasts.ns > 0 && fault.time + fault.lasts < world.now());
-  });
-}
-
-bool has_had_faults(const World& world, const SwarmDraw& swarm) {
-  if (world.story() != nullptr && world.story()->is_continued()) return true;
-  return !world.struck().empty() || !world.fault_counts().empty() || !swarm.on.empty() ||
-         world.messages().dropped + world.messages().duplicated > 0;
-}
-
-// The boot's seed is inverted, so that its end changes the generator for the block's first seed
-// too.
-[[gnu::noinline]] void follow_shared_boot(World& world, uint64_t seed, EngineRules engine) {
-  for (const FactEvent& event : world.observations().facts) {
-    if (event.fact.is<SharedBootEnded>()) world.choices().reseed(seed);
-    if (!event.fact.is<SharedBootBegan>()) continue;
-    world.choices().reseed(~event.fact.as<SharedBootBegan>().boot_seed(seed));
-    if (engine.has(quirk::faults_share_boot_seed)) continue;
-    world.choices().reseed_stream(Stream::fault, seed);
-  }
-}
-
-// Tells the time to the properties that follow it. Returns whether they want the faults to end.
-[[gnu::noinline]] bool advance_timed_properties(Monitor& monitor, const World& world) {
-  auto healing = TimedProperty::Healing::as_planned;
-  for (uint16_t group = 0; group < world.groups().size(); ++group) {
-    monitor.report().speak_for(world.groups(), group);
-    for (const auto& property : monitor.of(group).properties()) {
-      if (property->kind() != PropertyKind::eventually) continue;
-      auto* timed = dynamic_cast<TimedProperty*>(property.get());
-      if (timed == nullptr) continue;
-      timed->on_time(world.now(), world.trace().count() - 1, monitor.report());
-      healing = std::max(healing, timed->healing());
-    }
-  }
-  return healing == TimedProperty::Healing::now;
-}
-
-// Returns whether a continuation goes on after the end of its scenario. A violation or a limit
-// ends it too.
-[[gnu::noinline]] bool outlasts_scenario(const Run& run, const RunResult& result, Time deadline,
-                                         Time until) {
-  const StoryProgress* story = run.world().story();
-  if (story == nullptr || !story->spec->first_added || deadline == kNoDeadline) return false;
-  if (!run.report().violations().empty() || result.undecided_cause.gave_up()) return false;
-  return story->next_stop(until, false) != Time::max();
-}
-
-// A lie that fits none of the messages that it selects has tested nothing.
-void report_untold_lies(const World& world, Report& report) {
-  if (world.story() != nullptr && world.story()->spec->is_workload) return;
-  const auto& struck = world.struck();
-  for (const StruckFault& lie : struck) {
-    const auto tells_it = [&](const StruckFault& other) {
-      return other.id.rule == lie.id.rule && other.changed;
-    };
-    if (!lie.obstacle.empty() && std::none_of(struck.begin(), struck.end(), tells_it))
-      return report.undecided("", "the lie changed no message: " + lie.obstacle);
-  }
+LivenessSpec effective_liveness(const RunSpec& spec) {
+  LivenessSpec out = spec.liveness;
+  if (spec.rules().has(quirk::no_grace_period)) out.grace = {};
+  return out;
 }
 
 void start_nodes(World& world) {
@@ -117,66 +34,29 @@ void start_nodes(World& world) {
   }
 }
 
-// The violation is from another run, so no step of this one is to blame.
-void fail_at_end(Violation violation, const World& world, RunResult& out) {
-  violation.event = world.trace().count() - 1;
-  violation.time = world.now();
-  violation.node = kNoNode;
-  out.violations = {std::move(violation)};
-  out.set_undecided({});
-  out.verdict = Verdict::violation;
+void name_longer_setting(const std::vector<SettingTime>& settings, Duration waited,
+                         Report& report) {
+  const size_t last = report.violations().size() - 1;
+  if (settings.empty() || settings.back().length < waited) return;
+  if (!report.violations()[last].diagnosis.empty()) return;
+  report.add_diagnosis(last, "the run did not wait for " + settings.back().text());
 }
 
 }  // namespace
 
-void RunResult::count(const OpEvent& op) {
-  operations.invoked += op.phase == OpPhase::invoke ? 1 : 0;
-  operations.ok += op.phase == OpPhase::ok ? 1 : 0;
-  operations.failed += op.phase == OpPhase::failed ? 1 : 0;
-}
-
-void RunResult::set_undecided(Undecided cause) {
-  undecided = cause.text();
-  undecided_cause = std::move(cause);
-}
-
-void RunResult::conclude(const Monitor& monitor) {
-  violations = monitor.report().violations();
-  if (undecided.empty()) set_undecided(monitor.report().undecided_cause());
-  if (!violations.empty()) set_undecided({});
-  verdict = !violations.empty()  ? Verdict::violation
-            : !undecided.empty() ? Verdict::undecided
-                                 : Verdict::pass;
-  operations.indeterminate = operations.invoked - operations.ok - operations.failed;
-  probes = monitor.probes();
-  known_failures = monitor.report().known_failures();
-  lacks_model = monitor.report().lacks_model();
-}
-
 Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
-    : liveness_(spec.liveness),
-      limits_(spec.limits),
-      deadline_{spec.duration.ns},
-      options_(options),
-      world_(make_world(spec, seed)),
+    : options_(options),
+      world_(make_run_world(spec, seed, options.strategy, swarm_)),
       monitor_(spec, world_),
+      phases_(Time{spec.duration.ns}, effective_liveness(spec)),
+      pacer_(spec, swarm_),
+      policy_(spec),
+      healer_(std::make_shared<const detail::Healer>(spec, policy_->traits().needs_sound_quorum)),
+      limits_(effective_limits(spec, world_.size())),
       engine_(spec.rules()),
-      long_settings_(spec.long_settings) {
-  for (const GroupSpec& group : spec.groups) {
-    sizes_.push_back({group.clients, group.quorum, group.awaits_recovery, group.can_progress});
-    runs_programs_ = runs_programs_ || group.runs_programs();
-  }
-  // A scenario that sets its own limit on pending events expects many messages.
-  if (limits_.messages == 0) {
-    const bool by_nodes =
-        !spec.rules().has(quirk::fixed_message_limit) && limits_.waiting == RunLimits{}.waiting;
-    limits_.messages = by_nodes ? default_message_limit(world_.size()) : limits_.waiting;
-  }
-  if (spec.rules().has(quirk::no_grace_period)) liveness_.grace = {};
-  if (spec.group().subject == TestSubject::cluster && !engine_.has(quirk::stuck_clusters_undecided))
-    cluster_ = std::make_shared<const RunSpec>(spec);
-  needs_response_ = !spec.rules().has(quirk::liveness_without_requests);
-  if (spec.story && spec.story->first_added) story_end_ = spec.story->until.value_or(Time::max());
+      long_settings_(spec.long_settings),
+      needs_response_(!engine_.has(quirk::liveness_without_requests)),
+      is_disturbed_(!swarm_.on.empty()) {
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);
   world_.choices().set_recording(options_.choices);
@@ -186,45 +66,17 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   try {
     start_nodes(world_);
     observe();
-    if (world_.story() != nullptr) follow_story();
+    pacer_.after_step(world_, phases_, monitor_.report());
     if (monitor_.reads_states()) monitor_.check_states(world_);
   } catch (const std::bad_alloc& error) {
     abandon(error);
   }
 }
 
-World Run::make_world(const RunSpec& spec, uint64_t seed) {
-  Cast cast = make_cast(spec);
-  WorldSpec world{std::move(cast.groups), spec.network,  spec.disk,
-                  spec.machines,          spec.clocks,   spec.faults,
-                  spec.overrides,         spec.max_down, spec.fault_semantics};
-  for (const GroupSpec& group : spec.groups) world.leader_facts.push_back(group.leader);
-  for (size_t i = 0; i < spec.groups.size(); ++i) {
-    if (!spec.groups[i].runs_programs() || spec.rules().has(quirk::no_program_machine)) continue;
-    world.program_groups.resize(i);
-    world.program_groups.push_back(true);
-  }
-  if (!spec.swarm.empty()) {
-    Choices choices(seed);
-    choices.set_overrides(spec.overrides);
-    choices.set_strategy(options_.strategy);
-    swarm_ = draw_swarm(spec.swarm, choices, world.network, world.disk, world.clocks, world.faults);
-  }
-  if (!std::all_of(world.faults.begin(), world.faults.end(), is_in_every_run)) {
-    Choices choices(seed);
-    choices.set_overrides(spec.overrides);
-    keep_sampled_rules(world.faults, choices);
-  }
-  world.story = spec.story;
-  spare_driver_links(world.groups, world.network);
-  return World(std::move(cast.tables), std::move(world), seed);
-}
-
 bool Run::step() {
-  if (phase_ == Phase::ended) {
-    if (!outlasts_scenario(*this, result_, deadline_, story_end_)) return false;
-    phase_ = Phase::safety;
-    deadline_ = kNoDeadline;
+  if (phases_.is(State::ended)) {
+    if (!continues_after_end()) return false;
+    phases_.continue_after_end();
   }
   if (step_hook != nullptr)
     step_hook({world_.now(), world_.trace().count(), result_.operations.invoked});
@@ -233,17 +85,23 @@ bool Run::step() {
   } catch (const std::bad_alloc& error) {
     abandon(error);
   }
-  return phase_ != Phase::ended || outlasts_scenario(*this, result_, deadline_, story_end_);
+  return !phases_.is(State::ended) || continues_after_end();
 }
 
+void Run::set_end(Time time) { pacer_.set_end(time, world_, phases_); }
+
+bool Run::step_before_end() {
+  if (phases_.is(State::ended) && !continues_after_end()) return false;
+  pacer_.request_pause(true);
+  step();
+  return pacer_.request_pause(false);
+}
+
+// The functions that few steps need are not inlined, so that they cost the others no registers.
 [[gnu::always_inline]] inline void Run::take_step() {
   const Time previous_step = world_.now();
-  Time stop = deadline_;
-  if (const StoryProgress* story = world_.story();
-      story != nullptr && (story->spec->first_added || phase_ == Phase::safety))
-    stop = std::min(stop, story->next_stop(story_end_, deadline_ == kNoDeadline));
   try {
-    if (!world_.step(stop)) return end_phase();
+    if (!world_.step(pacer_.next_stop(world_, phases_))) return reach_stop();
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const RunAborted&) {
@@ -255,96 +113,148 @@ bool Run::step() {
   }
   if (!world_.observations().empty()) {
     observe();
-    if (phase_ == Phase::liveness && !monitor_.has_eventual_invariants() &&
+    if (phases_.is(State::recovery) && !monitor_.has_eventual_invariants() &&
         monitor_.goals_reached())
       reach_goals();
   }
   if (monitor_.reads_states()) {
     monitor_.check_states(world_);
-    if (phase_ == Phase::liveness && monitor_.has_eventual_invariants())
-      follow_eventual_invariants();
+    if (phases_.is_healed() && monitor_.has_eventual_invariants()) follow_eventual_invariants();
   }
-  if (phase_ == Phase::liveness) call_work_watchers(monitor_, world_, previous_step);
-  if (world_.story() != nullptr) follow_story();
-  if (runs_programs_) {
-    if (advance_timed_properties(monitor_, world_) && phase_ == Phase::safety &&
-        deadline_ != kNoDeadline) {
-      deadline_ = world_.now();
-      end_phase();
+  if (phases_.is_healed()) call_work_watchers(monitor_, world_, previous_step);
+  pacer_.after_step(world_, phases_, monitor_.report());
+  if (policy_->traits().follows_steps) follow_policy();
+  if (options_.stop_at_violation && !report().violations().empty()) end_early();
+  if (may_exceed_limit(limits_, world_, ++steps_)) check_limits();
+}
+
+inline void Run::observe() {
+  Observations& seen = world_.observations();
+  for (const NodeFailure& failure : seen.failures) {
+    monitor_.broken(failure);
+  }
+  for (OpRecord& record : seen.operations) {
+    result_.count(record.op);
+    if (record.op.phase == OpPhase::indeterminate && phase() == Phase::safety) {
+      is_disturbed_ = is_disturbed_ || faults_so_far(world_).any();
+      record.is_lost_without_fault = !is_disturbed_;
     }
-    if (cluster_ && phase_ == Phase::liveness) follow_recovery();
+    const bool ok = record.op.phase == OpPhase::ok;
+    if (ok || (record.op.phase == OpPhase::failed && record.op.asked)) needs_response_ = false;
+    if (ok && phases_.is_healed()) ++result_.liveness.ok_operations;
+    if (options_.record_history) result_.history.push_back(record);
   }
-  if (options_.stop_at_violation && !monitor_.report().violations().empty()) end();
-  // A step may leave no trace: a fault that finds nobody to strike.
-  const bool endless = std::max(++steps_, world_.trace().count()) >= limits_.events;
-  const bool overflows = world_.most_waiting() > limits_.waiting;
-  if ((endless || overflows) && phase_ != Phase::ended) give_up(overflows);
-  if (steps_ % kStepsPerFaultCheck != 0) return;
-  check_faults();
-  check_messages();
+  if (policy_->traits().follows_steps) policy_->on_observations(context());
+  const size_t known = report().violations().size();
+  monitor_.observe(seen);
+  if (report().violations().size() != known) monitor_.diagnose_violations(world_);
 }
 
-// These two end a phase or the run. Apart, they cost a step no registers.
-[[gnu::noinline]] void Run::end_phase() {
-  if (world_.story() != nullptr && continue_story()) return;
-  if (runs_programs_) {
-    advance_timed_properties(monitor_, world_);
-    if (options_.stop_at_violation && !report().violations().empty()) return end();
+detail::PolicyContext Run::context() { return {world_, monitor_, result_, phases_, swarm_}; }
+
+[[gnu::noinline]] void Run::follow_policy() {
+  if (policy_->on_time(context()) && phases_.awaits_healing()) {
+    phases_.set_deadline(world_.now());
+    reach_stop();
   }
-  if (phase_ == Phase::safety && world_.story() != nullptr) end_story();
-  if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
-  if (phase_ == Phase::liveness && !suspended_deadline_) return reach_deadline();
-  suspended_deadline_.reset();
-  end();
+  if (phases_.is_healed()) policy_->follow_recovery(context());
 }
 
-// A run without any response goes on until the first one, which may be in flight. Programs have
-// properties for this.
+[[gnu::noinline]] void Run::check_limits() {
+  if (phases_.is(State::ended)) return;
+  std::optional<Undecided> cause = exceeded_limit(limits_, world_, steps_);
+  if (!cause) return;
+  result_.set_undecided(std::move(*cause));
+  end_early();
+}
+
+// A violation or a limit ends a continuation too.
+[[gnu::noinline]] bool Run::continues_after_end() const {
+  return phases_.has_deadline() && report().violations().empty() &&
+         !result_.undecided_cause.gave_up() && pacer_.outlasts_scenario(world_);
+}
+
+// Acts when no event is due.
+[[gnu::noinline]] void Run::reach_stop() {
+  using Stop = detail::StoryPacer::Stop;
+  switch (pacer_.take_stop(world_, phases_)) {
+    case Stop::pause:
+      return;
+    case Stop::deadline:
+      return end_phase();
+    case Stop::entry:
+      if (phases_.is_healed()) cancel_liveness();  // the check would be unfair
+      return detail::StoryPacer::begin_entry(world_);
+    case Stop::end_of_continuation:
+      cancel_liveness();
+      pacer_.end_continuation(world_, monitor_.report());
+      return phases_.end();
+  }
+}
+
+void Run::end_phase() {
+  if (policy_->traits().follows_steps) {
+    policy_->on_time(context());
+    if (options_.stop_at_violation && !report().violations().empty()) return end_early();
+  }
+  if (phases_.is(State::recovery)) return reach_deadline();
+  if (!phases_.is_healed()) pacer_.end_story(world_, monitor_.report());
+  if (phases_.is(State::faults) && phases_.liveness().on) return begin_recovery();
+  phases_.end();
+}
+
+void Run::begin_recovery() {
+  phases_.heal();
+  detail::Healer::Outcome healed = healer_->choose(world_, monitor_);
+  result_.core = std::move(healed.core);
+  no_progress_ = std::move(healed.no_progress);
+  damaged_quorum_ = std::move(healed.damaged_quorum);
+  world_.heal(result_.core);
+  policy_->follow_recovery(context());
+  observe();
+  if (monitor_.reads_states()) monitor_.check_states(world_);
+  if (monitor_.goals_reached()) return reach_goals();
+  if (no_progress_.empty()) return;
+  result_.set_undecided({UndecidedKind::too_few_healthy, no_progress_});
+  phases_.end();
+}
+
 [[gnu::noinline]] void Run::reach_goals() {
-  if (needs_response_ && !runs_programs_ && has_only_requests(result_, report())) return;
-  result_.liveness.outcome = grace_periods_ > 0 ? LivenessOutcome::late : LivenessOutcome::on_time;
-  result_.liveness.waited = world_.now() - healed_at_;
-  if (!monitor_.has_eventual_invariants()) return end();
-  const Duration usual = usual_holding_time(world_, long_settings_, liveness_.bound);
-  suspended_deadline_ = std::exchange(deadline_, world_.now() + monitor_.holding_time(usual));
+  if (policy_->traits().awaits_first_response && is_unanswered()) return;
+  result_.liveness.outcome =
+      phases_.grace_periods() > 0 ? LivenessOutcome::late : LivenessOutcome::on_time;
+  result_.liveness.waited = world_.now() - phases_.healed_at();
+  if (!monitor_.has_eventual_invariants()) return phases_.end();
+  const Duration usual = usual_holding_time(world_, long_settings_, phases_.liveness().bound);
+  phases_.hold_until(world_.now() + monitor_.holding_time(usual));
 }
 
-// An invariant that stops holding revokes the recovery, and the deadline applies again.
 [[gnu::noinline]] void Run::follow_eventual_invariants() {
-  if (!suspended_deadline_) {
+  if (phases_.is(State::recovery)) {
     if (monitor_.goals_reached()) reach_goals();
   } else if (!monitor_.eventual_invariants_hold()) {
-    deadline_ = std::max(*suspended_deadline_, world_.now());
-    suspended_deadline_.reset();
+    phases_.revoke_recovery(world_.now());
     result_.liveness = {.ok_operations = result_.liveness.ok_operations};
-    if (deadline_ == world_.now()) reach_deadline();
+    if (phases_.deadline() == world_.now()) reach_deadline();
   }
 }
 
 // A pending run gets one grace period, and more while all its pending properties show progress.
 void Run::reach_deadline() {
-  constexpr uint32_t kMostGracePeriods = 10;
-  if (monitor_.goals_reached()) return end();  // only a response is missing
-  if (const uint32_t granted = grace_periods_; cluster_) {
-    reach_cluster_deadline();
-    if (grace_periods_ > granted) return;
-  }
-  if (liveness_.grace == Duration{} && monitor_.is_exempt_from_deadline()) {
-    liveness_.grace = std::max(kDefaultGrace, liveness_.bound);
-  }
-  if (grace_periods_ == 0 && !runs_programs_ && !engine_.has(quirk::fixed_time_scale)) {
-    liveness_.grace = grace_for_settings(long_settings_, grace_for_timers(world_, liveness_.grace));
-  }
+  if (monitor_.goals_reached()) return phases_.end();  // only a response is missing
+  if (const auto granted = policy_->grant_grace(context())) return phases_.begin_grace(*granted);
+  const Duration grace = next_grace();
   Monitor missed = monitor_;
   missed.report_missed_goals(world_.trace().count(), world_.now());
   const bool stuck = missed.report().violations().size() > report().violations().size();
-  const bool has_grace = liveness_.grace > Duration{};
-  Duration waited = world_.now() - healed_at_;
-  if (has_grace && grace_periods_ < (stuck || cluster_ ? 1 : kMostGracePeriods)) {
-    if (!stuck || !ends_alike_after_grace(missed.report())) return extend_deadline();
-    waited = waited + liveness_.grace;
+  const bool has_grace = grace > Duration{};
+  Duration waited = world_.now() - phases_.healed_at();
+  if (has_grace && phases_.grace_periods() < (stuck ? 1 : policy_->traits().most_grace_periods)) {
+    if (!stuck || !ends_alike_after_grace(missed.report(), grace))
+      return phases_.begin_grace(grace);
+    waited = waited + grace;
   }
-  end();
+  phases_.end();
   if (stuck && !damaged_quorum_.empty()) {
     return result_.set_undecided({UndecidedKind::too_few_healthy, damaged_quorum_});
   }
@@ -353,38 +263,47 @@ void Run::reach_deadline() {
   monitor_.diagnose_violations(world_);
   result_.liveness.outcome = has_grace ? LivenessOutcome::never : LivenessOutcome::missed_deadline;
   result_.liveness.waited = waited;
-  if (has_grace) name_longer_setting();
+  if (has_grace) name_longer_setting(long_settings_, waited, monitor_.report());
 }
 
-void Run::name_longer_setting() {
-  const size_t last = report().violations().size() - 1;
-  if (long_settings_.empty() || long_settings_.back().length < result_.liveness.waited) return;
-  if (!report().violations()[last].diagnosis.empty()) return;
-  monitor_.report().add_diagnosis(last, "the run did not wait for " + long_settings_.back().text());
+void Run::cancel_liveness() {
+  if (phases_.is(State::holding)) result_.liveness = {};
+  phases_.cancel_liveness();
 }
 
-void Run::extend_deadline() {
-  ++grace_periods_;
-  deadline_ = deadline_ + liveness_.grace;
+[[gnu::noinline]] void Run::abandon(const std::bad_alloc& error) {
+  result_.set_undecided(exceeded_memory(error));
+  abandoned_ = true;
+  end_early();
+}
+
+// Ends the run for a violation or a limit, unless the same step has already ended it.
+[[gnu::noinline]] void Run::end_early() {
+  if (phases_.is(State::holding)) result_.liveness.outcome = LivenessOutcome::unchecked;
+  if (!phases_.is(State::ended)) phases_.end();
+}
+
+Duration Run::next_grace() const {
+  Duration grace = phases_.liveness().grace;
+  if (grace == Duration{} && monitor_.is_exempt_from_deadline())
+    grace = std::max(kDefaultGrace, phases_.liveness().bound);
+  if (phases_.grace_periods() > 0 || !policy_->traits().grace_follows_timers) return grace;
+  return grace_for_settings(long_settings_, grace_for_timers(world_, grace));
 }
 
 // Runs the grace period on a copy. If no operation succeeds in it and the same conditions stay
 // pending, this run can end at the bound, which keeps its trace short.
-bool Run::ends_alike_after_grace(const Report& at_bound) const {
+bool Run::ends_alike_after_grace(const Report& at_bound, Duration grace) const {
   constexpr uint64_t kMoreEvents = 100;  // tools fit the limit to the trace, which the copy omits
-  if (runs_programs_ || !world_.copyable()) return false;
+  if (!policy_->traits().tries_grace_on_copy || !world_.copyable()) return false;
   Run ahead = *this;
   ahead.options_.record_history = false;
   ahead.world_.trace().set_recording(false);
   ahead.world_.choices().set_recording(nullptr);
   ahead.limits_.events = std::max(limits_.events, world_.trace().count() * kMoreEvents);
   ahead.damaged_quorum_.clear();
-  if (world_.story() != nullptr) {  // a continuation must not decide what precedes it
-    StoryDirector(ahead.world_).skip_timed();
-    ahead.story_end_ = Time::max();
-    ahead.waits_at_end_ = false;
-  }
-  ahead.extend_deadline();
+  ahead.pacer_.drop_continuation(ahead.world_);  // it must not decide what precedes it
+  ahead.phases_.begin_grace(grace);
   for (bool more = true; more;) {
     more = ahead.step();
     if (ahead.result_.operations.ok != result_.operations.ok) return false;
@@ -398,88 +317,8 @@ bool Run::ends_alike_after_grace(const Report& at_bound) const {
                     });
 }
 
-inline void Run::observe() {
-  Observations& seen = world_.observations();
-  for (const NodeFailure& failure : seen.failures) {
-    monitor_.broken(failure);
-  }
-  for (OpRecord& record : seen.operations) {
-    result_.count(record.op);
-    if (record.op.phase == OpPhase::indeterminate && phase_ == Phase::safety)
-      record.is_lost_without_fault = !has_had_faults(world_, swarm_);
-    const bool ok = record.op.phase == OpPhase::ok;
-    if (ok || (record.op.phase == OpPhase::failed && record.op.asked)) needs_response_ = false;
-    if (ok && phase_ == Phase::liveness) ++result_.liveness.ok_operations;
-    if (options_.record_history) result_.history.push_back(record);
-  }
-  if (runs_programs_) {
-    follow_shared_boot(world_, result_.seed, engine_);
-    const bool is_calm = !seen.operations.empty() && is_between_faults(world_);
-    for (OpRecord& record : seen.operations) record.is_between_faults = is_calm;
-  }
-  const size_t known = report().violations().size();
-  monitor_.observe(seen);
-  if (report().violations().size() != known) monitor_.diagnose_violations(world_);
-}
-
-void Run::begin_liveness() {
-  heal();
-  if (cluster_) follow_recovery();
-  observe();
-  if (monitor_.reads_states()) monitor_.check_states(world_);
-  if (monitor_.goals_reached()) return reach_goals();
-  if (no_progress_.empty()) return;
-  result_.set_undecided({UndecidedKind::too_few_healthy, no_progress_});
-  end();
-}
-
-void Run::end() { phase_ = Phase::ended; }
-
-void Run::apply_run_rules(RunResult& out) const {
-  RuleInput input{world_.groups().subject(), engine_};
-  input.ok_after_healing = out.liveness.ok_operations;
-  input.ok_before_healing = out.operations.ok - input.ok_after_healing;
-  input.is_unanswered = liveness_.on && needs_response_ && has_only_requests(out, report());
-  if (const auto& counts = world_.fault_counts(); !out.core.empty()) {  // settings cause faults too
-    input.has_disk_faults = counts.contains(kDiskError) || counts.contains(kStuckWrite);
-    input.has_faults = input.has_disk_faults || !world_.struck().empty() ||
-                       counts.contains("stall") || world_.messages().lost > 0;
-  }
-  if (cluster_ && report().has_response()) return;  // a job has a result instead of operations
-  out.objections = apply_rules(input, RuleScope::run, RuleScope::run);
-  if (out.objections.empty()) return;
-  out.set_undecided({UndecidedKind::too_few_results, out.objections.front().text});
-}
-
-RunResult Run::finish() {
-  SIM_ASSERT(phase_ == Phase::ended);
-  if (!abandoned_) monitor_.finish();  // the properties may have seen half a step
-  if (cluster_) judge_recovery();
-  if (swarm_.on.empty()) report_untold_lies(world_, monitor_.report());
-  RunResult out = std::move(result_);
-  if (suspended_deadline_) out.liveness.outcome = LivenessOutcome::unchecked;
-  out.digest = world_.final_digest();
-  out.objections = report().objections();
-  if (out.undecided.empty() && report().undecided().empty()) apply_run_rules(out);
-  const std::vector<Violation> of_reruns = std::exchange(out.violations, {});
-  out.conclude(monitor_);
-  if (out.violations.empty() && !of_reruns.empty()) fail_at_end(of_reruns.front(), world_, out);
-  out.virtual_time = world_.now();
-  out.events = world_.trace().count();
-  out.messages = world_.messages();
-  out.unhandled = world_.unhandled();
-  out.damage = world_.damage_counts();
-  out.faults = listed_faults(world_.fault_counts(), out.damage);
-  out.power_losses = world_.power_losses();
-  out.last_data_loss = world_.last_data_loss();
-  if (world_.story() != nullptr) out.story_notes = world_.story()->notes;
-  out.swarm = swarm_;
-  out.struck = world_.struck();
-  mark_unused_cuts(world_.network().cuts(), out.struck);
-  out.limited_rules = world_.limited_rules();
-  out.outputs = world_.outputs();
-  if (options_.record_trace) out.trace = world_.trace().events();
-  return out;
+bool Run::is_unanswered() const {
+  return needs_response_ && result_.operations.invoked > 0 && !report().has_response();
 }
 
 RunResult run(const RunSpec& spec, uint64_t seed, const RunOptions& options) {

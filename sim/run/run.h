@@ -16,7 +16,9 @@
 
 #include "sim/fault/story_note.h"
 #include "sim/run/monitor.h"
+#include "sim/run/phases.h"
 #include "sim/run/run_spec.h"
+#include "sim/run/story_pacer.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -79,6 +81,7 @@ struct RunResult {
   std::vector<PowerLoss> power_losses{};  // one for each restart of a program after a power loss
   std::optional<Time> last_data_loss{};   // when a fault last dropped or refused a program's data
   std::vector<StoryNote> story_notes{};
+  std::shared_ptr<StoryAccount> story_account{};  // null without a story
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);
@@ -86,6 +89,27 @@ struct RunResult {
   // already why the run did not come to its end.
   void conclude(const Monitor& monitor);
 };
+
+namespace detail {
+
+class Healer;
+struct PolicyContext;
+
+// A run's own copy of its policy.
+class OwnedPolicy {
+ public:
+  explicit OwnedPolicy(const RunSpec& spec);
+  OwnedPolicy(const OwnedPolicy& other);
+  OwnedPolicy(OwnedPolicy&& other) noexcept;
+  OwnedPolicy& operator=(OwnedPolicy other) noexcept;
+  ~OwnedPolicy();
+  RunPolicy* operator->() const { return policy_.get(); }
+
+ private:
+  std::unique_ptr<RunPolicy> policy_;
+};
+
+}  // namespace detail
 
 class Run {
  public:
@@ -102,7 +126,10 @@ class Run {
   bool step_before_end();
 
   enum class Phase : uint8_t { safety, liveness, ended };
-  Phase phase() const { return phase_; }
+  Phase phase() const {
+    if (phases_.is(detail::RunPhase::ended)) return Phase::ended;
+    return phases_.is_healed() ? Phase::liveness : Phase::safety;
+  }
   const World& world() const { return world_; }
   World& world() { return world_; }
   const std::vector<NodeId>& core() const { return result_.core; }  // empty until it heals
@@ -111,71 +138,48 @@ class Run {
   const Report& report() const { return monitor_.report(); }
 
  private:
-  World make_world(const RunSpec& spec, uint64_t seed);
+  using State = detail::RunPhase;
+
+  void take_step();
   void observe();
-  void begin_liveness();
-  void heal();
-  void follow_story();
-  bool continue_story();
-  void end_story();
+  detail::PolicyContext context();
+  void follow_policy();
+  void check_limits();
+  bool continues_after_end() const;
+
+  // These change the phase.
+  void reach_stop();
   void end_phase();
+  void begin_recovery();
   void reach_goals();
   void follow_eventual_invariants();
   void reach_deadline();
-  void name_longer_setting();
-  void extend_deadline();
-  bool ends_alike_after_grace(const Report& at_bound) const;
-  // run_recovery.cc
-  void follow_recovery();
-  void reach_cluster_deadline();
-  void judge_recovery();
-
-  void check_messages();
-  void take_step();
-  void give_up(bool overflows);
-  void check_faults();
+  void cancel_liveness();
   void abandon(const std::bad_alloc& error);
-  void end();
-  void apply_run_rules(RunResult& out) const;
-  bool can_progress(uint16_t group, const std::vector<NodeId>& nodes) const;
-  std::vector<NodeId> sound_servers(uint16_t group) const;
-  bool lacks_sound_quorum(uint16_t group) const;
-  std::vector<NodeId> choose_core(uint16_t group);
-  void widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const;
-  std::vector<std::vector<NodeId>> choose_cores();  // by group
+  void end_early();
+
+  Duration next_grace() const;
+  bool ends_alike_after_grace(const Report& at_bound, Duration grace) const;
+  bool is_unanswered() const;
+  void apply_run_rules();
 
   SwarmDraw swarm_;  // drawn while the world is made
-  struct Size {
-    uint32_t clients = 0;
-    uint32_t quorum = 0;
-    bool awaits_recovery = false;
-    std::function<bool(const std::vector<NodeId>&)> can_progress;
-  };
-  std::vector<Size> sizes_;  // by group
-  LivenessSpec liveness_;
-  RunLimits limits_;
-  uint64_t steps_ = 0;
-  Time deadline_;
-  Time story_end_ = deadline_;
-  bool waits_at_end_ = false;
   RunOptions options_;
   World world_;
   Monitor monitor_;
-  Phase phase_ = Phase::safety;
-  RunResult result_;
-  std::string no_progress_;
-  bool abandoned_ = false;  // in the middle of a step
-  Time healed_at_;
-  uint32_t grace_periods_ = 0;  // that have begun
+  detail::RunPhases phases_;
+  detail::StoryPacer pacer_;
+  detail::OwnedPolicy policy_;
+  std::shared_ptr<const detail::Healer> healer_;
+  RunLimits limits_;
   EngineRules engine_;
-  bool runs_programs_ = false;
-  bool needs_response_ = true;  // false once a request has been answered
-  std::string damaged_quorum_;  // why a pending liveness property is no violation; "" if it is one
   std::vector<SettingTime> long_settings_;
-  // Set while the run has recovered, and goes on only to see that the eventual invariants hold.
-  std::optional<Time> suspended_deadline_;
-  std::shared_ptr<const RunSpec> cluster_;  // null unless a cluster's recovery is judged
-  Undecided stuck_excuse_;  // why a cluster that does not recover is not at fault, if it is not
+  RunResult result_;
+  uint64_t steps_ = 0;
+  std::string no_progress_, damaged_quorum_;  // see Healer::Outcome
+  bool needs_response_;                       // false once a request has been answered
+  bool is_disturbed_;       // by a swarm, or by a fault before the latest indeterminate operation
+  bool abandoned_ = false;  // in the middle of a step
 };
 
 RunResult run(const RunSpec& spec, uint64_t seed, const RunOptions& options = {});

@@ -20,6 +20,10 @@
 
 namespace ordain {
 
+namespace detail {
+class RunPolicy;  // sim/run/policy.h
+}
+
 // After `duration` the run heals: a random core that holds a quorum is repaired, every fault
 // outside of it is made permanent, and each `eventually` property must hold within `bound`.
 struct LivenessSpec {
@@ -100,6 +104,9 @@ struct RunSpec {
   Ratio buggify{};  // how often an enabled BUGGIFY point fires
   std::shared_ptr<const StorySpec> story{};
   std::vector<SettingTime> long_settings{};  // the shortest first
+  // Internal. Null: the policy of programs if a group runs programs, and otherwise that of
+  // protocols.
+  std::shared_ptr<const detail::RunPolicy> policy{};
 };
 
 // The nodes of a run, group after group, and who belongs together.

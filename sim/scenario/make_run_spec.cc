@@ -189,6 +189,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   for (const ScenarioGroup& group : scenario.groups) {
     const Protocol* protocol = registry.find(group.protocol);
     SIM_ASSERT(protocol != nullptr);
+    if (out.groups.empty()) out.policy = protocol->run_policy;
     out.groups.push_back(spec_of(group, *protocol));
   }
   add_healing_advisers(scenario, registry, out);

@@ -31,6 +31,10 @@ using ActionList = std::vector<std::shared_ptr<const ActionSpec>>;
 
 class ProgramLauncher;
 
+namespace detail {
+class RunPolicy;  // sim/run/policy.h
+}
+
 // What the loader knows when a protocol builds its nodes.
 struct ClusterPlan {
   uint32_t servers = 0;
@@ -259,6 +263,7 @@ struct Protocol {
   std::vector<StateLayout> state_layouts{};  // for each kind of server with a large state
   // It was bundled after users could choose its name, so Registry::add() lets theirs replace it.
   bool is_replaceable = false;
+  std::shared_ptr<const detail::RunPolicy> run_policy{};  // internal: see RunSpec::policy
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "protocols/cluster/recovery_property.h"
 #include "sim/base/error.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"
-#include "sim/check/recovery_property.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/settings.h"

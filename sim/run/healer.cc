@@ -1,13 +1,13 @@
-// The start of a run's liveness phase: the choice of the nodes that are healed.
+#include "sim/run/healer.h"
+
 #include <algorithm>
 
 #include "sim/check/healing_adviser.h"
 #include "sim/check/idle_invariant.h"
 #include "sim/fault/targets.h"
-#include "sim/run/run.h"
 #include "sim/world/byzantine_faults.h"
 
-namespace ordain {
+namespace ordain::detail {
 namespace {
 
 // The rule number under which the liveness core is drawn.
@@ -37,11 +37,29 @@ bool checks_only_idleness(const GroupMonitor& monitor) {
   return out;
 }
 
-}  // namespace
+class CoreChooser {
+ public:
+  CoreChooser(World& world, const Monitor& monitor, const std::vector<Healer::Needs>& needs)
+      : world_(world), choices_(world.choices()), monitor_(monitor), needs_(needs) {}
+
+  std::vector<std::vector<NodeId>> choose_cores();  // by group
+  bool can_progress(uint16_t group, const std::vector<NodeId>& nodes) const;
+  bool lacks_sound_quorum(uint16_t group) const;
+
+ private:
+  std::vector<NodeId> sound_servers(uint16_t group) const;
+  std::vector<NodeId> choose_core(uint16_t group);
+  void widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const;
+
+  const World& world_;
+  Choices& choices_;
+  const Monitor& monitor_;
+  const std::vector<Healer::Needs>& needs_;
+};
 
 // Applies the protocol's declared test to the healthy servers among `nodes`.
-bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
-  const Size& declared = sizes_[group];
+bool CoreChooser::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
+  const Healer::Needs& declared = needs_[group];
   if (!declared.can_progress) return true;
   const Group& members = world_.groups()[group];
   const auto is_healthy = [&](NodeId number) {
@@ -56,7 +74,7 @@ bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
 }
 
 // Returns the honest servers with undamaged disks, in the group's numbers.
-std::vector<NodeId> Run::sound_servers(uint16_t group) const {
+std::vector<NodeId> CoreChooser::sound_servers(uint16_t group) const {
   const Group& members = world_.groups()[group];
   std::vector<NodeId> sound;
   for (NodeId number(0); number.value < members.servers; ++number.value) {
@@ -68,14 +86,13 @@ std::vector<NodeId> Run::sound_servers(uint16_t group) const {
 }
 
 // Returns whether damaged disks have left the group too few servers. It may recover all the same.
-// Programs are exempt: their quorum is all servers only so that healing stops none.
-bool Run::lacks_sound_quorum(uint16_t group) const {
+bool CoreChooser::lacks_sound_quorum(uint16_t group) const {
   const std::vector<NodeId> sound = sound_servers(group);
   const Group& members = world_.groups()[group];
   const uint32_t excused =
       std::min(ByzantineFaults::count(world_, group), members.tolerated_byzantine);
-  if (runs_programs_ || sound.size() + excused == members.servers) return false;
-  return sound.size() < sizes_[group].quorum || !monitor_.core_suffices(group, sound);
+  if (sound.size() + excused == members.servers) return false;
+  return sound.size() < needs_[group].quorum || !monitor_.core_suffices(group, sound);
 }
 
 // A random set of a group's servers that holds a quorum, among those whose disks kept what they
@@ -83,7 +100,7 @@ bool Run::lacks_sound_quorum(uint16_t group) const {
 // after a few draws everybody sound is in, and where that does not suffice either but all servers
 // do, they all are: a damaged one may have been told by the others what it had lost. Servers that
 // are groups have a core each, and so all go on.
-std::vector<NodeId> Run::choose_core(uint16_t group) {
+std::vector<NodeId> CoreChooser::choose_core(uint16_t group) {
   constexpr uint32_t kDraws = 20;
   const Group& members = world_.groups()[group];
   const std::vector<NodeId> sound = sound_servers(group);
@@ -96,7 +113,7 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
       }) > 0;
   const bool keeps_all =
       members.parties > 0 || has_faulty || checks_only_idleness(monitor_.of(group));
-  const int64_t least = keeps_all ? most : std::min<int64_t>(sizes_[group].quorum, most);
+  const int64_t least = keeps_all ? most : std::min<int64_t>(needs_[group].quorum, most);
   const auto suffices = [&](const std::vector<NodeId>& servers) {
     return monitor_.core_suffices(group, servers) && can_progress(group, servers);
   };
@@ -104,10 +121,9 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   for (uint32_t draw = group * kDraws; draw < (group + 1) * kDraws; ++draw) {
     const StrikeId id{kCoreChoice, draw};
     // The benign choice 0 leaves everybody in.
-    const int64_t left_out =
-        choose_between(FaultAspect::amount, 0, most - least, id, world_.choices());
-    std::vector<NodeId> drawn = choose_some(sound, static_cast<size_t>(most - left_out),
-                                            FaultAspect::target, id, world_.choices());
+    const int64_t left_out = choose_between(FaultAspect::amount, 0, most - least, id, choices_);
+    std::vector<NodeId> drawn =
+        choose_some(sound, static_cast<size_t>(most - left_out), FaultAspect::target, id, choices_);
     if (!suffices(drawn)) continue;
     found = std::move(drawn);
     break;
@@ -118,7 +134,7 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   std::vector<NodeId> healthy = sound;
   std::erase_if(healthy, [&](NodeId id) { return std::count(core.begin(), core.end(), id) == 0; });
   // Clients are in it. A node behind them, such as an operator, is in it if a property needs it.
-  const uint32_t clients = sizes_[group].clients;
+  const uint32_t clients = needs_[group].clients;
   const uint32_t nodes = std::min(members.size, world_.size() - members.first);
   const bool all_stay = clients == 0 || !members.naming.services.empty();
   const uint32_t end = all_stay ? members.parties + nodes : members.servers + clients;
@@ -131,7 +147,7 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
 
 // Healing stops the servers outside the core. Adds to the core those that max_down has no room to
 // stop, beside the servers that are down or recovering. Damaged servers get the room first.
-void Run::widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const {
+void CoreChooser::widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const {
   const Group& members = world_.groups()[group];
   uint32_t room = world_.room_to_stop(group);
   if (room == MaxDown::kUnlimited) return;
@@ -151,7 +167,7 @@ void Run::widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const {
 }
 
 // The machines of a group's core stay, and so does who else stands there, if its disk is sound.
-std::vector<std::vector<NodeId>> Run::choose_cores() {
+std::vector<std::vector<NodeId>> CoreChooser::choose_cores() {
   const Groups& groups = world_.groups();
   std::vector<std::vector<NodeId>> cores;
   std::vector<NodeId> chosen;
@@ -171,25 +187,32 @@ std::vector<std::vector<NodeId>> Run::choose_cores() {
   return cores;
 }
 
-void Run::heal() {
-  phase_ = Phase::liveness;
-  world_.choices().set_strategy(nullptr);  // progress is owed to every fair schedule, not to a foe
-  world_.choices().end_buggify();
-  healed_at_ = deadline_;
-  deadline_ = deadline_ + liveness_.bound;
-  const std::vector<std::vector<NodeId>> cores = choose_cores();
-  for (uint16_t g = 0; g < cores.size(); ++g) {
-    const Group& group = world_.groups()[g];
-    for (const NodeId node : cores[g])
-      if (node.value >= group.parties) result_.core.push_back(group.outside(node));
-    const bool is_outnumbered = ByzantineFaults::count(world_, g) > group.tolerated_byzantine;
-    const bool lacks_quorum = lacks_sound_quorum(g);
-    if (lacks_quorum || is_outnumbered) damaged_quorum_ = too_few_are_healthy(world_, g);
-    monitor_.heal(g, cores[g]);
-    if ((lacks_quorum && is_outnumbered) || !can_progress(g, cores[g]))
-      no_progress_ = too_few_are_healthy(world_, g);
-  }
-  world_.heal(result_.core);
+}  // namespace
+
+Healer::Healer(const RunSpec& spec, bool needs_sound_quorum)
+    : needs_sound_quorum_(needs_sound_quorum) {
+  for (const GroupSpec& group : spec.groups)
+    needs_.push_back({group.clients, group.quorum, group.awaits_recovery, group.can_progress});
 }
 
-}  // namespace ordain
+Healer::Outcome Healer::choose(World& world, Monitor& monitor) const {
+  world.choices().set_strategy(nullptr);  // progress is required only under a fair schedule
+  world.choices().end_buggify();
+  CoreChooser chooser(world, monitor, needs_);
+  const std::vector<std::vector<NodeId>> cores = chooser.choose_cores();
+  Outcome out;
+  for (uint16_t g = 0; g < cores.size(); ++g) {
+    const Group& group = world.groups()[g];
+    for (const NodeId node : cores[g])
+      if (node.value >= group.parties) out.core.push_back(group.outside(node));
+    const bool is_outnumbered = ByzantineFaults::count(world, g) > group.tolerated_byzantine;
+    const bool lacks_quorum = needs_sound_quorum_ && chooser.lacks_sound_quorum(g);
+    if (lacks_quorum || is_outnumbered) out.damaged_quorum = too_few_are_healthy(world, g);
+    monitor.heal(g, cores[g]);
+    if ((lacks_quorum && is_outnumbered) || !chooser.can_progress(g, cores[g]))
+      out.no_progress = too_few_are_healthy(world, g);
+  }
+  return out;
+}
+
+}  // namespace ordain::detail

@@ -2,11 +2,11 @@
 // fails without faults.
 #pragma once
 
-namespace ordain {
+namespace ordain::cluster {
 
 class JobJudge {
  public:
   virtual ~JobJudge() = default;
 };
 
-}  // namespace ordain
+}  // namespace ordain::cluster

@@ -1,5 +1,5 @@
-// The liveness property of a cluster. It sees only the clients' operations, so the run decides how
-// long to wait, and whether a symptom is the cluster's fault (sim/run/run_recovery.cc).
+// The liveness property of a cluster. It sees only the clients' operations, so the run's policy
+// decides how long to wait, and whether a symptom is the cluster's fault (recovery_policy.h).
 #pragma once
 
 #include <optional>

@@ -1,16 +1,20 @@
-// The grace period of a cluster, and the verdict on one that does not recover in it.
+#include "protocols/cluster/recovery_policy.h"
+
 #include <algorithm>
 #include <set>
 #include <utility>
 
-#include "sim/check/job_judge.h"
-#include "sim/check/recovery_property.h"
+#include "protocols/cluster/job_judge.h"
+#include "protocols/cluster/recovery_property.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/check/sanitizer_violation.h"
-#include "sim/disk/disk_effect.h"
-#include "sim/run/run.h"
+#include "sim/run/faults_so_far.h"
+#include "sim/run/program_policy.h"
 
-namespace ordain {
+namespace ordain::cluster {
 namespace {
+
+using ordain::detail::PolicyContext;
 
 // Job queues and lease holders notice a dead peer only after some minutes.
 constexpr Duration kClusterGrace = seconds(300);
@@ -32,16 +36,10 @@ bool are_servers_up(const World& world) {
   return std::all_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_up(id); });
 }
 
-bool has_injected_faults(const World& world) {
-  const auto& counts = world.fault_counts();  // settings cause faults too
-  return !world.struck().empty() || world.messages().lost > 0 || counts.contains("stall") ||
-         counts.contains(kDiskError) || counts.contains(kStuckWrite);
-}
-
 // Returns whether faults may have interrupted a working cluster, whose servers are up again.
 bool may_recover(const World& world, const RunResult& result) {
-  return has_injected_faults(world) && result.operations.ok > result.liveness.ok_operations &&
-         are_servers_up(world);
+  return faults_so_far(world).may_interrupt() &&
+         result.operations.ok > result.liveness.ok_operations && are_servers_up(world);
 }
 
 void pass_sockets(const World& world, RecoveryProperty& property) {
@@ -66,25 +64,30 @@ RunSpec control_spec(RunSpec spec) {
   return spec;
 }
 
-// A sanitizer's report in a repetition of a run fails that run too; see Run::finish().
+// The repetitions of a run. A sanitizer's report in one of them fails that run too.
+struct Reruns {
+  std::shared_ptr<const RunSpec> spec;  // with the faults
+  std::optional<Violation> sanitizer_report;
+};
+
 void keep_sanitizer_report(const std::vector<Violation>& repeated, const std::string& difference,
-                           RunResult& out) {
+                           Reruns& reruns) {
   const auto found = std::find_if(repeated.begin(), repeated.end(), is_sanitizer_report);
   if (found == repeated.end()) return;
-  out.violations = {*found};
-  out.violations.front().reason.insert(0, "in a rerun without " + difference + ", ");
+  reruns.sanitizer_report = *found;
+  reruns.sanitizer_report->reason.insert(0, "in a rerun without " + difference + ", ");
 }
 
-void make_control_run(const RunSpec& with_faults, RunResult& out, RecoveryProperty& property) {
-  const RunSpec spec = control_spec(with_faults);
+void make_control_run(Reruns& reruns, uint64_t seed, RecoveryProperty& property) {
+  const RunSpec spec = control_spec(*reruns.spec);
   RunOptions options;
   options.record_history = true;
-  Run control(spec, out.seed, options);
+  Run control(spec, seed, options);
   while (control.step()) {
   }
   pass_sockets(control.world(), property);
   const RunResult result = control.finish();
-  keep_sanitizer_report(result.violations, "faults", out);
+  keep_sanitizer_report(result.violations, "faults", reruns);
   property.take_control_run(result.history, result.liveness.outcome != LivenessOutcome::unchecked &&
                                                 result.violations.empty() &&
                                                 result.objections.empty());
@@ -101,9 +104,9 @@ Undecided reason_to_stay_down(const World& world, const Report& report,
   if (!world.damage_counts().empty() ||
       std::any_of(servers.begin(), servers.end(), [&](NodeId id) { return world.is_damaged(id); }))
     return stuck_because("damage", "a fault has damaged files, so the cluster may refuse to work");
-  if (world.fault_counts().contains(kDiskError) && is_hang)
+  if (faults_so_far(world).disk_errors && is_hang)
     return stuck_because(kHangAfterDiskError, "a server may have deadlocked after a disk error");
-  if (world.fault_counts().contains(kDiskError))
+  if (faults_so_far(world).disk_errors)
     return stuck_because("disk", "a disk has reported errors, so the cluster may refuse to work");
   for (const auto& [text, times] : report.known_failures()) {
     if (times > 0) return stuck_because("known", "a known failure has occurred");
@@ -115,7 +118,8 @@ Undecided reason_to_stay_down(const World& world, const Report& report,
 
 // A server may refuse writes until it is restarted with free space, but that restart also ends a
 // deadlock. This repeats the run without it.
-Undecided hang_without_restart(RunSpec spec, RunResult& out) {
+Undecided hang_without_restart(Reruns& reruns, uint64_t seed) {
+  RunSpec spec = *reruns.spec;
   const auto restart =
       std::find_if(spec.faults.begin(), spec.faults.end(),
                    [](const FaultRule& rule) { return rule.name == kRestartWithSpace; });
@@ -124,8 +128,8 @@ Undecided hang_without_restart(RunSpec spec, RunResult& out) {
   restart->share_of_runs = {0, 1};  // the other rules keep their positions, and so their choices
   GroupSpec& group = spec.group();
   group.properties.resize(group.properties.size() - std::exchange(group.listeners, 0));
-  const RunResult result = run(spec, out.seed);
-  keep_sanitizer_report(result.violations, "the restart that follows the full disk", out);
+  const RunResult result = run(spec, seed);
+  keep_sanitizer_report(result.violations, "the restart that follows the full disk", reruns);
   Undecided cause = result.undecided_cause;
   if (cause.signature != kHangAfterDiskError) return {};
   cause.reason = "without the restart that follows the full disk, " + cause.reason;
@@ -170,115 +174,150 @@ std::set<std::string_view> judges_of_job(const Monitor& monitor) {
   return out;
 }
 
-// Returns how the seed of a failed run fails without its faults, or "".
-std::string failure_without_faults(const Run& failed, const RunSpec& with_faults, RunResult& out) {
-  const auto own_failure = [](const Run& run) {
-    const auto& violations = run.report().violations();
-    const bool has_faults =
-        has_injected_faults(run.world()) || run.world().messages().duplicated > 0;
-    return violations.empty() || has_faults ? "" : violations.front().reason;
-  };
-  if (std::string reason = own_failure(failed); !reason.empty()) return reason;
-  RunSpec spec = control_spec(with_faults);
-  spec.disk.latency = with_faults.disk.latency;
-  Run control(spec, out.seed);
+// Returns the reason of a violation that no fault can have caused, or "".
+std::string own_failure(const World& world, const Report& report) {
+  const FaultsSoFar faults = faults_so_far(world);
+  if (report.violations().empty() || faults.may_interrupt() || faults.duplicates) return "";
+  return report.violations().front().reason;
+}
+
+std::string failure_of_control_run(Reruns& reruns, uint64_t seed) {
+  RunSpec spec = control_spec(*reruns.spec);
+  spec.disk.latency = reruns.spec->disk.latency;
+  Run control(spec, seed);
   while (control.step()) {
   }
-  keep_sanitizer_report(control.report().violations(), "faults", out);
-  return own_failure(control);
+  keep_sanitizer_report(control.report().violations(), "faults", reruns);
+  return own_failure(control.world(), control.report());
 }
 
 // A few runs have determined the job's expected result, and may have missed a rare variation.
-void excuse_varying_job(const Run& failed, const RunSpec& spec, RunResult& out, Report& report) {
-  const std::string reason = failure_without_faults(failed, spec, out);
+void excuse_varying_job(const World& world, Reruns& reruns, uint64_t seed, Report& report) {
+  std::string reason = own_failure(world, report);
+  if (reason.empty()) reason = failure_of_control_run(reruns, seed);
   if (reason.empty()) return;
   const Report withdrawn = std::exchange(report, {});
   report.undecided(withdrawn.violations().front().property,
-                   "runs without faults already differ: with the seed " + std::to_string(out.seed) +
+                   "runs without faults already differ: with the seed " + std::to_string(seed) +
                        ", " + reason.substr(0, reason.find('\n')));
 }
 
-}  // namespace
+class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
+ public:
+  std::unique_ptr<RunPolicy> clone() const override {
+    return std::make_unique<RecoveryPolicy>(*this);
+  }
+  void begin(const RunSpec& spec) override {
+    ProgramPolicy::begin(spec);
+    is_on_ = !spec.rules().has(quirk::stuck_clusters_undecided);
+    reruns_.spec = std::make_shared<const RunSpec>(spec);
+  }
+  void follow_recovery(const PolicyContext& run) override;
+  std::optional<Duration> grant_grace(const PolicyContext& run) override;
+  void last_check(const PolicyContext& run) override {
+    if (is_on_ && !run.phases.is_liveness_cancelled()) judge_recovery(run);
+    ProgramPolicy::last_check(run);
+  }
+  std::optional<Violation> violation_of_rerun() const override { return reruns_.sanitizer_report; }
+
+ private:
+  void judge_recovery(const PolicyContext& run);
+
+  bool is_on_ = false;
+  Reruns reruns_;
+  Undecided stuck_excuse_;  // why a cluster that does not recover is not at fault, if it is not
+};
 
 // The last fifth of the grace period is left for the final reads, which may still show a lost
 // write.
-void Run::follow_recovery() {
-  RecoveryProperty* property = recovery_property(monitor_);
-  if (property == nullptr) return;
+void RecoveryPolicy::follow_recovery(const PolicyContext& run) {
+  RecoveryProperty* property = recovery_property(run.monitor);
+  if (!is_on_ || property == nullptr) return;
   std::optional<Duration> wait;
-  if ((grace_periods_ > 0 && property->passes_without_faults() == true) ||
-      may_recover(world_, result_))
-    wait = liveness_.bound + cluster_grace(*cluster_) / 5 * 4;
-  Payload notice = property->take_notice(world_.now(), wait);
+  if ((run.phases.grace_periods() > 0 && property->passes_without_faults() == true) ||
+      may_recover(run.world, run.result))
+    wait = run.phases.liveness().bound + cluster_grace(*reruns_.spec) / 5 * 4;
+  Payload notice = property->take_notice(run.world.now(), wait);
   if (!notice && property->needs_control_run()) {
-    make_control_run(*cluster_, result_, *property);
-    notice = property->take_notice(world_.now(), wait);
+    make_control_run(reruns_, run.result.seed, *property);
+    notice = property->take_notice(run.world.now(), wait);
   }
-  notify_clients(world_, sizes_[0].clients, notice);
+  notify_clients(run.world, reruns_.spec->group().clients, notice);
 }
 
 // Begins the grace period, unless the run has already failed, or more time would show nothing.
 // Clients that only poll need no control run, because their last reads decide. Those reads follow
 // the grace period.
-void Run::reach_cluster_deadline() {
+std::optional<Duration> RecoveryPolicy::grant_grace(const PolicyContext& run) {
   constexpr Duration kTimeForLastReads = seconds(60);
-  RecoveryProperty* property = recovery_property(monitor_);
-  if (property == nullptr) return;
-  if (!property->judge_of_polls().empty() && grace_periods_ < 2) {
-    if (would_fail_now(monitor_, world_)) return;
-    liveness_.grace = grace_periods_ == 0 ? cluster_grace(*cluster_) : kTimeForLastReads;
-    if (grace_periods_ == 0) return extend_deadline();
-    Undecided excuse = excuse_for_lag(world_, monitor_, *property);
-    if (!excuse.reason.empty()) return result_.set_undecided(std::move(excuse));
-    notify_clients(world_, sizes_[0].clients, property->end_of_polling());
-    return extend_deadline();
+  RecoveryProperty* property = recovery_property(run.monitor);
+  if (!is_on_ || property == nullptr) return std::nullopt;
+  const uint32_t periods = run.phases.grace_periods();
+  if (!property->judge_of_polls().empty() && periods < 2) {
+    if (would_fail_now(run.monitor, run.world)) return std::nullopt;
+    if (periods == 0) return cluster_grace(*reruns_.spec);
+    if (Undecided excuse = excuse_for_lag(run.world, run.monitor, *property);
+        !excuse.reason.empty()) {
+      run.result.set_undecided(std::move(excuse));
+      return std::nullopt;
+    }
+    notify_clients(run.world, reruns_.spec->group().clients, property->end_of_polling());
+    return kTimeForLastReads;
   }
-  if (!may_recover(world_, result_)) return;
-  if (!property->needs_more_time(world_.now()) && liveness_.grace == Duration{}) return;
-  if (grace_periods_ > 0 && property->passes_without_faults() == true) return;
-  if (would_fail_now(monitor_, world_)) return;
-  pass_sockets(world_, *property);
+  if (!may_recover(run.world, run.result)) return std::nullopt;
+  if (!property->needs_more_time(run.world.now()) && run.phases.liveness().grace == Duration{})
+    return std::nullopt;
+  if (periods > 0 && property->passes_without_faults() == true) return std::nullopt;
+  if (would_fail_now(run.monitor, run.world)) return std::nullopt;
+  pass_sockets(run.world, *property);
   if (!property->passes_without_faults().has_value())
-    make_control_run(*cluster_, result_, *property);
+    make_control_run(reruns_, run.result.seed, *property);
   if (property->passes_without_faults() == false) {
     stuck_excuse_ = stuck_because(
         "without faults", "the test does not pass without faults either, so check that first");
-    return;
+    return std::nullopt;
   }
-  liveness_.grace = cluster_grace(*cluster_);
-  if (grace_periods_ == 0) extend_deadline();
+  return periods == 0 ? std::optional(cluster_grace(*reruns_.spec)) : std::nullopt;
 }
 
 // Follows the other properties' last checks, because a wrong result is the better evidence.
-void Run::judge_recovery() {
-  if (const auto judges = judges_of_job(monitor_); !judges.empty()) {
-    if (report().violations().size() == 1 && judges.contains(report().violations()[0].property))
-      excuse_varying_job(*this, *cluster_, result_, monitor_.report());
-    if (!report().undecided().empty()) result_.liveness = {};
-    return monitor_.report().note_response();
+void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
+  Report& report = run.monitor.report();
+  if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
+    if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))
+      excuse_varying_job(run.world, reruns_, run.result.seed, report);
+    if (!report.undecided().empty()) run.result.liveness = {};
+    return report.note_response();
   }
-  const RecoveryProperty* property = recovery_property(monitor_);
-  const bool has_waited = grace_periods_ > 0 || !stuck_excuse_.reason.empty();
-  if (property == nullptr || !report().violations().empty() || !result_.undecided.empty()) return;
-  std::optional<StuckSymptom> symptom = has_waited ? property->symptom(world_.now()) : std::nullopt;
+  const RecoveryProperty* property = recovery_property(run.monitor);
+  const bool has_waited = run.phases.grace_periods() > 0 || !stuck_excuse_.reason.empty();
+  if (property == nullptr || !report.violations().empty() || !run.result.undecided.empty()) return;
+  std::optional<StuckSymptom> symptom =
+      has_waited ? property->symptom(run.world.now()) : std::nullopt;
   if (!symptom) {
-    if (!property->has_seen_timeout() || !world_.fault_counts().contains(kDiskError)) return;
-    Undecided hang = hang_without_restart(*cluster_, result_);
-    if (!hang.reason.empty()) result_.set_undecided(std::move(hang));
+    if (!property->has_seen_timeout() || !faults_so_far(run.world).disk_errors) return;
+    Undecided hang = hang_without_restart(reruns_, run.result.seed);
+    if (!hang.reason.empty()) run.result.set_undecided(std::move(hang));
     return;
   }
-  const Undecided by_design = reason_to_stay_down(world_, report(), *property, symptom->is_hang);
+  const Undecided by_design = reason_to_stay_down(run.world, report, *property, symptom->is_hang);
   for (Undecided excuse : {stuck_excuse_, by_design, symptom->excuse}) {
     if (excuse.reason.empty()) continue;
     excuse.reason = symptom->violation.reason + "; " + excuse.reason;
     excuse.property = property->name();
-    result_.liveness.outcome = LivenessOutcome::unchecked;
-    return result_.set_undecided(std::move(excuse));
+    run.result.liveness.outcome = LivenessOutcome::unchecked;
+    return run.result.set_undecided(std::move(excuse));
   }
-  if (!may_recover(world_, result_)) return;
-  result_.liveness.outcome = LivenessOutcome::never;
-  result_.liveness.waited = world_.now() - healed_at_;
-  monitor_.report().add(std::move(symptom->violation), symptom->signature);
+  if (!may_recover(run.world, run.result)) return;
+  run.result.liveness.outcome = LivenessOutcome::never;
+  run.result.liveness.waited = run.world.now() - run.phases.healed_at();
+  report.add(std::move(symptom->violation), symptom->signature);
 }
 
-}  // namespace ordain
+}  // namespace
+
+std::shared_ptr<const ordain::detail::RunPolicy> recovery_policy() {
+  return std::make_shared<const RecoveryPolicy>();
+}
+
+}  // namespace ordain::cluster
