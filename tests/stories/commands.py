@@ -68,7 +68,7 @@ def bundled(baseline, number, _):
 
 
 def stories(baseline, number, folder):
-    for _, run, _ in stories_of(baseline, number, folder):
+    for _, run, _ in stories_of(baseline, number, folder, is_baseline=True):
         yield Command(['run', 'story.json', *SAVE], {'story.json': text_of(run.story)})
 
 

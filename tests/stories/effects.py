@@ -3,13 +3,11 @@ import collections
 import itertools
 import math
 
+from faults import NETWORK_FAULTS, end_of, links_between
 from patterns import Patterns
 from recording import listed, words_of
 from steps import FAULTS, NEVER, MAX_WAIT, Finding, after, ns
 
-NETWORK_FAULTS = ('partition', 'hold', 'link')
-ENDINGS = {'crash': ['start'], 'pause': ['resume', 'crash'], 'partition': ['heal'],
-           'hold': ['release'], 'link': ['link']}
 # Whether an entry can happen. UNKNOWN: the trace does not show it, as for an armed timer.
 NO, LATER, UNKNOWN, YES = range(4)
 
@@ -117,12 +115,31 @@ class Effects(Patterns):
         hit = {node for event in events for node in event.get('side', [event.get('node')])}
         if not on_links and hit not in self.choices(target, verb, events[0]['event'])[1]:
             return self.note(step, events[0]['time_ns'], 'wrong', 'other targets')
+        if FAULTS[verb] in NETWORK_FAULTS and not self.has_its_links(step, target, hit):
+            return self.note(step, events[0]['time_ns'], 'wrong', 'other links')
         if 'unsent_to' in step.entry and not any(
                 (e['cause'], e['time_ns']) == ('sender_down', step.begin.time)
                 for e in self.run.kinds['drop']):
             return self.note(step, step.begin.time, 'missed', 'target')
         step.servers, step.bound = sorted(hit - {None}), after(events[0])
         return after(events[-1])
+
+    def has_its_links(self, step, target, hit):
+        """Sets the fault's links, and compares them with as much as its event shows."""
+        event = step.events[0]
+        is_one_way = isinstance(target, dict) and 'groups' not in target
+        if is_one_way:
+            sides = [target['from'], target.get('to', 'all')]
+        elif 'isolate' in step.entry[step.verb]:
+            sides = [list(hit), list(set(self.run.servers) - hit)]
+        else:
+            sides = target if step.verb == 'cut' else target['groups']
+        sides = [self.members(side, self.run.worlds[event['event']]) for side in sides]
+        step.links = links_between(sides, is_one_way)
+        if event['kind'] == 'link':
+            return event['node'] in sides[0]
+        shown = event.get('sides') or [event['side'], event['to']]
+        return step.links == links_between(shown, 'to' in event)
 
     def announcement(self, step, words):
         event = next((e for e in self.run.kinds['log']
@@ -135,21 +152,13 @@ class Effects(Patterns):
     def end_fault(self, step, due):
         run, fault = self.run, self.names[step.entry['end']]
 
-        def end_of(start):
-            # Another fault may restart or resume a node.
-            keys = {'node', 'strike'} if start['kind'] in NETWORK_FAULTS else {'node'}
-            return next((e for e in run.events[start['event'] + 1:]
-                         if e['kind'] in ENDINGS[start['kind']]
-                         and all(e.get(key, start[key]) == start[key]
-                                 for key in start.keys() & keys)), None)
-
         def ability(count):
             if fault.begin == NEVER or count < fault.begin.count:
                 return LATER
             lasting = [not end or end['event'] >= count for end in ends]
             return YES if all(lasting) else UNKNOWN if any(lasting) else NO
 
-        ends = [end_of(start) for start in fault.events]
+        ends = [end_of(run, start) for start in fault.events]
         event = self.announcement(step, None)
         if not self.begins(step, due, event, ability):
             return NEVER
@@ -162,9 +171,7 @@ class Effects(Patterns):
         run, verb, subject = self.run, step.verb, step.entry[step.verb]
         if '#' in subject:
             sender, receiver, number = subject.replace('>', '#').split('#')
-            marks = [e for e in run.events if e.get('n') == int(number) and 'peer' in e
-                     and (e['node'], e['peer']) == ((receiver, sender) if e['kind'] in (
-                         'deliver', 'drop') else (sender, receiver))]
+            marks = run.messages.get((sender, receiver, int(number)), [])
             effect = {'kind': verb, 'n': int(number)}
         else:
             effect = {'kind': {'fire': 'timer', 'cancel': 'log'}.get(

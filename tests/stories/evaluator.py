@@ -8,6 +8,7 @@ import itertools
 import json
 
 from effects import Effects
+from faults import wrong_effects
 from recording import ACTIONS, FIRST_LINE
 from steps import NEVER, MAX_WAIT, START, Moment, Step, Tie, after, follows, later, ns, verb_of
 
@@ -23,6 +24,7 @@ class Evaluator(Effects):
             self.steps.append(step)
             if 'name' in entry:
                 self.names[entry['name']] = step
+        self.findings += wrong_effects(run, self.steps)
 
     def verdicts(self):
         """The (verdict, line) pairs that the rules allow."""
@@ -161,6 +163,9 @@ class Evaluator(Effects):
 
         def holds(count):
             world, target = run.worlds[count], pattern.get('node', 'all')
+            if target == 'majority':
+                return 2 * sum(self.fits(pattern['state'], observe(node, count))
+                               for node in set(run.servers) - world.down) > len(run.servers)
             nodes = self.members(target, world) - (world.down if target == 'all' else set())
             return bool(nodes) and combine(
                 node not in world.down and self.fits(pattern['state'], observe(node, count))

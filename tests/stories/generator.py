@@ -25,6 +25,8 @@ SYSTEMS = {
     'mapreduce': (['submit'], 'task_started', 'Orders', 'ping'),
     'rdd': (['submit'], 'task_started', 'TaskOrders', 'ping'),
 }
+# Here n1 has a task of its own, so another server may lack its facts and fields.
+WITH_MASTER = ('mapreduce', 'rdd', 'sharded_store')
 ODD_KEYS = [['01', '001', '1'], ['k1', '1', 'k01'], ['007', '7', 'x'], ['0x10', '16', 'k0'],
             ['101', '20241001', '-1'], ['n1', 'leader', 'null'], ['X', 'x', 'größe']]
 VALUES = [1, 2, 3, 7, 65536, 10**12, 'red', 'Red', 'blue', 'k0', 'x', 'a-b', 'é', 'pending']
@@ -47,7 +49,8 @@ def inverted(story, line):
 
 
 class Generator:
-    def __init__(self, random, protocol):
+    def __init__(self, random, protocol, is_baseline=False):
+        self.is_baseline = is_baseline  # uses only the syntax of the last release
         self.random, self.pick, self.protocol = random, random.choice, protocol
         self.actions, self.fact, self.message, self.timer = SYSTEMS[protocol]
         size = 4 if protocol == 'ring_store' else self.pick([3, 4])
@@ -266,7 +269,7 @@ class Generator:
         verb = self.pick(['expect', 'expect', 'never'])
         length = 'timeout' if verb == 'expect' else 'for'
         now = min((above.begin if above.entry.get('wait') is False else above.end).time, 10**9)
-        if self.modern and self.chance(0.15):
+        if self.modern and self.chance(0.25):
             return self.state_expectation(verb, length, now)
         boundary = self.pick([min(above.begin.time, now), now])
         event = self.event_near(boundary, ahead=self.chance(0.85 if verb == 'expect' else 0.3))
@@ -319,8 +322,7 @@ class Generator:
         for key, node in zip(ends, [event['node'], event.get('peer')]):
             if not NODE.match(node) or self.chance(0.55):
                 continue
-            # Where n1 has a task of its own, another server may be unable to report the fact.
-            if source == 'fact' and self.protocol in ('mapreduce', 'rdd', 'sharded_store'):
+            if source == 'fact' and self.protocol in WITH_MASTER:
                 pattern[key] = node
                 continue
             pattern[key] = self.alias(node, [node] + self.roles if self.modern else [])
@@ -394,7 +396,17 @@ class Generator:
                     yield from ({key: wanted} for wanted in self.conditions(key, value))
 
         # Each step in the window costs a run with --state, so the window is short.
-        options = list(patterns(run.state(node, run.count_before(now + 10**7))))
+        count = run.count_before(now + self.pick([1, 10**7]))
+        options = list(patterns(run.state(node, count)))
         if not options:
             return {'wait': self.span(50)}
-        return {verb: {'state': self.pick(options), 'node': node}, length: self.span(10)}
+        nodes = [node]
+        if self.protocol not in WITH_MASTER:
+            other = self.pick(sorted({*self.servers} - {node}))
+            nodes += ['all', 'all', [node, other], [other, node], 'majority']
+            # A difference between servers separates "all" from "any".
+            differing = [each for each in options
+                         if not self.known.fits(each, run.state(other, count))]
+            options = differing if differing and self.chance(0.6) else options
+        pattern = {'state': self.pick(options), 'node': self.pick(nodes)}
+        return {verb: pattern, length: self.span(10)}

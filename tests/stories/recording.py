@@ -32,8 +32,10 @@ def words_of(value):
 
 
 class Recording:
-    def __init__(self, program, story, folder, traced=True):
+    def __init__(self, program, story, folder, traced=True, given=None):
+        """To test the evaluator, the program may be `given` another story."""
         self.program, self.story, self.folder = program, story, folder
+        self.given = given or story
         trace = folder / 'trace.ndjson'
         result = self.run(*(['--trace', trace] if traced else []))
         self.verdict = VERDICTS.get(result.returncode, f'status {result.returncode}')
@@ -56,7 +58,7 @@ class Recording:
 
     def run(self, *flags):
         path = self.folder / 'story.json'
-        path.write_text(text_of(self.story), encoding='utf-8')
+        path.write_text(text_of(self.given), encoding='utf-8')
         return subprocess.run([self.program, 'run', path, '--format', 'json', *flags],
                               capture_output=True, encoding='utf-8', check=False)
 
@@ -64,10 +66,14 @@ class Recording:
         """Gives each event its handler's `step`. worlds[n] is the cluster before event n."""
         world = World(*[frozenset()] * 5, None, False)
         self.worlds, self.kinds = [world], collections.defaultdict(list)
+        self.messages = {}  # the events of each (sender, receiver, number)
         step, ballot = 0, (0, '')
         for event in self.events:
             kind, node = event['kind'], event.get('node')
             self.kinds[kind].append(event)
+            if 'n' in event and 'peer' in event:
+                link = (node, event['peer'])[::-1 if kind in ('deliver', 'drop') else 1]
+                self.messages.setdefault((*link, event['n']), []).append(event)
             if kind in ('deliver', 'timer', 'start', 'durable', 'crash'):
                 step = event['event']
             if kind == 'crash':

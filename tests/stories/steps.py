@@ -64,4 +64,5 @@ class Step:
     identity: str = ''  # the same for equal expects
     required: tuple = ()  # the numbers of the events that an expect requires
     events: tuple = ()  # those that inject a fault
+    links: frozenset = frozenset()  # the (sender, receiver) pairs of a network fault
     result: object = 'no response'

@@ -5,6 +5,7 @@ A story depends only on its number and the program, so `--first N --stories 1` r
 """
 import argparse
 import collections
+import contextlib
 import functools
 import multiprocessing
 import os
@@ -15,12 +16,14 @@ import sys
 import tempfile
 import traceback
 
+from alterations import ALTERATIONS, altered
 from evaluator import Evaluator
 from generator import SYSTEMS, Generator, inverted
 from recording import Recording, text_of, words_of
 from steps import NEVER, Tie
 
 STORIES_PER_PLOT = 4
+USUAL_STORIES = 180  # these are also altered
 
 
 def without_names(oracle):
@@ -91,15 +94,28 @@ def compare(run, generator, counts):
     yield from compare_variants(oracle, generator, counts)
 
 
+def try_alterations(run, counts):
+    for alteration in ALTERATIONS:
+        given = altered(run.story, alteration)
+        if given == run.story:
+            continue
+        other = Recording(run.program, run.story, run.folder, given=given)
+        if other.digest and other.verdict != 'another property':
+            counts['altered', alteration.__name__] += 1
+            with contextlib.suppress(Tie):
+                is_noticed = (other.verdict, other.line) not in Evaluator(other).verdicts()
+                counts['noticed', alteration.__name__] += is_noticed
+
+
 class BadPlot(Exception):
     """The program refuses a plot, or its trace lacks an event."""
 
 
-def stories_of(program, plot_number, folder):
+def stories_of(program, plot_number, folder, is_baseline=False):
     """Yields the number, the Recording and the Generator of each story of a plot."""
     source, plot = random.Random(plot_number), None
     while not plot:
-        generator = Generator(source, list(SYSTEMS)[plot_number % len(SYSTEMS)])
+        generator = Generator(source, list(SYSTEMS)[plot_number % len(SYSTEMS)], is_baseline)
         run = Recording(program, generator.plot(), folder)
         if not run.digest:
             raise BadPlot(f'{run.output}\n{text_of(run.story)}')
@@ -126,6 +142,8 @@ def check_plot(options, plot_number):
             if options.first <= number < options.first + options.stories:
                 try:
                     problems = list(compare(run, generator, counts))
+                    if number < USUAL_STORIES and not problems:
+                        try_alterations(run, counts)
                 except (LookupError, TypeError, AttributeError):  # the trace lacks an event
                     problems = [traceback.format_exc(limit=-1)]
                 reports += [f'story {number}: {problem}\nthe program gives {run.verdict}: '
@@ -136,7 +154,7 @@ def check_plot(options, plot_number):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program')
-    parser.add_argument('--stories', type=int, default=180)
+    parser.add_argument('--stories', type=int, default=USUAL_STORIES)
     parser.add_argument('--first', type=int, default=0, help="the first story's number")
     parser.add_argument('--jobs', type=int, default=1)
     options = parser.parse_args()
@@ -158,6 +176,9 @@ def main():
               for verdict in ('pass', 'failed', 'undecided')]
     if options.stories >= 100 and (sum(agreed) < 0.9 or min(agreed) < 0.05):
         sys.exit('90% of the stories must agree, and each verdict must have 5%')
+    if options.first == 0 and options.stories >= USUAL_STORIES and not all(
+            counts['noticed', alteration.__name__] for alteration in ALTERATIONS):
+        sys.exit('the evaluator must notice each alteration')
     sys.exit(disagreements > 0)
 
 
