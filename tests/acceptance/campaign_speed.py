@@ -5,30 +5,57 @@ Both programs run the same seeds at the same time, so that other load affects th
 geometric mean over the eight systems must not regress.
 """
 import argparse
+import collections
 import os
+import pathlib
 import statistics
 import subprocess
 import sys
+import tempfile
 
-from regression import keeps_costs
+from regression import MOST_GROWTH, keeps_costs
 
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
+PLOTS = 45
+MOST_GROWTH_OF_STORIES = 1.1
 
 
-def cpu_seconds(process):
+def cpu_seconds(process, statuses):
     _, status, used = os.wait4(process.pid, 0)
-    if status != 0:
-        sys.exit(f"{' '.join(process.args)} did not pass")
+    if (code := os.waitstatus_to_exitcode(status)) not in statuses:
+        sys.exit(f"{' '.join(process.args)} has exited with {code}")
     return used.ru_utime + used.ru_stime
 
 
-def growth(options, system):
-    words = ["fuzz", system, "--seed", "1", "--runs", options.runs, "--jobs", "1"]
+def growth(options, words):
+    words = [*words, "--seed", "1", "--runs", options.runs, "--jobs", "1"]
     processes = [subprocess.Popen([program, *words], stdout=subprocess.DEVNULL,
                                   stderr=subprocess.DEVNULL)
                  for program in (options.program, options.baseline)]
-    new, old = map(cpu_seconds, processes)
+    new, old = (cpu_seconds(each, (0, 1, 4) if options.stories else (0,)) for each in processes)
     return new / old
+
+
+def story_campaigns(baseline, folder):
+    """Returns each protocol's commands. A story passes with its own seed, but maybe no other."""
+    sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "stories"))
+    from recording import text_of
+    from stories_test import stories_of
+    out = collections.defaultdict(list)
+    for plot in range(PLOTS):
+        runs = (run for _, run, _ in stories_of(baseline, plot, folder, is_baseline=True))
+        if story := next((run.story for run in runs if run.verdict == "pass"), None):
+            path = folder / f"{plot}.json"
+            path.write_text(text_of(story), encoding="utf-8")
+            out[story["protocol"]].append(["run", str(path)])
+    return out
+
+
+def measure(options, campaigns):
+    ratios = {system: statistics.geometric_mean(growth(options, words) for words in commands)
+              for system, commands in campaigns.items()}
+    print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
+    return {"the geometric mean": statistics.geometric_mean(ratios.values())}
 
 
 def main():
@@ -36,14 +63,14 @@ def main():
     parser.add_argument("program")
     parser.add_argument("baseline")
     parser.add_argument("--runs", default="1000")
+    parser.add_argument("--stories", action="store_true", help="run generated stories instead")
     options = parser.parse_args()
-
-    def measure():
-        ratios = {system: growth(options, system) for system in SYSTEMS}
-        print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
-        return {"the geometric mean": statistics.geometric_mean(ratios.values())}
-
-    return 0 if keeps_costs(measure) else 1
+    campaigns, most = {system: [["fuzz", system]] for system in SYSTEMS}, MOST_GROWTH
+    with tempfile.TemporaryDirectory() as folder:
+        if options.stories:
+            campaigns = story_campaigns(options.baseline, pathlib.Path(folder))
+            most = MOST_GROWTH_OF_STORIES
+        return 0 if keeps_costs(lambda: measure(options, campaigns), most) else 1
 
 
 if __name__ == "__main__":

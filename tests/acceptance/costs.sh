@@ -28,7 +28,7 @@ transactions() {
   [ "$with" -le $((without * 3 / 2 + 100)) ]
 }
 
-for input in queue register append recovery rdd sequential; do
+for input in queue register append recovery rdd patterns sequential; do
   line "$input: ten times the input costs at most 15 times the time and memory" growth $input
 done
 line 'checking strict serializability adds at most half to a run' transactions
@@ -43,6 +43,8 @@ line 'a lost key against a passing run, and that run against the baseline' \
   tests/acceptance/convergence_costs.py "$ordain" "$baseline"
 line 'campaigns, against the baseline' \
   tests/acceptance/campaign_speed.py "$ordain" "$baseline" --runs "$(share 1000)"
+line 'campaigns of generated stories, against the baseline' \
+  tests/acceptance/campaign_speed.py "$ordain" "$baseline" --stories --runs "$(share 1000)"
 line 'a lookup among 100,000 tokens, against a binary search' ./dev bench ring_lookup_ratio --gate
 line 'word count, against the plain loop' \
   ./dev bench "word_count_$([ "$part" = 1 ] && echo 1g || echo 20m)" --gate

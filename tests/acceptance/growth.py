@@ -92,6 +92,28 @@ def rdd_case(name: str, *body: str) -> Case:
                                *(f"  {line}" for line in body), "a.count()"]}})
 
 
+def pattern_cases() -> list[Case]:
+    def case(name: str, entries: Callable[[int], list[dict[str, Any]]],
+             **keys: Any) -> Case:
+        return run_case(f"patterns: {name}", 100, lambda count: {
+            "protocol": "raft", "nodes": 3, **keys,
+            "events": [{"put": {"x": 1}}, *(each for i in range(count) for each in entries(i))]})
+
+    def at_once(name: str, pattern: Callable[[int], dict[str, Any]]) -> Case:
+        return case(f"{name} at once",
+                    lambda i: [{"never": pattern(i + 100), "for": "3s", "wait": False}],
+                    clients={"count": 2, "operations": 300})
+
+    return [
+        at_once("facts", lambda term: {"fact": "committed", "where": {"term": term}}),
+        at_once("messages", lambda term: {"sent": "AppendEntries", "where": {"term": term}}),
+        at_once("states", lambda term: {"state": {"current_term": term}}),
+        case("equal ones in turn", lambda _: [{"expect": {"sent": "AppendEntries"}}]),
+        case("different ones in turn", lambda i: [
+            {"put": {"x": i}}, {"expect": {"fact": "committed", "where": {"index": i + 3}}}]),
+    ]
+
+
 def all_cases() -> list[Case]:
     shuffle = "a = a.map(key).map(one).reduce_by_key(sum)"
     crashes = [{"every": "1s", "crash": "leader", "for": "300ms"}]
@@ -110,6 +132,7 @@ def all_cases() -> list[Case]:
         rdd_case("a shuffle and an action", shuffle, "a.count()"),
         rdd_case("a join", "a = b.join(a).map(key).map(one).reduce_by_key(sum)"),
         rdd_case("an action", "b.count()"),
+        *pattern_cases(),
         check_case("sequential: a register", 10000, 0, histories.registers,
                    "--property", "sequential"),
     ]
