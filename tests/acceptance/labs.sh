@@ -10,7 +10,7 @@ repeated=raft
 line 'each reference solution gets full marks' labs references --secrets "$(share 3)"
 line 'each solution of another design gets full marks' labs designs
 line 'each skeleton scores 0' labs skeletons
-line 'each reference solution passes its example stories' labs stories
+line 'each reference solution passes its example stories' labs stories --seeds "$(share 100)"
 line 'each typical bug loses points, and its hint names the rule' labs bugs
 line 'a lazy solution gets at most 40 points, and a small mistake keeps most' labs points
 # A few faulty mutants are known to survive, so a sample cannot show the rate.

@@ -84,8 +84,8 @@ def stories():
             statuses=[1, 4])
         program = submission.solve().program()
         for file in files:
-            run([*command, file, *program], submission.folder)
-        print(f"{submission}: the example stories pass", flush=True)
+            run([*command, file, "--runs", options.seeds, *program], submission.folder)
+        print(f"{submission}: the example stories pass with {options.seeds} seeds", flush=True)
 
 
 def samples():
@@ -268,6 +268,7 @@ if __name__ == "__main__":
     parser.add_argument("--lab", action="append", help="only this lab; repeatable")
     parser.add_argument("--lang", help="only this language")
     parser.add_argument("--secrets", type=int, default=3)
+    parser.add_argument("--seeds", type=int, default=2, help="of each story")
     parser.add_argument("--share", type=int, default=1, help="try one in so many solutions or bugs")
     parser.add_argument("--load", type=int, default=os.cpu_count(), help="busy processes")
     parser.parse_args(namespace=options)

@@ -13,6 +13,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "tools/api/continued_campaign.h"
+#include "tools/api/fixed_timing.h"
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
@@ -122,6 +123,7 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   };
   campaign.verifies_programs = false;  // save_failures() does
   for (const CampaignScenario& each : scenarios) warn_of_continuation(each.scenario);
+  for (const CampaignScenario& each : scenarios) warn_of_fixed_timing(each.scenario);
   keep_saved_swarms(scenarios, registry, campaign);
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);

@@ -5,6 +5,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
 #include "tools/api/continued_campaign.h"
+#include "tools/api/fixed_timing.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -127,6 +128,7 @@ std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
   tallies.reserve(scenarios.size());
   for (const Scenario* scenario : scenarios) {
     warn_of_continuation(*scenario);
+    if (each > 1) warn_of_fixed_timing(*scenario);
     outcomes.emplace_back().seeds = {seeds.first, seeds.first};
     tallies.emplace_back(*scenario, Tally::Kind::seeds);
   }

@@ -74,12 +74,30 @@ bool has_requests(const Value& story, const Scenario& playground, const Registry
                      [&](const Value& entry) { return action_in(entry, actions) != nullptr; });
 }
 
+// Applies the lab's key "stories" to `tree`, the playground of `file`, and returns its scenario.
+Scenario adapt_to_stories(Value& tree, const std::string& file, const Registry& registry) {
+  Scenario playground = read_scenario(tree, file, registry);
+  const std::string lab_file = std::filesystem::path(file).parent_path() / "../lab.json";
+  Value lab = read_json(read_text_file(lab_file, kMaxFileBytes), lab_file);
+  Value* changes = lab.find("stories");
+  if (changes == nullptr) return playground;
+  if (!changes->is(Value::Kind::object)) {
+    Reading reading;
+    reading.expected({*changes, nullptr, "/stories"}, "an object with keys of a scenario");
+    throw InputError(lab_file, reading.problems());
+  }
+  forget_places(tree);
+  inherit_keys(tree, *changes);
+  tree = std::move(*changes);
+  return read_scenario(tree, lab_file, registry);
+}
+
 void complete_lab_story(Value& story, const std::string& path, const Registry& registry) {
   const std::string file = playground_of_lab(path);
   if (file.empty()) return;
   Value base = read_json(read_text_file(file, kMaxFileBytes), file);
   if (base.find("protocol") != nullptr) read_lab_facts(base, file, registry);
-  const Scenario playground = read_scenario(base, file, registry);
+  const Scenario playground = adapt_to_stories(base, file, registry);
   // Otherwise the story would get random requests, or lack the clients that the links name.
   if (playground.groups.back().plan.clients > 0 && !has_requests(story, playground, registry) &&
       story.at_pointer("/clients/count") == nullptr) {

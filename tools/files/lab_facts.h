@@ -12,8 +12,8 @@ namespace ordain {
 void copy_lab_facts(const Value& lab, Value& scenario);
 
 // Does the same with the file that the scenario at `path` names. A story without a protocol, in a
-// lab's folder or its folder "stories", first gets the keys that it lacks from the lab's
-// stories/playground.json. Throws InputError.
+// lab's folder or its folder "stories", first gets the keys that it lacks from "stories" in
+// lab.json, and then from stories/playground.json. Throws InputError.
 void read_lab_facts(Value& scenario, const std::string& path, const Registry& registry);
 
 }  // namespace ordain

@@ -136,3 +136,37 @@ case_released_lab_keeps_its_marks() {
   sed -i s/0.10/0.11/ lab/lab.json
   graded 4 --bin python3 set.py correct; says 'no damage to ..wal'
 }
+
+# The seeds of a lab's story vary the program's random numbers, and the delays. A campaign says so
+# if they do not, as in a copy without the key "stories". The playground keeps one timing.
+case_lab_story_seeds() { # slow cpu=30
+  exits 0 "$ORDAIN" lab new kv-raft --lang python --out store
+  echo '{"events": [{"put": {"x": 1}, "to": "n0", "expect": "ok"}]}' >store/stories/mine.json
+  bin=(--bin /usr/bin/python3 timed_node.py)
+  # distinct FILE: prints how many random numbers, and how many delays, four seeds give.
+  distinct() {
+    for seed in 1 2 3 4; do
+      exits 0,4 "$ORDAIN" run "store/stories/$1" --seed $seed --trace $seed.ndjson "${bin[@]}"
+    done
+    for key in random delay_ns; do
+      grep -h '"send".*"random"' ./?.ndjson | grep -o "\"$key\": *[0-9]*" | sort -u | wc -l
+    done | xargs
+  }
+  [[ $(distinct mine.json) == [234]' 4' ]]
+  [[ $(distinct playground.json) == '1 1' ]]
+  exits 0 "$ORDAIN" run store/stories/mine.json --runs 2 --jobs 1 "${bin[@]}"
+  [ ! -s stderr ]
+
+  for wrong in 3 '{"network": {"delay": "soon"}}'; do
+    sed -i "s/\"stories\": .*/\"stories\": $wrong,/" store/lab.json
+    exits 2 "$ORDAIN" run store/stories/mine.json "${bin[@]}"
+    grep -E 'lab.json:[0-9]+:' stderr
+  done
+
+  sed -i '/"stories": /d' store/lab.json
+  [[ $(distinct mine.json) == '1 1' ]]
+  for subcommand in run fuzz; do
+    exits 0 "$ORDAIN" $subcommand store/stories/mine.json --runs 2 --jobs 1 "${bin[@]}"
+    tr -s '\n ' ' ' <stderr | grep 'the seeds do not vary .*timeouts.*delays'
+  done
+}

@@ -21,7 +21,7 @@ Field decoded_field(const char* key, Member Struct::*member, Read read, const ch
   return out;
 }
 
-// Returns a field that hosting::read_declarations() reads later.
+// Returns a field that is read later, as a part of the scenarios that use it.
 Field declaration_field(const char* key) {
   Field out;
   out.key = key;
@@ -200,6 +200,7 @@ void read_lab_keys(const At& root, Lab& lab, Reading& reading) {
       .field(decoded_field("rules", &Lab::rules, read_by_name<RuleText>, "the rules' wording"))
       .field(declaration_field("facts"))
       .field(declaration_field("invariants"))
+      .field(declaration_field("stories"))
       .maybe_object("driver", &Lab::driver, lab_driver_table(), "the teacher's own workload")
       .objects("tests", &Lab::tests, lab_test_table(), "the list of tests")
       .required()
