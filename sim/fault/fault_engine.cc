@@ -47,6 +47,11 @@ void FaultEngine::set_fault(uint32_t id, const FaultRule& like) {
   changed.crash_point = like.crash_point;
 }
 
+bool FaultEngine::has(uint32_t id) const {
+  const auto found = std::lower_bound(places_.begin(), places_.end(), std::pair(id, 0u));
+  return found != places_.end() && found->first == id;
+}
+
 uint32_t FaultEngine::place_of(uint32_t id) const {
   const auto found = std::lower_bound(places_.begin(), places_.end(), std::pair(id, 0u));
   SIM_ASSERT(found != places_.end() && found->first == id);

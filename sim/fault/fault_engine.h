@@ -29,6 +29,7 @@ class FaultEngine {
   void stop() { stopped_ = true; }  // the liveness phase: nothing strikes any more
   bool stopped() const { return stopped_; }
 
+  bool has(uint32_t id) const;
   const FaultRule& rule(StrikeId id) const { return rules_[place_of(id.rule)]; }
   Trigger& trigger_of(uint32_t id) { return rules_[place_of(id)].trigger; }
   // Gives the rule the action and the crash point of `like`.

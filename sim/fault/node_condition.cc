@@ -6,9 +6,13 @@
 
 namespace ordain {
 
-bool NodeRoles::is(const Target& target) const {
+bool NodeRoles::is_within(const Target& target) const {
   if (target.group != kAnyGroup && target.group != group) return false;
-  if (!target.within.empty() && !is_listed(id, target.within)) return false;
+  return target.within.empty() || is_listed(id, target.within);
+}
+
+bool NodeRoles::is(const Target& target) const {
+  if (!is_within(target)) return false;
   switch (target.kind) {
     case TargetKind::nodes:
       return is_listed(id, target.nodes);

@@ -10,13 +10,13 @@ struct NodeRoles {
   uint16_t group = 0;
   bool is_server = false, is_up = false, is_paused = false, leads = false;
 
+  bool is_within(const Target& target) const;  // its group and its region
   // A target that chooses one node of a kind stands for all of that kind.
   bool is(const Target& target) const;
   bool is_among(const std::vector<Target>& targets) const;  // an empty list has every node
 };
 
 struct NodeCondition : NodeRoles {
-  uint32_t incarnation = 0;
   bool has_power = false;  // it is up, or was only killed
   bool has_disk = false, is_slow = false, has_frozen_clock = false, is_faulty = false;
 };

@@ -5,15 +5,10 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/world/handler_call.h"
+#include "sim/story/story_observer.h"
 
 namespace ordain {
 namespace {
-
-StoryProgress& own_progress(std::shared_ptr<StoryProgress>& progress) {
-  if (progress.use_count() > 1) progress = std::make_shared<StoryProgress>(*progress);
-  return *progress;
-}
 
 // A program's client cannot repeat a write, so it gets the most promising server first: one that it
 // can reach and that reaches the most running servers, and of those the leader.
@@ -53,22 +48,11 @@ bool depends_on_election(const StoryEntry& entry) {
 
 }  // namespace
 
-void StoryDirector::install(World& world, std::shared_ptr<const StorySpec> spec) {
-  world.story_ = std::make_shared<StoryProgress>();
-  world.story_->entries.resize(spec->written());
-  world.story_->unfinished = spec->written();
-  world.story_->spec = std::move(spec);
-}
-
 StoryDirector::StoryDirector(World& world)
-    : world_(world),
-      progress_(own_progress(world.story_)),
-      story_(*progress_.spec),
-      group_(world.groups().size() - 1) {}
+    : StoryDirector(world, StoryObserver::progress_of(world)) {}
 
 // An entry that recurs without limit prolongs the run only by its first firing.
 void StoryDirector::note_scheduled(const Strike& strike) {
-  if (strike.id.rule == kAlarmRule) return;
   const uint32_t index = entry_of_rule(strike.id.rule);
   const StoryEntry& entry = story_.entries[index];
   StoryProgress::Entry& state = progress_.entries[index];
@@ -81,29 +65,18 @@ void StoryDirector::note_scheduled(const Strike& strike) {
   progress_.busy_until = std::max(progress_.busy_until, strike.at + entry.length);
 }
 
-// Healing has stopped all rules. Only those that are added from now on may fire.
-void StoryDirector::resume_faults() {
-  std::vector<FaultRule> rules = world_.faults_.rules();
-  for (FaultRule& rule : rules) rule.trigger.needs_arming = true;
-  world_.faults_.reset(std::move(rules));
-  world_.crash_points_ = {};
-  for (uint32_t slot = 0; slot < world_.pool_.size(); ++slot) {
-    const Pending& event = world_.pool_[slot];
-    const bool ends_fault = event.kind == PendingKind::undo && event.flags != kMaintenanceOrder;
-    if (ends_fault || event.kind == PendingKind::strike) world_.pool_.release(slot);
-  }
-  progress_.firings.clear();
-}
-
 void StoryDirector::begin_timed() {
-  if (world_.has_healed()) resume_faults();
+  if (world_.has_healed()) {
+    world_.resume_faults();
+    progress_.firings.clear();
+  }
   const FaultRule& rule = story_.rules[story_.timed[progress_.next_timed++].rule];
   if (entry_of_rule(rule.id) == progress_.entries.size()) {
     progress_.entries.emplace_back();
     ++progress_.unfinished;
-    world_.faults_.add(rule);
+    world_.add_rule(rule);
   }
-  arm(rule.id);
+  world_.arm_rule(rule.id);
 }
 
 void StoryDirector::fire(StrikeId id, NodeId reporter) {
@@ -122,7 +95,7 @@ void StoryDirector::fire(StrikeId id, NodeId reporter) {
       narrate(index, kNoNode, entry.cause + " -> seen at " + world_.groups().name(reporter));
   } else if (entry.kind == StoryEntry::Kind::never && !counts_from_cause()) {
     std::find_if(firings.begin(), firings.end(), is_open)->deadline = world_.now() + entry.length;
-    set_alarm(world_.now() + entry.length);
+    world_.set_alarm(world_.now() + entry.length);
   }
   advance();
 }
@@ -135,7 +108,7 @@ void StoryDirector::advance() {
 
 // Deadlines and matching events have alarms, which keep their place among the events of an instant.
 bool StoryDirector::wake() {
-  if (world_.faults_.stopped()) return false;
+  if (world_.has_healed()) return false;
   for (size_t position = 0; position < progress_.firings.size(); ++position) {
     const Firing& firing = progress_.firings[position];
     const StoryEntry& entry = story_.entries[firing.index()];
@@ -187,10 +160,11 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
   Firing& firing = progress_.firings[position];
   SIM_ASSERT(!firing.has_begun);
   if (!is_last_chance && !obstacle.is_final) {
-    if (story_.is_exact && !std::exchange(firing.has_alarm, true)) set_alarm(firing.deadline);
+    if (story_.is_exact && !std::exchange(firing.has_alarm, true))
+      world_.set_alarm(firing.deadline);
     if (story_.is_exact || progress_.next_retry > world_.now()) return false;
     progress_.next_retry = world_.now() + kRetry;
-    set_alarm(progress_.next_retry);
+    world_.set_alarm(progress_.next_retry);
     return false;
   }
   Firing missed = take(position);
@@ -224,7 +198,7 @@ StoryDirector::Obstacle StoryDirector::begin(Firing& firing) {
   }
   note_begin(firing);
   if (!entry.has_pattern()) narrate(index, kNoNode, entry.text);
-  if (entry.has_pattern() && !entry.has_state()) arm(pattern_rule(index));
+  if (entry.has_pattern() && !entry.has_state()) world_.arm_rule(pattern_rule(index));
   return {};
 }
 
@@ -235,7 +209,7 @@ void StoryDirector::end(size_t position) {
   if (entry.has_pattern()) end_pattern(ended.index());
   if (entry.kind != StoryEntry::Kind::action) return note_end(ended.index());
   const NodeId node = ended.performer;
-  if (world_.is_up(node) && world_.population_.status(node).incarnation == ended.incarnation) {
+  if (world_.is_up(node) && world_.incarnation(node) == ended.incarnation) {
     world_.act(node, nullptr);
   }
   end_action(ended, {kNoResponse});
@@ -243,7 +217,7 @@ void StoryDirector::end(size_t position) {
 
 bool StoryDirector::has_lost_performer(const Firing& firing) const {
   return story_.is_exact && firing.performer.valid() &&
-         world_.population_.status(firing.performer).incarnation != firing.incarnation;
+         world_.incarnation(firing.performer) != firing.incarnation;
 }
 
 StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
@@ -258,7 +232,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
   }
   firing.performer = node;
   progress_.requests[node] = {.since = world_.now(), .entry = index, .to = call.to};
-  firing.incarnation = world_.population_.status(node).incarnation;
+  firing.incarnation = world_.incarnation(node);
   if (story_.is_exact && !call.subjects.empty()) note_servers(index, call.subjects);
   if (const NodeId server = call.subject.valid() ? call.subject : call.to; server.valid()) {
     note_servers(index, {world_.groups()[group_].outside(server)});
@@ -268,7 +242,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
           entry.text + (call.subject != entry.call.subject ? " (" + name(call.subject) + ")" : "") +
               (call.to.valid() ? ", sent to " + name(call.to) : ""));
   if (world_.groups().subject() == TestSubject::workload && entry.performer == Performer::client)
-    call.subjects = servers_by_promise(world_, node, world_.leaders_[group_].node);
+    call.subjects = servers_by_promise(world_, node, world_.view(group_).leader);
   world_.act(node, &call);  // it may end the firing
   return {};
 }
@@ -280,14 +254,14 @@ void StoryDirector::note_begin(Firing& firing) {
   SIM_ASSERT(!firing.has_begun);
   firing.has_begun = true;
   ++state.begun;
-  state.after_begin = std::min(state.after_begin, world_.trace_.count());
+  state.after_begin = std::min(state.after_begin, world_.trace().count());
   firing.deadline = world_.now();
-  for (const uint32_t rule : entry.arms) arm(rule);
+  for (const uint32_t rule : entry.arms) world_.arm_rule(rule);
   if (!entry.blocks) arm_next(index);
   if (entry.kind < StoryEntry::Kind::action) return;
   firing.deadline = entry.times_out ? world_.now() + entry.length : Time::max();
   note_scheduled({firing.id, world_.now(), kNoNode});
-  if (entry.times_out) set_alarm(firing.deadline);
+  if (entry.times_out) world_.set_alarm(firing.deadline);
 }
 
 void StoryDirector::note_operation(NodeId node, const OpEvent& operation) {
@@ -305,7 +279,7 @@ void StoryDirector::note_operation(NodeId node, const OpEvent& operation) {
 void StoryDirector::take_operation(NodeId node, uint16_t channel, const OpEvent& operation) {
   if (story_.may_grow()) note_operation(node, operation);
   if (operation.phase != OpPhase::invoke) return;
-  if (channel != group_ || world_.engine_rules_.has(quirk::expectations_judge_swarms)) return;
+  if (channel != group_ || world_.rules().has(quirk::expectations_judge_swarms)) return;
   for (Firing& firing : progress_.firings) {
     if (firing.performer == node) firing.operation = operation;
   }
@@ -315,7 +289,7 @@ void StoryDirector::take_operation(NodeId node, uint16_t channel, const OpEvent&
 }
 
 void StoryDirector::take_result(NodeId node, const ActionResult& result) {
-  for (size_t i = 0; i < progress_.firings.size() && !world_.faults_.stopped(); ++i) {
+  for (size_t i = 0; i < progress_.firings.size() && !world_.has_healed(); ++i) {
     const Firing& firing = progress_.firings[i];
     if (firing.performer == node && !has_lost_performer(firing)) return end_action(take(i), result);
   }
@@ -358,24 +332,16 @@ void StoryDirector::note_end(uint32_t index) {
   StoryProgress::Entry& state = progress_.entries[index];
   SIM_ASSERT(state.ended < state.begun);
   if (++state.ended != story_.entries[index].repeats) return;
-  state.after_end = world_.trace_.count();
+  state.after_end = world_.trace().count();
   --progress_.unfinished;
   progress_.settled_at = std::max(progress_.settled_at, world_.now());
   arm_next(index);
 }
 
-void StoryDirector::arm(uint32_t rule) {
-  const std::optional<Strike> strike = world_.faults_.arm(rule, world_.now(), world_.choices_);
-  if (strike) world_.schedule_strikes({*strike});
-}
-
 void StoryDirector::arm_next(uint32_t index) {
   const uint32_t next = index + 1;
-  if (next < story_.entries.size() && story_.entries[next].follows) arm(story_rule(next));
-}
-
-void StoryDirector::set_alarm(Time at) {
-  world_.schedule_strikes({{{kAlarmRule, 0}, at, kNoNode}});
+  if (next < story_.entries.size() && story_.entries[next].follows)
+    world_.arm_rule(story_rule(next));
 }
 
 StoryDirector::Firing StoryDirector::take(size_t position) {
@@ -427,7 +393,7 @@ void StoryDirector::narrate(uint32_t index, NodeId node, const std::string& text
                             entry.performer == Performer::client;
   if (!node.valid()) node = NodeId(world_.size() - 1);
   const LogLine line{is_operation ? world_.groups().name(node) + ": " + text : text};
-  world_.trace_.story(world_.now(), node, world_.group(node), index, Payload::make(line));
+  world_.trace().story(world_.now(), node, world_.group(node), index, Payload::make(line));
 }
 
 // An expectation accuses the protocol only if the story has happened as written so far.
@@ -455,12 +421,6 @@ std::string story_server_name(const Groups& groups, NodeId server) {
   const Group& last = groups[groups.size() - 1];
   if (server.value < last.parties) return groups[static_cast<uint16_t>(server.value)].name;
   return groups.name(last.outside(server));
-}
-
-void World::act(NodeId node, const ActionCall* call) {
-  const CtxSource source = window(node, group(node));
-  StoryDirector(*this).note_handler();
-  handle(node, [&] { HandlerCall{population_.table(node), slot(node), source}.act(call); });
 }
 
 }  // namespace ordain

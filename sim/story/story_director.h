@@ -4,29 +4,21 @@
 
 #include "sim/story/story_progress.h"
 #include "sim/world/world.h"
+#include "sim/world/world_observer.h"
 
 namespace ordain {
-
-// A message on a link.
-struct MessageInFlight {
-  NodeId from, to;
-  uint64_t number = 0;
-  Payload payload;
-  Time due;
-  bool is_held = false;
-  uint64_t order = 0;                // in which a fault counts the messages that are not held
-  bool is_held_by_number = false;    // as in "n1>n2#17"
-  std::optional<uint32_t> holder{};  // the entry whose fault has selected and holds it
-};
 
 // Names a server in the numbers of the last group, whose servers may be groups.
 std::string story_server_name(const Groups& groups, NodeId server);
 
 class StoryDirector {
  public:
-  static void install(World& world, std::shared_ptr<const StorySpec> spec);
-
   explicit StoryDirector(World& world);
+  StoryDirector(World& world, StoryProgress& progress)
+      : world_(world),
+        progress_(progress),
+        story_(*progress.spec),
+        group_(world.groups().size() - 1) {}
 
   void note_scheduled(const Strike& strike);
   void fire(StrikeId id, NodeId reporter);
@@ -41,28 +33,17 @@ class StoryDirector {
   void skip_timed() { progress_.next_timed = story_.timed.size(); }
   void finish() { progress_.note_unfinished(); }
 
-  // story_expectations.cc. A story's rule knows only the type of the event that it waits for. The
-  // world makes a sighting, asks whether each such rule admits it, and then has it recorded.
-  void note_handler() { ++progress_.other_handlers; }  // of a timer, a start or an action
-  Sighting sighting(NodeId node);
-  Sighting sighting(bool is_receipt, NodeId from, NodeId to, uint16_t channel,
-                    const Payload& message);
+  // story_expectations.cc. A story's rule knows only the type of the event that it waits for.
+  Sighting sighting(const WorldEvent& event);
   bool admits(const FaultRule& rule, const Sighting& seen);
   void record(Sighting seen);
-  // Does all three for a fact, also for the rules of "faults".
-  void take_fact(const FactEvent& event);
 
   // story_interventions.cc
   // Returns why an entry that names its nodes could not act now, or "".
   std::string obstacle(const StoryEntry& entry) const;
-  std::vector<MessageInFlight> messages() const;
-  bool is_slow(NodeId node) const;
   const StoryEntry* action_of(NodeId node) const;  // null if the node is idle
   // Returns the nodes that could carry out such an action, if they were idle.
   std::vector<NodeId> performers(const StoryEntry& entry) const;
-
-  // A strike with this id only calls advance().
-  static constexpr uint32_t kAlarmRule = kByPlace - 2;
 
  private:
   using Firing = StoryProgress::Firing;
@@ -82,16 +63,13 @@ class StoryDirector {
   void end_action(const Firing& firing, const ActionResult& result);
   bool has_lost_performer(const Firing& firing) const;
   void note_end(uint32_t index);
-  void arm(uint32_t rule);
   void arm_next(uint32_t index);
-  void set_alarm(Time at);
   Firing take(size_t position);
   NodeId idle_performer(const StoryEntry& entry, const ActionCall& call) const;
   void narrate(uint32_t index, NodeId node, const std::string& text);
   void fail(uint32_t index, StoryProgress::Mismatch mismatch);
-  Match here(NodeId node) const { return {world_.now(), world_.trace_.count() - 1, node}; }
+  Match here(NodeId node) const { return {world_.now(), world_.trace().count() - 1, node}; }
   void note_operation(NodeId node, const OpEvent& operation);
-  void resume_faults();
   std::string name(NodeId server) const { return story_server_name(world_.groups(), server); }
 
   // story_faults.cc
@@ -107,11 +85,7 @@ class StoryDirector {
   Obstacle begin_intervention(Firing& firing);
   std::string obstacle(const Intervention& change) const;
   std::optional<uint32_t> find_timer(const Intervention& change) const;
-  void hold_message(const Intervention& change);
-  void end_hold(const Intervention& change);
-  void restore_link(NodeId from, NodeId to);
   std::vector<uint32_t> faults_in_force(uint32_t index) const;
-  void end_faults(uint32_t index);
 
   // story_expectations.cc
   bool counts_from_cause() const;
@@ -126,7 +100,6 @@ class StoryDirector {
   void end_pattern(uint32_t index);
 
   // story_servers.cc
-  NodeRoles roles_of(NodeId node) const;
   void note_servers(uint32_t index, std::vector<NodeId> servers);
   bool awaits_first_leader(TargetKind role) const;
   Obstacle address(const Firing& firing, ActionCall& call) const;

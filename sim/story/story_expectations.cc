@@ -31,39 +31,22 @@ bool forbids_other_spelling(const StoryEntry& entry, std::string_view type) {
 }  // namespace
 
 bool StoryDirector::counts_from_cause() const {
-  return world_.engine_rules_.has(quirk::patterns_count_from_cause);
+  return world_.rules().has(quirk::patterns_count_from_cause);
 }
 
-Sighting StoryDirector::sighting(NodeId node) {
-  progress_.latest_event = world_.trace_.count() - 1;
-  return {progress_.latest_event, world_.now(), roles_of(node)};
-}
-
-Sighting StoryDirector::sighting(bool is_receipt, NodeId from, NodeId to, uint16_t channel,
-                                 const Payload& message) {
-  Sighting out = sighting(is_receipt ? to : from);
-  if (is_receipt) out.event = ++progress_.latest_event;  // it is about to be traced
-  out.peer = roles_of(is_receipt ? from : to);
-  out.message = message;
-  out.channel = channel;
-  out.is_receipt = is_receipt;
-  out.handlers = world_.messages_.delivered + progress_.other_handlers;
+Sighting StoryDirector::sighting(const WorldEvent& event) {
+  progress_.latest_event = event.number;
+  Sighting out{event.number, world_.now(), event.node, event.peer};
+  if (event.fact != nullptr) out.fact = *event.fact;
+  if (event.message == nullptr) return out;
+  out.message = *event.message;
+  out.channel = event.channel;
+  out.is_receipt = event.is_receipt;
+  out.handlers = world_.messages().delivered + progress_.other_handlers;
   return out;
 }
 
-void StoryDirector::take_fact(const FactEvent& event) {
-  Sighting seen = sighting(event.speaker);
-  seen.fact = event;
-  std::vector<Strike> due;
-  world_.faults_.on_fact(event, event.speaker, world_.choices_, due,
-                         [&](const FaultRule& rule) { return admits(rule, seen); });
-  for (Strike& strike : due) strike.reporter = targeted_reporter(world_.groups(), event);
-  world_.schedule_strikes(due);
-  record(std::move(seen));
-}
-
 bool StoryDirector::admits(const FaultRule& rule, const Sighting& seen) {
-  if (!is_story_rule(rule.id)) return true;
   const uint32_t index = entry_of_rule(rule.id);
   if (rule.id == pattern_rule(index)) {
     const StoryPattern* pattern = bound_pattern(index);
@@ -98,7 +81,7 @@ void StoryDirector::record(Sighting seen) {
     if (!entry.has_pattern() && !progress_.blind_since.contains(i)) continue;
     const auto may_fire = [&] {
       if (!entry.when.example) return progress_.entries[i].ended == 0;
-      const uint32_t times = world_.faults_.rule({story_rule(i), 0}).trigger.times;
+      const uint32_t times = world_.rule(story_rule(i)).trigger.times;
       return times == 0 || progress_.entries[i].ended < times;
     };
     is_needed = (may_fire() && counts(i, seen) && may_match(entry.pattern)) ||
@@ -113,7 +96,7 @@ void StoryDirector::record(Sighting seen) {
     if (!entry.has_pattern() || entry.has_state() || !firing.has_begun || firing.has_alarm)
       continue;
     firing.has_alarm = finds_match(firing.index());
-    if (firing.has_alarm) set_alarm(world_.now());
+    if (firing.has_alarm) world_.set_alarm(world_.now());
   }
 }
 
@@ -226,7 +209,7 @@ NodeId StoryDirector::node_in_state(uint32_t index) const {
     std::vector<NodeId> found;
     size_t members = 0;
     for (NodeId node(0); node.value < world_.size(); ++node.value) {
-      if (!roles_of(node).is(target)) continue;
+      if (!world_.roles(node).is(target)) continue;
       const bool applies = pattern.state->applies_to(world_, node);
       const bool has_state = applies && world_.is_up(node);
       if (applies) ++members;
@@ -250,7 +233,7 @@ std::string StoryDirector::actual_states(uint32_t index) const {
   const bool is_expect = story_.entries[index].kind == StoryEntry::Kind::expect;
   std::vector<std::string> out;
   for (NodeId node(0); node.value < world_.size() && out.size() < kMostShown; ++node.value) {
-    if (!roles_of(node).is_among(pattern.node) || !pattern.state->applies_to(world_, node))
+    if (!world_.roles(node).is_among(pattern.node) || !pattern.state->applies_to(world_, node))
       continue;
     const std::string subject = world_.groups().name(node);
     if (!world_.is_up(node)) {
@@ -276,7 +259,7 @@ void StoryDirector::end_pattern(uint32_t index) {
   const StoryEntry& entry = story_.entries[index];
   const StoryProgress::Entry& state = progress_.entries[index];
   const bool is_empty = entry.kind == StoryEntry::Kind::never &&
-                        !counts(index, {world_.trace_.count(), world_.now()});
+                        !counts(index, {world_.trace().count(), world_.now()});
   if ((!state.pattern.part || is_empty) && (entry.has_state() || !counts_from_cause())) {
     narrate(index, kNoNode, entry.text + " -> not checked");
     const std::string reason =

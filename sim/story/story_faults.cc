@@ -3,10 +3,11 @@
 #include <map>
 
 #include "sim/base/strings.h"
+#include "sim/fault/fault_table.h"
 #include "sim/story/story_director.h"
 #include "sim/world/byzantine_faults.h"
-#include "sim/world/killed_node.h"
-#include "sim/world/message_faults.h"
+#include "sim/world/fault_targets.h"
+#include "sim/world/lies.h"
 
 namespace ordain {
 namespace {
@@ -42,7 +43,7 @@ StoryDirector::Obstacle StoryDirector::begin_fault(Firing& firing) {
   if (Obstacle lack = bind(late, bound, firing, &late.example->action); !bound.part) {
     if (story_.is_exact || !late.example->action.as<faults::Restart>()) return lack;
     for (const uint32_t armed : story_.entries[firing.index()].arms)
-      arm(armed);  // as inject() does
+      world_.arm_rule(armed);  // as inject() does
     return lack;
   }
   FaultRule rule = *bound.part;
@@ -50,7 +51,7 @@ StoryDirector::Obstacle StoryDirector::begin_fault(Firing& firing) {
   for (const Target* end : {fault.target(), fault.other()}) {
     if (end != nullptr && awaits_first_leader(end->kind)) return {"no leader was elected"};
   }
-  if (!story_.is_exact || fault.target() == nullptr || fault.maintenance() || fault.stall())
+  if (!story_.is_exact || fault.target() == nullptr || row_of(fault).scope == FaultScope::programs)
     return inject(rule, firing);
   Obstacle obstacle = fault.other() == nullptr || isolates(fault) ? choose_targets(fault, firing)
                                                                   : check_ends(fault, firing);
@@ -93,10 +94,12 @@ StoryDirector::Obstacle StoryDirector::choose_targets(Action& fault, const Firin
     const std::string reason = why_unaffected(fault, nodes.front());
     return {nodes.size() > 1 ? "it could affect no server: " + reason : reason, true};
   }
-  if (fault.as<faults::Crash>() && world_.within_max_down(nodes, firing.id).size() < nodes.size())
+  if (row_of(fault).takes_node_down() &&
+      world_.within_max_down(nodes, firing.id).size() < nodes.size())
     return {kBeyondMaxDown};
-  if (destroys_data(fault) && !story_.has_disk_budget && !story_.is_workload)
-    progress_.beyond_budget.insert(affected.begin(), affected.end());
+  if (destroys_data(fault) && !story_.has_disk_budget && !story_.is_workload) {
+    for (const NodeId node : affected) world_.exempt_from_disk_budget(node);
+  }
   *fault.target() = {TargetKind::nodes, std::move(nodes)};
   note_servers(firing.index(), std::move(affected));
   return {};
@@ -106,12 +109,12 @@ StoryDirector::Obstacle StoryDirector::choose_targets(Action& fault, const Firin
 StoryDirector::Obstacle StoryDirector::check_ends(const Action& fault, const Firing& firing) const {
   const auto definite = [&](const Target& end) {
     if (selection_of(end.kind) != Selects::definite) return std::vector<NodeId>{};
-    return world_.resolve(end, firing.id, firing.reporter);
+    return nodes_of_target(world_, end, firing.id, firing.reporter);
   };
   std::vector<NodeId> few = definite(*fault.target()), many = definite(*fault.other());
   if (const MessageFault* selects = message_fault(fault); selects != nullptr && selects->lie) {
     for (const NodeId sender : few) {
-      if (!world_.is_faulty(sender)) return {why_honest(world_, sender), true};
+      if (!world_.is_faulty(sender)) return {why_honest(world_.groups(), sender), true};
     }
   }
   if (few.size() > many.size()) std::swap(few, many);
@@ -133,17 +136,16 @@ StoryDirector::Obstacle StoryDirector::inject(const FaultRule& rule, Firing& fir
   // A restart reports its facts at once, so the patterns must count from before it.
   const bool restarts = fault.as<faults::Restart>() != nullptr;
   if (restarts) {
-    for (const uint32_t armed : entry.arms) arm(armed);
+    for (const uint32_t armed : entry.arms) world_.arm_rule(armed);
   }
   uint64_t& after_begin = progress_.entries[index].after_begin;
-  if (restarts && story_.is_exact) after_begin = std::min(after_begin, world_.trace_.count());
-  const size_t before = world_.struck_.size();
-  world_.faults_.set_fault(firing.id.rule, rule);
-  if (!world_.apply_rule(firing.id, firing.reporter))
+  if (restarts && story_.is_exact) after_begin = std::min(after_begin, world_.trace().count());
+  const size_t before = world_.struck().size();
+  if (!world_.inject(rule, firing.id, firing.reporter))
     return {world_.limited_rules().contains(firing.id.rule) ? kBeyondMaxDown : kNoStoryTarget};
   note_begin(firing);
-  if (world_.struck_.size() == before) return {};
-  const StruckFault& struck = world_.struck_.back();
+  if (world_.struck().size() == before) return {};
+  const StruckFault& struck = world_.struck().back();
   if (firing.id.strike < entry.repeats)
     progress_.settled_at = std::max(progress_.settled_at, struck.time + struck.lasts);
   if (fault.target() == nullptr) return {};
@@ -172,33 +174,15 @@ std::string StoryDirector::why_partial(const Action& fault, const StruckFault& s
 }
 
 std::string StoryDirector::why_unaffected(const Action& fault, NodeId node) const {
-  const auto it = [&](const char* predicate) { return world_.groups().name(node) + predicate; };
-  const bool is_up = world_.is_up(node), is_paused = world_.is_paused(node);
-  const auto* disk = world_.disk_of(node);
-  if (fault.as<faults::Disk>() || fault.as<faults::Wipe>()) {
-    if (disk == nullptr) return it(" has no disk");
-  }
-  if (fault.as<faults::Restart>() || fault.as<faults::Wipe>())
-    return is_up ? it(" is not down; crash it first") : "";
-  if (fault.as<faults::Crash>()) {
-    const bool cuts_power =
-        !fault.as<faults::Kill>() && has_power(world_.population_.status(node), disk);
-    return is_up || cuts_power ? "" : it(" is down");
-  }
-  if (fault.byzantine() && world_.is_faulty(node)) return it(" is already Byzantine");
-  if (fault.as<faults::Pause>() && !is_up) return it(" is down");
-  if (fault.as<faults::Pause>() && is_paused) return it(" is already paused");
-  if (fault.as<faults::Resume>() && !is_paused) return it(" is not paused");
-  const auto* clock = fault.as<faults::Clock>();
-  const bool thaws = clock != nullptr && clock->change == ClockChange::thaw;
-  return thaws && !world_.layers_.any(LayerKind::freeze, node) ? it("'s clock is not frozen") : "";
+  const std::string_view need = unmet_need(fault, world_.condition(node));
+  return need.empty() ? "" : world_.groups().name(node) + std::string(need);
 }
 
 // A role chooses no server that has the fault already.
 bool StoryDirector::is_good_choice(const Action& fault, NodeId node) const {
-  if (fault.as<faults::Slow>()) return !is_slow(node);
+  if (fault.as<faults::Slow>()) return !world_.condition(node).is_slow;
   if (!isolates(fault)) return why_unaffected(fault, node).empty();
-  const Cuts& cuts = world_.network_.cuts();
+  const Cuts& cuts = world_.network().cuts();
   const std::vector<NodeId> servers = world_.groups().servers();
   return std::any_of(servers.begin(), servers.end(), [&](NodeId peer) {
     return world_.groups().first_on_host(peer) != world_.groups().first_on_host(node) &&

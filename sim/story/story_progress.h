@@ -73,9 +73,7 @@ struct StoryProgress {
   uint64_t latest_event = 0;    // of those offered to the patterns
   // For each "when" whose name has no server yet, the first event that it could not judge.
   std::map<uint32_t, uint64_t> blind_since{};
-  std::set<NodeId> beyond_budget{};   // their disks lose what an entry says, whatever the budget
-  std::set<uint32_t> ended_faults{};  // by an `end`; places in World::struck()
-  size_t unfinished = 0;              // entries
+  size_t unfinished = 0;  // entries
   Time busy_until{};      // the latest time at which an unfinished entry fires or times out
   Time settled_at{};      // the latest end of an entry, or of its fault
   Time next_retry{};      // see quirk::entries_act_in_part

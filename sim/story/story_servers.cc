@@ -4,18 +4,9 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/story/story_director.h"
+#include "sim/world/fault_targets.h"
 
 namespace ordain {
-
-NodeRoles StoryDirector::roles_of(NodeId node) const {
-  const World::Leader& leader = world_.leaders_[world_.group(node)];
-  return {node,
-          world_.group(node),
-          world_.groups().is_server(node),
-          world_.is_up(node),
-          world_.is_paused(node),
-          leader.node == node || is_listed(node, leader.claims.leaders())};
-}
 
 void StoryDirector::note_servers(uint32_t index, std::vector<NodeId> servers) {
   std::erase(servers, kNoNode);
@@ -27,9 +18,7 @@ void StoryDirector::note_servers(uint32_t index, std::vector<NodeId> servers) {
 // Before the first election, a "follower" could become the leader.
 bool StoryDirector::awaits_first_leader(TargetKind role) const {
   if (role != TargetKind::follower && role != TargetKind::followers) return false;
-  return std::none_of(world_.leaders_.begin(), world_.leaders_.end(), [](const auto& leader) {
-    return leader.term > 0 || leader.node.valid() || leader.fact.several;
-  });
+  return world_.awaits_first_election();
 }
 
 // Gives the call the servers of its names and roles.
@@ -61,7 +50,7 @@ bool StoryDirector::resolve(const LateServer& server, const Firing& firing, Node
   std::vector<NodeId> found;
   if (server.entry) found = progress_.entries[*server.entry].servers;
   if (server.role && !awaits_first_leader(*server.role))
-    found = world_.resolve({*server.role, {}, group_}, firing.id, firing.reporter);
+    found = nodes_of_target(world_, {*server.role, {}, group_}, firing.id, firing.reporter);
   if (found.empty() || !world_.groups().is_server(found.front())) return false;
   out = world_.groups()[group_].inside(found.front());
   return true;
@@ -89,8 +78,9 @@ std::string StoryDirector::resolve(const ServerRefs& part, const Firing& firing,
                  format_seconds(named.match_since_cause->time.ns) + R"(; see "since")";
         }
       } else if (how == Selects::definite) {
-        out[i] = resolve_target(ref.role, world_.view_of(ref.role, firing.id, firing.reporter),
-                                firing.id, world_.choices_);
+        out[i] =
+            resolve_target(ref.role, view_for_target(world_, ref.role, firing.id, firing.reporter),
+                           firing.id, world_.choices());
       } else if (!awaits_first_leader(ref.role.kind)) {
         out[i] = choose(ref.role, firing, i + 1, fits);
       }
@@ -106,16 +96,16 @@ std::string StoryDirector::resolve(const ServerRefs& part, const Firing& firing,
 std::vector<NodeId> StoryDirector::choose(const Target& role, const Firing& firing, uint64_t set,
                                           const std::function<bool(NodeId)>& fits) const {
   constexpr uint64_t kOrdinalsPerSet = 10'000;  // above those of the fault's own choices
-  const ClusterView view = world_.view_of(role, firing.id, firing.reporter);
+  const ClusterView view = view_for_target(world_, role, firing.id, firing.reporter);
   std::vector<NodeId> nodes = role.kind == TargetKind::any_client ? view.clients : view.servers;
-  std::erase_if(nodes, [&](NodeId node) { return !roles_of(node).is(role); });
+  std::erase_if(nodes, [&](NodeId node) { return !world_.roles(node).is(role); });
   size_t count = 1;
   if (role.kind == TargetKind::majority) count = nodes.size() / 2 + 1;
   if (role.kind == TargetKind::minority) count = (nodes.size() - 1) / 2;
   std::erase_if(nodes, [&](NodeId node) { return !fits(node); });
   if (selection_of(role.kind) == Selects::every) return nodes;
   if (nodes.size() < count) return {};
-  return choose_some(nodes, count, FaultAspect::target, firing.id, world_.choices_,
+  return choose_some(nodes, count, FaultAspect::target, firing.id, world_.choices(),
                      (set + 1) * kOrdinalsPerSet);
 }
 

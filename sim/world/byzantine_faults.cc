@@ -5,8 +5,9 @@
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/core/deviation.h"
-#include "sim/story/story.h"
 #include "sim/world/byzantine_nodes.h"
+#include "sim/world/fault_targets.h"
+#include "sim/world/world_observer.h"
 
 namespace ordain {
 namespace {
@@ -45,26 +46,11 @@ ByzantineNodes::Deadlines armed_deadlines(const NodeTimers& timers, const Clock&
   return out;
 }
 
-const char* counted_as(DeviationKind kind) {
-  switch (kind) {
-    case DeviationKind::omits:
-      return "omission";
-    case DeviationKind::lies:
-      return "lie";
-    case DeviationKind::equivocates:
-      return "equivocation";
-    case DeviationKind::replays:
-      return "replay";
-    default:
-      return nullptr;
-  }
-}
-
 }  // namespace
 
 bool ByzantineFaults::precedes_start(const FaultRule& rule) {
   const Trigger& trigger = rule.trigger;
-  if (rule.action.byzantine() == nullptr || is_story_rule(rule.id)) return false;
+  if (rule.action.byzantine() == nullptr || is_observed_rule(rule.id)) return false;
   return trigger.kind == TriggerKind::at && trigger.at == Time{} && trigger.after_high.ns == 0 &&
          is_listed(rule.action.target()->kind, std::array{TargetKind::nodes, TargetKind::any});
 }
@@ -98,7 +84,7 @@ faults::Byzantine ByzantineFaults::drawn(const World& world, faults::Byzantine f
                                          NodeId reporter) {
   using Behaviour = faults::Byzantine::Behaviour;
   const Target& target = fault.target;
-  const ClusterView view = world.view_of(target, id, reporter);
+  const ClusterView view = view_for_target(world, target, id, reporter);
   std::vector<NodeId> servers = view.servers;
   if (target.kind == TargetKind::any) {
     std::erase_if(servers, [&](NodeId node) {
@@ -112,58 +98,40 @@ faults::Byzantine ByzantineFaults::drawn(const World& world, faults::Byzantine f
     servers = resolve_target(target, view, id, world.choices());
     std::erase_if(servers, [&](NodeId node) { return !world.groups().is_server(node); });
   }
-  if (!fault.behaviours && !is_story_rule(id.rule) && fault.twins.empty())
+  if (!fault.behaviours && !is_observed_rule(id.rule) && fault.twins.empty())
     fault.behaviours = {Behaviour::equivocate, Behaviour::omit, Behaviour::lie, Behaviour::replay};
   return {.target = {TargetKind::nodes, std::move(servers)},
           .behaviours = std::move(fault.behaviours),
           .twins = std::move(fault.twins)};
 }
 
-std::vector<Payload> ByzantineFaults::heard(const World& world, NodeId server) {
-  std::vector<Payload> out;
-  if (!world.is_faulty(server)) return out;
-  const auto& table = dynamic_cast<const ByzantineNodes&>(world.table(server));
-  for (const MessageMemory::Entry& entry : table.memory(world.slot(server)).entries())
-    out.push_back(entry.message);
-  return out;
-}
-
-void ByzantineFaults::begin(uint32_t index) {
-  StruckFault& struck = world_.struck_[index];
-  const faults::Byzantine& fault = *struck.action.byzantine();
-  Trace& trace = world_.trace_;
+void World::make_byzantine(uint32_t index, const faults::Byzantine& fault) {
+  StruckFault& struck = active_[index];
+  Trace& trace = env_.trace;
   for (const NodeId node : struck.nodes) {
-    const bool was_faulty = world_.is_faulty(node);
+    const bool was_faulty = is_faulty(node);
     if (was_faulty && !fault.behaviours && fault.twins.empty()) continue;
     ByzantineNodes::Deadlines armed;
-    if (!was_faulty && !world_.engine_rules_.has(quirk::twins_lack_earlier_timers)) {
-      const Clock clock = world_.clocks_.empty() ? Clock() : world_.clocks_[node.value];
-      armed = armed_deadlines(world_.timers(node), clock, world_.now());
+    if (!was_faulty && !env_.rules.has(quirk::twins_lack_earlier_timers)) {
+      const Clock clock = clocks_.find(node) != nullptr ? *clocks_.find(node) : Clock();
+      armed = armed_deadlines(timers(node), clock, now());
     }
-    world_.population_.make_faulty(node).corrupt(world_.slot(node), node, fault, std::move(armed));
+    population_.make_faulty(node).corrupt(slot(node), node, fault, std::move(armed));
     struck.changed = true;
     if (was_faulty) continue;
     ++struck.affected_nodes;
-    const uint16_t group = world_.group(node);
+    const uint16_t own = group(node);
     const uint64_t event = trace.count();
-    world_.observations_.lifecycle.push_back(
-        {node, world_.is_up(node), world_.now(), event, 0, true});
-    trace.message(world_.now(), EventKind::byzantine, static_cast<uint8_t>(DeviationKind::begins),
-                  group, node, kNoNode, count(world_, group),
-                  world_.groups()[group].tolerated_byzantine, Payload::make(Deviation{}));
+    observations_.lifecycle.push_back({node, is_up(node), now(), event, 0, true});
+    trace.message(now(), EventKind::byzantine, static_cast<uint8_t>(DeviationKind::begins), own,
+                  node, kNoNode, ByzantineFaults::count(*this, own),
+                  groups()[own].tolerated_byzantine, Payload::make(Deviation{}));
     const auto note = std::make_shared<FaultNote>();
     note->strike = struck.id.packed();
     note->name = struck.name;
     note->sides = fault.twins;
     trace.annotate(event, note);
   }
-}
-
-void World::record_deviation(NodeId from, NodeId to, uint16_t channel, const Deviation& deviation,
-                             uint64_t nth) {
-  if (const char* kind = counted_as(deviation.kind)) note(kind);
-  trace_.message(now_, EventKind::byzantine, static_cast<uint8_t>(deviation.kind), channel, from,
-                 to, nth, 0, Payload::make(deviation));
 }
 
 }  // namespace ordain

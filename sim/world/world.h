@@ -31,6 +31,15 @@
 #include "sim/net/network.h"
 #include "sim/world/handler_step.h"
 #include "sim/world/observations.h"  // IWYU pragma: export
+#include "sim/world/parts/active_faults.h"
+#include "sim/world/parts/clocks.h"
+#include "sim/world/parts/disks.h"
+#include "sim/world/parts/down_limit.h"
+#include "sim/world/parts/leaders.h"
+#include "sim/world/parts/program_machines.h"
+#include "sim/world/parts/slow_nodes.h"
+#include "sim/world/parts/step_triggers.h"
+#include "sim/world/parts/transport.h"  // IWYU pragma: export
 #include "sim/world/pending.h"
 #include "sim/world/population.h"
 #include "sim/world/struck_fault.h"
@@ -39,7 +48,19 @@
 namespace ordain {
 
 struct Deviation;
+struct MessageChange;    // message_in_flight.h
+struct MessageInFlight;  // message_in_flight.h
+struct NodeCondition;    // sim/fault/node_condition.h
+struct NodeRoles;        // sim/fault/node_condition.h
 struct StoryProgress;
+class WorldObserver;  // world_observer.h
+
+namespace detail {
+struct Links;
+struct MessageEvent;
+class MessageFaults;
+class MessageTriggers;
+}  // namespace detail
 
 struct WorldSpec {
   Groups groups;
@@ -55,15 +76,6 @@ struct WorldSpec {
   std::vector<bool> program_groups{};      // by group: its nodes use a ProgramMachine; missing: no
   std::shared_ptr<const StorySpec> story{};
 };
-
-// Of those dropped, `lost` are the network's own doing: loss, bursts, checksums, full queues.
-struct MessageCounts {
-  uint64_t sent = 0, delivered = 0, dropped = 0, duplicated = 0, lost = 0;
-  uint64_t selected{}, delayed{};  // by the faults `drop` and `delay`
-};
-
-// Delivered messages that no handler took, by the receiver's kind and the message's type.
-using UnhandledMessages = std::map<std::pair<std::string, std::string>, uint64_t>;
 
 class World {
  public:
@@ -98,6 +110,14 @@ class World {
   void encode_state(Encoder& out) const;
 
   // --- faults from outside (an explorer's hand, the liveness phase)
+  // Injects the rule's fault now, whatever its trigger is, and schedules its end. `id` names its
+  // random choices. Returns false if it has no target. A fault that waits for a system call or a
+  // message enters struck() only then.
+  bool inject(const FaultRule& rule, StrikeId id, NodeId reporter = kNoNode,
+              bool obeys_max_down = true);
+  // These take an index in struck(). A fault ends only once.
+  bool is_in_force(uint32_t index) const;
+  void end_fault(uint32_t index);
   // A crash or pause lasts until restart() or resume(), which also end those of fault rules.
   void crash(NodeId node);
   void restart(NodeId node);
@@ -111,47 +131,76 @@ class World {
   Action drawn(const Action& action, StrikeId id, NodeId reporter = kNoNode) const;
   ClusterView view(uint16_t group, NodeId reporter = kNoNode) const;
 
+  // --- the operations of an observer
+  WorldObserver& observer();  // requires a story
+  // Adds a rule with an unused id that waits for no match. It is off until it is armed.
+  void add_rule(FaultRule rule);
+  const FaultRule& rule(uint32_t id) const { return faults_.rule({id, 0}); }
+  void arm_rule(uint32_t id);
+  void set_alarm(Time at);
+  // After heal(), lets the rules fire that are armed from now on.
+  void resume_faults();
+  // Calls the on_action of a node that is up. Null cancels the action in progress.
+  void act(NodeId node, const ActionCall* call);
+  void expire_timer(NodeId node, uint32_t place);  // in timers(node)
+  void change_message(const MessageChange& change);
+  void restore_link(NodeId from, NodeId to);
+  void restore_speed(NodeId node);
+  void exempt_from_disk_budget(NodeId node) { disks_.exempt_from_budget(node); }
+  // Returns those of the nodes that max_down allows to stop; see limited_rules().
+  std::vector<NodeId> within_max_down(const std::vector<NodeId>& nodes, StrikeId id);
+  NodeRoles roles(NodeId node) const;
+  NodeCondition condition(NodeId node) const;
+  uint32_t incarnation(NodeId node) const { return population_.status(node).incarnation; }
+  const LeaderFact& leader_fact(uint16_t group) const { return leaders_.fact(group); }
+  bool awaits_first_election() const { return leaders_.awaits_first_election(); }
+  std::vector<MessageInFlight> messages_in_flight() const;
+  EngineRules rules() const { return env_.rules; }
+
   // --- what there is to see
-  Time now() const { return now_; }
+  Time now() const { return env_.now(); }
   uint32_t size() const { return population_.size(); }
-  const Groups& groups() const { return *groups_; }
-  std::shared_ptr<const Groups> shared_groups() const { return groups_; }
+  const Groups& groups() const { return *env_.groups; }
+  std::shared_ptr<const Groups> shared_groups() const { return env_.groups; }
   bool is_up(NodeId node) const { return population_.status(node).up; }
   bool is_paused(NodeId node) const { return population_.status(node).paused; }
   bool is_faulty(NodeId node) const { return population_.is_faulty(node); }  // Byzantine
   uint16_t group(NodeId node) const { return population_.group(node); }
   // A server whose disk has lost what it had acknowledged, or that failed its checksums.
-  bool is_damaged(NodeId node) const { return damaged_[node.value] == 1; }
+  bool is_damaged(NodeId node) const { return disks_.is_damaged(node); }
   // Whether a server counts against WorldSpec::max_down: it is down or recovering.
   bool is_unavailable(NodeId node) const;
   // How many more servers of the group max_down allows to stop.
   uint32_t room_to_stop(uint16_t group) const;
   // The ids of the rules whose crashes spared a target because of max_down.
-  const std::set<uint32_t>& limited_rules() const { return limited_rules_; }
+  const std::set<uint32_t>& limited_rules() const { return down_limit_.limited_rules(); }
   // The settings of a node's disk, with the disk faults in force.
   DiskConfig disk_config(NodeId node) const;
   const NodeTable& table(NodeId node) const { return population_.table(node); }
   uint32_t slot(NodeId node) const { return population_.slot(node); }
   const Durable* disk_contents(NodeId node) const;
-  const Barrier* barrier(NodeId node) const { return disk_of(node); }  // null without a disk
-  const NodeTimers& timers(NodeId node) const { return timers_[node.value]; }
+  const Barrier* barrier(NodeId node) const { return disks_.of(node); }  // null without a disk
+  const NodeTimers& timers(NodeId node) const { return timers_.of(node); }
   LocalTime local_time(NodeId node) const;
-  const Network& network() const { return network_; }
-  const Trace& trace() const { return trace_; }
-  Trace& trace() { return trace_; }
-  Choices& choices() { return choices_; }
-  const Choices& choices() const { return choices_; }
-  const MessageCounts& messages() const { return messages_; }
-  const UnhandledMessages& unhandled() const { return unhandled_; }
-  const std::map<std::string, uint64_t>& fault_counts() const { return fault_counts_; }
-  const std::map<std::string, uint64_t>& damage_counts() const { return damage_counts_; }
-  const std::vector<PowerLoss>& power_losses() const { return power_losses_; }
-  std::optional<Time> last_data_loss() const { return last_data_loss_; }  // in a program's files
-  const std::vector<StruckFault>& struck() const { return struck_; }
-  const StoryProgress* story() const { return story_.get(); }  // null without a story
+  const Network& network() const { return transport_.network(); }
+  const Trace& trace() const { return env_.trace; }
+  Trace& trace() { return env_.trace; }
+  Choices& choices() { return env_.choices; }
+  const Choices& choices() const { return env_.choices; }
+  const MessageCounts& messages() const { return transport_.counts(); }
+  const UnhandledMessages& unhandled() const { return transport_.unhandled(); }
+  const std::map<std::string, uint64_t>& fault_counts() const { return env_.fault_counts; }
+  const std::map<std::string, uint64_t>& damage_counts() const {
+    return programs_.losses().damage_counts;
+  }
+  const std::vector<PowerLoss>& power_losses() const { return programs_.losses().power_losses; }
+  std::optional<Time> last_data_loss() const { return programs_.losses().latest; }  // of programs
+  const std::vector<StruckFault>& struck() const { return active_.all(); }
+  // Null without a story.
+  const StoryProgress* story() const { return observer_ ? observed_story() : nullptr; }
   const std::map<std::string, Bytes>& outputs() const { return outputs_; }
   // How many events have waited at once so far, at most; and the messages under way, by name.
-  uint64_t most_waiting() const { return pool_.size(); }
+  uint64_t most_waiting() const { return env_.queue.slots(); }
   std::map<std::string_view, uint64_t> messages_waiting() const;
   bool copyable() const { return population_.copyable(); }
   // From now on the nodes do as those of `other` would, which has the same ones configured
@@ -175,311 +224,147 @@ class World {
   Digest128 final_digest() const;
 
  private:
-  struct DiskUnit : Barrier {
-    DiskConfig config;
-    bool plain = true;     // the configuration has neither latency nor faults of writes
-    Disk::Batch batch;     // on its way
-    bool faulted = false;  // a disk fault has changed its settings at some time
-    struct Read {
-      uint32_t place = 0;  // of its timer
-      Time done;
-      uint64_t bytes = 0;
-    };
-    std::vector<Read> reads;           // in progress; kept only once the disk is `faulted`
-    std::optional<uint32_t> stuck_in;  // the incarnation whose write waits for a stuck disk
-
-    void configure(const DiskConfig& now) {
-      config = now;
-      plain = now.writes_plainly();
-    }
-  };
+  using NodeDisk = detail::NodeDisk;
 
   // world_step.cc
   void dispatch(uint32_t slot);
   void prefetch();
-  bool timer_is_due(uint32_t slot);
-  bool is_coming_in(uint32_t slot);
   bool keep_back(uint32_t slot);
   void deliver(uint32_t slot);
-  void count_unhandled(const NodeTable& receiver, const Payload& message);
   void fire_timer(uint32_t slot);
   bool defer(Pending& pending, uint32_t slot);
-  uint32_t schedule(Time at, PendingKind kind, NodeId node);
-  void requeue(uint32_t slot, Time at);
   CtxSource window(NodeId node, uint16_t heard);
   template <class Handle>
   void handle(NodeId node, Handle&& handler);
-  void fail(NodeId node, const std::exception& error);  // in a catch block
-
-  // world_step_rules.cc
-  void watch_step_rule(uint32_t place);
-  void note_step(NodeId node, HandlerStep::Cause cause, const Payload* message = nullptr,
-                 uint8_t timer = 0);
 
   // world_exploration.cc
   std::vector<Enabled> waiting() const;  // what is under way, of paused nodes too, in no order
 
   // world_effects.cc
   void apply_effects(NodeId node);
-  void apply_and_log_writes(NodeId node);
+  void log_requested_writes(NodeId node);
   void apply_without_disk(NodeId node);
-  void apply_behind_disk(NodeId node, DiskUnit& unit);
-  void apply_through_disk(NodeId node, DiskUnit& unit);
+  void apply_behind_disk(NodeId node, NodeDisk& unit);
+  void apply_through_disk(NodeId node, NodeDisk& unit);
   void release(NodeId node, Effect& effect, const EffectList& list);
   void carry_out(NodeId node, Effect& effect, const EffectList& list);
   void send(NodeId node, Effect& effect);
-  void send_unusual(NodeId node, Effect& effect);
-  // Returns the slot of the message.
-  uint32_t transmit(NodeId from, NodeId to, uint16_t channel, Payload payload, uint32_t number,
-                    Duration delay, uint8_t flags = 0);
-  void set_timer(NodeId node, const Effect& effect);
-  Duration overridden_wait(NodeId node, uint64_t nth, Duration after) const;
-  void cancel_timer(NodeId node, const Effect& effect);
-  uint32_t claim_timer(NodeId node, const Effect& effect, TimerSlot::State state);
-  void arm(NodeId node, uint32_t place, Time deadline);
   void report(NodeId node, uint16_t channel, const Fact& fact);
   void record(NodeId node, uint16_t channel, const OpEvent& op);
 
-  void record_deviation(NodeId from, NodeId to, uint16_t channel, const Deviation&, uint64_t nth);
-  friend class ByzantineFaults;  // byzantine_faults.h
-  friend class MessageFaults;    // message_faults.h
-  friend class StoryDirector;    // story_director.h
-  void act(NodeId node, const ActionCall* call);
+  // world_messages.cc
+  void send_to_self(Effect& effect);
+  void send_unusual(NodeId node, Effect& effect);
+  detail::Links links();
+  void intercept(uint32_t slot);
+  void release_held();
+
+  // world_triggers.cc
+  const StoryProgress* observed_story() const;
+  void install_rules(std::vector<FaultRule> rules);
+  void watch_messages();
+  void start_rules();
+  void schedule_strike(const Strike& due);
+  void strike(uint32_t slot);
+  std::optional<Strike> count_match(uint32_t place, NodeId reporter);
+  void match_fact(const FactEvent& fact, bool led_before);
+  void match_message(const detail::MessageEvent& message);
+  uint8_t note_send(NodeId from, const Effect& effect, uint32_t number);
+  bool note_delivery(uint32_t slot);
+  void note_step(NodeId node, HandlerStep::Cause cause, const Payload* message = nullptr,
+                 uint8_t timer = 0);
+
+  // world_injection.cc
+  bool await_crash_point(const FaultRule& rule, StrikeId id, const std::vector<NodeId>& targets);
+  void reach_crash_point(NodeId node, const CrashPoint& point);
+  void end_wait(StrikeId id);
+  bool inject_sampled(StrikeId id, Action& fault, std::shared_ptr<const ReachedCall> call,
+                      bool obeys_max_down);
+
+  // world_faults.cc and byzantine_faults.cc
+  struct Striking;
+  void begin_fault(uint32_t index, const Action& action);
+  void undo(uint32_t slot);
+  void set_slowness(NodeId node, Duration service_time, Ratio speed);
+  void make_byzantine(uint32_t index, const faults::Byzantine& fault);
 
   // world_work.cc
-  void work(NodeId node, const Effect& effect);
+  void connect_machines(MachinesConfig machines);
+  Ratio pace(NodeId node) const;
+  void change_pace(NodeId node) { timers_.set_pace(env_, node, pace(node)); }
   void read(NodeId node, const Effect& effect);
   void output(NodeId node, const Effect& effect);
-  void give_up_work(NodeId node, uint32_t place);
-  void change_pace(NodeId node);
-  void connect_machines();
-  void follow_plan(const Processors& processors);
-  Processors* busy_machine(NodeId node);
-  Processors& processors_of(NodeId node);
 
   // world_disk.cc
-  DiskUnit* disk_of(NodeId node);
-  const DiskUnit* disk_of(NodeId node) const;
-  void submit_write(NodeId node, DiskUnit& unit);
-  void finish_write(NodeId node, DiskUnit& unit);
-  void complete_write(NodeId node, DiskUnit& unit);
-  bool read_disk(NodeId node, DiskUnit& unit);
-  bool may_damage(NodeId node, const DiskConfig& config) const;
-
-  // world_programs.cc
-  bool hosts_program(NodeId node) const;
-  void configure_disk(NodeId node, DiskConfig config);      // requires that the node has a disk
-  bool damage_file(NodeId node, const FileDamage& damage);  // false: the budget forbids it
-  void note_failed_call(NodeId node);
-  void answer_without_power(const Pending& message);
-  void schedule_exit(NodeId node, const Payload& exit);
-  void finish_exit(uint32_t slot);
-  void request_stalls(StrikeId id, const faults::Stall& stall);
-  void record_stall(NodeId node, const ThreadStall& stall);
+  void configure_disk(NodeId node, const DiskConfig& config);  // requires that it has a disk
+  void submit_write(NodeId node, NodeDisk& unit);
+  void finish_write(NodeId node, NodeDisk& unit);
+  void complete_write(NodeId node, NodeDisk& unit);
 
   // world_lifecycle.cc
   void boot(NodeId node);
+  void fail(NodeId node, const std::exception& error);  // in a catch block
   uint32_t schedule_restart(NodeId node, Duration delay);
-  void stop_timers(NodeId node);
   void stop(NodeId node);
   void kill(NodeId node);
   void end_process(NodeId node);
   void report_survivors(NodeId node, uint64_t survived);
   void suspend(NodeId node);
   void wake(NodeId node);
-  const FactType* recovery_fact(NodeId node) const;
-  void note_recovery(NodeId node, const Fact& fact);
   bool may_stop(NodeId node) const;
-  std::vector<NodeId> within_max_down(const std::vector<NodeId>& nodes, StrikeId id);
 
-  // world_backlog.cc
-  std::vector<uint32_t> messages_where(const std::function<bool(const Pending&)>& wanted) const;
-  void hold_in_flight();
-  void release_held();
-  void hasten_messages();
-  void hasten_service(NodeId node);
-  void hasten_timers(NodeId node);
-  void hasten_disks();
-
-  // world_maintenance.cc
-  struct Maintainer;
-  void request_maintenance(uint32_t strike);
+  // world_programs.cc and world_maintenance.cc
+  bool hosts_program(NodeId node) const { return programs_.are_in(group(node)); }
+  bool take_host_order(NodeId node, const Payload& order);  // false if it is none
+  void answer_without_power(const Pending& message);
+  void finish_exit(uint32_t slot);
+  void request_stalls(StrikeId id, const faults::Stall& stall);
+  void record_stall(NodeId node, const ThreadStall& stall);
   void queue_order(const Payload& order, Duration delay = {});
   void follow_order(uint32_t slot);
+  void follow_stop_order(const Payload& payload);
   void announce_stop(NodeId node);
-  bool is_in_maintenance(NodeId node) const;
 
-  // world_injection.cc
-  void strike(uint32_t slot);
-  bool apply_rule(StrikeId id, NodeId reporter);  // false if it found no target
-  void end_wait(StrikeId id);
-  void inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCall> call);
-  void reach_crash_point(NodeId node, const CrashPoint& point);
-  uint16_t struck_group(const Target& target, StrikeId id, NodeId reporter) const;
-  bool can_affect(const Action& action, NodeId node) const;
-  void replace_unaffected(const Action& action, StrikeId id, NodeId reporter,
-                          Action& sampled) const;
-  ClusterView view_of(const Target& target, StrikeId id, NodeId reporter) const;
-  std::vector<NodeId> resolve(const Target& target, StrikeId id, NodeId reporter,
-                              uint64_t set = kFirstSet) const;
-  void schedule_strikes(const std::vector<Strike>& strikes);
-  bool reaches_a_link(const Action& drawn) const;
-
-  // world_faults.cc
-  void begin_fault(uint32_t index, const Action& action);  // index: in struck_
-  void schedule_undo(uint32_t index);
-  void undo(uint32_t slot);
-  void end_fault(uint32_t index);
-  struct Striking;
-  void end_slowness(NodeId node);
-  void set_slowness(NodeId node, Duration service_time, Ratio speed);
-  Clock& clock(NodeId node);
-  void note(std::string kind) { ++fault_counts_[std::move(kind)]; }
-
-  std::shared_ptr<const Groups> groups_;  // shared: contexts point to them
+  detail::Environment env_;
   Population population_;
-  Choices choices_;
-  Network network_;
-  ClockConfig clock_config_;
-  DiskConfig disk_config_;
-  MachinesConfig machines_;
+  detail::Transport transport_;
+  detail::Clocks clocks_;
+  detail::Timers timers_;
+  detail::SlowNodes slow_nodes_;
+  detail::Disks disks_;
+  detail::ProgramMachines programs_;
+  detail::Leaders leaders_;
+  detail::DownLimit down_limit_;
+
   FaultEngine faults_;
-  FaultLayers layers_;
-  MaxDown max_down_;
-  EngineRules engine_rules_;
-  std::vector<Time> recovered_at_;  // by node; max: at its fact. Empty if not needed
-  std::set<uint32_t> limited_rules_;
-
-  Time now_;
-  EventQueue queue_;
-  PendingPool pool_;
-  uint64_t sequence_ = 0;
-  std::vector<NodeTimers> timers_;
-  std::vector<Clock> clocks_;  // empty: all perfect
-  std::vector<DiskUnit> disks_;
-  std::vector<uint32_t> disk_index_;  // empty: no node has a disk
-  struct Slowness {
-    Duration service_time;  // of each message
-    Time busy_until;        // with messages
-    Ratio speed{1, 1};      // of its processors, as a part of their own
-  };
-  std::vector<Slowness> slowness_;             // empty: none was ever slow
-  std::map<uint32_t, Processors> processors_;  // of machines that ever worked, by their first node
-  std::map<uint32_t, std::vector<uint32_t>> parked_;  // a paused node's events, by node
-  struct HeldMessage {
-    NodeId from, to;
-    uint16_t channel = 0;
-    uint8_t flags = 0;
-    Payload payload;
-    uint32_t number = 0;
-    Duration delay;
-    Time due{-1};  // of a message that was in flight when the hold began: its arrival without it
-  };
-  std::vector<HeldMessage> held_messages_;
-  // Such a server counts against the disks' budget, but healing does not stop it.
-  static constexpr uint8_t kOnlyFilesDamaged = 2;
-  std::vector<uint8_t> damaged_;
-
-  struct Leader {
-    NodeId node;
-    uint64_t term = 0;
-    LeaderFact fact;
-    LeaderClaims claims;  // in place of `node` and `term`, with LeaderFact::several
-    void take(NodeId reporter, const Fact& reported);
-  };
-  std::vector<Leader> leaders_;  // by group
+  detail::ActiveFaults active_;
+  CrashPoints crash_points_;
+  detail::StepTriggers step_triggers_;
+  // These three are null unless the run needs them; see detail::unshared().
+  std::shared_ptr<detail::MessageTriggers> message_triggers_;
+  std::shared_ptr<detail::MessageFaults> message_faults_;
+  std::shared_ptr<WorldObserver> observer_;
 
   EffectList effects_;  // of the handler at work
-  Trace trace_;
   Observations observations_;
   std::vector<Effect>* write_log_ = nullptr;
-  bool watches_steps_ = false;
-  StepObserverSlot step_observer_;
-  std::vector<uint32_t> step_rules_;  // the places of those that can still fire
-  MessageCounts messages_;
-  UnhandledMessages unhandled_;
-  std::map<std::string, uint64_t> fault_counts_, damage_counts_;
-  std::vector<PowerLoss> power_losses_;
-  std::optional<Time> last_data_loss_;
-  std::vector<StruckFault> struck_;
   std::map<std::string, Bytes> outputs_;
-  std::vector<Strike> strikes_;  // scratch
-  CrashPoints crash_points_;
-  std::vector<bool> program_groups_;
-  std::vector<ProgramMachine> program_machines_;              // by node; empty without programs
-  std::shared_ptr<struct MessageFaultState> message_faults_;  // null unless a rule needs it
-  std::shared_ptr<StoryProgress> story_;
 };
 
-[[gnu::always_inline]] inline uint32_t World::schedule(Time at, PendingKind kind, NodeId node) {
-  const uint32_t slot = pool_.allocate();
-  SIM_ASSERT(slot <= kSlotMask);
-  Pending& pending = pool_[slot];
-  pending.kind = kind;
-  pending.node = node;
-  pending.from = kNoNode;
-  pending.number = 0;
-  pending.incarnation = 0;
-  pending.flags = 0;
-  pending.channel = 0;
-  requeue(slot, at);
-  return slot;
-}
-
-inline void World::requeue(uint32_t slot, Time at) {
-  Pending& pending = pool_[slot];
-  pending.time = at;
-  pending.order = (++sequence_ << kSlotBits) | slot;
-  queue_.push({static_cast<uint64_t>(at.ns), pending.order});
-}
-
-[[gnu::always_inline]] inline uint32_t World::transmit(NodeId from, NodeId to, uint16_t channel,
-                                                       Payload payload, uint32_t number,
-                                                       Duration delay, uint8_t flags) {
-  const uint32_t slot = schedule(now_ + delay, PendingKind::message, to);
-  Pending& pending = pool_[slot];
-  pending.payload = std::move(payload);
-  pending.from = from;
-  pending.number = number;
-  pending.channel = channel;
-  pending.flags = flags;
-  return slot;
-}
-
-// The place of the timer that the effect names; the caller arms it.
-[[gnu::always_inline]] inline uint32_t World::claim_timer(NodeId node, const Effect& effect,
-                                                          TimerSlot::State state) {
-  NodeTimers& timers = timers_[node.value];
-  const uint32_t place = timers.place(effect.name, effect.number, effect.channel);
-  if (timers[place].state == TimerSlot::State::work) give_up_work(node, place);
-  timers[place].state = state;
-  return place;
-}
-
-// The timer fires at `deadline`, whatever it was armed to.
-[[gnu::always_inline]] inline void World::arm(NodeId node, uint32_t place, Time deadline) {
-  TimerSlot& timer = timers_[node.value][place];
-  timer.deadline = deadline;
-  if (timer.pending != TimerSlot::kNone && timer.queued_for <= deadline) return;
-  if (timer.pending != TimerSlot::kNone) pool_.release(timer.pending);  // re-armed to earlier
-  timer.queued_for = deadline;
-  timer.pending = schedule(deadline, PendingKind::timer, node);
-  pool_[timer.pending].number = place;
-}
-
 inline LocalTime World::local_time(NodeId node) const {
-  return clocks_.empty() ? LocalTime{now_.ns} : clocks_[node.value].read(now_);
+  const Clock* clock = clocks_.find(node);
+  return clock == nullptr ? LocalTime{now().ns} : clock->read(now());
 }
 
 // What a node does is its own group's, whoever it heard from.
 [[gnu::always_inline]] inline CtxSource World::window(NodeId node, uint16_t heard) {
   const Population::Means means = population_.means(node);
-  CtxSource out{&effects_,          &choices_, means.picks, groups_.get(),
-                LocalTime{now_.ns}, node,      means.group, heard};
-  out.program_machines = program_machines_.data();
-  if (!clocks_.empty()) {
-    out.now = clocks_[node.value].read(now_);
-    out.clock_offset = clocks_[node.value].steps(now_);
+  CtxSource out{&effects_,           &env_.choices, means.picks, env_.groups.get(),
+                LocalTime{now().ns}, node,          means.group, heard};
+  out.program_machines = programs_.for_hosts();
+  if (const Clock* clock = clocks_.find(node)) {
+    out.now = clock->read(now());
+    out.clock_offset = clock->steps(now());
   }
   return out;
 }

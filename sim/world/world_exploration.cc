@@ -7,14 +7,14 @@ namespace ordain {
 
 std::vector<World::Enabled> World::waiting() const {
   std::vector<Enabled> out;
-  for (uint32_t slot = 0; slot < pool_.size(); ++slot) {
-    const Pending& pending = pool_[slot];
+  for (uint32_t slot = 0; slot < env_.queue.slots(); ++slot) {
+    const Pending& pending = env_.queue[slot];
     if (pending.kind == PendingKind::none) continue;
     Enabled event{
         pending.order,   pending.kind,  pending.node, pending.from, pending.time, nullptr, 0,
         pending.channel, pending.number};
     if (pending.kind == PendingKind::timer) {
-      const TimerSlot& timer = timers_[pending.node.value].slots()[pending.number];
+      const TimerSlot& timer = timers_.of(pending.node).slots()[pending.number];
       if (!timer.armed()) continue;
       event.timer = timer.name;
       event.channel = timer.channel;
@@ -36,8 +36,8 @@ std::vector<World::Enabled> World::waiting() const {
 
 std::map<std::string_view, uint64_t> World::messages_waiting() const {
   std::map<std::string_view, uint64_t> out;
-  for (uint32_t slot = 0; slot < pool_.size(); ++slot) {
-    if (pool_[slot].kind == PendingKind::message) ++out[pool_[slot].payload.name()];
+  for (uint32_t slot = 0; slot < env_.queue.slots(); ++slot) {
+    if (env_.queue[slot].kind == PendingKind::message) ++out[env_.queue[slot].payload.name()];
   }
   return out;
 }
@@ -54,17 +54,17 @@ std::vector<World::Enabled> World::enabled() const {
 
 bool World::apply(uint64_t id) {
   const auto slot = static_cast<uint32_t>(id & kSlotMask);
-  if (slot >= pool_.size()) return false;
-  Pending& pending = pool_[slot];
+  if (slot >= env_.queue.slots()) return false;
+  Pending& pending = env_.queue[slot];
   if (pending.order != id || pending.kind == PendingKind::none) return false;
   if (pending.node.valid() && is_paused(pending.node)) return false;
   Time due = pending.time;
   if (pending.kind == PendingKind::timer) {
-    const TimerSlot& timer = timers_[pending.node.value][static_cast<uint32_t>(pending.number)];
+    const TimerSlot& timer = timers_.of(pending.node).slots()[pending.number];
     if (!timer.armed()) return false;
     due = timer.deadline;
   }
-  if (due > now_) now_ = due;
+  env_.queue.advance_to(due);
   dispatch(slot);
   return true;
 }
@@ -78,8 +78,8 @@ void World::encode_state(Encoder& out) const {
     // A node that is down is what its disk holds.
     if (status.up) population_.table(node).encode(population_.slot(node), out);
   }
-  for (const DiskUnit& unit : disks_) unit.encode(out);
-  network_.cuts().encode(out);
+  disks_.encode(out);
+  transport_.network().cuts().encode(out);
   // Messages and timers as a multiset: what was sent first does not matter once it is under way.
   std::vector<std::array<uint64_t, 3>> under_way;
   const auto add = [&](NodeId node, NodeId from, uint64_t kind, uint16_t channel, uint64_t what) {
@@ -92,8 +92,8 @@ void World::encode_state(Encoder& out) const {
                                  : (uint64_t{event.timer} << 56) ^ event.number);
   }
   constexpr uint64_t kHeld = 0xFF;
-  for (const HeldMessage& held : held_messages_) {
-    add(held.to, held.from, kHeld, held.channel, held.payload.hash());
+  for (const Pending& held : transport_.held()) {
+    add(held.node, held.from, kHeld, held.channel, held.payload.hash());
   }
   std::sort(under_way.begin(), under_way.end());
   encode(out, under_way);

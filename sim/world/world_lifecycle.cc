@@ -10,37 +10,18 @@
 #include "sim/core/guest.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
-#include "sim/story/story_director.h"
 #include "sim/world/byzantine_faults.h"
-#include "sim/world/driver_node.h"
 #include "sim/world/handler_call.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
-#include "sim/world/message_faults.h"
+#include "sim/world/parts/message_faults.h"
 #include "sim/world/world.h"
+#include "sim/world/world_observer.h"
 
 namespace ordain {
 namespace {
 
 constexpr Duration kReadRetry = milliseconds(100);
-
-LinkConfig without_faults(LinkConfig link) {
-  link.loss = link.duplicate = link.corrupt = Ratio{};
-  link.bursts = {};
-  link.queue = 0;
-  return link;
-}
-
-// What stays is how the links were configured to be: their delays, order and bandwidth.
-NetworkConfig without_faults(const NetworkConfig& config) {
-  NetworkConfig out;
-  out.all = without_faults(config.all);
-  for (const LinkRule& rule : config.links) {
-    if (rule.id != 0) continue;  // a fault's
-    out.links.push_back({rule.from, rule.to, without_faults(rule.config), 0, rule.settings});
-  }
-  return out;
-}
 
 // A node that runs a program decides itself which of its unsynced changes to files survive a crash.
 void leave_page_cache(Barrier& unit) {
@@ -84,79 +65,43 @@ auto tell_guest(Population& population, NodeId node, CtxSource source, GuestActi
 }  // namespace
 
 void World::start() {
-  const ClockConfig& config = clock_config_;
-  const bool ranges = config.skew_low != config.skew_high || config.skew_low.ns != 0 ||
-                      config.drift_low_ppm != 0 || config.drift_high_ppm != 0;
-  if (ranges || !config.nodes.empty()) {
-    for (uint32_t i = 0; i < population_.size(); ++i) {
-      const NodeId machine = groups_->first_on_host(NodeId(i));
-      const auto drawn = [&](ClockAspect aspect, int64_t low, int64_t high) {
-        const Site site{Stream::clock, static_cast<uint8_t>(aspect), machine.value, 0, 0};
-        const uint64_t value = choices_.pick(site, static_cast<uint64_t>(high - low) + 1);
-        return from_benign(value, low, high);
-      };
-      Duration skew{drawn(ClockAspect::skew, config.skew_low.ns, config.skew_high.ns)};
-      int64_t drift = drawn(ClockAspect::drift, config.drift_low_ppm, config.drift_high_ppm);
-      for (const ClockSetting& setting : config.nodes) {
-        if (groups_->first_on_host(setting.node) != machine) continue;
-        skew = setting.skew;
-        drift = setting.drift_ppm;
-      }
-      if (NodeId(i) == driver_node(*groups_)) skew.ns = drift = 0;
-      clocks_.emplace_back(skew, drift);
-      trace_.plain(now_, EventKind::clock, 0, NodeId(i), static_cast<uint64_t>(skew.ns),
-                   static_cast<uint64_t>(drift));
-    }
-  }
+  clocks_.start(env_);
   for (const FaultRule& rule : faults_.rules()) {
-    if (ByzantineFaults::precedes_start(rule)) apply_rule({rule.id, 0}, kNoNode);
+    if (ByzantineFaults::precedes_start(rule)) inject(rule, {rule.id, 0});
   }
   for (uint32_t i = 0; i < population_.size(); ++i) boot(NodeId(i));
-  std::vector<Strike> initial = faults_.initial(choices_);
-  std::erase_if(initial, [&](const Strike& due) {
-    return ByzantineFaults::precedes_start(faults_.rule(due.id));
-  });
-  schedule_strikes(initial);
-  if (message_faults_) MessageFaults(*this).note_start();
-}
-
-Clock& World::clock(NodeId node) {
-  if (clocks_.empty()) clocks_.resize(population_.size());
-  return clocks_[node.value];
+  start_rules();
 }
 
 void World::boot(NodeId node) {
   Population::Status& status = population_.status(node);
   const bool again = status.incarnation > 0;
-  const DiskUnit* unit = disk_of(node);
+  const NodeDisk* unit = disks_.of(node);
   status.up = true;
   status.kernel_up = false;
-  if (again && !recovered_at_.empty()) {
-    recovered_at_[node.value] =
-        recovery_fact(node) != nullptr ? Time::max() : now_ + max_down_.recovering_for;
-  }
-  const uint64_t number = trace_.count();
-  trace_.plain(now_, EventKind::start, 0, node, status.incarnation, 0);
-  observations_.lifecycle.push_back({node, true, now_, number, status.incarnation});
+  if (again) down_limit_.note_restart(group(node), node, now());
+  const uint64_t number = env_.trace.count();
+  env_.trace.plain(now(), EventKind::start, 0, node, status.incarnation, 0);
+  observations_.lifecycle.push_back({node, true, now(), number, status.incarnation});
   if (again && !hosts_program(node))
-    observations_.lifecycle.back().restart = simulated_restart(is_damaged(node), engine_rules_);
-  platform::stops_at_undefined_behaviour = !engine_rules_.has(quirk::sanitizers_ignored);
+    observations_.lifecycle.back().restart = simulated_restart(is_damaged(node), env_.rules);
+  platform::stops_at_undefined_behaviour = !env_.rules.has(quirk::sanitizers_ignored);
   const uint32_t slot = population_.slot(node);
   NodeTable& table = population_.table(node);
   const CtxSource sight = window(node, group(node));
-  if (story_) StoryDirector(*this).note_handler();
+  if (observer_) observer().on_handler();
   handle(node, [&] {
     const Durable& disk = unit != nullptr ? unit->disk.contents() : Durable::none();
     HandlerCall{table, slot, sight}.boot(again ? &disk : nullptr);
     using Cause = HandlerStep::Cause;
-    if (watches_steps_) note_step(node, again ? Cause::restart : Cause::start);
+    if (step_triggers_.watches_steps()) note_step(node, again ? Cause::restart : Cause::start);
   });
-  if (hosts_program(node)) program_machines_[node.value].damage.clear();
+  if (hosts_program(node)) programs_.note_start(node);
 }
 
 void World::fail(NodeId node, const std::exception& error) {
   if (dynamic_cast<const RunAborted*>(&error) != nullptr) throw;
-  if (counts_as_abort(error, engine_rules_)) {
+  if (counts_as_abort(error, env_.rules)) {
     effects_.clear();
     population_.table(node).abandon(slot(node));
   }
@@ -166,23 +111,12 @@ void World::fail(NodeId node, const std::exception& error) {
   }
   effects_.clear();
   if (dynamic_cast<const NodeUndecided*>(&error) != nullptr) throw OverBudget(error.what());
-  record_failure(*this, node, error, engine_rules_);
+  record_failure(*this, node, error, env_.rules);
   stop(node);
 }
 
-void World::stop_timers(NodeId node) {
-  for (const TimerSlot& timer : timers_[node.value].slots()) {
-    if (timer.pending != TimerSlot::kNone) pool_.release(timer.pending);
-  }
-  timers_[node.value].clear();
-  if (Processors* processors = busy_machine(node)) {
-    processors->give_up_all(now_, node);
-    follow_plan(*processors);
-  }
-}
-
 void World::crash(NodeId node) {
-  layers_.add(LayerKind::crash, node, {});
+  active_.add_permanent_layer(LayerKind::crash, node);
   stop(node);
 }
 
@@ -192,65 +126,58 @@ void World::end_process(NodeId node) {
   wake(node);
   status.up = false;
   ++status.incarnation;
-  if (Leader& leader = leaders_[group(node)]; leader.node == node) leader.node = kNoNode;
-  leaders_[group(node)].claims.drop(node);
-  stop_timers(node);
+  leaders_.note_stop(group(node), node);
+  timers_.cancel_all(env_, node);
   announce_stop(node);
-  if (!slowness_.empty()) slowness_[node.value].busy_until = now_;
+  slow_nodes_.note_stop(node, now());
 }
 
 // A program's facts do not follow its writes in this way; it reports what it recovers. A node that
 // healing stops never recovers, and its late facts would make goals wait for it.
 void World::report_survivors(NodeId node, uint64_t survived) {
   if (hosts_program(node) || faults_.stopped()) return;
-  if (engine_rules_.has(quirk::surviving_writes_unreported)) return;
-  disk_of(node)->release_facts_up_to(
+  if (env_.rules.has(quirk::surviving_writes_unreported)) return;
+  disks_.of(node)->release_facts_up_to(
       survived, [&](Effect& fact, const EffectList& list) { release(node, fact, list); });
 }
 
 void World::kill(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.up) return;
-  if (const DiskUnit* unit = disk_of(node)) report_survivors(node, unit->disk.last_queued());
+  if (const NodeDisk* unit = disks_.of(node)) report_survivors(node, unit->disk.last_queued());
   end_process(node);
-  write_survivors(*this, node, [&] { settle_killed_node(effects_, disk_of(node), now_); });
-  observations_.lifecycle.push_back({node, false, now_, trace_.count(), status.incarnation});
-  trace_.plain(now_, EventKind::crash, 1, node, 0, 0);
+  write_survivors(*this, node, [&] { settle_killed_node(effects_, disks_.of(node), now()); });
+  observations_.lifecycle.push_back({node, false, now(), env_.trace.count(), status.incarnation});
+  env_.trace.plain(now(), EventKind::crash, 1, node, 0, 0);
   const CtxSource source = window(node, group(node));
   handle(node, [&] {
     status.kernel_up = HandlerCall{population_.table(node), slot(node), source}.kill();
-    settle_killed_node(effects_, disk_of(node), now_);
+    settle_killed_node(effects_, disks_.of(node), now());
   });
 }
 
 void World::stop(NodeId node) {
   Population::Status& status = population_.status(node);
   const bool was_up = status.up;
-  if (!was_up && !has_power(status, disk_of(node))) return;
+  if (!was_up && !has_power(status, disks_.of(node))) return;
   status.kernel_up = false;
   Disk::CrashLoss loss;
-  if (DiskUnit* unit = disk_of(node)) {
+  NodeDisk* unit = disks_.of(node);
+  if (unit != nullptr) {
     const uint64_t queued = unit->disk.last_queued();
-    write_survivors(*this, node, [&] {
-      loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
-    });
+    write_survivors(*this, node, [&] { loss = disks_.cut_power(env_, node, population_); });
     report_survivors(node, queued - loss.lost_unsynced);
     if (loss.lost_unsynced + loss.lost_acknowledged == 0) leave_page_cache(*unit);
     loss.lost_unsynced += count_unforced_records(*unit);
     unit->forget();
-    if (loss.lost_acknowledged > 0) damaged_[node.value] = 1;
   }
   if (was_up) end_process(node);
-  const uint64_t number = trace_.count();
-  trace_.plain(now_, EventKind::crash, 0, node, loss.kept,
-               loss.lost_unsynced + loss.lost_acknowledged);
-  if (was_up) observations_.lifecycle.push_back({node, false, now_, number, status.incarnation});
-  const auto disk_fault = [&](DiskFault fault, uint64_t records) {
-    note(std::string(enum_name(fault)));
-    trace_.plain(now_, EventKind::disk_fault, static_cast<uint8_t>(fault), node, records, 0);
-  };
-  if (loss.lost_acknowledged > 0) disk_fault(DiskFault::lost_write, loss.lost_acknowledged);
-  if (loss.torn) disk_fault(DiskFault::torn_write, 1);
+  const uint64_t number = env_.trace.count();
+  env_.trace.plain(now(), EventKind::crash, 0, node, loss.kept,
+                   loss.lost_unsynced + loss.lost_acknowledged);
+  if (was_up) observations_.lifecycle.push_back({node, false, now(), number, status.incarnation});
+  if (loss.lost_acknowledged > 0) unit->report(env_, DiskFault::lost_write, loss.lost_acknowledged);
+  if (loss.torn) unit->report(env_, DiskFault::torn_write, 1);
   if (was_up && hosts_program(node)) {
     const CtxSource source = window(node, group(node));
     for (const Effect& order : tell_guest(population_, node, source, GuestAction::kill))
@@ -261,9 +188,9 @@ void World::stop(NodeId node) {
 void World::restart(NodeId node) {
   const Population::Status& status = population_.status(node);
   if (status.up) return;
-  layers_.clear(LayerKind::crash, node);
-  if (is_in_maintenance(node)) return;
-  if (DiskUnit* unit = disk_of(node); unit != nullptr && !read_disk(node, *unit)) {
+  active_.remove_layers(LayerKind::crash, node);
+  if (!programs_.maintenance(node).empty()) return;
+  if (disks_.of(node) != nullptr && !disks_.read_at_start(env_, node, population_)) {
     schedule_restart(node, kReadRetry);
     return;
   }
@@ -272,13 +199,13 @@ void World::restart(NodeId node) {
 
 // Returns the event's slot. The restart does not happen while a fault keeps the node down.
 uint32_t World::schedule_restart(NodeId node, Duration delay) {
-  const uint32_t slot = schedule(now_ + delay, PendingKind::restart, node);
-  pool_[slot].incarnation = population_.status(node).incarnation;
+  const uint32_t slot = env_.queue.schedule(now() + delay, PendingKind::restart, node);
+  env_.queue[slot].incarnation = population_.status(node).incarnation;
   return slot;
 }
 
 void World::pause(NodeId node) {
-  if (is_up(node)) layers_.add(LayerKind::pause, node, {});
+  if (is_up(node)) active_.add_permanent_layer(LayerKind::pause, node);
   suspend(node);
 }
 
@@ -287,7 +214,7 @@ void World::suspend(NodeId node) {
   if (!status.up || status.paused) return;
   status.paused = true;
   change_pace(node);
-  trace_.plain(now_, EventKind::pause, 0, node, 0, 0);
+  env_.trace.plain(now(), EventKind::pause, 0, node, 0, 0);
   if (hosts_program(node)) {
     const CtxSource source = window(node, group(node));
     for (const Effect& order : tell_guest(population_, node, source, GuestAction::pause))
@@ -296,7 +223,7 @@ void World::suspend(NodeId node) {
 }
 
 void World::resume(NodeId node) {
-  if (is_paused(node)) trace_.plain(now_, EventKind::resume, 0, node, 0, 0);
+  if (is_paused(node)) env_.trace.plain(now(), EventKind::resume, 0, node, 0, 0);
   if (is_paused(node) && hosts_program(node)) {
     const CtxSource source = window(node, group(node));
     for (const Effect& order : tell_guest(population_, node, source, GuestAction::resume))
@@ -309,128 +236,72 @@ void World::wake(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.paused) return;
   status.paused = false;
-  layers_.clear(LayerKind::pause, node);
+  active_.remove_layers(LayerKind::pause, node);
   change_pace(node);
-  const auto parked = parked_.find(node.value);
-  if (parked == parked_.end()) return;
-  for (uint32_t slot : parked->second) {
-    if (pool_[slot].kind == PendingKind::none) continue;
-    if (pool_[slot].kind == PendingKind::timer) {
-      TimerSlot& timer = timers_[node.value][static_cast<uint32_t>(pool_[slot].number)];
-      timer.queued_for = now_;
-    }
-    requeue(slot, now_);
+  for (const uint32_t slot : env_.queue.unpark(node)) {
+    if (env_.queue[slot].kind == PendingKind::timer) timers_.note_requeued(env_.queue[slot]);
   }
-  parked_.erase(parked);
 }
 
-const FactType* World::recovery_fact(NodeId node) const {
-  const std::vector<const FactType*>& facts = max_down_.recovering_until;
-  return group(node) < facts.size() ? facts[group(node)] : nullptr;
-}
-
-void World::note_recovery(NodeId node, const Fact& fact) {
-  Time& recovered = recovered_at_[node.value];
-  if (recovered != Time::max() || fact.type->tag != recovery_fact(node)->tag) return;
-  recovered = now_ + max_down_.recovering_for;
-}
-
-// Healing stops a damaged server, so it keeps counting unless a fact says that it has recovered.
 bool World::is_unavailable(NodeId node) const {
-  if (!is_up(node) || is_in_maintenance(node) || is_faulty(node)) return true;
-  if (recovered_at_.empty()) return false;
-  return recovered_at_[node.value] > now_ || (is_damaged(node) && recovery_fact(node) == nullptr);
+  return !is_up(node) || !programs_.maintenance(node).empty() || is_faulty(node) ||
+         down_limit_.is_recovering(group(node), node, is_damaged(node), now());
 }
 
 uint32_t World::room_to_stop(uint16_t group) const {
-  if (max_down_.nodes == MaxDown::kUnlimited) return MaxDown::kUnlimited;
-  const Group& members = (*groups_)[group];
-  const uint32_t servers = members.own_servers();
-  uint32_t room = max_down_.nodes;
-  if (room == MaxDown::kMinority) room = servers == 0 ? 0 : (servers - 1) / 2;
-  for (uint32_t i = 0; i < servers && room > 0; ++i) {
-    if (is_unavailable(NodeId(members.first + i))) --room;
-  }
-  return room;
+  return down_limit_.room(groups()[group], [&](NodeId node) { return is_unavailable(node); });
 }
 
 bool World::may_stop(NodeId node) const {
-  return !groups_->is_server(node) || is_unavailable(node) || room_to_stop(group(node)) > 0;
+  return !groups().is_server(node) || is_unavailable(node) || room_to_stop(group(node)) > 0;
 }
 
-// Returns the targets of a crash that max_down has room for; a machine crashes whole or not at all.
-// Each strike of a rule starts at another target, so that the same ones are not always spared.
 std::vector<NodeId> World::within_max_down(const std::vector<NodeId>& nodes, StrikeId id) {
-  if (recovered_at_.empty()) return nodes;
-  std::vector<uint32_t> room(groups_->size());
-  for (uint16_t g = 0; g < groups_->size(); ++g) room[g] = room_to_stop(g);
-  std::vector<NodeId> out;
-  for (size_t i = 0; i < nodes.size(); ++i) {
-    const NodeId first = nodes[(i + id.strike) % nodes.size()];
-    if (groups_->first_on_host(first) != first) continue;
-    const std::vector<NodeId> machine = groups_->whole_hosts({first});
-    const auto counts = [&](NodeId n) { return groups_->is_server(n) && !is_unavailable(n); };
-    const auto blocked = [&](NodeId n) { return counts(n) && room[group(n)] == 0; };
-    if (std::any_of(machine.begin(), machine.end(), blocked)) {
-      limited_rules_.insert(id.rule);
-      continue;
-    }
-    for (const NodeId node : machine) {
-      if (counts(node)) --room[group(node)];
-      out.push_back(node);
-    }
-  }
-  std::sort(out.begin(), out.end());
-  return out;
+  return down_limit_.admit(nodes, id, groups(), [&](NodeId node) { return is_unavailable(node); });
 }
 
 void World::heal(const std::vector<NodeId>& core) {
   faults_.stop();
-  if (story_ && story_->is_continued()) StoryDirector(*this).advance();
-  layers_.clear();
-  for (ProgramMachine& machine : program_machines_) {
-    machine.stalls = {.has_healed = true};
-    machine.stall_strikes.clear();
-  }
-  trace_.plain(now_, EventKind::phase, 0, kNoNode, 1, core.size());
+  if (observer_) observer().on_healing(*this);
+  active_.remove_all_layers();
+  programs_.end_stalls();
+  env_.trace.plain(now(), EventKind::phase, 0, kNoNode, 1, core.size());
   std::vector<NodeId> outside;
   for (uint32_t i = 0; i < population_.size(); ++i) {
     if (std::find(core.begin(), core.end(), NodeId(i)) == core.end()) outside.push_back(NodeId(i));
   }
-  network_.cuts().clear(CutMode::drop);
-  network_.cuts().clear(CutMode::hold);
-  if (message_faults_) MessageFaults(*this).end_all();
+  transport_.network().cuts().clear(CutMode::drop);
+  transport_.network().cuts().clear(CutMode::hold);
+  if (message_faults_) detail::unshared(message_faults_).end_all();
   release_held();
-  network_.set_config(without_faults(network_.config()));
+  transport_.repair_links();
   if (!outside.empty()) {
     const NodeSet in(population_.size(), core);
     const NodeSet out(population_.size(), outside);
-    network_.cuts().add({0, CutMode::drop, in, out});
-    network_.cuts().add({0, CutMode::drop, out, in});
+    transport_.network().cuts().add({0, CutMode::drop, in, out});
+    transport_.network().cuts().add({0, CutMode::drop, out, in});
   }
   for (NodeId node : outside) {
-    const uint64_t event = trace_.count();
+    const uint64_t event = env_.trace.count();
     crash(node);
-    if (trace_.recording()) trace_.annotate(event, liveness_stop_note());
+    if (env_.trace.recording()) env_.trace.annotate(event, liveness_stop_note());
     ++population_.status(node).incarnation;  // a restart that was under way comes to nothing
   }
   DiskConfig sound;
-  sound.latency = disk_config_.latency;
-  sound.throughput = disk_config_.throughput;
-  for (NodeId node(0); node.value < disk_index_.size(); ++node.value) {
-    if (disk_of(node) == nullptr) continue;
-    configure_disk(node, sound);
-    disk_of(node)->batch.failed = false;  // of the write under way, if there is one
+  sound.latency = disks_.config().latency;
+  sound.throughput = disks_.config().throughput;
+  for (NodeId node(0); node.value < size(); ++node.value) {
+    if (disks_.of(node) != nullptr) configure_disk(node, sound);
   }
-  hasten_messages();
-  hasten_disks();
+  transport_.hasten(env_);
+  disks_.heal(env_, population_, timers_);
   for (NodeId node : core) {
-    end_slowness(node);
-    hasten_service(node);
-    if (!clocks_.empty()) {
-      clocks_[node.value].thaw(now_);
-      clocks_[node.value].set_drift(now_, 0);
-      hasten_timers(node);
+    if (slow_nodes_.was_any_slow()) set_slowness(node, {}, {1, 1});
+    if (clocks_.find(node) != nullptr) {
+      Clock& clock = clocks_.change(node);
+      clock.thaw(now());
+      clock.set_drift(now(), 0);
+      timers_.hasten(env_, node, clock);
     }
     resume(node);
     restart(node);

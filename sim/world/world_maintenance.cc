@@ -7,105 +7,31 @@
 #include "sim/world/world.h"
 
 namespace ordain {
+namespace {
 
-struct World::Maintainer {
-  static constexpr Duration kLeastDowntime = milliseconds(50), kStopRetry = milliseconds(100);
-
-  World& world;
-
-  // The message waits while the node is paused, and is lost if its process ends first.
-  void send(NodeId node, Payload message) {
-    world.trace_.message(world.now_, EventKind::send, 0, 0, node, node, 0, 0, message);
-    ++world.messages_.sent;
-    Pending& pending = world.pool_[world.schedule(world.now_, PendingKind::message, node)];
-    pending.payload = std::move(message);
-    pending.from = node;
-    pending.flags = kArrived;
-    pending.incarnation = world.population_.status(node).incarnation;
-  }
-
-  void follow(const MaintenanceOrder& order) {
-    ProgramMachine& machine = world.program_machines_[order.node.value];
-    const uint64_t event = world.trace_.count();
-    switch (order.step) {
-      case MaintenanceStep::stop:
-        stop(order, machine.stopped_by);
-        break;
-      case MaintenanceStep::kill:
-        world.kill(order.node);
-        break;
-      case MaintenanceStep::start:
-        std::erase(machine.stopped_by, order.strike);
-        world.schedule_restart(order.node, kLeastDowntime);
-        return;
-      case MaintenanceStep::wipe:  // unlike the fault `wipe`, it does not count as damage
-        world.disk_of(order.node)->disk.wipe();
-        record(order);
-        break;
-      case MaintenanceStep::install:
-        machine.version = order.subject == kInitialVersion ? "" : order.subject;
-        [[fallthrough]];
-      default:
-        record(order);
-    }
-    annotate(event, order);
-  }
-
- private:
-  void stop(MaintenanceOrder order, std::vector<uint32_t>& stopped_by) {
-    const NodeId node = order.node;
-    if (!world.may_stop(node) && !world.faults_.stopped()) {
-      return world.queue_order(Payload::make(order), kStopRetry);
-    }
-    stopped_by.push_back(order.strike);
-    if (!world.is_up(node)) {
-      return world.queue_order(Payload::make(ProgramStopped{order.strike, node}));
-    }
-    if (stopped_by.size() > 1) return;  // many servers abandon their shutdown at a second signal
-    record(order);
-    send(node, Payload::make(StopProgram{}));
-    order.step = MaintenanceStep::kill;
-    world.queue_order(Payload::make(order), order.grace);
-  }
-
-  void record(const MaintenanceOrder& order) {
-    world.trace_.message(world.now_, EventKind::maintenance, static_cast<uint8_t>(order.step), 0,
-                         order.node, kNoNode, 0, 0, Payload::make(order));
-  }
-
-  void annotate(uint64_t event, const MaintenanceOrder& order) {
-    if (!world.trace_.recording()) return;
-    FaultNote cause;
-    cause.strike = world.struck_[order.strike].id.packed();
-    cause.name = world.struck_[order.strike].name;
-    if (order.step == MaintenanceStep::kill) {
-      cause.caller = order.node;
-      cause.call = "after its grace period of " + format_duration(order.grace);
-    }
-    world.trace_.annotate(event, std::make_shared<const FaultNote>(std::move(cause)));
-  }
-};
-
-void World::notify(NodeId node, Payload message) {
-  Maintainer{*this}.send(node, std::move(message));
+void trace_order(detail::Environment& env, const MaintenanceOrder& order) {
+  env.trace.message(env.now(), EventKind::maintenance, static_cast<uint8_t>(order.step), 0,
+                    order.node, kNoNode, 0, 0, Payload::make(order));
 }
 
-// A terminated node stays down for as long as a killed one would.
-void World::request_maintenance(uint32_t strike) {
-  StruckFault& fault = struck_[strike];
-  const faults::Maintenance& work = *fault.action.maintenance();
-  const Time until = fault.lasts.ns > 0 ? now_ + fault.lasts : Time::max();
-  for (const NodeId node : fault.nodes) {
-    if (fault.action.lasts()) layers_.add(LayerKind::crash, node, {strike, until});
+std::shared_ptr<const FaultNote> note_of_order(const MaintenanceOrder& order,
+                                               const StruckFault& fault) {
+  FaultNote cause;
+  cause.strike = fault.id.packed();
+  cause.name = fault.name;
+  if (order.step == MaintenanceStep::kill) {
+    cause.caller = order.node;
+    cause.call = "after its grace period of " + format_duration(order.grace);
   }
-  fault.changed = true;
-  queue_order(Payload::make(MaintenanceRequest{strike, work.kind, work.name, fault.nodes}));
+  return std::make_shared<const FaultNote>(std::move(cause));
 }
+
+}  // namespace
 
 // An order is an event of its own, because it may run another node's handler. Any other payload is
 // a message for the last node: the administrator, or a lab's driver.
 void World::queue_order(const Payload& order, Duration delay) {
-  Pending& pending = pool_[schedule(now_ + delay, PendingKind::undo, kNoNode)];
+  Pending& pending = env_.queue[env_.queue.schedule(now() + delay, PendingKind::undo, kNoNode)];
   pending.flags = kMaintenanceOrder;
   pending.payload = order;
   if (!order.is<MaintenanceOrder>()) return;
@@ -113,27 +39,60 @@ void World::queue_order(const Payload& order, Duration delay) {
 }
 
 void World::follow_order(uint32_t slot) {
-  const Payload payload = pool_[slot].payload;
-  const uint32_t incarnation = pool_[slot].incarnation;
-  pool_.release(slot);
-  if (!payload.is<MaintenanceOrder>()) return Maintainer{*this}.send(NodeId(size() - 1), payload);
-  const auto& order = payload.as<MaintenanceOrder>();
-  const bool has_stopped = incarnation != population_.status(order.node).incarnation;
-  if (order.step != MaintenanceStep::kill || !has_stopped) Maintainer{*this}.follow(order);
+  constexpr Duration kLeastDowntime = milliseconds(50);
+  const Pending due = env_.queue[slot];
+  env_.queue.release(slot);
+  if (!due.payload.is<MaintenanceOrder>()) return notify(NodeId(size() - 1), due.payload);
+  const auto& order = due.payload.as<MaintenanceOrder>();
+  const uint64_t event = env_.trace.count();
+  switch (order.step) {
+    case MaintenanceStep::stop:
+      follow_stop_order(due.payload);
+      break;
+    case MaintenanceStep::kill:
+      if (due.incarnation != incarnation(order.node)) return;  // it has stopped in time
+      kill(order.node);
+      break;
+    case MaintenanceStep::start:
+      programs_.end_maintenance(order.node, order.strike);
+      schedule_restart(order.node, kLeastDowntime);
+      return;
+    case MaintenanceStep::wipe:  // unlike the fault `wipe`, it does not count as damage
+      disks_.of(order.node)->disk.wipe();
+      trace_order(env_, order);
+      break;
+    case MaintenanceStep::install:
+      programs_.install(order.node, order.subject);
+      [[fallthrough]];
+    default:
+      trace_order(env_, order);
+  }
+  if (env_.trace.recording())
+    env_.trace.annotate(event, note_of_order(order, active_[order.strike]));
+}
+
+void World::follow_stop_order(const Payload& payload) {
+  constexpr Duration kStopRetry = milliseconds(100);
+  MaintenanceOrder order = payload.as<MaintenanceOrder>();
+  const NodeId node = order.node;
+  if (!may_stop(node) && !has_healed()) return queue_order(payload, kStopRetry);
+  programs_.begin_maintenance(node, order.strike);
+  if (!is_up(node)) return queue_order(Payload::make(ProgramStopped{order.strike, node}));
+  // Many servers abandon their shutdown at a second signal.
+  if (programs_.maintenance(node).size() > 1) return;
+  trace_order(env_, order);
+  notify(node, Payload::make(StopProgram{}));
+  order.step = MaintenanceStep::kill;
+  queue_order(Payload::make(order), order.grace);
 }
 
 void World::announce_stop(NodeId node) {
-  if (driver_node(*groups_).valid() && groups_->is_server(node)) {
+  if (driver_node(groups()).valid() && groups().is_server(node)) {
     queue_order(Payload::make(ServerCrashed{node}));
   }
-  if (!is_in_maintenance(node)) return;
-  for (const uint32_t strike : program_machines_[node.value].stopped_by) {
+  for (const uint32_t strike : programs_.maintenance(node)) {
     queue_order(Payload::make(ProgramStopped{strike, node}));
   }
-}
-
-bool World::is_in_maintenance(NodeId node) const {
-  return !program_machines_.empty() && !program_machines_[node.value].stopped_by.empty();
 }
 
 }  // namespace ordain

@@ -287,7 +287,7 @@ class Writer {
     for (NodeId node(0); node.value < world_.size(); ++node.value) {
       Value& one = out.items.emplace_back(Value::object());
       one.set("node", Value::string(names_.node(node)));
-      one.set("slow", Value::boolean(director_.is_slow(node)));
+      one.set("slow", Value::boolean(world_.condition(node).is_slow));
       if (const StoryEntry* entry = director_.action_of(node))
         one.set("busy_with", Value::string(entry->text));
       one.set("timers", timers(node));

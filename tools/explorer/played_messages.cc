@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/story/story_director.h"
+#include "sim/story/story.h"
+#include "sim/world/message_in_flight.h"
+#include "sim/world/world.h"
 #include "tools/explorer/editable_fields.h"
 
 namespace ordain::explorer {
@@ -75,8 +77,11 @@ class MessageEntries {
 
   Value release(const MessageInFlight& message, const Value& id) const {
     if (message.is_held_by_number) return Value::object().with("release", id);
-    if (message.holder) {
-      const FaultRule& rule = *story_.scenario().story->entries[*message.holder].fault.example;
+    const auto holder =
+        std::find_if(message.holders.rbegin(), message.holders.rend(), is_story_rule);
+    if (holder != message.holders.rend()) {
+      const FaultRule& rule =
+          *story_.scenario().story->entries[entry_of_rule(*holder)].fault.example;
       if (!rule.name.empty() && rule.trigger.times == 1)
         return Value::object().with("end", Value::string(rule.name));
     }
@@ -102,7 +107,7 @@ void PlayedMessages::take(const TraceEvent& event) {
 
 Value PlayedMessages::list(World& world, const OpenedRun& run, const GrowingStory& story) const {
   constexpr size_t kMostListed = 1'000;
-  const std::vector<MessageInFlight> all = StoryDirector(world).messages();
+  const std::vector<MessageInFlight> all = world.messages_in_flight();
   const MessageEntries entries(all, run.names(), story);
   Value out = Value::array();
   std::set<uint32_t> listed;

@@ -5,9 +5,9 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/frame.h"
-#include "sim/world/message_faults.h"
+#include "sim/world/parts/message_faults.h"
 
-namespace ordain {
+namespace ordain::detail {
 namespace {
 
 const Packet* packet_in(const Pending& message) {
@@ -15,17 +15,17 @@ const Packet* packet_in(const Pending& message) {
   return payload.is<cluster::Frame>() ? &payload.as<cluster::Frame>().packet : nullptr;
 }
 
-std::optional<MessageFaultState::Flow> tcp_flow_of(const Pending& message) {
+std::optional<MessageFaults::Flow> tcp_flow_of(const Pending& message) {
   const Packet* packet = packet_in(message);
   if (packet == nullptr || packet->kind == PacketKind::datagram) return std::nullopt;
-  return MessageFaultState::Flow{message.from, message.node, packet->from_port, packet->to_port};
+  return MessageFaults::Flow{message.from, message.node, packet->from_port, packet->to_port};
 }
 
 // The messages with which a test starts its nodes are never selected. Those of Maelstrom's clients
 // are selected only by name, because their links are reliable.
-bool may_select(const Action& action, const Pending& message, const World& world) {
+bool may_select(const Action& action, const Pending& message, const Links& links) {
   const MessageFault& fault = *message_fault(action);
-  const Groups& groups = world.groups();
+  const Groups& groups = *links.env.groups;
   const Packet* packet = packet_in(message);
   if (packet != nullptr ? packet->data.empty() : groups.is_cluster_file()) return false;
   if (fault.effect == MessageEffect::reset && !tcp_flow_of(message)) return false;
@@ -35,7 +35,7 @@ bool may_select(const Action& action, const Pending& message, const World& world
   };
   return is_end(message.from, fault.names_senders, *action.target()) &&
          is_end(message.node, fault.names_receivers, *action.other()) &&
-         world.is_up(message.node) &&
+         links.nodes.status(message.node).up &&
          fault.pattern.matches(message.payload, groups, message.channel);
 }
 
@@ -65,71 +65,98 @@ std::string single_fault_sentence(const MessageFault& fault, const Pending& mess
          format_duration(fault.by);
 }
 
+// Acts like a firewall, which discards the segment and sends a reset to both ends.
+std::vector<MessageFaults::Send> resets_for(const Pending& message) {
+  std::vector<MessageFaults::Send> out;
+  const auto add = [&](NodeId from, NodeId to, const Packet& packet) {
+    Effect& effect = out.emplace_back(MessageFaults::Send{from, {}}).effect;
+    effect.channel = message.channel;
+    effect.to = to;
+    effect.payload = Payload::make(cluster::Frame::of(packet));
+  };
+  Packet lost = message.payload.as<cluster::Frame>().packet;
+  if (const auto refusal = refusal_of(lost)) add(message.node, message.from, *refusal);
+  lost.kind = PacketKind::reset;
+  lost.data.clear();
+  add(message.from, message.node, lost);
+  return out;
+}
+
 }  // namespace
 
 // A recurring rule has at most one fault waiting, so that its faults do not pile up in a silence.
-void MessageFaults::await(StrikeId id, const Action& action) {
-  std::erase_if(state_.waits,
+void MessageFaults::await(StrikeId id, const Action& action, const std::string& name, Time now) {
+  std::erase_if(waits_,
                 [&](const Wait& wait) { return wait.id.rule == id.rule && !wait.selected; });
-  state_.waits.push_back({id, action, world_.now_});
+  waits_.push_back({id, action, name, now});
 }
 
-void MessageFaults::offer_to_waits(uint32_t slot) {
-  const Pending message = world_.pool_[slot];
-  if ((message.flags & kCopy) != 0) return;
-  for (Wait& wait : state_.waits) {
-    if (wait.selected || !may_select(wait.action, message, world_)) continue;
+std::vector<StrikeId> MessageFaults::offer_to_waits(const Links& links, const Pending& message) {
+  std::vector<StrikeId> out;
+  if ((message.flags & kCopy) != 0) return out;
+  for (Wait& wait : waits_) {
+    if (wait.selected || !may_select(wait.action, message, links)) continue;
     const MessageFault& fault = *message_fault(wait.action);
     const std::string type(message.payload.name());
     ++wait.matches_by_link_and_type[{message.from, message.node, type}];
-    if (++wait.matches < fault.nth || !happens(wait.id, wait.matches, fault.chance)) continue;
+    if (++wait.matches < fault.nth ||
+        !happens(links.env.choices, wait.id, wait.matches, fault.chance))
+      continue;
     wait.selected = Name{message.from, message.node, message.number};
-    world_.schedule_strikes({{wait.id, world_.now_, kNoNode, true}});
+    out.push_back(wait.id);
+  }
+  return out;
+}
+
+void MessageFaults::queue_behind_delayed(Scheduler& queue, uint32_t slot) const {
+  const std::optional<MessageFaults::Flow> flow = tcp_flow_of(queue[slot]);
+  const auto delayed = flow ? delayed_until_.find(*flow) : delayed_until_.end();
+  if (delayed != delayed_until_.end() && queue[slot].time < delayed->second) {
+    queue.requeue(slot, delayed->second);
   }
 }
 
-void MessageFaults::queue_behind_delayed(uint32_t slot) {
-  const std::optional<MessageFaultState::Flow> flow = tcp_flow_of(world_.pool_[slot]);
-  const auto delayed = flow ? state_.delayed_until.find(*flow) : state_.delayed_until.end();
-  if (delayed != state_.delayed_until.end() && world_.pool_[slot].time < delayed->second) {
-    world_.requeue(slot, delayed->second);
-  }
-}
-
-void MessageFaults::end_wait(StrikeId id) {
-  const auto found = std::find_if(state_.waits.begin(), state_.waits.end(),
+std::vector<MessageFaults::Send> MessageFaults::end_wait(const Links& links, StrikeId id) {
+  const auto found = std::find_if(waits_.begin(), waits_.end(),
                                   [&](const Wait& one) { return one.id.packed() == id.packed(); });
   const Wait wait = std::move(*found);
-  state_.waits.erase(found);
-  const std::vector<uint32_t> slots = world_.messages_where([&](const Pending& one) {
-    return (one.flags & (kArrived | kCopy)) == 0 &&
-           wait.selected == Name{one.from, one.node, one.number};
-  });
-  if (slots.empty()) return;  // it had no delay, or another fault has taken it
-  const Pending message = world_.pool_[slots.front()];
-  const MessageFault& fault = record(wait, message);
-  const Duration delay = message.time - world_.now_ + fault.by;
-  if (fault.effect == MessageEffect::delay) ++world_.messages_.delayed;
+  waits_.erase(found);
+  const std::vector<uint32_t> slots =
+      links.env.queue.find(PendingKind::message, [&](const Pending& one) {
+        return (one.flags & (kArrived | kCopy)) == 0 &&
+               wait.selected == Name{one.from, one.node, one.number};
+      });
+  if (slots.empty()) return {};  // it had no delay, or another fault has taken it
+  const Pending message = links.env.queue[slots.front()];
+  const MessageFault& fault = record(links, wait, message);
+  const Duration delay = message.time - links.env.now() + fault.by;
+  if (fault.effect == MessageEffect::delay) links.transport.note_delayed();
   if (fault.effect == MessageEffect::reset) {
-    reset_connection(slots.front());
-  } else if (fault.effect == MessageEffect::duplicate) {
-    send_copy(message, delay);
+    links.transport.note_dropped(links.env, message, DropCause::loss, true);
+    links.env.queue.release(slots.front());
+    return resets_for(message);
+  }
+  if (fault.effect == MessageEffect::duplicate) {
+    intercept(links, links.transport.duplicate(links.env, message, delay));
   } else if (const auto flow = tcp_flow_of(message)) {
     // Its retransmissions must wait too, or no delay could exceed their timeout.
-    state_.delayed_until[*flow] = world_.now_ + delay;
+    delayed_until_[*flow] = links.env.now() + delay;
     const auto follows = [&](const Pending& one) {
       return tcp_flow_of(one) == flow && one.number >= message.number;
     };
-    for (const uint32_t slot : world_.messages_where(follows)) queue_behind_delayed(slot);
+    for (const uint32_t slot : links.env.queue.find(PendingKind::message, follows))
+      queue_behind_delayed(links.env.queue, slot);
   } else {
-    world_.requeue(slots.front(), world_.now_ + delay);
+    links.env.queue.requeue(slots.front(), links.env.now() + delay);
   }
+  return {};
 }
 
 // Records a fault that selects the same message without any random choice, and returns it.
-const MessageFault& MessageFaults::record(const Wait& wait, const Pending& message) {
+const MessageFault& MessageFaults::record(const Links& links, const Wait& wait,
+                                          const Pending& message) {
   const auto fault = std::make_shared<MessageFault>(*message_fault(wait.action));
-  fault->by = fault->longest = sampled_delay(*fault, wait.id, world_.choices_);
+  fault->by = fault->longest = sampled_delay(*fault, wait.id, links.env.choices);
   fault->names_senders = fault->names_receivers = true;
   fault->pattern.type = message.payload.name();
   fault->nth = wait.matches_by_link_and_type.at({message.from, message.node, fault->pattern.type});
@@ -137,17 +164,17 @@ const MessageFault& MessageFaults::record(const Wait& wait, const Pending& messa
   fault->waited_from = wait.from;
   FaultNote note;
   note.strike = wait.id.packed();
-  note.name = world_.faults_.rule(wait.id).name;
+  note.name = wait.name;
   note.from = {message.from};
   note.to = {message.node};
-  note.messages = single_fault_sentence(*fault, message, world_.groups());
+  note.messages = single_fault_sentence(*fault, message, *links.env.groups);
   const Action action =
       faults::Link{{TargetKind::nodes, note.from}, {TargetKind::nodes, note.to}, {}, 0, fault};
-  world_.struck_.push_back({world_.now_, wait.id, note.from, {}, note.name, action, {}});
+  links.faults.add({links.env.now(), wait.id, note.from, {}, note.name, action, {}});
   // Copies are counted among the messages.
-  if (fault->effect != MessageEffect::duplicate) world_.note(std::string(action.text().name));
-  auto& trace = world_.trace_;
-  trace.plain(world_.now_, EventKind::link, kSingleMessageFault, message.from, note.strike,
+  if (fault->effect != MessageEffect::duplicate) links.env.count_fault(action.text().name);
+  auto& trace = links.env.trace;
+  trace.plain(links.env.now(), EventKind::link, kSingleMessageFault, message.from, note.strike,
               static_cast<uint64_t>(fault->by.ns));
   if (trace.recording()) {
     trace.annotate(trace.count() - 1, std::make_shared<const FaultNote>(std::move(note)));
@@ -155,25 +182,4 @@ const MessageFault& MessageFaults::record(const Wait& wait, const Pending& messa
   return *fault;
 }
 
-// Acts like a firewall, which discards the segment and sends a reset to both ends.
-void MessageFaults::reset_connection(uint32_t slot) {
-  const Pending message = world_.pool_[slot];
-  trace_drop({message.from, message.node, message.number}, message.channel, message.payload,
-             DropCause::loss);
-  world_.pool_.release(slot);
-  const auto send_reset = [&](NodeId from, NodeId to, const Packet& packet) {
-    Effect effect;
-    effect.channel = message.channel;
-    effect.to = to;
-    effect.payload = Payload::make(cluster::Frame::of(packet));
-    ++world_.messages_.sent;
-    world_.send_unusual(from, effect);
-  };
-  Packet lost = message.payload.as<cluster::Frame>().packet;
-  if (const auto refusal = refusal_of(lost)) send_reset(message.node, message.from, *refusal);
-  lost.kind = PacketKind::reset;
-  lost.data.clear();
-  send_reset(message.from, message.node, lost);
-}
-
-}  // namespace ordain
+}  // namespace ordain::detail
