@@ -140,6 +140,8 @@ def check(options: argparse.Namespace, seed: int) -> tuple[str, str, bool]:
     if result in right and seed % 7 == 0:
         renamed, output = verdict(options, cluster, NAMES[1])
         result = result if renamed == result else f"{result}, but {renamed} with other names"
+    if options.list:
+        sys.stdout.write(f"cluster {seed}: {result}\n")
     if result not in right:
         print(f"{cluster}\nshould be {sorted(right)}, and is {result}:\n{output}", flush=True)
     return " or ".join(sorted(right)), result, result in right
@@ -151,6 +153,7 @@ def main(scratch: str) -> int:
     parser.add_argument("--first", type=int, default=1, help="the first cluster's seed")
     parser.add_argument("--clusters", type=int, default=30)
     parser.add_argument("--jobs", type=int, default=1)
+    parser.add_argument("--list", action="store_true", help="prints each cluster's verdict")
     parser.add_argument("--out", type=lambda path: Path(path).resolve(), default=scratch,
                         help="keeps the projects in this new folder")
     options = parser.parse_args()
