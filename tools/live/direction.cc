@@ -60,10 +60,20 @@ void Stage::tick() {
   trace.forget_events();
   if (links) change_links();
   judge_.reached(kNoNode, until);
+  advance_paused_nodes(until);
   judge_.settle();
   if (options_.audience.now) options_.audience.now(judge_.settled());
   next_tick_.expires_after(kTick);
   next_tick_.async_wait([this](boost::system::error_code) { tick(); });
+}
+
+// A stopped process cannot report its clock, and the other nodes' events must not wait for it.
+void Stage::advance_paused_nodes(Time until) {
+  for (NodeId node(0); node.value < actors_.size(); ++node.value) {
+    const auto& process = actors_[node.value].process;
+    if (director_.world().is_paused(node) && process && process->is_stopped_and_drained())
+      judge_.reached(node, until);
+  }
 }
 
 // What a fault makes of a node's disk, which nobody writes to in the simulated world.

@@ -73,6 +73,14 @@ void Process::signal(int number) {
   if (id_ >= 0) ::kill(id_, number);
 }
 
+bool Process::is_stopped_and_drained() const {
+  if (id_ < 0) return false;
+  siginfo_t change{};
+  if (::waitid(P_PID, static_cast<id_t>(id_), &change, WSTOPPED | WNOHANG | WNOWAIT) != 0)
+    return false;
+  return change.si_pid == id_ && socket_.available() == 0;
+}
+
 void Process::order(const Order& order) {
   append_frame(waiting_, bytes_of(order));
   if (!std::exchange(writing_, true)) co_spawn(socket_.get_executor(), write(), rethrow);
@@ -88,13 +96,17 @@ asio::awaitable<void> Process::write() {
   writing_ = false;
 }
 
+// Reads and passes on reports in one turn, so an empty socket means that none is left.
 asio::awaitable<void> Process::listen() {
   const auto self = shared_from_this();
   FrameReader frames;
   std::vector<char> piece(1 << 18);
+  socket_.non_blocking(true);
   for (error_code gone;;) {
-    const size_t size = co_await socket_.async_read_some(asio::buffer(piece),
-                                                         redirect_error(asio::use_awaitable, gone));
+    co_await socket_.async_wait(asio::socket_base::wait_read,
+                                redirect_error(asio::use_awaitable, gone));
+    const size_t size = gone ? 0 : socket_.read_some(asio::buffer(piece), gone);
+    if (gone == asio::error::would_block) continue;
     if (gone) break;
     frames.take({piece.data(), size});
     for (std::string_view frame; frames.next(frame) == Framing::whole;)

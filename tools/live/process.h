@@ -35,6 +35,8 @@ class Process : public std::enable_shared_from_this<Process> {
 
   void order(const Order& order);
   void signal(int number);
+  // Returns whether a signal has stopped it, and all the reports that it sent have been passed on.
+  bool is_stopped_and_drained() const;
   pid_t id() const { return id_; }
 
  private:

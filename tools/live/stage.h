@@ -56,6 +56,7 @@ class Stage {
   void change_links();
 
   void tick();
+  void advance_paused_nodes(Time until);
   void act(const TraceEvent& event);
   void direct(Time until);
   void kill(NodeId node);

@@ -51,3 +51,28 @@ case_lost_state_is_found() {
     --set /duration=60s --format json
   holds "r['violations'][0]['property'] == 'term_monotonic'"
 }
+
+in_feed() { grep -qzE -- "$1" feed; }
+
+# Waits until the feed matches. It gives up after a minute, so that a broken run ends.
+await() {
+  local tries
+  for ((tries = 0; tries < 600; tries++)); do
+    if in_feed "$1"; then return; fi
+    sleep 0.1
+  done
+}
+
+# typing LINES PATTERN [OPTION...]: types LINES once Raft has a leader, and requires that the feed
+# comes to match PATTERN.
+typing() {
+  echo '{"protocol": "raft", "nodes": 3, "duration": "600s", "clients": {"count": 1}}' >raft.json
+  : >feed
+  exits 4 "$ORDAIN" live raft.json --by-hand --format json --feed feed "${@:3}" \
+    < <(await '"fact":"elected"' && echo "$1" && await "$2")
+  in_feed "$2" || fail "the feed lacks $2"
+}
+
+case_live_pause_hides_events() {
+  typing 'pause leader' '"kind":"pause".*"fact":"elected"'
+}
