@@ -7,6 +7,7 @@
 #include "sim/run/faults_so_far.h"
 #include "sim/run/policy.h"
 #include "sim/run/run.h"
+#include "sim/story/account.h"
 #include "sim/story/story_progress.h"
 
 namespace ordain {
@@ -85,10 +86,15 @@ RunResult Run::finish() {
   out.faults = listed_faults(world_.fault_counts(), out.damage);
   out.power_losses = world_.power_losses();
   out.last_data_loss = world_.last_data_loss();
-  if (world_.story() != nullptr) out.story_notes = world_.story()->notes;
   out.swarm = swarm_;
   out.struck = world_.struck();
   mark_unused_cuts(world_.network().cuts(), out.struck);
+  if (world_.story() != nullptr) {
+    out.story_notes = world_.story()->notes;
+    const AccountedRun run{out.seed, !swarm_.on.empty(), !out.violations.empty(),
+                           out.verdict == Verdict::pass};
+    out.story_account = std::make_shared<StoryAccount>(account_of(world_, out.struck, run));
+  }
   out.limited_rules = world_.limited_rules();
   out.outputs = world_.outputs();
   if (options_.record_trace) out.trace = world_.trace().events();

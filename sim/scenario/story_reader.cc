@@ -22,6 +22,7 @@ struct EntryKeys {
   Raw expect, never, wait, cut, restore, fire, node, key, cancel;
   std::string to, client, since, end;
   std::optional<Duration> timeout;
+  bool required = false;
 };
 
 const std::vector<std::string>& fault_names() {
@@ -121,7 +122,8 @@ class EntryListReader {
         return read_length(at, key, entry);
       }
       const char* length = kind == Kind::never ? "for" : "timeout";
-      check_keys(at, {key, length, "since", "wait"});
+      check_keys(at, {key, length, "since", "wait", "required"});
+      read_required(at, entry);
       read_length(at, length, entry);
       return read_blocks(at, entry);
     }
@@ -144,6 +146,10 @@ class EntryListReader {
     std::vector<std::string> keys = names_of(action.options);
     keys.insert(keys.begin(), action.name);
     if (action.performer == Performer::client) keys.insert(keys.end(), {"to", "client"});
+    if (!is_listed("required", keys)) {  // an action's own option takes precedence
+      keys.emplace_back("required");
+      read_required(at, entry);
+    }
     keys.insert(keys.end(), {"expect", "timeout", "wait", "every", "from", "times"});
     check_keys(at, keys);
     check_workload(at, action);
@@ -252,6 +258,20 @@ class EntryListReader {
     if (wait->is(Value::Kind::boolean)) return;
     reading_.problem({*wait, &at, "/wait"}, "expected true or false, got " + describe(*wait), "",
                      R"(a pause is an entry of its own: {"wait": "1s"})");
+  }
+
+  void read_required(const At& at, StoryEntry& entry) {
+    const Value* required = at.value.find("required");
+    if (required == nullptr) return;
+    const At key{*required, &at, "/required"};
+    if (!required->is(Value::Kind::boolean)) {
+      reading_.expected(key, "true or false");
+      return;
+    }
+    entry.is_required = required->flag;
+    if (!entry.is_required || entry.has_pattern() || at.value.find("expect") != nullptr) return;
+    reading_.problem(key, "this action has no expectation to require", "",
+                     R"(add its result as "expect")");
   }
 
   void check_keys(const At& at, std::vector<std::string> known) {
@@ -373,6 +393,8 @@ std::shared_ptr<const AnyTable> story_table() {
               "since", &Keys::since,
               "`expect` and `never` count from the entry of this name, or from `start`; default: "
               "their own trigger, or the nearest action or fault above")
+          .field("required", &Keys::required,
+                 "no fault excuses this expectation, so `fuzz` and `explore` try to break it")
           .field("wait", &Keys::wait, "lets time pass; `false` lets the next entry begin at once")
           .with_schema(Value::object(), "duration, or `false`")
           .field("timeout", &Keys::timeout, "how long an action or `expect` may take")

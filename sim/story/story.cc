@@ -114,8 +114,12 @@ std::string premises_of(const StorySpec& story, uint32_t index) {
   const std::set<uint64_t>& keys = story.entries[index].keys;
   const auto is_used = [&](uint64_t key) { return keys.contains(key); };
   std::string out;
-  for (uint32_t i = 0; i <= index; ++i) {
+  const StoryEntry& own = story.entries[index];
+  bool may_overlap = !own.blocks;
+  for (uint32_t i = 0; i < (own.is_required ? story.written() : index + 1); ++i) {
     const StoryEntry& entry = story.entries[i];
+    may_overlap |= i > index && !entry.follows;
+    if (i > index && !may_overlap) continue;
     const bool is_related = keys.empty() || entry.keys.empty() ||
                             std::any_of(entry.keys.begin(), entry.keys.end(), is_used);
     if (is_related) out += entry.text + "\n";

@@ -2,6 +2,8 @@
 // fires. sim/story/story_director.h carries the entries out.
 #pragma once
 
+#include <algorithm>
+#include <functional>
 #include <set>
 
 #include "sim/base/error.h"
@@ -14,12 +16,6 @@
 namespace ordain {
 
 inline constexpr const char* kStoryProperty = "story";
-
-// Chooses a server when the entry fires: by its role, or as the server of an earlier entry.
-struct LateServer {
-  std::optional<TargetKind> role{};
-  std::optional<uint32_t> entry{};
-};
 
 // Where an `expect` or `never` begins to count events. Without "since", that is no later than its
 // own beginning.
@@ -58,6 +54,7 @@ struct StoryEntry {
   std::string text{};               // "put x = 1"
   Duration length = kStoryTimeout;  // the timeout, or how long a `wait` or `never` lasts
   bool blocks = true;               // the next entry waits for its end
+  bool is_required = false;         // no fault excuses its expectation
   bool follows = false;             // it has no trigger
   uint32_t repeats = 1;             // it has ended after so many firings
   std::vector<uint32_t> arms{};     // the ids of the rules that count matches once it begins
@@ -70,7 +67,7 @@ struct StoryEntry {
   CountingWindow window{};
 
   // The rest describes an action.
-  LateServer to{}, subject{};
+  std::optional<ServerRef> to{}, subject{};  // none: `call` has the server
   ServerRefs subjects{};
   bool times_out = true;
   std::vector<ActionArgument> arguments{};
@@ -129,6 +126,9 @@ struct StorySpec {
   // Returns "/events/2" or "/continuation/events/0".
   std::string pointer(size_t index) const;
   bool has_checks() const;
+  bool has_required_checks() const {
+    return std::any_of(entries.begin(), entries.end(), std::mem_fn(&StoryEntry::is_required));
+  }
   bool only_waits() const;
 };
 
@@ -151,6 +151,7 @@ std::string result_text(const StorySpec& story, const StoryEntry& entry,
 
 // Returns the texts of an entry and of the earlier ones that may justify its expectation. They are
 // part of a violation's fingerprint, so the shrinker cannot remove the put that a get expects.
+// Those of a required expectation include the later entries that may begin before it ends.
 std::string premises_of(const StorySpec& story, uint32_t index);
 
 }  // namespace ordain

@@ -5,6 +5,7 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/story/account.h"
 #include "sim/story/story_observer.h"
 
 namespace ordain {
@@ -33,7 +34,7 @@ std::vector<NodeId> servers_by_promise(const World& world, NodeId client, NodeId
 }
 
 bool depends_on_election(const StoryEntry& entry) {
-  std::vector<TargetKind> roles{entry.to.role.value_or(TargetKind::all)};
+  std::vector<TargetKind> roles{entry.to ? entry.to->role.kind : TargetKind::all};
   for (const auto* refs : {&entry.fault.refs, &entry.intervention.refs}) {
     for (const ServerRef& ref : *refs) roles.push_back(ref.role.kind);
   }
@@ -60,6 +61,8 @@ void StoryDirector::note_scheduled(const Strike& strike) {
     state.match_since_cause = Match{world_.now(), progress_.latest_event, strike.reporter};
   } else if (entry.when.example && state.begun == state.ended) {
     state.after_trigger = progress_.latest_event + 1;
+    state.triggered_at = world_.now();
+    note_outages(world_, progress_);
   }
   if (strike.id.strike >= entry.repeats) return;
   progress_.busy_until = std::max(progress_.busy_until, strike.at + entry.length);
@@ -168,14 +171,16 @@ bool StoryDirector::try_to_begin(size_t position, bool is_last_chance) {
     return false;
   }
   Firing missed = take(position);
-  const bool is_required = missed.id.strike < story_.entries[index].repeats;
-  if (!is_required || !(story_.is_exact || story_.is_workload)) return true;
+  const bool is_awaited = missed.id.strike < story_.entries[index].repeats;
+  if (!is_awaited || !(story_.is_exact || story_.is_workload)) return true;
   if (progress_.is_continued() && !story_.entries[index].is_added) {
     progress_.note(index, StoryNote::Kind::excused, " was skipped: " + obstacle.text);
   } else {
     progress_.note_unfinished(index);
     if (!story_.is_workload) return true;
   }
+  ++progress_.entries[index].skipped;
+  progress_.has_skipped = true;
   note_begin(missed);
   note_end(index);
   return true;
@@ -206,7 +211,10 @@ void StoryDirector::end(size_t position) {
   const Firing ended = take(position);
   const StoryEntry& entry = story_.entries[ended.index()];
   SIM_ASSERT(ended.has_begun);
-  if (entry.has_pattern()) end_pattern(ended.index());
+  if (entry.has_pattern()) {
+    note_coverage(world_, ended.index(), progress_);
+    end_pattern(ended.index());
+  }
   if (entry.kind != StoryEntry::Kind::action) return note_end(ended.index());
   const NodeId node = ended.performer;
   if (world_.is_up(node) && world_.incarnation(node) == ended.incarnation) {
@@ -253,7 +261,10 @@ void StoryDirector::note_begin(Firing& firing) {
   StoryProgress::Entry& state = progress_.entries[index];
   SIM_ASSERT(!firing.has_begun);
   firing.has_begun = true;
-  ++state.begun;
+  if (state.begun++ == 0) state.begun_at = world_.now();
+  progress_.has_acted |= entry.kind <= StoryEntry::Kind::action;
+  progress_.has_added_request |= entry.is_added && entry.kind == StoryEntry::Kind::action;
+  note_outages(world_, progress_);
   state.after_begin = std::min(state.after_begin, world_.trace().count());
   firing.deadline = world_.now();
   for (const uint32_t rule : entry.arms) world_.arm_rule(rule);
@@ -331,6 +342,8 @@ void StoryDirector::end_action(const Firing& firing, const ActionResult& result)
 void StoryDirector::note_end(uint32_t index) {
   StoryProgress::Entry& state = progress_.entries[index];
   SIM_ASSERT(state.ended < state.begun);
+  state.ended_at = world_.now();
+  note_outages(world_, progress_);
   if (++state.ended != story_.entries[index].repeats) return;
   state.after_end = world_.trace().count();
   --progress_.unfinished;
@@ -398,8 +411,10 @@ void StoryDirector::narrate(uint32_t index, NodeId node, const std::string& text
 
 // An expectation accuses the protocol only if the story has happened as written so far.
 void StoryDirector::fail(uint32_t index, StoryProgress::Mismatch mismatch) {
-  if (story_.is_workload || progress_.is_continued())
+  const bool is_required = story_.entries[index].is_required;
+  if (is_required ? progress_.has_added_request : story_.is_workload || progress_.is_continued())
     return progress_.note(index, StoryNote::Kind::excused, ": " + mismatch.reason);
+  progress_.entries[index].unmet = mismatch.reason;
   for (uint32_t i = 0; i < index && story_.is_exact; ++i) {
     const StoryProgress::Entry& above = progress_.entries[i];
     const bool lacks_trigger =
@@ -412,7 +427,9 @@ void StoryDirector::fail(uint32_t index, StoryProgress::Mismatch mismatch) {
                        " was not met: " + mismatch.reason);
     break;
   }
-  if (progress_.mismatch || progress_.first_missed() != nullptr) return;
+  if (progress_.mismatch || progress_.has_skipped || progress_.first_missed() != nullptr) return;
+  progress_.entries[index].has_failed = true;
+  mismatch.is_wrong_value |= is_required;
   mismatch.reason = story_.entries[index].label() + ": " + mismatch.reason;
   progress_.mismatch = std::move(mismatch);
 }

@@ -30,8 +30,9 @@ Time StoryProgress::next_stop(Time until, bool has_outlasted) const {
 }
 
 void StoryProgress::note(uint32_t entry, StoryNote::Kind kind, const std::string& text) {
-  const auto is_same = [&](const StoryNote& one) { return one.entry == entry && one.kind == kind; };
-  if (std::any_of(notes.begin(), notes.end(), is_same)) return;
+  const uint32_t bit = 1U << static_cast<uint32_t>(kind);
+  if ((entries[entry].noted & bit) != 0) return;
+  entries[entry].noted |= bit;
   notes.push_back({entry, kind, text.empty() ? "" : spec->entries[entry].label() + text});
 }
 

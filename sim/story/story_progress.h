@@ -18,6 +18,14 @@ struct StoryProgress {
     uint64_t event = 0;
     NodeId node{};
   };
+  // What an `expect` or `never` has watched.
+  struct Coverage {
+    Time from{};
+    std::vector<NodeId> watched{};
+    std::vector<NodeId> down{};   // of those that it names
+    bool precedes_story = false;  // it is a `never` that ended before any action or fault
+    bool has_messages = false;    // one had been sent by then
+  };
   struct Entry {
     uint32_t begun = 0, ended = 0;  // firings
     // The numbers of the first events that follow its trigger, its beginning and its end.
@@ -27,6 +35,14 @@ struct StoryProgress {
     BoundPart<FaultRule> fault{};
     BoundPart<Intervention> intervention{};
     BoundPart<StoryPattern> when{}, pattern{};
+
+    // These serve the account (account.h).
+    uint32_t skipped = 0;  // of the firings that count as begun
+    uint32_t noted = 0;    // a bit for each kind of its notes
+    Time triggered_at = Time::max(), begun_at = Time::max(), ended_at = Time::max();
+    std::string unmet{};  // why its expectation was not met, unless that is excused
+    bool has_failed = false;
+    std::optional<Coverage> coverage{};
 
     // The rest describes an `expect` or `never`.
     size_t scanned = 0, last_counted = 0;  // in `sightings`
@@ -79,6 +95,11 @@ struct StoryProgress {
   Time next_retry{};      // see quirk::entries_act_in_part
   size_t next_timed = 0;  // in StorySpec::timed
   bool has_unsuccessful_action = false;
+  bool has_acted = false;          // an action or fault has begun
+  bool has_added_request = false;  // an action of the continuation has begun
+  bool has_skipped = false;
+  // When note_outages() first found each node down, by the node and its incarnation.
+  std::map<std::pair<NodeId, uint32_t>, Time> down_since{};
   std::optional<Mismatch> mismatch{};  // the first
   std::vector<StoryNote> notes{};
   BackgroundWrites background{};

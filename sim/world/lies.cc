@@ -1,6 +1,8 @@
 #include "sim/world/lies.h"
 
+#include "sim/base/strings.h"
 #include "sim/world/byzantine_nodes.h"
+#include "sim/world/world_observer.h"
 
 namespace ordain {
 namespace {
@@ -20,6 +22,15 @@ const char* counted_as(DeviationKind kind) {
   }
 }
 
+void note_deviator(detail::ActiveFaults& faults, NodeId server) {
+  for (uint32_t index = 0; index < faults.all().size(); ++index) {
+    StruckFault& fault = faults[index];
+    if (!is_observed_rule(fault.id.rule) || fault.action.byzantine() == nullptr) continue;
+    if (is_listed(server, fault.nodes) && !is_listed(server, fault.deviated))
+      fault.deviated.push_back(server);
+  }
+}
+
 }  // namespace
 
 std::string why_honest(const Groups& groups, NodeId node) {
@@ -35,9 +46,12 @@ std::vector<Payload> heard_messages(const NodeTable& table, uint32_t slot) {
   return out;
 }
 
-void record_deviation(detail::Environment& env, NodeId from, NodeId to, uint16_t channel,
-                      const Deviation& deviation, uint64_t nth) {
-  if (const char* kind = counted_as(deviation.kind)) env.count_fault(kind);
+void record_deviation(detail::Environment& env, detail::ActiveFaults& faults, NodeId from,
+                      NodeId to, uint16_t channel, const Deviation& deviation, uint64_t nth) {
+  if (const char* kind = counted_as(deviation.kind)) {
+    env.count_fault(kind);
+    note_deviator(faults, from);
+  }
   env.trace.message(env.now(), EventKind::byzantine, static_cast<uint8_t>(deviation.kind), channel,
                     from, to, nth, 0, Payload::make(deviation));
 }

@@ -3,7 +3,7 @@
 
 #include "sim/core/deviation.h"
 #include "sim/fault/chosen_lie.h"
-#include "sim/world/parts/environment.h"
+#include "sim/world/parts/active_faults.h"
 
 namespace ordain {
 
@@ -25,7 +25,7 @@ ChosenLie::Outcome try_lie(const ChosenLie& lie, const Groups& groups, const Nod
                    FieldText(groups, channel));
 }
 
-void record_deviation(detail::Environment& env, NodeId from, NodeId to, uint16_t channel,
-                      const Deviation& deviation, uint64_t nth);
+void record_deviation(detail::Environment& env, detail::ActiveFaults& faults, NodeId from,
+                      NodeId to, uint16_t channel, const Deviation& deviation, uint64_t nth);
 
 }  // namespace ordain

@@ -47,8 +47,8 @@ void World::output(NodeId node, const Effect& effect) {
                               effect.payload);
   }
   if (effect.payload.is<Deviation>())
-    return record_deviation(env_, node, effect.to, effect.channel, effect.payload.as<Deviation>(),
-                            0);
+    return record_deviation(env_, active_, node, effect.to, effect.channel,
+                            effect.payload.as<Deviation>(), 0);
   if (take_host_order(node, effect.payload)) return;
   if (effect.payload.is<ActionResult>()) {
     if (observer_) observer().on_result(*this, node, effect.payload.as<ActionResult>());

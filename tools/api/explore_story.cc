@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
 #include "sim/check/job_goal.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/variations/story_search.h"
@@ -29,8 +30,9 @@ std::string shortfall_of(const StoryCoverage& coverage, const StoryBudget& budge
          (coverage.cut_by == End::runs ? "--runs" : "--time");
 }
 
-// Returns why passing variations show nothing, or "". A story's expectations do not judge them.
+// Returns why passing variations show nothing, or "". Only required expectations judge them.
 std::string why_variations_are_unchecked(const Registry& registry, const PreparedRun& workload) {
+  if (workload.scenario.story->has_required_checks()) return "";
   Scenario plain = workload.scenario;
   plain.story.reset();
   if (std::string why = why_nothing_is_checked(plain, registry, plain.liveness.on); !why.empty())
@@ -68,7 +70,12 @@ Conclusion conclude_story(const Registry& registry, const PreparedRun& workload,
     out.summary = verdict_text(story.expect, Verdict::violation, found.failure->run.violations, "");
   } else if (out.passed() && !found.failure) {
     out.summary = "no violation in " + coverage.text() + out.remarks();
-    if (!coverage.skipped_entries.empty()) out.summary += "; a part of the story was skipped";
+    // A pass of all placements could otherwise be read as a proof of the expectations.
+    const auto& account = out.evidence.story.account;
+    if (const std::string excused = account ? excused_remark(*account) : ""; !excused.empty()) {
+      out.add({VerdictRule::account, excused});
+      out.summary += "; " + excused;
+    }
   }
   return out;
 }

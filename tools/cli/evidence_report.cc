@@ -85,7 +85,11 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
     if (evidence.late_runs > 0) text += ", " + std::to_string(evidence.late_runs) + " of them late";
     out += labelled(palette, "liveness", text);
   }
-  if (const std::vector<std::string> idle = evidence.faults_without_effect(); !idle.empty()) {
+  std::vector<std::string> idle = evidence.faults_without_effect();
+  std::erase_if(idle, [](const std::string& pointer) {  // the account has a story's faults
+    return pointer.starts_with("/events/") || pointer.starts_with("/continuation/");
+  });
+  if (!idle.empty()) {
     out += labelled(palette, "faults", "never took effect: " + some_of(idle));
     const auto is_of_swarm = [](const std::string& name) { return name.starts_with("/swarm/"); };
     if (std::any_of(idle.begin(), idle.end(), is_of_swarm)) {

@@ -207,6 +207,7 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
   if (has_violation(all)) return out;
   // A rule's path has another meaning in each swarm.
   std::erase_if(all.evidence.faults, [](const auto& fault) { return fault.first != "byzantine"; });
+  if (system.end - system.first > 1) all.evidence.story.account.reset();
   std::erase_if(all.probes, [](const auto& probe) { return probe.second > 0; });
   const Scenario& first = report.scenarios[system.first].scenario;
   out += unchecked_row(switched_off_properties(first, bound_registry()), palette);

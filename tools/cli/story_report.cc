@@ -2,6 +2,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
 #include "sim/scenario/story_swarm.h"
 #include "sim/story/story.h"
 #include "tools/api/cancelled_checks.h"
@@ -10,8 +11,13 @@
 namespace ordain::cli {
 namespace {
 
-constexpr std::pair<const char*, StoryNote::Kind> kReportedNotes[] = {
-    {"excused", StoryNote::Kind::excused}, {"skipped", StoryNote::Kind::missed}};
+std::string labelled_account(const StoryAccount* account, AccountOf scope, const Palette& palette) {
+  if (account == nullptr) return "";
+  std::string out, previous;
+  for (const auto& [label, text] : account_rows(*account, scope))
+    out += labelled(palette, std::exchange(previous, label) == label ? "" : label, text);
+  return out;
+}
 
 // In an undisturbed run, a missed entry is the reason of the verdict instead.
 std::vector<StoryNote> reported_notes(const RunReport& report, StoryNote::Kind kind) {
@@ -29,41 +35,38 @@ std::string story_rows(const RunReport& report, const Palette& palette) {
   if (report.scenario.leaves_out_swarm) {
     out = labelled(palette, "story", "this seed has no random faults, so the expectations apply");
   } else if (report.scenario.story->is_workload) {
-    out = labelled(palette, "story", "other faults disturb it, so only the properties apply");
+    const std::string more =
+        report.scenario.story->has_required_checks() ? " and required expectations" : "";
+    out = labelled(palette, "story",
+                   "other faults disturb it, so only the properties" + more + " apply");
   }
   if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
       !cancelled.empty())
     out +=
         labelled(palette, "continued", "so the verdict does not cover " + join(cancelled, " or "));
-  for (const auto& [label, kind] : kReportedNotes) {
-    for (const StoryNote& note : reported_notes(report, kind))
-      out += labelled(palette, label, note.text);
-  }
-  return out;
+  return out + labelled_account(report.result.story_account.get(), AccountOf::run, palette);
+}
+
+std::string account_lines(const StoryEvidence& story, const Palette& palette) {
+  return labelled_account(story.account.get(), AccountOf::campaign, palette);
 }
 
 std::string story_rows(const StoryEvidence& story, const Palette& palette) {
-  std::string out, ignored;
-  for (const auto& [index, check] : story.checks) {
-    if (!check.ignored_event.empty())
-      ignored += labelled(palette, "ignored", "in at least one run, " + check.ignored_event);
-    if (check.excused == 0) continue;
-    out += labelled(palette, out.empty() ? "excused" : "",
-                    check.label + " in " + count(check.excused, "run") + "; it held in " +
-                        std::to_string(check.held));
-  }
-  if (out.empty() && story.disturbed == 0) return ignored;
+  std::string out = account_lines(story, palette);
+  if (story.disturbed == 0 && (out.empty() || story.as_written == story.runs)) return out;
   std::string text =
       std::to_string(story.as_written) + " of " + count(story.runs, "run") + " went as written";
   if (story.disturbed > 0)
     text += "; " + std::to_string(story.runs - story.disturbed) + " had no random faults";
-  return labelled(palette, "story", text) + out + ignored;
+  return labelled(palette, "story", text) + out;
 }
 
 void write_story(JsonWriter& out, const RunReport& report) {
   if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
       !cancelled.empty())
     out.field("cancelled_checks", cancelled);
+  if (const auto& account = report.result.story_account)
+    write_account(out, *account, AccountOf::run);
   if (!can_be_workload(report.scenario)) return;
   out.key("story");
   out.begin_object();
@@ -79,12 +82,14 @@ void write_story(JsonWriter& out, const RunReport& report) {
     }
     out.end_array();
   };
-  for (const auto& [key, kind] : kReportedNotes) write_notes(key, kind);
+  write_notes("excused", StoryNote::Kind::excused);
+  write_notes("skipped", StoryNote::Kind::missed);
   write_notes("ignored_events", StoryNote::Kind::ignored_event);  // the text has them as warnings
   out.end_object();
 }
 
 void write_story(JsonWriter& out, const StoryEvidence& story) {
+  if (story.account) write_account(out, *story.account, AccountOf::campaign);
   if (story.runs == 0) return;
   out.key("story");
   out.begin_object();

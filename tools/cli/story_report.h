@@ -5,11 +5,12 @@
 
 namespace ordain::cli {
 
-// These return "" if nothing has disturbed the story.
+// These return "" if each entry held, and nothing disturbed the story.
 std::string story_rows(const RunReport& report, const Palette& palette);
 std::string story_rows(const StoryEvidence& story, const Palette& palette);
+std::string account_lines(const StoryEvidence& story, const Palette& palette);  // only the entries
 
-// These write the JSON member "story", unless there is none.
+// These write the JSON members "account" and "story", unless there is no story.
 void write_story(JsonWriter& out, const RunReport& report);
 void write_story(JsonWriter& out, const StoryEvidence& story);
 

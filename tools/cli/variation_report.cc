@@ -2,12 +2,14 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/json_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/story_report.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -73,8 +75,8 @@ std::string variations_text(const api::ExploreStoryOutcome& outcome, const Palet
   if (failure) out += failed_variation_text(*failure, palette);
   if (!coverage.levels.empty()) {
     if (failure || !outcome.conclusion.passed()) out += labelled(palette, "tried", coverage.text());
+    out += account_lines(outcome.conclusion.evidence.story, palette);
     if (!failure) out += search_scope_text(coverage, palette);
-    out += rows_under("skipped", coverage.skipped_entries, palette);
   }
   if (failure && !failure->repro.empty()) {
     out +=
@@ -107,6 +109,8 @@ std::string variations_json(const Scenario& story, const api::ExploreStoryOutcom
     out.field("last_point_ns", coverage.last_point.ns);
     out.field("checks_liveness", coverage.checks_liveness);
     out.field("skipped_entries", coverage.skipped_entries);
+    if (const auto& account = outcome.conclusion.evidence.story.account)
+      write_account(out, *account, AccountOf::campaign);
     out.key("violations");
     out.begin_array();
     for (const Violation& violation : failure.violations) {

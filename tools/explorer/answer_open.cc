@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
 #include "sim/explore/counterexample/key_causes.h"
 #include "sim/explore/counterexample/mutant_effects.h"
 #include "sim/explore/counterexample/record_steps.h"
@@ -152,6 +153,17 @@ void write_counterexample(const OpenedRun& run, JsonWriter& out) {
       .write(out, "time_ns");
 }
 
+// The user's own entries are marked in their list instead (answer_play.cc).
+void write_written_account(const OpenedRun& run, JsonWriter& out) {
+  const StorySpec* story = run.scenario().story.get();
+  if (!run.result().story_account || story->is_playground || story->written() == 0) return;
+  StoryAccount account = *run.result().story_account;
+  account.entries.resize(story->written());
+  write_account(out, account, AccountOf::run);
+  if (const std::string remark = account_remark(account); !remark.empty())
+    out.field("account_remark", remark);
+}
+
 }  // namespace
 
 void write_opened(OpenedRun& run, std::string& text) { write_opened(run, "", text); }
@@ -188,6 +200,7 @@ void write_opened(OpenedRun& run, const std::string& seed_token, std::string& te
   write_violations(run, out);
   write_declared_facts(run, out);
   write_counterexample(run, out);
+  write_written_account(run, out);
   out.key("warnings");
   out.begin_array();
   for (const Problem& warning : run.warnings()) out.string(warning.text());

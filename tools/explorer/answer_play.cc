@@ -9,6 +9,7 @@
 #include "sim/scenario/fault_key.h"
 #include "sim/scenario/story_action.h"
 #include "sim/scenario/story_reader.h"
+#include "sim/story/account.h"
 #include "sim/story/story_director.h"
 #include "tools/api/cancelled_checks.h"
 #include "tools/explorer/answers.h"
@@ -237,28 +238,16 @@ class Writer {
     return out;
   }
 
+  // A partition, a Byzantine server and an expectation are in force while they wait for traffic.
   Value not_acted() const {
-    std::map<uint32_t, bool> has_changed;  // by rule
-    std::map<uint32_t, std::string> untold;
-    for (const StruckFault& fault : world_.struck()) {
-      has_changed[fault.id.rule] |= fault.changed;
-      if (!fault.obstacle.empty()) untold[fault.id.rule] = fault.obstacle;
-    }
-    const std::vector<StoryProgress::Entry>& progress = world_.story()->entries;
+    const StoryAccount account = account_of(world_, world_.struck(), {});
     Value out = Value::array();
     for (uint32_t i = 0; i < events_.size(); ++i) {
-      const auto index = static_cast<uint32_t>(first_ + i);
-      const auto injected = has_changed.find(story_rule(index));
-      std::string reason;
-      if (!has_begun(i)) {
-        if (index < progress.size()) reason = progress[index].obstacle;
-        if (reason.empty()) reason = "the run has not reached it";
-      } else if (injected != has_changed.end() && !injected->second) {
-        const bool selects = message_fault(story_.entries[index].fault.example->action) != nullptr;
-        reason = selects ? "no message has matched it" : "it changed nothing";
-        if (untold.contains(injected->first)) reason = untold[injected->first];
-      }
-      if (reason.empty()) continue;
+      const EntryRuns* idle = account.entries[first_ + i].find(EntryOutcome::not_exercised);
+      const FaultRule* rule = story_.entries[first_ + i].fault.example.get();
+      const bool may_wait = rule == nullptr || rule->action.byzantine() != nullptr;
+      if (idle == nullptr || (has_begun(i) && may_wait)) continue;
+      const std::string& reason = idle->example.reason;
       out.items.push_back(
           Value::object().with("index", Value::number(i)).with("reason", Value::string(reason)));
     }

@@ -6,6 +6,7 @@
 #include "sim/base/json_writer.h"
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
+#include "sim/core/story_account.h"
 
 namespace ordain {
 
@@ -34,6 +35,13 @@ void StoryEvidence::add(const StoryEvidence& more) {
     sum = {check.label, sum.held + check.held, sum.excused + check.excused,
            std::max(sum.ignored_event, check.ignored_event)};  // whatever the order of the runs
   }
+  if (!more.account) return;
+  if (!account) {
+    account = more.account;
+    return;
+  }
+  if (account.use_count() > 1) account = std::make_shared<StoryAccount>(*account);
+  account->add(*more.account);
 }
 
 void Evidence::add(const Evidence& more) {

@@ -3,6 +3,7 @@
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
 #include "sim/check/conclusion/successes.h"
 
 namespace ordain {
@@ -173,6 +174,9 @@ std::string unjudged_expectations(const RuleInput& in) {
 // The saved runs of an older engine do not say what held in them.
 std::string story(const RuleInput& in) {
   const StoryEvidence& sum = in.evidence->story;
+  if (sum.account) {
+    if (std::string text = unexercised_requirements(*sum.account); !text.empty()) return text;
+  }
   if (in.is_single_run) return unjudged_expectations(in);
   if (sum.runs < in.evidence->runs) return "";
   std::vector<std::string> labels;
@@ -183,6 +187,15 @@ std::string story(const RuleInput& in) {
   return (labels.size() == 1 ? "the expectation of " : "the expectations of ") +
          join(labels, ", ") + " held in no run" +
          (sum.disturbed == sum.runs ? ", and every run was disturbed" : "");
+}
+
+// The rule `story` comes first, and would name the same entries.
+std::string account(const RuleInput& in) {
+  const StoryAccount* sum = in.evidence->story.account.get();
+  if (sum == nullptr || !story(in).empty()) return "";
+  const std::string gaps = account_remark(*sum);
+  const std::string excused = in.has_continuation ? excused_remark(*sum) : "";
+  return gaps + (gaps.empty() || excused.empty() ? "" : "; ") + excused;
 }
 
 using Id = VerdictRule;
@@ -227,6 +240,7 @@ constexpr RuleRow kRules[] = {
     {Id::activity, passed, At::campaign, all, Lack::nothing, activity},
     {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
     {Id::story, undecided, At::campaign, all, Lack::results, story},
+    {Id::account, passed, At::campaign, all, Lack::nothing, account},
 };
 
 bool applies(const RuleRow& row, const RuleInput& in) {

@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/check/sanitizer_violation.h"
+#include "sim/explore/campaign/account_wire.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
@@ -238,6 +239,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.text(enum_name(summary.loss_context));
   write_story_evidence(out, summary.evidence.story);
   for (const Violation& each : summary.violations) out.number(is_sanitizer_report(each) ? 1 : 0);
+  write_story_account(out, summary.evidence.story);
   return out.take();
 }
 
@@ -279,6 +281,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   for (Violation& each : out.violations) {
     if (!in.at_end() && in.number() != 0) each.kind = ViolationKind::assertion;
   }
+  read_story_account(in, out.evidence.story);
   return out;
 }
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/account_wire.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/system_campaign.h"
@@ -334,6 +335,7 @@ std::string encode_block(const BlockReport& block) {
     });
   }
   write_story_evidence(out, outcome.evidence.story);
+  write_story_account(out, outcome.evidence.story);
   return out.take();
 }
 
@@ -375,6 +377,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     });
   }
   outcome.evidence.story = read_story_evidence(in);
+  read_story_account(in, outcome.evidence.story);
   return out;
 }
 

@@ -1,6 +1,7 @@
 // Reduces a run's result to the verdict and the evidence that a campaign keeps.
 #include <algorithm>
 
+#include "sim/core/story_account.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/explore/campaign/run_summary.h"
@@ -92,6 +93,10 @@ StoryEvidence story_evidence_of(const StorySpec& story, const RunResult& result)
       out.checks[note.entry].ignored_event = note.text;
     if (is_excused || note.kind == StoryNote::Kind::missed) out.as_written = 0;
   }
+  if (!result.story_account) return out;
+  for (const EntryAccount& entry : result.story_account->entries) {
+    if (entry.find(EntryOutcome::not_exercised) != nullptr) out.as_written = 0;
+  }
   return out;
 }
 
@@ -120,6 +125,7 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   const bool continues_story = scenario.story && scenario.story->first_added > 0U;
   if (can_be_workload(scenario) || continues_story)
     out.story = story_evidence_of(*scenario.story, result);
+  out.story.account = result.story_account;
   return out;
 }
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
+#include "sim/core/story_account.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/verify.h"
@@ -152,7 +154,21 @@ class StorySearch {
     return out;
   }
 
+  // The tally keeps the first run of each outcome as its example, so only that one needs the text.
+  void name_placements(const Variation& variation, StoryAccount& account) {
+    for (size_t i = 0; i < account.entries.size(); ++i) {
+      EntryRuns& run = account.entries[i].outcomes.front();
+      if (!seen_outcomes_.emplace(i, run.outcome, run.is_listed()).second) continue;
+      for (const Placement& fault : variation) {
+        run.example.faults.push_back(
+            placement_text(fault, story_.length(), story_.workload().scenario.nodes));
+      }
+    }
+  }
+
   void note(RunSummary& summary, const Variation* variation) {
+    if (variation != nullptr && summary.evidence.story.account)
+      name_placements(*variation, *summary.evidence.story.account);
     summary.learned.index = tally_.outcome().runs;
     if (summary.verdict == Verdict::pass) return;
     const bool is_violation = summary.verdict == Verdict::violation;
@@ -168,6 +184,7 @@ class StorySearch {
   Tally tally_;
   StoryCoverage coverage_;
   std::set<PlacementKind> kinds_;  // that were tried
+  std::set<std::tuple<size_t, EntryOutcome, bool>> seen_outcomes_;
   uint64_t runs_left_ = 0;
   std::optional<End> end_;
   std::optional<StorySearchResult::Failure> failure_;

@@ -145,6 +145,7 @@ bool MessageFaults::apply(const Links& links, Selection& selection, uint32_t slo
   const bool waits = selection.precedes(message);
   if (!chosen && !waits) return true;
   links.faults[selection.index].changed = true;
+  if (chosen) ++links.faults[selection.index].messages;
   if (fault.effect == MessageEffect::drop) {
     links.transport.note_selected(links.env, message);
     links.env.queue.release(slot);
@@ -201,8 +202,9 @@ void MessageFaults::tell_lie(const Links& links, Selection& selection, Pending& 
     return;
   }
   struck.changed = true;
+  ++struck.messages;
   const Payload& truth = truths_.try_emplace(name, message.payload).first->second;
-  record_deviation(links.env, message.from, message.node, message.channel,
+  record_deviation(links.env, links.faults, message.from, message.node, message.channel,
                    {DeviationKind::lies, truth, told}, message.number);
   message.payload = selection.told[name] = told;
 }

@@ -170,7 +170,9 @@ const MessageFault& MessageFaults::record(const Links& links, const Wait& wait,
   note.messages = single_fault_sentence(*fault, message, *links.env.groups);
   const Action action =
       faults::Link{{TargetKind::nodes, note.from}, {TargetKind::nodes, note.to}, {}, 0, fault};
-  links.faults.add({links.env.now(), wait.id, note.from, {}, note.name, action, {}});
+  const uint32_t index =
+      links.faults.add({links.env.now(), wait.id, note.from, {}, note.name, action, {}});
+  links.faults[index].messages = 1;
   // Copies are counted among the messages.
   if (fault->effect != MessageEffect::duplicate) links.env.count_fault(action.text().name);
   auto& trace = links.env.trace;

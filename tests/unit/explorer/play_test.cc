@@ -189,7 +189,7 @@ TEST(PlaygroundSession, AnEntryAffectsTheChosenOneOfEqualMessages) {
 TEST(PlaygroundSession, MarksEntriesUntilTheyAct) {
   PlayedSession play("paxos", {R"(/events=[{"at": "2ms", "drop": {"message": "Propose", "nth": 1}},
                                            {"at": "3ms", "restart": "n1"}])"});
-  EXPECT_EQ(play.at("/not_acted/0/reason").text, "no message has matched it");
+  EXPECT_EQ(play.at("/not_acted/0/reason").text, "it selected no message");
   play.act(R"({"propose": "red"})");
   play.wait(seconds(1));
   EXPECT_EQ(write_value_inline(play.at("/not_acted")),

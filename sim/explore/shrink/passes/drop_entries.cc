@@ -11,6 +11,7 @@ void drop_expected_results(Search& search) {
   Value tree = search.best();
   for (Value& entry : tree.find("events")->items) {
     const auto has = [&](const char* pointer) { return entry.at_pointer(pointer) != nullptr; };
+    if (has("/expect") || has("/never")) entry.erase("required");
     if (!has("/expect/fact") && !has("/expect/sent") && !has("/expect/received") &&
         !has("/expect/state")) {
       entry.erase("expect");

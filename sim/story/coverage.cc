@@ -1,0 +1,82 @@
+// Records how much of the cluster an `expect` or `never` has watched.
+#include <algorithm>
+
+#include "sim/story/account.h"
+#include "sim/world/world.h"
+
+namespace ordain {
+namespace {
+
+Time window_start(const StoryProgress& progress, uint32_t index) {
+  using From = CountingWindow::From;
+  const StoryEntry& entry = progress.spec->entries[index];
+  const Time own = progress.entries[index].begun_at;
+  if (entry.has_state()) return own;
+  const CountingWindow& window = entry.window;
+  const StoryProgress::Entry& anchor = progress.entries[window.entry];
+  Time out = window.time;
+  if (window.from == From::trigger) out = anchor.triggered_at;
+  if (window.from == From::begin) out = anchor.begun_at;
+  if (window.from == From::end) out = anchor.ended_at;
+  return window.since.empty() ? std::min(out, own) : out;
+}
+
+enum class Watch : uint8_t { no, among_others, by_name };
+
+// Roles change, so a role stands for every server.
+Watch watch_of(const std::vector<Target>& targets, const World& world, NodeId node) {
+  const NodeRoles roles{node, world.group(node), world.groups().is_server(node)};
+  Watch out = targets.empty() && roles.is_server ? Watch::among_others : Watch::no;
+  for (Target target : targets) {
+    const bool names = target.kind == TargetKind::nodes || target.kind == TargetKind::all;
+    if (!names && target.kind != TargetKind::any_client) target.kind = TargetKind::all;
+    if (roles.is(target)) out = std::max(out, names ? Watch::by_name : Watch::among_others);
+  }
+  return out;
+}
+
+Watch watch_of(const StoryPattern& pattern, const World& world, NodeId node) {
+  const Watch by_node = watch_of(pattern.node, world, node);
+  if (!pattern.trigger.message) return by_node;
+  const auto& end = pattern.trigger.message->at_receiver ? pattern.to : pattern.from;
+  if (end.empty() || (by_node == Watch::no && !pattern.node.empty())) return by_node;
+  const Watch by_end = watch_of(end, world, node);
+  return by_end == Watch::no ? by_end : std::max(by_node, by_end);
+}
+
+}  // namespace
+
+void note_outages(const World& world, StoryProgress& progress) {
+  for (NodeId node(0); node.value < world.size(); ++node.value) {
+    if (!world.is_up(node))
+      progress.down_since.try_emplace({node, world.incarnation(node)}, world.now());
+  }
+}
+
+void note_coverage(const World& world, uint32_t index, StoryProgress& progress) {
+  const StoryEntry& entry = progress.spec->entries[index];
+  StoryProgress::Entry& state = progress.entries[index];
+  if (!state.pattern.part) return;
+  StoryProgress::Coverage out{window_start(progress, index)};
+  const bool is_never = entry.kind == StoryEntry::Kind::never;
+  const auto was_down = [&](NodeId node) {
+    if (world.is_up(node)) return false;
+    if (!is_never && entry.has_state()) return true;
+    const auto outage = progress.down_since.find({node, world.incarnation(node)});
+    return outage != progress.down_since.end() && outage->second <= out.from;
+  };
+  for (NodeId node(0); node.value < world.size(); ++node.value) {
+    const Watch watch = watch_of(*state.pattern.part, world, node);
+    if (watch == Watch::no) continue;
+    if (!was_down(node)) {
+      out.watched.push_back(node);
+    } else if (watch == Watch::by_name && (is_never || entry.has_state())) {
+      out.down.push_back(node);
+    }
+  }
+  out.precedes_story = is_never && !progress.has_acted;
+  out.has_messages = world.messages().sent > 0;
+  state.coverage = std::move(out);
+}
+
+}  // namespace ordain
