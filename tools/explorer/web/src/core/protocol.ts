@@ -44,6 +44,8 @@ export interface Opened {
   declared_facts?: string[]; // the facts that the scenario declares for its programs
   declared_invariants?: Record<string, string>; // likewise, each with its description
   counterexample?: Counterexample; // of a shrunk repro's first violation
+  account?: EntryAccount[]; // of the scenario's own story
+  account_remark?: string; // names the entries that were not exercised
   warnings: string[]; // settings that did nothing
   recording?: { // present if the page plays a recording and cannot simulate (recorded_core.ts)
     custom: boolean; // a protocol of the run is not a bundled one
@@ -51,6 +53,16 @@ export interface Opened {
     skipped_events: number; // before `start_ns`
     omitted: number; // message bodies and states that were too large
   };
+}
+export interface EntryAccount {
+  entry: number;
+  text: string; // "line 7 (get x)"
+  outcome: 'held' | 'in_part' | 'not_exercised' | 'excused' | 'failed';
+  reason?: string;
+  servers?: string[]; // that it hit or watched
+  from_ns?: number;
+  until_ns?: number;
+  messages?: number; // that its fault selected
 }
 export interface Node {
   name: string; // "n3", "c1", "shard2.n1"

@@ -1,7 +1,8 @@
 <!-- What was checked all through the run, and whether it held. -->
 <script lang="ts">
+  import {accountText} from '../../model/account';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {title} from '../../model/story';
+  import {sentence, title} from '../../model/story';
   import Icon from '../Icon.svelte';
 
   const {explorer, only}: {explorer: Explorer; only?: {name: string; about: string}[]} = $props();
@@ -11,6 +12,18 @@
   const catalogue = explorer.experiment.core.ask({do: 'catalogue'});
 </script>
 
+{#if opened.account}
+  <ul class="account" aria-label="Entries of the story">
+    {#each opened.account as entry (entry.entry)}
+      {const violation = $derived(entry.outcome === 'failed')}
+      {const unchecked = $derived(!violation && entry.outcome !== 'held')}
+      <li class={{violation, unchecked}}>
+        <Icon name={violation ? 'close' : unchecked ? 'warning' : 'check'} size={13} />
+        <div>{sentence(entry.text)}<p>{accountText(entry)}</p></div>
+      </li>
+    {/each}
+  </ul>
+{/if}
 {#await catalogue then {properties}}
   <ul>
     {#each only ?? [...declared, ...properties.filter(p => p.protocol === opened.protocol && !declared.some(d => d.name === p.name))] as {name, about} (name)}
@@ -30,6 +43,7 @@
 
 <style>
   ul { list-style: none; padding: 0; }
+  .account { border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
   li { display: flex; gap: 9px; padding: 6px 0; color: var(--good); }
   li :global(svg) { margin-top: 4px; }
   div { color: var(--ink); min-width: 0; }
