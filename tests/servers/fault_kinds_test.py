@@ -13,10 +13,11 @@ ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 
 
 class Example(NamedTuple):
-    value: object  # as Ordain writes it
+    value: object
     reported: str  # in the summary of the run; empty for a kind that only ends another
     after: str = ""  # the kind that must come first
     needs_programs: bool = False
+    written: object = None  # if a repro has more than the value
 
 
 LINKS = {"from": "n1", "to": "n2"}
@@ -39,8 +40,8 @@ EXAMPLES = {
     "drop": Example(ONE_MESSAGE, "1 dropped message"),
     "delay": Example({**ONE_MESSAGE, "by": "20ms"}, "1 delayed message"),
     "duplicate": Example(ONE_MESSAGE, "1 duplicated message"),
-    "reset": Example({"message": "fin", "from": "db1", "to": "c1"}, "1 reset",
-                     needs_programs=True),
+    "reset": Example({"from": "db1"}, "1 reset", needs_programs=True,
+                     written={"message": "fin", "from": "db1", "to": "c1"}),
     "lie": Example({**ONE_MESSAGE, "message": "AppendEntriesReply", "set": {"term": 0}}, "1 lie",
                    after="byzantine"),
     "terminate": Example("db1", "1 terminate", needs_programs=True),
@@ -117,7 +118,7 @@ class FaultKinds(unittest.TestCase):
     def check_shrinking(self, kind, failing, *flags):
         written = self.shrunk_faults(failing, 0, *flags)[-1]
         self.assertNotEqual(written["at"], "1000ms")  # so it is no copy of the input
-        self.assertEqual(written[kind], EXAMPLES[kind].value)
+        self.assertEqual(written[kind], EXAMPLES[kind].written or EXAMPLES[kind].value)
         self.assertEqual(self.shrunk_faults(failing, 20, *flags), [])
 
     def check_with_protocol(self, kind):
