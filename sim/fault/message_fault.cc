@@ -1,13 +1,12 @@
 #include "sim/fault/message_fault.h"
 
 #include "sim/base/text.h"
-#include "sim/core/group_names.h"
 
 namespace ordain {
 
 bool MessagePattern::matches(const Payload& message, const Groups& groups, uint16_t channel) const {
   if (type != kAnyMessage && type != message.name()) return false;
-  return !has_fields || has_fields(message, GroupNames(groups, channel));
+  return !fields || fields->hold({nullptr, &message, groups, channel});
 }
 
 const MessageFault* message_fault(const Action& action) {

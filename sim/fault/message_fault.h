@@ -7,6 +7,7 @@
 #include "sim/core/group.h"
 #include "sim/core/payload.h"
 #include "sim/fault/fault_spec.h"
+#include "sim/fault/field_conditions.h"
 
 namespace ordain {
 
@@ -15,7 +16,8 @@ inline constexpr std::string_view kAnyMessage = "*";
 struct MessagePattern {
   std::string type{kAnyMessage};
   std::string where{};  // the conditions on its fields, as JSON; empty: none
-  std::function<bool(const Payload&, const NodeNames&)> has_fields{};  // evaluates `where`
+  std::shared_ptr<const FieldConditions> fields{};           // evaluates `where`
+  std::function<std::string(const Binding&)> bound_where{};  // null without a story's name or role
 
   // `channel` is the group whose node ids the message contains.
   bool matches(const Payload& message, const Groups& groups, uint16_t channel) const;

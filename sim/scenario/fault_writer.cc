@@ -108,9 +108,13 @@ class FaultWriter {
       const std::string field(fact.type->field_names[condition.field]);
       Value* known = where.find(field);
       Value& signs = known != nullptr ? *known : where.set(field, Value::object());
-      signs.set(kComparisonSigns.at(static_cast<size_t>(condition.comparison)),
-                condition.test ? read_json(condition.text, "where")
-                               : Codec<uint64_t>::write(condition.value));
+      const Value bound = condition.test ? read_json(condition.text, "where")
+                                         : Codec<uint64_t>::write(condition.value);
+      if (bound.keys.empty() || condition.comparison != Comparison::equal) {
+        signs.set(kComparisonSigns.at(static_cast<size_t>(condition.comparison)), bound);
+      } else {
+        signs = bound;
+      }
     }
     if (!where.keys.empty()) out.set("where", std::move(where));
     if (trigger.nth != 1) out.set("nth", Value::number(int64_t{trigger.nth}));

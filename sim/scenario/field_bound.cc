@@ -1,14 +1,15 @@
 #include "sim/scenario/field_bound.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/fault/comparison.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/server_words.h"
 #include "sim/story/story.h"
 
 namespace ordain {
@@ -16,6 +17,7 @@ namespace field_bound {
 namespace {
 
 using Kind = Value::Kind;
+using Match = Matcher::Kind;
 
 bool has_form(std::string_view text, std::string_view form) {
   for (const char c : form) {
@@ -25,170 +27,216 @@ bool has_form(std::string_view text, std::string_view form) {
   return text.empty();
 }
 
+Matcher word_matcher(uint64_t word, Comparison comparison) {
+  return {Match::word, "", {}, comparison, word};
+}
+
+// A fact stores a node by its number in its group.
+Matcher server_word(NodeId node, Comparison comparison, const Groups& nodes) {
+  return word_matcher(nodes[nodes.of(node)].inside(node).value, comparison);
+}
+
+Matcher party_matcher(NodeId node, Comparison comparison, const Groups& nodes) {
+  const Group& whole = nodes[nodes.size() - 1];
+  return server_matcher(whole.outside(whole.inside(node)), comparison, nodes);
+}
+
 class BoundReader {
  public:
-  BoundReader(const At& at, const TypedField& field, const PatternRules& rules, Reading& reading)
-      : at_(at), given_(at.value), field_(field), rules_(rules), reading_(reading) {}
+  BoundReader(const At& at, const TypedField& field, Comparison comparison,
+              const PatternRules& rules, Reading& reading)
+      : at_(at),
+        given_(at.value),
+        field_(field),
+        format_(field.shape.format),
+        comparison_(comparison),
+        rules_(rules),
+        reading_(reading) {}
 
-  FieldBound read(Comparison comparison) {
-    out_.comparison = comparison;
-    out_.data = given_;
-    if (field_.format == nullptr) {
-      read_unchecked();
-      return out_;
-    }
-    out_.kind = field_.format->kind;
-    if (given_.is(Kind::null) && field_.format->is_optional) {
-      refuse_ordering();
-    } else if (!read_name()) {
-      read_by_kind();
-    }
-    return out_;
-  }
-
- private:
-  void read_by_kind() {
-    switch (out_.kind) {
+  std::optional<Matcher> read_typed() {
+    if (field_.is_struct() && (format_ == nullptr || format_->pattern().empty()))
+      return refuse_struct();
+    if (format_ == nullptr) return std::nullopt;
+    if (given_.is(Kind::null) && format_->is_optional) return unordered({Match::equals, "null"});
+    if (std::optional<Matcher> name = read_name()) return name;
+    switch (field_.kind()) {
       case FieldKind::number:
       case FieldKind::signed_number:
         return read_integer();
       case FieldKind::time:
         return read_time();
-      case FieldKind::other:
-        return read_unchecked();
       case FieldKind::boolean:
         if (!given_.is(Kind::boolean)) return refuse("true or false");
-        out_.word = given_.flag ? 1 : 0;
-        break;
+        return unordered(exact(given_.flag ? 1 : 0, compact_json(given_)));
       case FieldKind::text:
         if (!given_.is(Kind::string)) return refuse("a string");
-        break;
+        return unordered({Match::equals, compact_json(given_)});
       case FieldKind::choice:
-        read_choice();
-        break;
+        return read_choice();
       case FieldKind::server:
-        read_server();
-        break;
+        return read_server();
       case FieldKind::servers:
       case FieldKind::list:
-        read_list();
-        break;
+        if (given_.is(Kind::array) || given_.text == "empty") break;
+        return refuse(field_.kind() == FieldKind::list ? "a list"
+                                                       : R"(a list such as ["n1", "n2"])");
+      case FieldKind::other:
+        if (field_.is_struct()) return read_unchecked_name();
     }
-    refuse_ordering();
+    return std::nullopt;
   }
 
-  void refuse(const std::string& what, std::string allowed = "", std::string suggestion = "") {
-    reading_.problem(at_, std::string(field_.name) + " is " + what + ", not " + describe(given_),
+  // Reads a message's field as it is stored.
+  std::optional<Matcher> read_stored() {
+    using Shape = MessageShape::Kind;
+    if (field_.shape.kind == Shape::opaque) return std::nullopt;
+    if (field_.is_struct()) return refuse_struct();
+    if (field_.shape.kind != Shape::number) return read_typed();
+    const std::string json = compact_json(given_);
+    if (!parse_quantity(json) && (is_ordering() || !words().find_value(given_.text)))
+      reading_.expected(at_, "a whole number");
+    return Matcher{Match::stores, json, {}, comparison_};
+  }
+
+  // Reads a fact's word by its spelling: a number, true, a node, a duration, or a value's name.
+  Matcher read_word() {
+    uint64_t word = given_.flag ? 1 : 0;
+    if (given_.is(Kind::number)) Codec<uint64_t>::read(at_, word, {}, reading_);
+    if (given_.is(Kind::number) || given_.is(Kind::boolean)) return stored_word(word);
+    if (const auto node = reading_.nodes().find(given_.text))
+      return server_word(*node, comparison_, reading_.nodes());
+    if (const auto time = parse_duration(given_.text))
+      return stored_word(static_cast<uint64_t>(time->ns));
+    const std::vector<std::string> names = names_of_values(*field_.fact, field_.word);
+    if (const auto name = std::find(names.begin(), names.end(), given_.text); name != names.end())
+      return stored_word(static_cast<uint64_t>(name - names.begin()));
+    if (const auto value = words().find_value(given_.text); value && field_.shape.name != "key")
+      return stored_word(static_cast<uint64_t>(*value));
+    if (const auto key = words().find_key(given_.text)) return stored_word(*key);
+    if (auto server = read_server_bound(at_, comparison_, reading_, server_word)) return *server;
+    reading_.expected(at_, names.empty() ? "a number, true, false, a node or a duration"
+                                         : "one of: " + join(names, ", "));
+    return {};
+  }
+
+ private:
+  bool is_ordering() const { return comparison_ != Comparison::equal; }
+
+  Matcher compared(std::string json) const {
+    return {is_ordering() ? Match::compares : Match::equals, std::move(json), {}, comparison_};
+  }
+  Matcher exact(uint64_t word, std::string json) const {
+    return field_.fact != nullptr ? word_matcher(word, comparison_) : compared(std::move(json));
+  }
+
+  // In a story, a bit mask is another spelling of its servers.
+  Matcher stored_word(uint64_t word) const {
+    const Groups& nodes = reading_.nodes();
+    if (field_.kind() != FieldKind::servers || !rules_.is_typed || is_ordering() ||
+        nodes.size() > 1 || static_cast<uint32_t>(std::bit_width(word)) > nodes[0].servers)
+      return word_matcher(word, comparison_);
+    Matcher out{Match::set};
+    for (NodeId node(0); word != 0; ++node.value, word /= 2) {
+      if (word % 2 != 0) out.parts.push_back(server_matcher(node, comparison_, nodes));
+    }
+    return out;
+  }
+
+  Matcher unordered(Matcher matcher) {
+    if (is_ordering())
+      reading_.problem(at_, "only numbers, durations and nodes have an order", "one of: =, !=");
+    return matcher;
+  }
+
+  // "none" is null, unless the field can read it otherwise.
+  Matcher refuse(const std::string& what, std::string allowed = "", std::string suggestion = "") {
+    if (given_.text == "none" && (format_->is_optional || field_.kind() == FieldKind::server))
+      return unordered(exact(kNoNode.value, "null"));
+    reading_.problem(at_,
+                     std::string(field_.shape.name) + " is " + what + ", not " + describe(given_),
                      std::move(allowed), std::move(suggestion));
+    return {};
   }
 
-  void refuse_ordering() {
-    if (!is_ordering(out_.comparison)) return;
-    reading_.problem(at_, "only numbers and durations have an order", "one of: =, !=");
+  Matcher refuse_struct() {
+    reading_.problem(at_, std::string(field_.shape.name) + " needs conditions on its own fields",
+                     "an object with some of: " + join(field_names(field_.shape), ", "));
+    return {};
   }
 
-  void read_unchecked() {
-    if (is_ordering(out_.comparison) && !ordinal_of(given_)) return refuse_ordering();
-    out_.printed = given_;
-    if (!rules_.is_never || (given_.is(Kind::null) && !field_.is_struct)) return;
-    const std::string doubt = "cannot check that " + std::string(field_.name) + " may be " +
-                              describe(given_) + R"(, so "never" could pass by mistake)";
-    const char* advice = "compare a single field, as run --verbose prints it";
-    // Released stories compare the parts of a payload.
-    const bool is_opaque = out_.kind == FieldKind::other && !field_.is_struct;
-    is_opaque ? reading_.warn(at_, doubt, advice) : reading_.problem(at_, doubt, "", advice);
-  }
-
-  // Returns false if the bound is for the field's kind to read.
-  bool read_name() {
-    std::string_view pattern = field_.format->pattern();
-    if (pattern.empty() && out_.kind == FieldKind::number && field_.number_pattern != nullptr)
-      pattern = field_.number_pattern(field_.name);
-    if (pattern.empty() || given_.is(Kind::array) || chosen()) return false;
-    if (pattern == kUndeclaredPattern) {
-      if (!given_.is(Kind::string) || words().find_key(given_.text) ||
-          words().find_value(given_.text))
-        return false;
-      read_unchecked();
-    } else if (!fits_pattern(given_.text, pattern)) {
-      const std::string_view first = pattern.substr(0, pattern.find('|'));
-      refuse("a name such as " + to_json(replace_all(first, "#", "1")), "",
-             "write it as run --verbose prints it");
-    } else if (out_.kind == FieldKind::number && parse_u64(given_.text)) {
-      out_.printed = Value::string(given_.text);
-      read_integer();
-      out_.word.reset();
-    } else {
-      out_.printed = Value::string(given_.text);
-      refuse_ordering();
+  Matcher read_unchecked_name() {
+    const std::string json = compact_json(given_);
+    if (rules_.is_never) {
+      reading_.problem(at_,
+                       "cannot check that " + std::string(field_.shape.name) + " may be " +
+                           describe(given_) + R"(, so "never" could pass by mistake)",
+                       "", "compare a single field, as run --verbose prints it");
     }
-    return true;
+    if (is_ordering() && parse_quantity(json)) return {Match::stores, json, {}, comparison_};
+    return unordered({Match::shows, json});
+  }
+
+  // Returns none if the bound is for the field's kind to read.
+  std::optional<Matcher> read_name() {
+    const bool is_number = field_.kind() == FieldKind::number;
+    std::string_view pattern = format_->pattern();
+    if (pattern.empty() && is_number && field_.number_pattern != nullptr)
+      pattern = field_.number_pattern(field_.shape.name);
+    if (pattern.empty() || given_.is(Kind::array) || chosen()) return std::nullopt;
+    if (pattern == kUndeclaredPattern) {
+      if (!given_.is(Kind::string) || field_.kind() == FieldKind::other ||
+          words().find_key(given_.text) || words().find_value(given_.text))
+        return std::nullopt;
+      return read_unchecked_name();
+    }
+    if (!fits_pattern(given_.text, pattern)) {
+      const std::string_view first = pattern.substr(0, pattern.find('|'));
+      return refuse("a name such as " + to_json(replace_all(first, "#", "1")), "",
+                    "write it as run --verbose prints it");
+    }
+    const Matcher name{Match::shows, to_json(given_.text)};
+    if (!is_number || !parse_u64(given_.text))
+      return unordered({Match::any, "", {compared(compact_json(given_)), name}});
+    return is_ordering() ? read_integer() : Matcher{Match::any, "", {read_integer(), name}};
   }
 
   std::optional<uint64_t> chosen() const {
-    if (out_.kind != FieldKind::choice) return std::nullopt;
-    for (const auto& [name, word] : field_.format->choices()) {
+    if (field_.kind() != FieldKind::choice) return std::nullopt;
+    for (const auto& [name, word] : format_->choices()) {
       if (name == given_.text) return word;
     }
     return std::nullopt;
   }
 
-  void read_choice() {
-    out_.word = chosen();
-    if (out_.word) return;
+  Matcher read_choice() {
+    if (const auto word = chosen()) return unordered(exact(*word, to_json(given_.text)));
     std::vector<std::string> names;
-    for (const auto& [name, word] : field_.format->choices()) names.emplace_back(name);
-    reading_.problem(at_, "expected one of: " + join(names, ", ") + ", got " + describe(given_), "",
-                     reading_.suggest(given_.text, names));
+    for (const auto& [name, word] : format_->choices()) names.emplace_back(name);
+    return refuse("one of: " + join(names, ", "), "", reading_.suggest(given_.text, names));
   }
 
-  void read_time() {
-    out_.printed = given_;
-    if (given_.text == "never") return refuse_ordering();
+  Matcher read_time() {
+    if (given_.text == "never") return unordered({Match::shows, compact_json(given_)});
     const std::optional<Duration> time =
         given_.text == "0" ? Duration{} : parse_duration(given_.text);
     if (!time) return refuse(R"(a duration such as "150ms")");
-    out_.data = Value::number(time->ns);
+    const std::string digits = std::to_string(time->ns);
+    return is_ordering() ? compared(digits) : Matcher{Match::shows, digits};
   }
 
-  void read_server() {
-    if (given_.is(Kind::null)) {
-      out_.word = kNoNode.value;
-      return;
-    }
+  Matcher read_server() {
+    if (given_.is(Kind::null)) return unordered(exact(kNoNode.value, "null"));
     const Groups& nodes = reading_.nodes();
     const Group& whole = nodes[nodes.size() - 1];
-    std::optional<NodeId> node = nodes.find(given_.text);
     if (const auto group = nodes.find_group(given_.text); group && *group < whole.parties)
-      node = whole.outside(NodeId(*group));
-    if (!node) {
-      const std::string name = 'n' + given_.text;
-      return refuse("a node's name", reading_.allowed_nodes(),
-                    nodes.find(name) ? "did you mean " + to_json(name) + "?" : "");
-    }
-    if (field_.names_parties) node = whole.outside(whole.inside(*node));
-    out_.data = Value::string(nodes.name(*node));
-    if (nodes.size() == 1) out_.word = node->value;  // otherwise it depends on the reporter's group
-  }
-
-  void read_list() {
-    const bool is_set = out_.kind == FieldKind::servers;
-    if (!given_.is(Kind::array))
-      return refuse(is_set ? R"(a list such as ["n1", "n2"])" : "a list");
-    TypedField element = field_;
-    element.format = is_set ? &kFieldFormat<NodeId> : field_.format->element;
-    if (!is_set) out_.printed = given_;
-    NodeBits bits;
-    std::set<std::string> seen;
-    for (size_t i = 0; i < given_.items.size(); ++i) {
-      FieldBound one =
-          read_field_bound(at_.element(i), element, Comparison::equal, rules_, reading_);
-      if (is_set && one.data.is(Kind::null)) reading_.expected(at_.element(i), "a node's name");
-      if (one.word) bits.add(NodeId(static_cast<uint32_t>(*one.word)));
-      seen.insert(one.data.text);
-      out_.data.items[i] = std::move(one.data);
-    }
-    if (is_set && bits.count() == seen.size()) out_.word = bits.bits;
+      return unordered(server_matcher(whole.outside(NodeId(*group)), comparison_, nodes));
+    Matcher::ForServer for_server = field_.names_parties ? party_matcher : server_matcher;
+    // Among several groups, the word of a node depends on the reporter.
+    if (field_.fact != nullptr && (nodes.size() == 1 || is_ordering())) for_server = server_word;
+    if (auto server = read_server_bound(at_, comparison_, reading_, for_server)) return *server;
+    const std::string name = 'n' + given_.text;
+    return refuse("a node's name", reading_.allowed_nodes(),
+                  nodes.find(name) ? "did you mean " + to_json(name) + "?" : "");
   }
 
   const StoryWords& words() const {
@@ -197,15 +245,17 @@ class BoundReader {
   }
 
   // The JSON writer prints a story's words in every field of this name.
-  bool prints_key() const { return field_.name == "key" && out_.kind == FieldKind::number; }
+  bool prints_key() const {
+    return field_.shape.name == "key" && field_.kind() == FieldKind::number;
+  }
 
   std::optional<FieldMeaning> meaning() const {
     if (prints_key()) return FieldMeaning::key;
     bool is_declared = false;
     for (const Protocol* protocol : rules_.protocols) {
       for (const auto& [name, declared] : protocol->field_meanings) {
-        if (out_.kind == FieldKind::signed_number) return FieldMeaning::value;
-        if (name == field_.name) return declared;
+        if (field_.kind() == FieldKind::signed_number) return FieldMeaning::value;
+        if (name == field_.shape.name) return declared;
         is_declared = true;
       }
     }
@@ -215,110 +265,81 @@ class BoundReader {
     return is_key ? FieldMeaning::key : FieldMeaning::value;
   }
 
-  void read_integer() {
+  Matcher read_integer() {
     const std::optional<FieldMeaning> holds = meaning();
     if (holds == FieldMeaning::key) return read_key();
     if (holds == FieldMeaning::hash) return read_hash();
-    if (const auto value = words().find_value(given_.text); holds && value) {
-      out_.data = Value::string(given_.text);
-      out_.word = static_cast<uint64_t>(*value);
-      return refuse_ordering();
-    }
-    const bool is_signed = out_.kind == FieldKind::signed_number;
-    const auto number = ordinal_of(Value::number(given_.text));
-    const std::string digits = !number     ? ""
-                               : is_signed ? std::to_string(static_cast<int64_t>(number->second))
-                                           : std::to_string(number->second);
-    if (!number || digits != given_.text ||
-        (number->first && number->second > field_.format->most)) {
+    if (const auto value = words().find_value(given_.text); holds && value)
+      return unordered(exact(static_cast<uint64_t>(*value), to_json(given_.text)));
+    const int128 least = field_.kind() == FieldKind::signed_number ? INT64_MIN : 0;
+    const std::optional<int128> number = parse_whole_number(given_.text);
+    if (!number || *number < least || *number > format_->most) {
       if (!holds) return refuse("a whole number");
       return refuse("a whole number or a value of the story", "",
                     reading_.suggest(given_.text, words().values));
     }
-    out_.data = Value::number(digits);
-    if (!holds || !is_ordering(out_.comparison)) out_.word = number->second;
+    if (holds && is_ordering()) return compared(given_.text);  // the story's words have no order
+    return exact(static_cast<uint64_t>(*number), given_.text);
   }
 
-  void read_key() {
+  Matcher read_key() {
     const std::optional<uint64_t> number = plain_key_number(given_.text);
-    out_.word = words().find_key(given_.text);
+    std::optional<uint64_t> key = words().find_key(given_.text);
     const std::string* other = number ? words().key_word(*number) : nullptr;
-    if (!out_.word && (other == nullptr || (!prints_key() && given_.is(Kind::number))))
-      out_.word = number;
-    if (!out_.word) {
+    if (!key && (other == nullptr || (!prints_key() && given_.is(Kind::number)))) key = number;
+    if (!key) {
       std::vector<std::string> keys;
-      for (const auto& [key, word] : words().keys) keys.push_back(word);
+      for (const auto& [each, word] : words().keys) keys.push_back(word);
       return refuse("a key of the story", "",
                     other != nullptr ? "did you mean " + to_json(*other) + "?"
                                      : reading_.suggest(given_.text, keys));
     }
-    out_.data = Value::number(std::to_string(*out_.word));
-    if (out_.word != number) refuse_ordering();
+    const Matcher out = exact(*key, std::to_string(*key));
+    return key == number ? out : unordered(out);
+  }
+
+  bool may_mean_value_zero() const {
+    if (rules_.story == nullptr || !rules_.is_never) return false;
+    for (const StoryEntry& entry : rules_.story->entries) {
+      for (const ActionArgument& argument : entry.arguments) {
+        if (argument.type == "value" && argument.text == "0") return true;
+      }
+    }
+    return false;
   }
 
   // A hash that is as small as a story's numbers is too unlikely to be meant. 0 stands for none.
-  void read_hash() {
+  Matcher read_hash() {
     const std::optional<uint64_t> hash = parse_u64(given_.text);
     if (!hash || !given_.is(Kind::number) ||
-        (*hash == 0 ? rules_.writes_zero : *hash <= uint64_t{StoryWords::kLargestNumber})) {
+        (*hash == 0 ? may_mean_value_zero() : *hash <= uint64_t{StoryWords::kLargestNumber})) {
       return refuse("a hash", "", R"(compare another field, or give the action an "expect")");
     }
-    out_.word = hash;
+    return exact(*hash, given_.text);
   }
 
   const At& at_;
   const Value& given_;
   const TypedField& field_;
+  const FieldFormat* format_;  // null: unknown
+  Comparison comparison_;
   const PatternRules& rules_;
   Reading& reading_;
-  FieldBound out_;
 };
 
-// The same names, for the text that people read.
-class PrintedNames final : public NodeNames {
- public:
-  explicit PrintedNames(const NodeNames& names) : names_(names) {}
-
-  std::string name(NodeId node) const override { return names_.name(node); }
-  JsonUse json_use() const override { return JsonUse::text; }
-  std::string sentence(std::string_view text) const override {
-    return names_.matched_sentence(text);
-  }
-  const std::string* key_word(uint64_t key) const override { return names_.key_word(key); }
-  const std::string* value_word(int64_t value) const override { return names_.value_word(value); }
-
- private:
-  const NodeNames& names_;
-};
-
-const Value* field_at(const Value* value, const std::vector<std::string>& path) {
-  for (size_t i = 0; i < path.size() && value != nullptr; ++i) value = value->find(path[i]);
-  return value;
-}
-
-bool are_equal(FieldKind kind, const Value& a, const Value& b) {
-  const auto members = [](const Value& list) {
-    std::set<std::string> out;
-    for (const Value& item : list.items) out.insert(item.text);
-    return out;
-  };
-  if (kind == FieldKind::servers) return a.kind == b.kind && members(a) == members(b);
-  const bool may_be_time = kind == FieldKind::time || kind == FieldKind::other;
-  if (may_be_time && ordinal_of(a)) return ordinal_of(a) == ordinal_of(b);
-  return write_value_inline(a) == write_value_inline(b);
-}
-
-bool meets(const FieldBound& bound, const Value* data, const Value* printed) {
-  if (data == nullptr) return false;
-  if (is_ordering(bound.comparison)) {
-    const auto a = ordinal_of(*data), b = ordinal_of(bound.data);
-    return data->is(Kind::number) && a && b &&
-           holds(*a > *b ? 1 : 0, bound.comparison, *b > *a ? 1 : 0);
-  }
-  const bool is_equal =
-      are_equal(bound.kind, *data, bound.data) ||
-      (bound.printed && printed != nullptr && are_equal(bound.kind, *printed, *bound.printed));
-  return is_equal == (bound.comparison == Comparison::equal);
+// A story may write a field's stored number, unless it looks like a printed one: 3 is not n3, and 1
+// is not t1.
+bool keeps_stored_number(const Value& given, const FieldFormat& format, const PatternRules& rules) {
+  constexpr uint64_t kFirstPacked = 1 << 16;
+  const std::optional<uint64_t> number = parse_u64(given.text);
+  if (!given.is(Value::Kind::number) || !number) return false;
+  const bool has_names = !is_listed(format.pattern(), {std::string_view(), kUndeclaredPattern});
+  if (has_names) return *number >= kFirstPacked;
+  if (format.kind == FieldKind::server) return rules.is_trigger || *number == 0;
+  if (format.kind == FieldKind::boolean) return *number <= 1;
+  if (format.kind == FieldKind::choice) return *number < format.choices().size();
+  return format.kind == FieldKind::servers || format.kind == FieldKind::other ||
+         format.kind == FieldKind::time;
 }
 
 }  // namespace
@@ -327,51 +348,61 @@ bool meets(const FieldBound& bound, const Value* data, const Value* printed) {
 PatternRules::PatternRules(const At& pattern, const MessageCatalog* catalog) {
   if (catalog == nullptr) return;
   const Scenario& scenario = catalog->scenario();
+  engine = scenario.rules();
   for (const ScenarioGroup& group : scenario.groups)
     protocols.push_back(catalog->registry().find(group.protocol));
   const std::vector<std::string> steps = pointer_steps(pattern.pointer());
-  is_typed =
-      steps.size() > 2 && steps[0] == "events" && !scenario.rules().has(quirk::untyped_conditions);
+  is_typed = steps.size() > 2 && steps[0] == "events" && !engine.has(quirk::untyped_conditions);
   if (!is_typed) return;
   is_trigger = steps[2] == "when";
   is_never = steps[2] == "never";
-  const StorySpec* story = scenario.groups.back().plan.story.get();
-  if (story == nullptr || !is_never) return;
-  for (const StoryEntry& entry : story->entries) {
-    for (const ActionArgument& argument : entry.arguments)
-      writes_zero = writes_zero || (argument.type == "value" && argument.text == "0");
+  story = scenario.groups.back().plan.story.get();
+}
+
+// Where a fact's stored words are allowed, they keep their meaning, and the type reads the others.
+std::optional<Matcher> read_field_bound(const At& at, const TypedField& field,
+                                        Comparison comparison, const PatternRules& rules,
+                                        Reading& reading) {
+  SIM_ASSERT(comparison != Comparison::not_equal);
+  const auto reader = [&](Reading& problems) {
+    return field_bound::BoundReader(at, field, comparison, rules, problems);
+  };
+  if (field.fact == nullptr)
+    return rules.is_typed ? reader(reading).read_typed() : reader(reading).read_stored();
+  if (field.shape.format == nullptr) return reader(reading).read_word();
+  bool is_typed = !field_bound::keeps_stored_number(at.value, *field.shape.format, rules);
+  if (!rules.is_typed) {
+    Reading stored = trial_reading(reading), typed = trial_reading(reading);
+    reader(stored).read_word();
+    if (!stored.clean()) reader(typed).read_typed();
+    is_typed = !stored.clean() && typed.clean();
   }
+  return is_typed ? reader(reading).read_typed() : reader(reading).read_word();
 }
 
-FieldBound read_field_bound(const At& at, const TypedField& field, Comparison comparison,
-                            const PatternRules& rules, Reading& reading) {
-  return field_bound::BoundReader(at, field, rules, reading).read(comparison);
+std::optional<Matcher> read_server_bound(const At& at, Comparison comparison, Reading& reading,
+                                         Matcher::ForServer for_server, uint32_t rank) {
+  if (const std::optional<NodeId> node = reading.nodes().find(at.value.text))
+    return for_server(*node, comparison, reading.nodes());
+  const std::optional<NodeId> placeholder = read_server_ref(at, reading, rank);
+  if (!placeholder) return std::nullopt;
+  return Matcher{Matcher::Kind::late, "", {}, comparison, placeholder->value, for_server};
 }
 
-bool meets_bounds(const std::vector<FieldBound>& bounds, const NodeNames& names,
-                  const std::function<std::string(const NodeNames&)>& json) {
-  using field_bound::field_at;
-  const Value data = read_json(json(names), "fields");
-  Value printed;
-  return std::all_of(bounds.begin(), bounds.end(), [&](const FieldBound& bound) {
-    if (bound.printed && printed.is(Value::Kind::null)) {
-      printed =
-          read_json(replace_all(json(field_bound::PrintedNames(names)), kLabelMark, ""), "fields");
-    }
-    return field_bound::meets(bound, field_at(&data, bound.path), field_at(&printed, bound.path));
-  });
-}
-
-std::optional<std::pair<bool, uint64_t>> ordinal_of(const Value& value) {
-  if (value.is(Value::Kind::string)) {
-    const std::optional<Duration> time = parse_duration(value.text);
-    if (!time) return std::nullopt;
-    return std::pair(time->ns >= 0, static_cast<uint64_t>(time->ns));
+std::vector<std::string> names_of_values(const FactType& type, uint32_t field) {
+  constexpr size_t kMostNames = 32;
+  constexpr std::string_view kNoName = "?";  // enum_name() of a value that is none
+  std::vector<std::string> out;
+  for (Fact fact{&type, {}}; out.size() < kMostNames; ++fact.words[field]) {
+    std::string text;
+    JsonWriter writer(text);
+    fact.write_json(writer);
+    const Value written = read_json(text, std::string(type.name));
+    const Value* name = written.find(type.field_names[field]);
+    if (name == nullptr || !name->is(Value::Kind::string) || name->text == kNoName) break;
+    out.push_back(name->text);
   }
-  const bool negative = value.text.starts_with('-');
-  const auto size = parse_u64(std::string_view(value.text).substr(negative ? 1 : 0));
-  if (!size) return std::nullopt;
-  return std::pair(!negative || *size == 0, negative ? 0 - *size : *size);
+  return out;
 }
 
 bool fits_pattern(std::string_view text, std::string_view pattern) {
@@ -380,8 +411,14 @@ bool fits_pattern(std::string_view text, std::string_view pattern) {
          (bar != pattern.npos && fits_pattern(text, pattern.substr(bar + 1)));
 }
 
-bool is_ordering(Comparison comparison) {
-  return comparison != Comparison::equal && comparison != Comparison::not_equal;
+std::string compact_json(const Value& value) {
+  const bool is_list = value.is(Value::Kind::array);
+  if (value.is(Value::Kind::string)) return to_json(value.text);
+  if (!is_list && !value.is(Value::Kind::object)) return write_value_inline(value);
+  std::vector<std::string> parts(value.items.size());
+  for (size_t i = 0; i < parts.size(); ++i)
+    parts[i] = (is_list ? "" : to_json(value.keys[i].name) + ":") + compact_json(value.items[i]);
+  return is_list ? "[" + join(parts, ",") + "]" : "{" + join(parts, ",") + "}";
 }
 
 }  // namespace ordain

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/core/message_shape.h"
+#include "sim/core/state_shape.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/codec.h"
 
@@ -20,6 +21,8 @@ class MessageCatalog {
 
   // Returns the types in the order of their names; none if any node's types are unknown.
   const std::vector<MessageShape>& types();
+  // Describes the JSON of types()[index], in the place of a state.
+  const NodeShape& json_shape(size_t index) const { return json_shapes_.at(index); }
   // Returns the names that a trigger's "step" may have; none if the types are unknown.
   const std::vector<std::string>& steps();
   const Scenario& scenario() const { return scenario_; }
@@ -29,6 +32,7 @@ class MessageCatalog {
   const Scenario& scenario_;
   const Registry& registry_;
   std::optional<std::vector<MessageShape>> types_;
+  std::vector<NodeShape> json_shapes_;
   std::vector<std::string> steps_;
 };
 
@@ -39,6 +43,7 @@ std::vector<std::string> field_names(const MessageShape& shape);
 // null.
 MessagePattern read_message_pattern(const At& object, const std::string& type_key,
                                     MessageCatalog* catalog, Reading& reading);
+void bind_servers(MessagePattern& pattern, Binding& binding);
 void write_message_pattern(const MessagePattern& pattern, std::string_view type_key, Value& object);
 
 }  // namespace ordain

@@ -1,4 +1,4 @@
-// What one place in a node's state may hold: the union of its variants, optionals and payloads.
+// The type of one place in a state or message: the union of its variants, optionals and payloads.
 #pragma once
 
 #include <memory>
@@ -13,7 +13,7 @@ class StateType {
  public:
   using Kind = StateShape::Kind;
 
-  explicit StateType(const NodeShape& node);  // of the whole state
+  explicit StateType(const NodeShape& node);  // of `node.state`, which may describe a message
 
   bool empty() const { return shapes_.empty(); }
   bool may_be(Kind kind) const;

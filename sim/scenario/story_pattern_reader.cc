@@ -5,7 +5,11 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/fault_parts.h"
+#include "sim/scenario/impossible_patterns.h"
+#include "sim/scenario/server_words.h"
 #include "sim/scenario/state_pattern.h"
+#include "sim/scenario/where_reader.h"
 
 namespace ordain {
 namespace {
@@ -22,28 +26,12 @@ Value without_nodes(Value pattern) {
   return pattern;
 }
 
-// Returns a text that depends neither on the order of keys, nor on that of nodes.
-std::string pattern_identity(const Value& value, bool is_set = false) {
-  if (value.keys.empty() && (!is_set || value.items.empty())) return write_value_inline(value);
-  std::vector<std::string> parts;
-  for (size_t i = 0; i < value.items.size(); ++i) {
-    const std::string key = value.keys.empty() ? "" : value.keys[i].name;
-    const std::string text =
-        pattern_identity(value.items[i], is_listed(key, {"node", "from", "to"}));
-    if (key.empty()) parts.push_back(text);
-    if (key.empty() || text == (key == "nth" ? "1" : "{}")) continue;
-    parts.emplace_back(key).append("(").append(text).append(")");
-  }
-  std::sort(parts.begin(), parts.end());
-  return join(parts, ",");
-}
-
 // Returns whether the word is a role that NodeRoles cannot decide.
 bool is_collective_role(const Value& word) {
   return is_listed(word.text.substr(0, word.text.find(' ')), {"majority", "minority", "writing"});
 }
 
-// Refuses the roles that must choose their servers once, so that LateText replaces them. A rule
+// A role that must choose its servers once becomes a placeholder. A rule
 // resolves a collective role at a message's end by itself, and a state counts its majority.
 std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool is_expectation,
                                        const FaultContext& context, Reading& reading) {
@@ -65,9 +53,11 @@ std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool 
     const bool is_resolved = is_node ? role != TargetKind::writing : is_matched_by_rule && !is_list;
     if ((is_collective_role(at.value) && !is_resolved) ||
         (role == TargetKind::reporter && !is_matched_by_rule)) {
-      reading.expected(at, "a node");
+      const std::optional<NodeId> placeholder = read_server_ref(at, reading);
+      if (!placeholder) reading.expected(at, "a node");
+      if (placeholder) out[i] = {TargetKind::nodes, {*placeholder}};
     }
-    if (has_role(context, role)) continue;
+    if (!lacks_role(context, role)) continue;
     reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
                     "nodes: " + reading.allowed_nodes());
   }
@@ -90,20 +80,36 @@ void refuse_plural_nodes(const At& at, const StoryPattern& pattern, Reading& rea
   }
 }
 
-// Returns the node that the fact's reader checks: a single one, or the first of a list in which
-// none can report the fact. Returns null otherwise.
-const Value* node_to_check(const At& at, const FaultContext& context, const Groups& nodes) {
+std::vector<NodeId> written_nodes(const std::vector<Target>& targets) {
+  std::vector<NodeId> out;
+  for (const Target& target : targets)
+    out.insert(out.end(), target.nodes.begin(), target.nodes.end());
+  return out;
+}
+
+void read_fact_conditions(const At& at, const FaultContext& context, StoryPattern& out,
+                          Reading& reading) {
+  const FactType* type = out.trigger.fact.type;
+  const PatternRules rules(at, context.messages);
+  if (const Value* where = at.value.find("where"))
+    out.where =
+        conditions_of(read_fact_fields({*where, &at, "/where"}, *type, rules, reading), rules);
   const Value* given = at.value.find("node");
-  if (given == nullptr || nodes.find(given->text)) return given;
-  for (const Value& node : given->items) {
-    if (!nodes.find(node.text)) return nullptr;
-    Reading trial;
-    trial.set_nodes(nodes);
-    const Value text = without_nodes(at.value).with("node", node);
-    read_pattern({text, at.parent, at.step}, context, trial);
-    if (!trial.has_problem_at(at.pointer() + "/node")) return nullptr;
+  if (given == nullptr) return;
+  const At node{*given, &at, "/node"};
+  const auto is_single = [](const Target& target) { return target.nodes.size() == 1; };
+  if (std::all_of(out.node.begin(), out.node.end(), is_single))
+    return check_reporters(node, type, written_nodes(out.node), rules, reading);
+  const std::vector<NodeId> written = written_nodes(out.node);
+  if (std::any_of(written.begin(), written.end(), is_placeholder)) return;
+  std::vector<NodeId> possible;
+  for (const NodeRoles& roles : out.possible_roles(reading.nodes())) {
+    if (out.admits_node(roles)) possible.push_back(roles.id);
   }
-  return given->items.empty() ? nullptr : &given->items.front();
+  Reading trial = trial_reading(reading);
+  check_reporters(node, type, possible, rules, trial);
+  for (const Problem& problem : trial.problems())
+    reading.warn(node, "this pattern cannot match, because " + problem.message, R"(remove "node")");
 }
 
 StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultContext& context,
@@ -119,11 +125,50 @@ StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultCo
     out.to = nodes("to");
   }
   Value text = without_nodes(at.value);
-  if (const Value* node = node_to_check(at, context, reading.nodes())) text.set("node", *node);
+  if (text.find("fact") != nullptr) text.erase("where");
   out.trigger = read_pattern({text, at.parent, at.step}, context, reading);
+  if (out.trigger.fact.type != nullptr) read_fact_conditions(at, context, out, reading);
+  if (out.trigger.message) {
+    auto message = std::make_shared<MessageTrigger>(*out.trigger.message);
+    out.where = std::exchange(message->pattern, {message->pattern.type}).fields;
+    out.trigger.message = message;
+  }
   out.has_nth = at.value.find("nth") != nullptr;
-  out.identity = pattern_identity(at.value);
+  out.keeps_spelling = context.rules().has(quirk::spellings_make_patterns_differ);
+  if (reading.clean()) warn_of_impossible_nodes(at, out, is_expectation, reading);
   return out;
+}
+
+// One server always agrees with itself, so "same" would check nothing.
+void require_several_servers(const At& at, const std::vector<Target>& targets, Reading& reading) {
+  std::set<TargetKind> roles;
+  for (const Target& target : targets) {
+    if (selection_of(target.kind) == Selects::every || target.kind == TargetKind::majority) return;
+    if (target.kind != TargetKind::nodes && target.kind != TargetKind::any)
+      roles.insert(target.kind);
+  }
+  const std::vector<NodeId> written = written_nodes(targets);
+  if (std::any_of(written.begin(), written.end(), is_placeholder)) return;
+  if (roles.size() + std::set(written.begin(), written.end()).size() > 1) return;
+  reading.problem(at, R"("same" compares servers, but this "node" needs only one)", "",
+                  R"(use "all", "majority", "followers" or a list)");
+}
+
+// A name gives way to one target for each of its servers that the list lacks.
+void bind_pattern_nodes(std::vector<Target>& targets, const Binding& binding) {
+  std::vector<NodeId> known = written_nodes(targets);
+  std::vector<Target> out;
+  for (const Target& target : targets) {
+    if (target.nodes.size() != 1 || !is_placeholder(target.nodes.front())) {
+      binding.splice(out.emplace_back(target).nodes);
+      continue;
+    }
+    for (const NodeId server : binding.servers(target.nodes.front())) {
+      if (!is_listed(server, known)) out.push_back({TargetKind::nodes, {server}});
+      known.push_back(server);
+    }
+  }
+  targets = std::move(out);
 }
 
 StoryPattern read_expected_state(const At& at, const StoryContext& context, Reading& reading) {
@@ -138,12 +183,16 @@ StoryPattern read_expected_state(const At& at, const StoryContext& context, Read
   refuse_plural_nodes(at, out, reading);
   if (out.node.empty()) out.node = {{TargetKind::any, {}}};
   if (context.nodes.empty()) return out;
-  std::vector<NodeId> named;
-  for (const Target& target : out.node)
-    named.insert(named.end(), target.nodes.begin(), target.nodes.end());
+  const StoryWords none;
   const StoryWords* words = reading.nodes().words();
-  out.state = read_state_pattern({*at.value.find("state"), &at, "/state"}, named, context.scenario,
-                                 context.registry, words ? *words : StoryWords{}, reading);
+  out.state =
+      read_state_pattern({*at.value.find("state"), &at, "/state"}, written_nodes(out.node),
+                         context.scenario, context.registry, words ? *words : none, reading);
+  if (out.state && out.state->compares_nodes()) {
+    if (at.value.find("node") == nullptr) out.node = {{TargetKind::all, {}}};
+    require_several_servers(at, out.node, reading);
+  }
+  if (reading.clean()) warn_of_impossible_nodes(at, out, true, reading);
   return out;
 }
 
@@ -177,11 +226,15 @@ Value event_type_of(Value pattern) {
   return out;
 }
 
-bool has_role(const FaultContext& context, TargetKind role) {
-  const auto is_election = [](const FactType* fact) { return fact->name == "elected"; };
-  return (role != TargetKind::leader && role != TargetKind::follower &&
-          role != TargetKind::followers) ||
-         context.has_leader || std::any_of(context.facts.begin(), context.facts.end(), is_election);
+void bind_servers(StoryPattern& pattern, Binding& binding) {
+  for (auto* targets : {&pattern.node, &pattern.from, &pattern.to})
+    bind_pattern_nodes(*targets, binding);
+  if (pattern.where) pattern.where = pattern.where->bound(binding);
+  if (pattern.state) {
+    pattern.state = pattern.state->bound(binding);
+  } else {
+    pattern.normalise(binding.nodes());
+  }
 }
 
 }  // namespace ordain

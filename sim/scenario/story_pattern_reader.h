@@ -12,7 +12,6 @@ StoryPattern read_story_expectation(const At& at, const StoryContext& context, R
 // Returns what the fault rule knows of a pattern: no conditions, and only roles such as "majority".
 Value event_type_of(Value pattern);
 
-// Returns whether some node of the scenario can have the role.
-bool has_role(const FaultContext& context, TargetKind role);
+void bind_servers(StoryPattern& pattern, Binding& binding);
 
 }  // namespace ordain

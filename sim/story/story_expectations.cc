@@ -162,7 +162,7 @@ void StoryDirector::scan(uint32_t index) {
     if (other >= index) return false;
     if (!is_expect) return !pattern->has_nth;
     const StoryPattern* its = progress_.entries[other].pattern.part.get();
-    return its != nullptr && its->identity == pattern->identity &&
+    return its != nullptr && its->normal_form == pattern->normal_form &&
            story_.entries[other].window.since == entry.window.since;
   };
   for (; state.scanned < progress_.sightings.size(); ++state.scanned) {

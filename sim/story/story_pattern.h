@@ -19,9 +19,12 @@ struct Sighting {
   Payload message{};
   uint16_t channel = 0;
   bool is_receipt = false;
+  bool changes_leadership = false;      // so the node counts both as a leader and as a follower
   uint64_t handlers = 0;                // that have run, which tells those of one instant apart
   std::vector<uint32_t> required_by{};  // these `expect` entries
 
+  const NodeRoles& sender() const { return is_receipt ? peer : node; }
+  const NodeRoles& receiver() const { return is_receipt ? node : peer; }
   bool is_same_broadcast(const Sighting& other) const {
     return message &&
            std::tie(time, node.id, handlers) == std::tie(other.time, other.node.id, other.handlers);
@@ -29,14 +32,26 @@ struct Sighting {
 };
 
 struct StoryPattern {
-  Trigger trigger{};  // without its nodes
+  Trigger trigger{};  // without its nodes and conditions
   std::vector<Target> node{}, from{}, to{};
+  std::shared_ptr<const FieldConditions> where{};
   std::shared_ptr<const StateCondition> state{};  // if set, it takes the place of `trigger`
   bool has_nth = false;
-  std::string identity{};  // the same for equal patterns
+  bool keeps_spelling = false;  // see quirk::spellings_make_patterns_differ
+  std::string normal_form{};    // the same for equal patterns of events
 
+  // Sets `normal_form`. Requires that its names and roles are bound.
+  void normalise(const Groups& groups);
   bool has_type_of(const Sighting& seen) const;
+  bool has_type_of(const StoryPattern& other) const;
   bool matches(const Sighting& seen, const Groups& groups) const;
+  // Describes each condition that excludes an event of its type.
+  std::vector<std::string> unmet(const Sighting& seen, const Groups& groups) const;
+
+  bool admits_node(const NodeRoles& roles) const;  // at which the event happens
+  bool admits_peer(const NodeRoles& roles) const;
+  // Returns each server, client and named node in each combination of roles.
+  std::vector<NodeRoles> possible_roles(const Groups& groups) const;
 };
 
 }  // namespace ordain

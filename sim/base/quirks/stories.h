@@ -15,6 +15,13 @@ inline constexpr Quirk entries_act_in_part = ended_by("0.12");
 // Under a swarm, a wrong value is a violation, and any other unmet expectation is undecided.
 // Every seed has the swarm, and background clients excuse nothing.
 inline constexpr Quirk expectations_judge_swarms = ended_by("0.12");
+// A fact matches only the roles that its reporter has after it.
+inline constexpr Quirk facts_match_new_role_only = ended_by("0.13");
+// Two expectations may share an event if they select their nodes in different ways, or if only one
+// of them writes "=".
+inline constexpr Quirk spellings_make_patterns_differ = ended_by("0.13");
+// In a message's lists, maps and payloads, "where" takes each value literally and as a whole.
+inline constexpr Quirk where_compares_whole_values = ended_by("0.13");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)
