@@ -61,6 +61,7 @@ void StoryDirector::note_scheduled(const Strike& strike) {
     state.match_since_cause = Match{world_.now(), progress_.latest_event, strike.reporter};
   } else if (entry.when.example && state.begun == state.ended) {
     state.after_trigger = progress_.latest_event + 1;
+    awaited().reach(index);
     state.triggered_at = world_.now();
     note_outages(world_, progress_);
   }
@@ -265,6 +266,7 @@ void StoryDirector::note_begin(Firing& firing) {
   progress_.has_acted |= entry.kind <= StoryEntry::Kind::action;
   progress_.has_added_request |= entry.is_added && entry.kind == StoryEntry::Kind::action;
   note_outages(world_, progress_);
+  awaited().reach(index);
   state.after_begin = std::min(state.after_begin, world_.trace().count());
   firing.deadline = world_.now();
   for (const uint32_t rule : entry.arms) world_.arm_rule(rule);

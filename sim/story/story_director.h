@@ -89,6 +89,15 @@ class StoryDirector {
 
   // story_expectations.cc
   bool counts_from_cause() const;
+  bool steps_down(const FactEvent& event) const;
+  AwaitedEvents& awaited();
+  bool may_fire(uint32_t index) const;
+  bool may_match(const LatePart<StoryPattern>& late, const Sighting& seen) const;
+  bool offer(AwaitedEvents::OfType& type, const Sighting& seen);
+  size_t first_candidate(uint32_t index) const;
+  NodeId node_in_state(const StoryPattern& pattern, bool needs_all,
+                       const std::function<bool(NodeId)>& holds) const;
+  std::string nearest_event(uint32_t index) const;
   const StoryPattern* bound_pattern(uint32_t index);
   bool finds_match(uint32_t index);
   void scan(uint32_t index);
@@ -103,7 +112,7 @@ class StoryDirector {
   void note_servers(uint32_t index, std::vector<NodeId> servers);
   bool awaits_first_leader(TargetKind role) const;
   Obstacle address(const Firing& firing, ActionCall& call) const;
-  bool resolve(const LateServer& server, const Firing& firing, NodeId& out) const;
+  bool resolve(const std::optional<ServerRef>& server, const Firing& firing, NodeId& out) const;
   // `fault` is null unless the part is one. Returns why some name or role has no server, or "".
   std::string resolve(const ServerRefs& part, const Firing& firing, const Action* fault,
                       ServerSets& out) const;
@@ -119,7 +128,7 @@ class StoryDirector {
       return {lack};
     }
     if (late.refs.empty()) bound.part = late.example;
-    if (servers != bound.servers) bound = late.read(servers);
+    if (servers != bound.servers) bound = late.bind(servers);
     return {bound.problem, true};
   }
 

@@ -15,16 +15,14 @@
 namespace ordain {
 namespace {
 
-// Returns whether the entry forbids "RequestVote", and the type is "request_vote".
-bool forbids_other_spelling(const StoryEntry& entry, std::string_view type) {
-  const StoryPattern* pattern = entry.pattern.example.get();
-  if (entry.kind != StoryEntry::Kind::never || pattern == nullptr || !pattern->trigger.message)
-    return false;
+// Returns whether the pattern has "RequestVote", and the type is "request_vote".
+bool has_other_spelling(const StoryPattern& pattern, std::string_view type) {
+  if (!pattern.trigger.message) return false;
   const auto letters = [](std::string text) {
     std::erase_if(text, [](char c) { return c == '_' || c == '-' || c == ' '; });
     return lower_case(text);
   };
-  const std::string& written = pattern->trigger.message->pattern.type;
+  const std::string& written = pattern.trigger.message->pattern.type;
   return written != type && letters(written) == letters(std::string(type));
 }
 
@@ -34,10 +32,25 @@ bool StoryDirector::counts_from_cause() const {
   return world_.rules().has(quirk::patterns_count_from_cause);
 }
 
+// A leader that has been replaced may learn of that much later.
+bool StoryDirector::steps_down(const FactEvent& event) const {
+  const FactType* type = event.fact.type;
+  if (type->meaning.role != kFollowerRole && type != world_.leader_fact(event.group).ends)
+    return false;
+  const auto elected = progress_.in_office.find(event.speaker);
+  return elected != progress_.in_office.end() &&
+         elected->second == world_.incarnation(event.speaker);
+}
+
 Sighting StoryDirector::sighting(const WorldEvent& event) {
   progress_.latest_event = event.number;
   Sighting out{event.number, world_.now(), event.node, event.peer};
-  if (event.fact != nullptr) out.fact = *event.fact;
+  if (event.fact != nullptr) {
+    out.fact = *event.fact;
+    out.changes_leadership =
+        (event.led_before != event.node.leads || (!event.node.leads && steps_down(out.fact))) &&
+        !world_.rules().has(quirk::facts_match_new_role_only);
+  }
   if (event.message == nullptr) return out;
   out.message = *event.message;
   out.channel = event.channel;
@@ -60,33 +73,64 @@ bool StoryDirector::admits(const FaultRule& rule, const Sighting& seen) {
   return when.part && when.part->matches(seen, world_.groups());
 }
 
+AwaitedEvents& StoryDirector::awaited() {
+  while (progress_.awaited.size() < progress_.entries.size()) {
+    const StoryEntry& entry = story_.entries[progress_.awaited.size()];
+    progress_.awaited.add(entry, progress_.entries[entry.window.entry].begun > 0);
+  }
+  progress_.awaited.reach(world_.now());
+  return progress_.awaited;
+}
+
+bool StoryDirector::may_fire(uint32_t index) const {
+  const uint32_t ended = progress_.entries[index].ended;
+  if (ended == 0 || !story_.entries[index].when.example) return ended == 0;
+  const uint32_t times = world_.rule(story_rule(index)).trigger.times;
+  return times == 0 || ended < times;
+}
+
+bool StoryDirector::may_match(const LatePart<StoryPattern>& late, const Sighting& seen) const {
+  return late.refs.empty() ? late.example->matches(seen, world_.groups())
+                           : late.example->has_type_of(seen);
+}
+
+// Returns whether one of the type's entries may count the event.
+bool StoryDirector::offer(AwaitedEvents::OfType& type, const Sighting& seen) {
+  // Only the run reveals the types of a program's messages.
+  if (seen.message && !type.nevers.empty() && world_.groups().subject() == TestSubject::workload &&
+      has_other_spelling(*type.example, seen.message.name())) {
+    for (const uint32_t index : std::exchange(type.nevers, {})) {
+      progress_.note(
+          index, StoryNote::Kind::missed,
+          " checks nothing: the program calls that message " + std::string(seen.message.name()));
+    }
+  }
+  if (!type.example->has_type_of(seen)) return false;
+  while (!type.expects.empty() && !may_fire(type.expects.back())) type.expects.pop_back();
+  type.expects.empty() ? type.recent.clear() : type.remember(seen);
+  for (auto open = type.open.begin(); open != type.open.end();) {
+    const uint32_t index = *open++;
+    if (may_fire(index)) {
+      if (counts(index, seen) && may_match(story_.entries[index].pattern, seen)) return true;
+    } else if (progress_.entries[index].ended == progress_.entries[index].begun) {
+      type.open.erase(index);
+    }
+  }
+  return false;
+}
+
 void StoryDirector::record(Sighting seen) {
   constexpr size_t kMostSightings = 1'000'000;
   if (counts_from_cause()) return;
-  const auto may_match = [&](const LatePart<StoryPattern>& late) {
-    return late.example && (late.refs.empty() ? late.example->matches(seen, world_.groups())
-                                              : late.example->has_type_of(seen));
-  };
-  // Only the run reveals the types of a program's messages.
-  const bool is_of_program = seen.message && world_.groups().subject() == TestSubject::workload;
-  for (uint32_t i = 0; is_of_program && i < progress_.entries.size(); ++i) {
-    if (!forbids_other_spelling(story_.entries[i], seen.message.name())) continue;
-    progress_.note(
-        i, StoryNote::Kind::missed,
-        " checks nothing: the program calls that message " + std::string(seen.message.name()));
+  if (const FactType* type = seen.fact.fact.type) {
+    if (steps_down(seen.fact)) progress_.in_office.erase(seen.node.id);
+    if (type->tag == world_.leader_fact(seen.fact.group).tag)
+      progress_.in_office[seen.node.id] = world_.incarnation(seen.node.id);
   }
   bool is_needed = false;
-  for (uint32_t i = 0; i < progress_.entries.size() && !is_needed; ++i) {
-    const StoryEntry& entry = story_.entries[i];
-    if (!entry.has_pattern() && !progress_.blind_since.contains(i)) continue;
-    const auto may_fire = [&] {
-      if (!entry.when.example) return progress_.entries[i].ended == 0;
-      const uint32_t times = world_.rule(story_rule(i)).trigger.times;
-      return times == 0 || progress_.entries[i].ended < times;
-    };
-    is_needed = (may_fire() && counts(i, seen) && may_match(entry.pattern)) ||
-                (progress_.blind_since.contains(i) && may_match(entry.when));
-  }
+  for (AwaitedEvents::OfType& type : awaited().types()) is_needed = offer(type, seen) || is_needed;
+  for (const auto& blind : progress_.blind_since)
+    is_needed = is_needed || may_match(story_.entries[blind.first].when, seen);
   if (!is_needed) return;
   if (progress_.sightings.size() == kMostSightings)
     throw OverBudget("more than a million events matched the story's patterns");
@@ -139,16 +183,29 @@ bool StoryDirector::finds_match(uint32_t index) {
   if (entry.has_state()) {
     if (const NodeId node = node_in_state(index); node.valid()) state.match = here(node);
   } else if (state.scanned < progress_.sightings.size()) {
-    for (uint32_t i = 0; i < index; ++i) {
-      const StoryEntry& above = story_.entries[i];
-      const StoryProgress::Entry& its = progress_.entries[i];
-      const bool is_over = its.ended > 0 && its.ended == its.begun;
-      if (above.kind == StoryEntry::Kind::expect && !above.has_state() && !is_over) scan(i);
+    for (const AwaitedEvents::OfType& type : awaited().types()) {
+      for (const uint32_t above : type.open) {
+        if (above >= index) break;
+        const StoryProgress::Entry& its = progress_.entries[above];
+        const bool is_over = its.ended > 0 && its.ended == its.begun;
+        if (story_.entries[above].kind == StoryEntry::Kind::expect && !is_over) scan(above);
+      }
     }
     scan(index);
   }
   if (state.match) note_servers(index, {state.match->node});
   return state.match.has_value();
+}
+
+// Skips the sightings before the entry's window, and those that a copy above it has used up.
+size_t StoryDirector::first_candidate(uint32_t index) const {
+  const std::vector<Sighting>& all = progress_.sightings;
+  const auto first = std::partition_point(
+      all.begin(), all.end(), [&](const Sighting& seen) { return !counts(index, seen); });
+  const auto out = static_cast<size_t>(first - all.begin());
+  const uint32_t copy = progress_.awaited.previous_copy(index);
+  if (first == all.end() || !counts(copy, *first)) return out;
+  return std::max(out, progress_.entries[copy].scanned);
 }
 
 // Counts the new sightings up to the entry's last match. Requires that those above have done so.
@@ -165,6 +222,7 @@ void StoryDirector::scan(uint32_t index) {
     return its != nullptr && its->normal_form == pattern->normal_form &&
            story_.entries[other].window.since == entry.window.since;
   };
+  if (state.scanned == 0) state.scanned = first_candidate(index);
   for (; state.scanned < progress_.sightings.size(); ++state.scanned) {
     Sighting& seen = progress_.sightings[state.scanned];
     if (!counts(index, seen) || !pattern->matches(seen, world_.groups()) ||
@@ -199,13 +257,34 @@ bool StoryDirector::counts(uint32_t index, const Sighting& seen) const {
   return false;
 }
 
-// Returns a node that has the entry's state. An `expect` also requires it of its other nodes.
+// Returns a node that has the entry's state. With "same", only nodes that agree count together.
 NodeId StoryDirector::node_in_state(uint32_t index) const {
   const StoryPattern& pattern = *progress_.entries[index].pattern.part;
-  const bool is_expect = story_.entries[index].kind == StoryEntry::Kind::expect;
+  const StateCondition& state = *pattern.state;
+  if (!state.compares_nodes()) {
+    return node_in_state(pattern, story_.entries[index].kind == StoryEntry::Kind::expect,
+                         [&](NodeId node) { return state.holds(world_, node); });
+  }
+  std::map<std::string, std::set<NodeId>> by_values;
+  for (NodeId node(0); node.value < world_.size(); ++node.value) {
+    if (world_.is_up(node) && world_.roles(node).is_among(pattern.node) &&
+        state.applies_to(world_, node) && state.holds(world_, node))
+      by_values[state.shared(world_, node)].insert(node);
+  }
+  for (const auto& agreeing : by_values) {
+    const NodeId out =
+        node_in_state(pattern, true, [&](NodeId node) { return agreeing.second.contains(node); });
+    if (out.valid()) return out;
+  }
+  return kNoNode;
+}
+
+// With `needs_all`, the pattern's other nodes must have the state too.
+NodeId StoryDirector::node_in_state(const StoryPattern& pattern, bool needs_all,
+                                    const std::function<bool(NodeId)>& holds) const {
   NodeId out;
   for (const Target& target : pattern.node) {
-    const bool needs_each = is_expect && selection_of(target.kind) != Selects::sample;
+    const bool needs_each = needs_all && selection_of(target.kind) != Selects::sample;
     std::vector<NodeId> found;
     size_t members = 0;
     for (NodeId node(0); node.value < world_.size(); ++node.value) {
@@ -213,14 +292,14 @@ NodeId StoryDirector::node_in_state(uint32_t index) const {
       const bool applies = pattern.state->applies_to(world_, node);
       const bool has_state = applies && world_.is_up(node);
       if (applies) ++members;
-      if (has_state && pattern.state->holds(world_, node)) {
+      if (has_state && holds(node)) {
         found.push_back(node);
       } else if (needs_each && (has_state || target.kind == TargetKind::nodes)) {
         return kNoNode;
       }
     }
     const bool is_met = found.size() > (target.kind == TargetKind::majority ? members / 2 : 0);
-    if (is_expect && !is_met) return kNoNode;
+    if (needs_all && !is_met) return kNoNode;
     if (is_met && !out.valid()) out = found.front();
   }
   return out;
@@ -238,7 +317,7 @@ std::string StoryDirector::actual_states(uint32_t index) const {
     const std::string subject = world_.groups().name(node);
     if (!world_.is_up(node)) {
       if (is_expect) out.push_back(subject + " is down");
-    } else if (pattern.state->holds(world_, node) != is_expect) {
+    } else if (pattern.state->compares_nodes() || pattern.state->holds(world_, node) != is_expect) {
       out.push_back(subject + " has " + pattern.state->actual(world_, node));
     }
   }
@@ -253,6 +332,43 @@ std::string StoryDirector::window_text(uint32_t index) const {
   if (window.entry == index) return R"(the end of its "after")";
   return (window.from == CountingWindow::From::end ? "the end of " : "") +
          story_.entries[window.entry].label();
+}
+
+// Describes the event of the entry's type that misses the fewest conditions. Among equals it is the
+// last before the window, or else the first in it.
+std::string StoryDirector::nearest_event(uint32_t index) const {
+  constexpr size_t kLongest = 300;
+  const StoryProgress::Entry& state = progress_.entries[index];
+  const StoryPattern& pattern = *state.pattern.part;
+  const std::vector<Sighting>& recent = progress_.awaited.type_of(index).recent;
+  if (recent.empty()) return "; the run has no event of that type so far";
+  const Sighting* nearest = nullptr;
+  std::vector<std::string> reasons;
+  for (const Sighting& seen : recent) {
+    std::vector<std::string> unmet = pattern.unmet(seen, world_.groups());
+    const bool is_early = !counts(index, seen);
+    if (is_early) {
+      unmet.emplace_back(unmet.empty() ? R"(it is too early; "since": "start" counts it)"
+                                       : "it is too early");
+    } else if (unmet.empty()) {
+      if (state.counted > 0) continue;
+      unmet.emplace_back("an equal expect above requires it");
+    }
+    if (nearest == nullptr || unmet.size() < reasons.size() + (is_early ? 1 : 0)) {
+      nearest = &seen;
+      reasons = std::move(unmet);
+    }
+    if (!is_early && reasons.size() == 1) break;
+  }
+  std::string out;
+  if (state.counted > 0)
+    out = "; only " + std::to_string(state.counted) + " of " + std::to_string(pattern.trigger.nth) +
+          " matched";
+  if (nearest == nullptr) return out;
+  out += "; the nearest event is from " + world_.groups().name(nearest->sender().id);
+  if (nearest->message) out += " to " + world_.groups().name(nearest->receiver().id);
+  return out + " at " + format_seconds(nearest->time.ns) + ", but " +
+         shortened(join(reasons, ", and "), kLongest);
 }
 
 void StoryDirector::end_pattern(uint32_t index) {
@@ -289,8 +405,9 @@ void StoryDirector::end_pattern(uint32_t index) {
     }
     text += "; " + ignored;
     if (is_met) progress_.note(index, StoryNote::Kind::ignored_event, " holds, but " + ignored);
-  } else if (!state.match && !entry.has_state() && !counts(index, {})) {
-    text += R"(; "since": "start" also counts earlier matches)";
+  } else if (!state.match && !entry.has_state() && !is_met && may_fire(index) &&
+             !counts_from_cause()) {
+    text += nearest_event(index);
   } else if (state.match && !entry.has_state() && state.match->event < state.after_begin) {
     text += R"(; "since" chooses another beginning)";
   }

@@ -5,6 +5,7 @@
 
 #include "sim/fault/story_note.h"
 #include "sim/fault/targets.h"
+#include "sim/story/awaited_events.h"
 #include "sim/story/background_writes.h"
 #include "sim/story/story.h"
 
@@ -85,6 +86,8 @@ struct StoryProgress {
   std::vector<Firing> firings{};
   // The events that an unfinished entry may count, once it has begun and its names have servers.
   std::vector<Sighting> sightings{};
+  AwaitedEvents awaited{};
+  std::map<NodeId, uint32_t> in_office{};  // the incarnations of leaders that have not stepped down
   uint64_t other_handlers = 0;  // that have run, apart from those of messages
   uint64_t latest_event = 0;    // of those offered to the patterns
   // For each "when" whose name has no server yet, the first event that it could not judge.
