@@ -24,7 +24,11 @@ void FaultEngine::reset(std::vector<FaultRule> rules) {
     if (rules_[place].id == kByPlace) rules_[place].id = place;
     places_.emplace_back(rules_[place].id, place);
     const Trigger& trigger = rules_[place].trigger;
-    if (trigger.kind == TriggerKind::fact) fact_rules_.emplace_back(trigger.fact.type, place);
+    if (trigger.kind != TriggerKind::fact) continue;
+    // A row without a type keeps watches_facts() true. The others are the rules that can fire now.
+    if (fact_rules_.empty()) fact_rules_.emplace_back(nullptr, 0);
+    if (trigger.fact.type != nullptr && !trigger.needs_arming)
+      fact_rules_.emplace_back(trigger.fact.type, place);
   }
   std::sort(places_.begin(), places_.end());
   states_.assign(rules_.size(), State{});
@@ -93,6 +97,11 @@ std::optional<Strike> FaultEngine::arm(uint32_t id, Time now, const Choices& cho
   const uint32_t place = place_of(id);
   Trigger& trigger = rules_[place].trigger;
   const bool was_off = std::exchange(trigger.needs_arming, false);
+  if (was_off && trigger.kind == TriggerKind::fact && trigger.fact.type != nullptr) {
+    const auto is_earlier = [&](const auto& row) { return row.second <= place; };
+    fact_rules_.emplace(std::partition_point(fact_rules_.begin(), fact_rules_.end(), is_earlier),
+                        trigger.fact.type, place);
+  }
   if (!was_off || trigger.kind == TriggerKind::fact) return std::nullopt;
   return schedule(place, now, choices);
 }
@@ -110,6 +119,9 @@ void FaultEngine::on_fact(const FactEvent& event, NodeId reporter, const Choices
     if (admits && !admits(rules_[i])) continue;
     if (const auto strike = on_match(i, event.time, reporter, choices)) out.push_back(*strike);
   }
+  if (out.empty()) return;
+  std::erase_if(fact_rules_,
+                [&](const auto& row) { return row.first != nullptr && is_spent(row.second); });
 }
 
 std::optional<Strike> FaultEngine::on_match(uint32_t place, Time now, NodeId reporter,

@@ -9,6 +9,7 @@ MessageTriggers::MessageTriggers(const std::vector<FaultRule>& rules, uint32_t n
   for (uint32_t place = 0; place < rules.size(); ++place) {
     if (rules[place].trigger.message) watches_.push_back({place});
   }
+  has_rules_ = !watches_.empty();
 }
 
 void MessageTriggers::note_send(Time now, NodeId from, NodeId to, uint32_t number) {

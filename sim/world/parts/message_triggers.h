@@ -24,7 +24,7 @@ class MessageTriggers {
  public:
   MessageTriggers(const std::vector<FaultRule>& rules, uint32_t nodes);
 
-  bool has_rules() const { return !watches_.empty(); }
+  bool has_rules() const { return has_rules_; }
   void note_send(Time now, NodeId from, NodeId to, uint32_t number);
   // Returns whether an arriving message was queued again, behind a fault that is due first.
   bool yields_to_fault(Scheduler& queue, uint32_t slot) const;
@@ -46,6 +46,7 @@ class MessageTriggers {
     uint32_t place = 0;                            // among the rules
     std::tuple<Time, NodeId, uint64_t> handler{};  // identifies the handler of the latest match
     std::optional<StrikeId> strike{};              // set off by that match
+    bool is_spent = false;                         // so it is removed after that instant
     uint64_t samples = 0;
     std::map<std::string, uint32_t> odds{};  // against the next match of each type; 0: not picked
   };
@@ -62,6 +63,7 @@ class MessageTriggers {
                                  const StruckFault& crash) const;
 
   std::vector<Watch> watches_;
+  bool has_rules_ = false;
   std::vector<LastSends> last_sends_;  // by node
   // The time and rank of the latest injection that directly follows its message.
   std::pair<Time, uint64_t> urgent_{};
@@ -73,6 +75,9 @@ void MessageTriggers::match(const Environment& env, const std::vector<FaultRule>
                             Count count) {
   if (event.from == event.to) return;
   const std::tuple handler{env.now(), event.node(), delivered + 1};
+  std::erase_if(watches_, [&](const Watch& watch) {
+    return watch.is_spent && std::get<Time>(watch.handler) < env.now();
+  });
   for (Watch& watch : watches_) {
     const FaultRule& rule = rules[watch.place];
     const MessageTrigger& trigger = *rule.trigger.message;
@@ -90,6 +95,9 @@ void MessageTriggers::match(const Environment& env, const std::vector<FaultRule>
       const std::optional<Strike> due = count(watch.place);
       if (!due) continue;
       watch.strike = due->id;
+      // A rule that samples its matches or its ends goes on making random choices.
+      watch.is_spent = due->id.strike + 1 == rule.trigger.times && !trigger.sampled &&
+                       !trigger.from && !trigger.to;
       if (due->at == env.now() && !trigger.sampled) urgent_ = {env.now(), env.queue.latest_rank()};
     }
     if (event.is_receipt || !watch.strike) continue;
