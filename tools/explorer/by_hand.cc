@@ -1,5 +1,7 @@
 #include "tools/explorer/by_hand.h"
 
+#include "sim/fault/live_support.h"
+
 namespace ordain::explorer {
 
 // "crash leader" is the setting /faults/7/crash=leader of the fault that it makes.
@@ -15,9 +17,13 @@ FaultRule ByHand::strike(const std::string& line, Time now) {
   }
   settings.push_back(place + "/at=" + std::to_string(now.ns) + "ns");
   Scenario with = read_scenario(scenario_.tree, scenario_.source, registry_, settings);
+  FaultRule rule = with.faults.back();
+  require_live_support(rule.action);
+  // With the same id, a run of scenario() samples the same targets and duration.
+  if (rule.id == kByPlace) rule.id = static_cast<uint32_t>(with.faults.size() - 1);
   settings_.push_back("/faults/-=" + write_value_inline(with.tree.find("faults")->items.back()));
   scenario_ = std::move(with);
-  return scenario_.faults.back();
+  return rule;
 }
 
 }  // namespace ordain::explorer

@@ -44,7 +44,6 @@ void Stage::direct(Time until) {
   const Time end{scenario_.duration.ns};
   while (world.step(healing_ ? until : std::min(until, end))) world.observations().clear();
   if (until < end || std::exchange(healing_, true)) return;
-  striker_.heal();
   director_.step();
 }
 

@@ -142,7 +142,7 @@ void Stage::on(NodeId node, const Listens& listens) {
   ports_.of[node.value] = listens.port;
   if (origin_) {
     order_all(ports_);
-    actor.process->order(link_faults(striker_.links(), director_.world().size()));
+    actor.process->order(link_faults(director_.world().network(), director_.world().size()));
     actor.process->order(actor.disk_faults);
     if (actor.clock) actor.process->order(*actor.clock);
     if (actor.slowness) actor.process->order(*actor.slowness);
@@ -163,14 +163,14 @@ void Stage::begin() {
 
 void Stage::strike(const std::string& line) {
   if (!origin_) return;
-  const std::optional<FaultRule> fault = options_.hand.fault(line, now());
-  if (!fault || healing_) return;
-  for (TraceEvent& event : striker_.strike(*fault, now())) judge_.hear(std::move(event));
-  change_links();
+  const Time at = now();
+  direct(at);
+  const std::optional<FaultRule> fault = options_.hand.fault(line, at);
+  if (fault && !healing_) striker_.strike(*fault, at);  // the next tick applies its events
 }
 
 void Stage::change_links() {
-  const Network links = striker_.links();
+  const Network& links = director_.world().network();
   LinkFaults faults = link_faults(links, director_.world().size());
   faults.healed = healing_;
   order_all(faults);

@@ -1,6 +1,4 @@
-// Faults that somebody asks for while the run goes on. Whom they mean is found as for those of a
-// scenario, and they are done to the simulated world that directs the processes; only who cannot
-// hear whom is kept here, on top of that world's own partitions.
+// Passes the faults that are typed during a live run to the injector of the shadow world.
 #pragma once
 
 #include <set>
@@ -15,20 +13,16 @@ class Striker {
  public:
   explicit Striker(World& world) : world_(world) {}  // the director's
 
-  // What is to be seen of it beside the world's own events, for whoever judges: a partition, a
-  // healing. Throws InputError for what cannot be done by hand.
+  // Injects the fault at the world's time, whatever its trigger and max_down say. Its events are in
+  // the world's trace, so the result is empty. Throws InputError if live mode lacks the fault.
   std::vector<TraceEvent> strike(const FaultRule& fault, Time now);
-  void heal();  // all that was cut by hand, and what was healed by hand is the world's again
+  void heal();  // ends the typed partitions and holds
 
-  Network links() const;  // as they are
+  Network links() const { return world_.network(); }
 
  private:
-  TraceEvent cut(const faults::Partition& drawn, PartitionShape shape, StrikeId id, Time now);
-
   World& world_;
-  uint32_t strikes_ = 0;
-  std::vector<Cut> cuts_;
-  std::set<uint64_t> healed_;  // of the world's, by their ids
+  std::set<uint32_t> rules_;  // the id of each typed fault
 };
 
 }  // namespace ordain::live

@@ -76,3 +76,24 @@ typing() {
 case_live_pause_hides_events() {
   typing 'pause leader' '"kind":"pause".*"fact":"elected"'
 }
+
+case_live_crash_ends() {
+  typing '{"crash": "n2", "for": "300ms"}' '"kind":"crash".*"kind":"start"'
+}
+
+case_typed_partition_ends() {
+  typing '{"partition": {"isolate": "n3"}, "for": "300ms"}' '"kind":"partition".*"kind":"heal"'
+}
+
+# A refused fault is not part of the command that repeats the run.
+case_live_unsupported_fault() {
+  lines=$(printf '%s\n' 'drop {"to": "n1"}' 'hold {"message": "AppendEntries"}' 'byzantine n1' \
+    'crash n1')
+  typing "$lines" '"kind":"crash"'
+  test "$(grep -c 'live mode cannot' stderr)" = 3
+  holds "len(r['by_hand']) == 1 and r['faults']['crash'] == 1"
+}
+
+case_typed_crashes_ignore_max_down() {
+  typing 'crash all' '("kind":"crash".*){3}' --set /max_down=1
+}
