@@ -8,7 +8,7 @@
 #include "sim/scenario/byzantine_text.h"
 
 namespace ordain {
-namespace fault_rows {
+namespace nemesis_rows {
 namespace {
 
 using Kind = NemesisKind;
@@ -98,17 +98,17 @@ Problem unsupported(const NamedFault& row) {
 }
 
 }  // namespace
-}  // namespace fault_rows
+}  // namespace nemesis_rows
 
 bool NamedFault::applies_to(TestSubject subject) const {
-  return (subjects & fault_rows::bit(subject)) != 0;
+  return (subjects & nemesis_rows::bit(subject)) != 0;
 }
 
 bool NamedFault::is_injected_by(const Action& injected) const {
   return matches != nullptr ? matches(injected) : injected.text().name == action;
 }
 
-std::span<const NamedFault> named_faults() { return fault_rows::kRows; }
+std::span<const NamedFault> named_faults() { return nemesis_rows::kRows; }
 
 std::vector<std::string> fault_words(TestSubject subject, bool with_arguments) {
   std::vector<std::string> out;
@@ -124,7 +124,7 @@ std::vector<std::string> fault_words(TestSubject subject, bool with_arguments) {
 std::optional<Problem> fault_word_problem(const std::string& word, TestSubject subject,
                                           const std::vector<std::string>& defined) {
   const auto [name, argument] = NameAndValue(word);
-  if (const NamedFault* row = fault_rows::find(name, fault_rows::bit(subject))) {
+  if (const NamedFault* row = nemesis_rows::find(name, fault_rows::bit(subject))) {
     if (!argument || is_listed(word, defined)) return std::nullopt;
     if (row->argument == "COUNT") {
       if (is_byzantine_count(*argument)) return std::nullopt;
@@ -135,8 +135,8 @@ std::optional<Problem> fault_word_problem(const std::string& word, TestSubject s
       const char* problem = file_pattern_problem(*argument);
       return problem == nullptr ? std::nullopt : std::optional(Problem{"", problem, "", ""});
     }
-  } else if (const NamedFault* foreign = fault_rows::find(name, fault_rows::kAll)) {
-    return fault_rows::unsupported(*foreign);
+  } else if (const NamedFault* foreign = nemesis_rows::find(name, fault_rows::kAll)) {
+    return nemesis_rows::unsupported(*foreign);
   }
   std::vector<std::string> known = fault_words(subject);
   known.insert(known.end(), defined.begin(), defined.end());
@@ -169,7 +169,7 @@ FaultSelection::FaultSelection(const std::vector<std::string>& words, TestSubjec
       throw InputError("--nemesis " + word, *problem);
     }
     const auto [name, argument] = NameAndValue(word);
-    faults_.push_back({fault_rows::find(name, fault_rows::bit(subject)), word, argument});
+    faults_.push_back({nemesis_rows::find(name, fault_rows::bit(subject)), word, argument});
   }
 }
 
