@@ -124,7 +124,7 @@ std::vector<std::string> fault_words(TestSubject subject, bool with_arguments) {
 std::optional<Problem> fault_word_problem(const std::string& word, TestSubject subject,
                                           const std::vector<std::string>& defined) {
   const auto [name, argument] = NameAndValue(word);
-  if (const NamedFault* row = nemesis_rows::find(name, fault_rows::bit(subject))) {
+  if (const NamedFault* row = nemesis_rows::find(name, nemesis_rows::bit(subject))) {
     if (!argument || is_listed(word, defined)) return std::nullopt;
     if (row->argument == "COUNT") {
       if (is_byzantine_count(*argument)) return std::nullopt;
@@ -135,7 +135,7 @@ std::optional<Problem> fault_word_problem(const std::string& word, TestSubject s
       const char* problem = file_pattern_problem(*argument);
       return problem == nullptr ? std::nullopt : std::optional(Problem{"", problem, "", ""});
     }
-  } else if (const NamedFault* foreign = nemesis_rows::find(name, fault_rows::kAll)) {
+  } else if (const NamedFault* foreign = nemesis_rows::find(name, nemesis_rows::kAll)) {
     return nemesis_rows::unsupported(*foreign);
   }
   std::vector<std::string> known = fault_words(subject);
@@ -169,7 +169,7 @@ FaultSelection::FaultSelection(const std::vector<std::string>& words, TestSubjec
       throw InputError("--nemesis " + word, *problem);
     }
     const auto [name, argument] = NameAndValue(word);
-    faults_.push_back({nemesis_rows::find(name, fault_rows::bit(subject)), word, argument});
+    faults_.push_back({nemesis_rows::find(name, nemesis_rows::bit(subject)), word, argument});
   }
 }
 
