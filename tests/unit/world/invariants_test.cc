@@ -24,9 +24,6 @@ World chattering_world(uint64_t seed) {
   lab.script.start = [](Puppet&, Ctx& ctx) {
     ctx.set_timer(Puppet::Timer::first, milliseconds(3));
   };
-  lab.script.recover = [](Puppet&, const Durable&, Ctx& ctx) {
-    ctx.set_timer(Puppet::Timer::first, milliseconds(3));
-  };
   lab.script.timer = [](Puppet& self, Puppet::Timer, uint64_t, Ctx& ctx) {
     ctx.broadcast(test::Poke{++self.number});
     ctx.put(Puppet::Area::single, test::Poke{self.number});
