@@ -73,14 +73,18 @@ typing() {
   in_feed "$2" || fail "the feed lacks $2"
 }
 
+# Events still appear while a node is paused.
+# The election that follows the pause of the leader is shown.
 case_live_pause_hides_events() {
   typing 'pause leader' '"kind":"pause".*"fact":"elected"'
 }
 
+# A typed crash ends after its duration.
 case_live_crash_ends() {
   typing '{"crash": "n2", "for": "300ms"}' '"kind":"crash".*"kind":"start"'
 }
 
+# A typed partition heals after its duration.
 case_typed_partition_ends() {
   typing '{"partition": {"isolate": "n3"}, "for": "300ms"}' '"kind":"partition".*"kind":"heal"'
 }
@@ -94,6 +98,7 @@ case_live_unsupported_fault() {
   holds "len(r['by_hand']) == 1 and r['faults']['crash'] == 1"
 }
 
+# The limit on crashes applies only to the rules of the scenario.
 case_typed_crashes_ignore_max_down() {
   typing 'crash all' '("kind":"crash".*){3}' --set /max_down=1
 }
