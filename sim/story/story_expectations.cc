@@ -179,9 +179,13 @@ bool StoryDirector::finds_match(uint32_t index) {
   StoryProgress::Entry& state = progress_.entries[index];
   SIM_ASSERT(entry.has_pattern() && state.begun > 0);
   if (!entry.has_state() && counts_from_cause()) return state.match.has_value();
+  // Other entries begin in steps of their own, which change no state.
+  const std::pair moment(world_.now(), world_.trace().count() + progress_.other_handlers);
+  if (state.pattern.part && state.state_missed_at == moment) return false;
   if (bound_pattern(index) == nullptr) return false;
   if (entry.has_state()) {
     if (const NodeId node = node_in_state(index); node.valid()) state.match = here(node);
+    if (!state.match && entry.pattern.refs.empty()) state.state_missed_at = moment;
   } else if (state.scanned < progress_.sightings.size()) {
     for (const AwaitedEvents::OfType& type : awaited().types()) {
       for (const uint32_t above : type.open) {

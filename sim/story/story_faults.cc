@@ -137,6 +137,7 @@ StoryDirector::Obstacle StoryDirector::inject(const FaultRule& rule, Firing& fir
   const bool restarts = fault.as<faults::Restart>() != nullptr;
   if (restarts) {
     for (const uint32_t armed : entry.arms) world_.arm_rule(armed);
+    awaited().reach(index);
   }
   uint64_t& after_begin = progress_.entries[index].after_begin;
   if (restarts && story_.is_exact) after_begin = std::min(after_begin, world_.trace().count());

@@ -48,6 +48,8 @@ struct StoryProgress {
     // The rest describes an `expect` or `never`.
     size_t scanned = 0, last_counted = 0;  // in `sightings`
     uint32_t counted = 0;
+    std::pair<Time, uint64_t> state_missed_at{{},
+                                              kNotYet};  // and after so many events and handlers
     std::optional<Match> match{};
     std::optional<Match> match_since_cause{};  // see quirk::patterns_count_from_cause
   };
@@ -88,8 +90,8 @@ struct StoryProgress {
   std::vector<Sighting> sightings{};
   AwaitedEvents awaited{};
   std::map<NodeId, uint32_t> in_office{};  // the incarnations of leaders that have not stepped down
-  uint64_t other_handlers = 0;  // that have run, apart from those of messages
-  uint64_t latest_event = 0;    // of those offered to the patterns
+  uint64_t other_handlers = 0;             // that have run, apart from those of messages
+  uint64_t latest_event = 0;               // of those offered to the patterns
   // For each "when" whose name has no server yet, the first event that it could not judge.
   std::map<uint32_t, uint64_t> blind_since{};
   size_t unfinished = 0;  // entries
