@@ -101,7 +101,8 @@ struct BecameBackup {
   NodeId primary;
   static constexpr FactMeaning kMeaning{.sentence = "enters view {view} as a backup of {primary}",
                                         .subject = "view",
-                                        .peer = "primary"};
+                                        .peer = "primary",
+                                        .role = "follower"};
 };
 BOOST_DESCRIBE_STRUCT(BecameBackup, (), (view, primary))
 

@@ -10,6 +10,8 @@ World = collections.namedtuple('World', 'down killed paused slow busy leader had
 ACTIONS = ('put get cas propose transaction vote_no join leave transfer move split submit').split()
 VERDICTS = {0: 'pass', 1: 'failed', 2: 'refused', 4: 'undecided'}
 FIRST_LINE = 2
+# The facts that declare the role follower.
+STEPPING_DOWN = ('stepped_down', 'preempted', 'resigned', 'retired', 'became_backup')
 
 
 def text_of(story):
@@ -40,13 +42,16 @@ class Recording:
         result = self.run(*(['--trace', trace] if traced else []))
         self.verdict = VERDICTS.get(result.returncode, f'status {result.returncode}')
         report = json.loads(result.stdout or '{}')
-        reason = (report.get('reasons') or [{'text': ''}])[0]['text']
+        reasons, self.account = report.get('reasons', []), report.get('account', [])
+        reason = next((each['text'] for each in reasons if each['rule'] != 'account'), '')
+        self.remarked_lines = {int(line) for each in reasons if each['rule'] == 'account'
+                               for line in re.findall(r'line (\d+)', each['text'])}
         self.output = result.stderr + reason
         self.digest, self.end = report.get('digest'), report.get('virtual_time_ns')
-        line = re.match(r'(?:story: )?line (\d+)', reason)
+        line = re.match(r'(?:story: |the required expectation of )?line (\d+)', reason)
         self.line = int(line[1]) if line else None
         if any(v['property'] != 'story' for v in report.get('violations', [])) or (
-                self.verdict == 'undecided' and not reason.startswith('story')):
+                self.verdict == 'undecided' and not reason.startswith(('story', 'the required'))):
             self.verdict = 'another property'
         self.servers = [f'n{i + 1}' for i in range(story['nodes'])]
         self.states = {}
@@ -55,6 +60,7 @@ class Recording:
             self.events = [event for event in events if event['kind'] != 'violation']
             self.times = [event['time_ns'] for event in self.events]
             self.index()
+            self.mark_changes_of_role()
 
     def run(self, *flags):
         path = self.folder / 'story.json'
@@ -105,6 +111,20 @@ class Recording:
                     ballot, world = claim, world._replace(leader=node, had_leader=True)
             event['step'] = step
             self.worlds.append(world)
+
+    def mark_changes_of_role(self):
+        """Gives a `former_role` to each fact by which a server gains or gives up leadership."""
+        leading = set()
+        for event, before, then in zip(self.events, self.worlds, self.worlds[1:]):
+            node, fact = event.get('node'), event.get('fact')
+            leading -= then.down
+            if fact == 'elected':
+                leading.add(node)
+                if before.leader != then.leader:
+                    event['former_role'] = 'follower'
+            elif fact in STEPPING_DOWN and node in leading:
+                leading.remove(node)
+                event['former_role'] = 'leader'
 
     def count_before(self, time):
         return bisect.bisect_left(self.times, time)

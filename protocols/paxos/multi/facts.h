@@ -61,7 +61,8 @@ struct Preempted {
   static constexpr FactMeaning kMeaning{
       .sentence = "abandons round {round}: ballot {by_round}.{by} has preempted it",
       .subject = "round",
-      .peer = "by"};
+      .peer = "by",
+      .role = "follower"};
 };
 
 // --- phase 2
@@ -198,7 +199,8 @@ struct Retired {
   BOOST_DESCRIBE_CLASS(Retired, (), (round), (), ())
   static constexpr FactMeaning kMeaning{
       .sentence = "steps down in round {round}: the new configuration excludes it",
-      .subject = "round"};
+      .subject = "round",
+      .role = "follower"};
 };
 // A leader has stopped leading: `slot` was decided, possibly not with the value that it proposed.
 struct Resigned {
@@ -207,7 +209,8 @@ struct Resigned {
   BOOST_DESCRIBE_CLASS(Resigned, (), (round, slot), (), ())
   static constexpr FactMeaning kMeaning{
       .sentence = "steps down in round {round}: slot {slot} was chosen in another ballot",
-      .subject = "round"};
+      .subject = "round",
+      .role = "follower"};
 };
 
 // --- crashes
