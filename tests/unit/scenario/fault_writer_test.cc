@@ -39,6 +39,7 @@ INSTANTIATE_TEST_SUITE_P(
         R"({"every": "1s", "resume": "paused"})",
         R"({"when": {"fact": "elected", "node": "n3", "where": {"term": {">=": 2, "<": 9}},
                      "nth": 2, "times": 0}, "after": ["1ms", "2ms"], "wipe": "any"})",
+        R"({"when": {"fact": "elected", "where": {"term": {"!=": {">": 2}}}}, "crash": "any"})",
         R"({"at": "1s", "slow": {"target": "all", "service_time": "20ms"}, "for": "1s"})",
         R"({"at": "1s", "partition": {"isolate": "minority"}})",
         R"({"at": "1s", "partition": {"bridge": "n3"}})",
