@@ -83,7 +83,7 @@ LatePart<Part> read_late_part(const At& at, const detail::ServerWords::FindRef& 
       at, out, [&](Binding& binding) { out.example = make(binding); },
       ignored ? *ignored : reading);
   if (out.refs.empty()) return out;
-  out.read = [make, nodes, refs = out.refs](const ServerSets& servers) -> BoundPart<Part> {
+  out.bind = [make, nodes, refs = out.refs](const ServerSets& servers) -> BoundPart<Part> {
     Binding binding(refs, servers, *nodes);
     const std::shared_ptr<const Part> bound = make(binding);
     return {binding.problem() ? nullptr : bound, binding.explanation(), servers};

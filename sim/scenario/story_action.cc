@@ -117,20 +117,20 @@ class StoryActionReader final : public ActionReader {
     for (size_t i = 0; i < (is_list ? at.value.items.size() : 1); ++i) {
       const At item = is_list ? at.element(i) : at;
       if (item.value.text == "followers" && source_.protocol->has_leader()) {
-        entry_.subject.role = TargetKind::followers;
+        entry_.subject = ServerRef{item.value.text, {}, {TargetKind::followers, {}}};
       } else {
         subject(item);
       }
-      const auto [role, named] = entry_.subject;
-      const bool may_be_several = named || (role && selection_of(*role) == Selects::every);
+      const std::optional<ServerRef>& late = entry_.subject;
+      const bool may_be_several =
+          late && (late->entry || selection_of(late->role.kind) == Selects::every);
       if (!is_list && (!may_be_several || source_.rules.has(quirk::entries_act_in_part))) return;
-      if (role || named) {
-        entry_.subjects.refs.push_back(
-            {item.value.text, named, {role.value_or(TargetKind::all), {}}});
+      if (late) {
+        entry_.subjects.refs.push_back(*late);
       } else {
         entry_.call.subjects.push_back(entry_.call.subject);
       }
-      entry_.subject = {};
+      entry_.subject.reset();
       entry_.call.subject = kNoNode;
     }
     entry_.subjects.written = entry_.call.subjects;
@@ -207,7 +207,7 @@ class StoryActionReader final : public ActionReader {
     return NodeId(0);
   }
 
-  NodeId late_server(const At& at, LateServer& late) {
+  NodeId late_server(const At& at, std::optional<ServerRef>& late) {
     if (const NodeId found = find_server(at.value.text); found.valid()) return found;
     std::vector<TargetKind> roles;
     if (source_.protocol->has_leader()) roles = {TargetKind::leader, TargetKind::follower};
@@ -216,11 +216,13 @@ class StoryActionReader final : public ActionReader {
     if (option("when")) roles.push_back(TargetKind::reporter);
     std::vector<std::string> names;
     for (const TargetKind role : roles) {
-      if (names.emplace_back(enum_name(role)) == at.value.text) late.role = role;
+      if (names.emplace_back(enum_name(role)) == at.value.text)
+        late = ServerRef{at.value.text, {}, {role, {}}};
     }
-    if (!late.role) late.entry = entry_named(source_.events.value, index_, at.value.text);
+    const std::optional<uint32_t> named = entry_named(source_.events.value, index_, at.value.text);
+    if (!late && named) late = ServerRef{at.value.text, named};
     names.emplace_back(R"(an earlier entry's "name")");
-    return late.role || late.entry ? kNoNode : named_server(at, names);
+    return late ? kNoNode : named_server(at, names);
   }
 
   void read_list(const At& at, ActionResult& out) {

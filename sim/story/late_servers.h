@@ -86,7 +86,7 @@ struct BoundPart {
 template <class Part>
 struct LatePart : ServerRefs {
   std::shared_ptr<const Part> example{};  // has arbitrary servers for `refs`; null: no such part
-  std::function<BoundPart<Part>(const ServerSets&)> read{};  // null without `refs`
+  std::function<BoundPart<Part>(const ServerSets&)> bind{};  // null without `refs`
 };
 
 }  // namespace ordain

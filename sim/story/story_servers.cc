@@ -24,7 +24,8 @@ bool StoryDirector::awaits_first_leader(TargetKind role) const {
 // Gives the call the servers of its names and roles.
 StoryDirector::Obstacle StoryDirector::address(const Firing& firing, ActionCall& call) const {
   const StoryEntry& entry = story_.entries[firing.index()];
-  if (entry.subject.entry && progress_.entries[*entry.subject.entry].servers.size() > 1)
+  if (entry.subject && entry.subject->entry &&
+      progress_.entries[*entry.subject->entry].servers.size() > 1)
     return {"it takes one server, but its name stood for several", true};
   if (!resolve(entry.to, firing, call.to) || !resolve(entry.subject, firing, call.subject))
     return {"no server had the name or role that it addresses"};
@@ -45,12 +46,13 @@ StoryDirector::Obstacle StoryDirector::address(const Firing& firing, ActionCall&
 }
 
 // Leaves `out` as it is unless the server is chosen late. Returns false if there is none yet.
-bool StoryDirector::resolve(const LateServer& server, const Firing& firing, NodeId& out) const {
-  if (!server.entry && !server.role) return true;
+bool StoryDirector::resolve(const std::optional<ServerRef>& server, const Firing& firing,
+                            NodeId& out) const {
+  if (!server) return true;
   std::vector<NodeId> found;
-  if (server.entry) found = progress_.entries[*server.entry].servers;
-  if (server.role && !awaits_first_leader(*server.role))
-    found = nodes_of_target(world_, {*server.role, {}, group_}, firing.id, firing.reporter);
+  if (server->entry) found = progress_.entries[*server->entry].servers;
+  if (!server->entry && !awaits_first_leader(server->role.kind))
+    found = nodes_of_target(world_, {server->role.kind, {}, group_}, firing.id, firing.reporter);
   if (found.empty() || !world_.groups().is_server(found.front())) return false;
   out = world_.groups()[group_].inside(found.front());
   return true;
