@@ -61,6 +61,7 @@ void add_clauses(const StoryAccount& account, EntryOutcome outcome, std::vector<
 
 void add_rows(const EntryAccount& entry, const EntryRuns& one, AccountOf scope,
               std::vector<AccountRow>& out) {
+  if (one.outcome == failed) return;  // the violation has its own rows
   const EntryEvidence& example = one.example;
   std::string text = entry.label;
   if (one.is_gap()) text += std::string(" was ") + predicate_of(one.outcome);
@@ -72,7 +73,7 @@ void add_rows(const EntryAccount& entry, const EntryRuns& one, AccountOf scope,
   } else if (!one.is_gap()) {
     const EntryRuns* met = entry.find(held);
     text += "; it held in " + std::to_string(met != nullptr ? met->runs : 0);
-  } else if (has_notable_gap(entry)) {
+  } else {
     text += (runs > 1 ? "; in the first, " : ": ") + example.reason;
   }
   out.push_back({one.is_gap() ? "entry" : "excused", text});
@@ -122,13 +123,28 @@ std::string unexercised_requirements(const StoryAccount& account) {
 
 std::vector<AccountRow> account_rows(const StoryAccount& account, AccountOf scope) {
   std::vector<AccountRow> out;
-  for (const EntryAccount& entry : account.entries) {
+  std::vector<std::string> rare;  // the entries whose gaps share one row
+  for (size_t i = 0; i < account.entries.size(); ++i) {
+    const EntryAccount& entry = account.entries[i];
+    bool has_rare_gap = false;
     for (const EntryRuns& one : entry.outcomes) {
-      if (one.is_listed()) account_text::add_rows(entry, one, scope, out);
+      if (!one.is_listed()) continue;
+      if (one.is_gap() && !account_text::has_notable_gap(entry)) {
+        has_rare_gap = true;
+      } else {
+        account_text::add_rows(entry, one, scope, out);
+      }
     }
+    if (has_rare_gap) rare.push_back(account_text::short_name(account.entries, i));
     if (scope == AccountOf::campaign && !entry.ignored_event.empty())  // a single run warns
       out.push_back({"ignored", "in at least one run, " + entry.ignored_event});
   }
+  if (!rare.empty()) {
+    out.push_back(
+        {"entry", account_text::subject_of(rare) + "not fully exercised in some disturbed runs"});
+  }
+  std::stable_sort(out.begin(), out.end(),
+                   [](const AccountRow& a, const AccountRow& b) { return a.label < b.label; });
   return out;
 }
 

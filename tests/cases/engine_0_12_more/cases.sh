@@ -17,6 +17,14 @@ case_system_campaign() {
   holds "r['resumed_runs'] == 18 and len(r['scenarios']) == 3"
 }
 
+# A story's resume file has no account, so its counts of expectations go into the new one.
+case_story_campaign() {
+  exits 0 "$ORDAIN" fuzz 2pc/blocked --nemesis auto --runs 12 --resume story.resume --format json
+  holds "r['resumed_runs'] == 8"
+  holds 'all(e["held"] == s["account"][e["entry"]]["outcomes"][0]["runs"] > 4
+    for s in r["scenarios"] for e in s["story"]["expectations"])'
+}
+
 # The repro of a job replays. Its workers share files, and its .env has a value of two lines.
 case_job() { # slow
   replays job_repro.json --cluster job

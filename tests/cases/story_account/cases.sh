@@ -1,0 +1,143 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+. "$CASES/stories/story.sh"
+
+# outcomes FILE OUTCOME...: the run passes with these outcomes, and remarks on any gap.
+outcomes() {
+  exits 0 "$ORDAIN" run "$1" --seed 1 --format json
+  holds "[e['outcome'] for e in r['account']] == '${*:2}'.split()"
+  holds 'any(e["rule"] == "account" for e in r["reasons"]) ==
+    any(e["outcome"] in ("in_part", "not_exercised") for e in r["account"])'
+}
+
+# A story that goes as written has its evidence in JSON, and no remark.
+case_quiet() {
+  story '"drop": {"message": "AppendEntries", "first": 2}' '"put": {"x": 1}, "expect": "ok"' \
+    '"at": "2s", "crash": "n3"' '"never": {"fact": "elected", "nth": 9}, "for": "1s"'
+  outcomes s.json held held held held
+  holds 'r["account"][0]["messages"] == 2 and r["account"][2]["servers"] == ["n3"]'
+  holds '[r["account"][3][k] for k in ("servers", "from_ns", "until_ns")] == [["n1", "n2"], 2e9, 3e9]'
+  exits 0 "$ORDAIN" run s.json --runs 3
+  ! grep -E 'exercised|^story' stdout || fail 'the report is not quiet'
+}
+
+# Every command names a fault that selects no message.
+case_reversed_drop() {
+  outcomes reversed_drop.json not_exercised held
+  for command in run fuzz; do
+    exits 0 "$ORDAIN" $command reversed_drop.json --runs 4
+    prints '; line 2 was not exercised'; prints 'it selected no message'
+    prints '0 of 4 runs went as written'
+  done
+  exits 0 "$ORDAIN" explore reversed_drop.json --faults 1 --quiet; prints 'line 2 was not exercised'
+}
+
+# A campaign counts the runs in which a fault was idle, however it is split.
+case_some_seeds() {
+  story '"put": {"x": 1}' '"drop": {"message": "AppendEntries", "from": "n1"}, "for": "100ms"'
+  idle=0
+  for seed in {1..8}; do
+    exits 0 "$ORDAIN" run s.json --seed "$seed"
+    ! grep -q '^PASSED.*line 3 was not exercised' stdout || idle=$((idle + 1))
+  done
+  exits 0 "$ORDAIN" run s.json --seeds 1..8 --jobs 2
+  prints 'line 3 was not exercised in some runs'; prints "not exercised in $idle runs"
+  fuzz=("$ORDAIN" fuzz s.json --strategy random --format json)
+  exits 0 "${fuzz[@]}" --runs 8
+  same="r['scenarios'][0]['account'] == $(value 'r["scenarios"][0]["account"]')"
+  exits 0 "${fuzz[@]}" --runs 3 --resume state
+  exits 0 "${fuzz[@]}" --runs 8 --resume state; holds "$same"
+  for shard in 0 1; do exits 0 "${fuzz[@]}" --runs 8 --shard $shard/2 --report reports/; done
+  exits 0 "$ORDAIN" merge reports --format json; holds "$same"
+}
+
+# A state that is expected on `all` holds only in part while a server is down.
+case_all_but_one() {
+  outcomes all_but_one.json held held held in_part
+  holds 'r["account"][3]["reason"] == "n3 was down"'
+}
+
+# A `never` that ends before the first action has watched nothing of the story.
+case_never_at_the_top() {
+  outcomes never_at_the_top.json not_exercised held held
+  never='"never": {"fact": "elected", "nth": 9}, "for": "1s"'
+  story "$never" '"put": {"x": 1}'; outcomes s.json in_part held
+  story "$never"', "wait": false' '"put": {"x": 1}'; outcomes s.json held held
+}
+
+# A `never` watches a server only while it is up.
+case_down_throughout() {
+  never() { echo '"never": {"fact": "elected", "nth": 9, "node": '"$1"'}, "for": "1s"'; }
+  story '"put": {"x": 1}' '"crash": "n3", "for": "3500ms"' "$(never '"n3"')" \
+    "$(never '["n2", "n3"]')" "$(never '"n3"')"', "since": "start"' "$(never '"n3"')"
+  outcomes s.json held held not_exercised in_part held held
+}
+
+# A Byzantine server counts only if it deviates.
+case_byzantine() {
+  story '"byzantine": "n1"' '"put": {"x": 1}'; outcomes s.json not_exercised held
+  lie='"lie": {"message": "Prepare", "from": "n1", "set": {"ballot.round": 7}}'
+  protocol=paxos story '"byzantine": "n1"' "$lie" '"propose": "red", "to": "n1", "timeout": "9ms"'
+  outcomes s.json held held held
+  sed -i 's/"byzantine": "n1"/"byzantine": ["n1", "n2"]/' s.json
+  outcomes s.json in_part held held
+}
+
+# `fuzz` names an entry that every disturbed run skips, and a requirement below it is undecided.
+case_skipped() {
+  story '"put": {"x": 1}' '"crash": "n1"' '"wipe": "n1"' \
+    '"never": {"fact": "elected", "nth": 99}, "for": "10ms"'
+  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 4
+  prints 'line 4 (wipe n1) was not exercised in 3 runs'
+  exits 4 "$ORDAIN" fuzz s.json --nemesis auto --runs 4 --set /events/3/required=true
+  prints 'was not exercised in any disturbed run'
+}
+
+# `explore` names the first placement that breaks an expectation, and fails there if it is required.
+case_never_in_doubt() {
+  explore=("$ORDAIN" explore never_in_doubt.json --faults 1 --seed 1)
+  exits 0 "${explore[@]}"; prints 'line 3 were excused in some runs'; prints 'first broken by'
+  exits 0 "${explore[@]}" --format json
+  first=$(value 'r["account"][1]["outcomes"][-1]["faults"]')
+  exits 1 "${explore[@]}" --set /events/1/required=true --save-repro r.json --format json
+  holds "[(v['property'], v['faults']) for v in r['violations']] == [('story', $first)]"
+  exits 0,1 "$ORDAIN" replay r.json --strict --format json
+  holds 'r["account"][1]["outcome"] == "failed"'
+}
+
+# Shrinking keeps the premises of a required expectation, above it and below it.
+case_required_shrinks() {
+  keys='"disturbed": true, "faults": [{"drop": {"message": "Decision"}}, {"at": "9ms", "pause": "n1", "for": "1ms"}],'
+  put='"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"'
+  expect='"expect": {"fact": "decided", "node": "n1"}, "timeout": "1s", "required": true'
+  shrinks() {
+    protocol=2pc story "$@"
+    exits 1 "$ORDAIN" run s.json --save-repro r.json
+    exits 0 "$ORDAIN" shrink r.json --jobs 1 --out shrunk.json
+    exits 0 "$ORDAIN" run shrunk.json --set '/faults=[]' --set '/expect={"verdict": "pass"}'
+    mv shrunk.json stdout
+    holds 'len(r["events"]) == 2 and len(r["faults"]) == 1'
+  }
+  shrinks "$put" "$expect" '"wait": "1s"'
+  shrinks "$expect"', "wait": false' "$put"
+}
+
+# A required expectation passes if it holds, and is undecided if it checks nothing.
+case_required() {
+  get='"at": "1s", "get": "x", "required": true, "expect": 1'
+  keys='"disturbed": true,' ends 0 '"put": {"x": 1}' "$get"
+  keys='"disturbed": true,' ends 1 '"put": {"x": 2}' "$get"
+  keys='"disturbed": true,' ends 4 '"restart": "n1"' "$get"
+  exits 4 "$ORDAIN" run never_at_the_top.json --set /events/0/required=true
+  keys='"continuation": {"events": [{"at": "900ms", "crash": "all"}]},' ends 1 '"put": {"x": 1}' "$get"
+  keys='"continuation": {"events": [{"at": "900ms", "put": {"x": 2}}]},' ends 0 '"put": {"x": 1}' "$get"
+  prints '; line 3 was excused'
+}
+
+# Only an expectation can be required.
+case_required_errors() {
+  ends 2 '"get": "x", "required": true'; prints 'no expectation to require'
+  ends 2 '"get": "x", "expect": 1, "required": "yes"'; prints 'true or false'
+  ends 2 '"wait": "1s", "required": true'
+  ends 2 '"get": "x"' '"crash": "n1", "required": true'
+}
