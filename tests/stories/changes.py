@@ -3,12 +3,22 @@
 A change excuses a command only if its function recognises both the input and the effect, and the
 programs agree again under the baseline's `fault_semantics`. None excuses a saved run.
 """
+import functools
 import json
 
 from commands import DRIFT_BOUND
+from corrections import EqualBySpelling, RolesAfterTheFact, WholeElements, is_corrected
 
 RECOVERY_PROPERTIES = {'ac5_termination', 'decided_in_core', 'durability', 'promise_monotonic'}
 DISK_LOSSES = {'wipe', 'bit_rot', 'lying_fsync'}
+
+
+def without_additions(part):
+    """Takes an object of a report, and removes what the baseline lacks: a story's account."""
+    part.pop('account', None)
+    if 'reasons' in part:
+        part['reasons'] = [each for each in part['reasons'] if each['rule'] != 'account']
+    return part
 
 
 def violated(observation):
@@ -43,4 +53,9 @@ CHANGES = {
     'a property no longer believes what a restarted node says it has kept': distrusts_recovery,
     "a scenario's bound on clock drift limits the default swarm": bounds_drift,
     'a twin has the timers that its server set while it was honest': copies_timers,
+    'a change of leadership also matches the former role':
+        functools.partial(is_corrected, RolesAfterTheFact),
+    'two spellings of a pattern are equal': functools.partial(is_corrected, EqualBySpelling),
+    "a message's list matches by some fields of its elements":
+        functools.partial(is_corrected, WholeElements),
 }

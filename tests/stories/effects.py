@@ -22,6 +22,14 @@ class Effects(Patterns):
             self.findings.append(Finding(time, step.line, kind, why))
         return NEVER
 
+    def unmet(self, step, moment, why):
+        """Rule 4. Returns the end of an entry whose expectation is not met."""
+        is_required = step.entry.get('required') and not step.is_moot
+        if is_required or not self.run.story.get('disturbed'):
+            return self.note(step, moment.time, 'failed', why)
+        step.is_excused = True
+        return moment
+
     def begins(self, step, due, event, target, client=lambda count: YES):
         """Checks that `event` is the entry's first opportunity. The functions take event counts."""
         def ability(count):
@@ -84,6 +92,9 @@ class Effects(Patterns):
 
     def inject(self, step, due):
         verb, target = step.verb, step.entry[step.verb]
+        if verb == 'wipe' and self.run.story.get('disturbed'):
+            step.is_moot, step.begin = True, due._replace(exact=False)
+            return due
         if verb == 'end':
             return self.end_fault(step, due)
         if verb not in FAULTS or '#' in str(target):
@@ -236,8 +247,10 @@ class Effects(Patterns):
         step.result = self.result(step, first, last, limit)
         if step.result != 'no response' and not step.servers:
             step.servers, step.bound = [run.events[last['step']].get('peer')], after(last)
-        if 'expect' in entry and not self.is_expected(step, last):
-            return self.note(step, last['time_ns'], 'failed', 'result')
+        if 'expect' in entry and not self.is_expected(step, lambda key: set()):
+            if not self.is_expected(step, lambda key: self.written(key, last)):
+                return self.unmet(step, after(last), 'result')
+            step.is_excused = True
         return after(last)
 
     def result(self, step, first, last, limit):

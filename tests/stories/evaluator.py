@@ -5,12 +5,13 @@ not order independent events of one instant. A story whose verdict depends on th
 """
 import contextlib
 import itertools
-import json
 
+from account import IDLE, of_entry
 from effects import Effects
 from faults import wrong_effects
-from recording import ACTIONS, FIRST_LINE
-from steps import NEVER, MAX_WAIT, START, Moment, Step, Tie, after, follows, later, ns, verb_of
+from patterns import compared_parts
+from recording import ACTIONS, FIRST_LINE, words_of
+from steps import NEVER, MAX_WAIT, START, Moment, Step, Tie, after, later, ns, verb_of
 
 
 class Evaluator(Effects):
@@ -19,6 +20,7 @@ class Evaluator(Effects):
         self.steps = []
         for line, entry in enumerate(run.story['events'], FIRST_LINE):
             step = Step(entry, line, verb_of(entry))
+            step.is_moot = 'required' in entry and any(above.is_moot for above in self.steps)
             ends = [self.carry_out(step, due) for due in self.schedule(step)]
             step.end = max(ends) if max(ends).time <= run.end else NEVER
             self.steps.append(step)
@@ -51,7 +53,18 @@ class Evaluator(Effects):
         # An action or wait that expects nothing has happened once it has begun.
         left = [s for s in self.steps if s.end == NEVER and (
             s.begin == NEVER or s.verb not in (*ACTIONS, 'wait') or 'expect' in s.entry)]
-        return stuck | {('undecided', left[0].line)} if left else {('pass', None)}
+        if left:
+            return stuck | {('undecided', left[0].line)}
+        required = {s.line: of_entry(self, s)['outcome'] for s in self.steps
+                    if 'required' in s.entry}
+        return {('undecided', line) for line, outcomes in required.items() if IDLE in outcomes} | (
+            set() if {IDLE} in required.values() else {('pass', None)})
+
+    def is_in_scope(self):
+        """The manual does not say when a disturbed run skips an entry that cannot happen."""
+        return not self.run.story.get('disturbed') or not (
+            any(finding.kind == 'missed' for finding in self.findings)
+            or not self.findings and any(step.end == NEVER for step in self.steps))
 
     # The order of entries
 
@@ -133,43 +146,48 @@ class Evaluator(Effects):
             return self.note(step, deadline.time, 'missed', 'name')
         if step.verb == 'never' and self.origin(step).time > deadline.time:
             return self.note(step, deadline.time, 'missed', 'since')
+        step.window = step.begin if 'state' in pattern else self.origin(step)
         if 'state' in pattern:
             seen = self.find_state(step, max(step.begin, named), deadline)
         else:
             seen = max(self.find_event(step, deadline), step.begin, named)
         if step.verb == 'never':
-            return deadline if seen == NEVER else self.note(step, seen.time, 'failed', 'never')
+            return deadline if seen == NEVER else self.unmet(step, seen, 'never')
         step.bound = seen
-        return self.note(step, deadline.time, 'failed', 'expect') if seen == NEVER else seen
+        return self.unmet(step, deadline, 'expect') if seen == NEVER else seen
 
     def find_event(self, step, deadline):
         pattern = {'nth': 1, **step.entry[step.verb]}
-        step.identity = json.dumps([self.unnamed(pattern), step.entry.get('since')], sort_keys=True)
+        step.identity = self.identity(pattern) + step.entry.get('since', '')
         origin, taken = self.origin(step), self.taken(step)
         found = list(itertools.islice(self.matches(pattern, origin, True, taken), pattern['nth']))
         if step.verb == 'expect':
-            step.required = [e['event'] for first in found for e in self.broadcast(pattern, first)]
-        if len(found) < pattern['nth'] or follows(found[-1], deadline):
+            step.required = [e['event'] for first in found for e in self.broadcast(pattern, first)
+                             if deadline == START or e['time_ns'] <= deadline.time]
+        if len(found) < pattern['nth'] or self.follows(found[-1], deadline):
             return NEVER
         step.servers = [found[-1]['node']]
         return after(found[-1])
+
+    def servers_of_state(self, pattern):
+        return pattern.get('node', 'all' if 'same' in words_of(pattern) else 'any')
 
     def find_state(self, step, begin, deadline):
         run, pattern = self.run, step.entry[step.verb]
         by_facts = run.story['protocol'] == 'raft' and 'disk' not in run.story and (
             pattern['state'].keys() <= {'role', 'current_term'})
         observe = run.raft_state if by_facts else run.state
-        combine = all if step.verb == 'expect' and 'node' in pattern else any
+        wanted, target = pattern['state'], self.servers_of_state(pattern)
+        one_suffices = target == 'any' or step.verb == 'never' and 'same' not in words_of(wanted)
 
         def holds(count):
-            world, target = run.worlds[count], pattern.get('node', 'all')
-            if target == 'majority':
-                return 2 * sum(self.fits(pattern['state'], observe(node, count))
-                               for node in set(run.servers) - world.down) > len(run.servers)
-            nodes = self.members(target, world) - (world.down if target == 'all' else set())
-            return bool(nodes) and combine(
-                node not in world.down and self.fits(pattern['state'], observe(node, count))
-                for node in sorted(nodes))
+            world = run.worlds[count]
+            nodes = self.members('all' if target == 'majority' else target, world)
+            states = [observe(node, count) for node in sorted(nodes - world.down)]
+            enough = (len(nodes) // 2 + 1 if target == 'majority' else 1 if one_suffices
+                      else len(states if target == 'all' else nodes))
+            values = [compared_parts(wanted, state) for state in states if self.fits(wanted, state)]
+            return any(values.count(value) >= enough for value in values)
 
         first = max(begin.count, run.count_before(begin.time))
         settled, last = run.count_before(begin.time + 1), run.count_before(deadline.time + 1)
@@ -179,5 +197,5 @@ class Evaluator(Effects):
         if count is None:
             return NEVER
         if (count < settled and not holds(settled)) or run.times[count - 1] == deadline.time:
-            raise Tie
+            self.tie()
         return begin if count <= settled else after(run.events[run.events[count - 1]['step']])

@@ -30,6 +30,9 @@ WITH_MASTER = ('mapreduce', 'rdd', 'sharded_store')
 ODD_KEYS = [['01', '001', '1'], ['k1', '1', 'k01'], ['007', '7', 'x'], ['0x10', '16', 'k0'],
             ['101', '20241001', '-1'], ['n1', 'leader', 'null'], ['X', 'x', 'größe']]
 VALUES = [1, 2, 3, 7, 65536, 10**12, 'red', 'Red', 'blue', 'k0', 'x', 'a-b', 'é', 'pending']
+SETS = ('voters', 'participants', 'members', 'hosts')
+# The lists of structs in messages, with a field of their elements.
+LISTS = {('raft', 'entries'): 'term', ('multi_paxos', 'pvalues'): 'slot'}
 NODE = re.compile(r'n\d')
 
 
@@ -39,6 +42,7 @@ def inverted(story, line):
     entry = story['events'][line - FIRST_LINE]
     if verb_of(entry) in ACTIONS:
         del entry['expect']
+        entry.pop('required', None)
     elif 'never' in entry:
         entry.update(expect=entry.pop('never'), timeout=entry.pop('for'))
     elif words_of(story).count(entry['name']) == 1:
@@ -46,6 +50,14 @@ def inverted(story, line):
     else:
         return None
     return story
+
+
+def as_same(pattern):
+    """Requires equal values of the field that a pattern of states tests."""
+    key = next(iter(pattern)) if isinstance(pattern, dict) else ''
+    if not key.isidentifier() or key == 'contains':
+        return {'same': True}
+    return {key: as_same(None if key == 'values' else pattern[key])}
 
 
 class Generator:
@@ -236,6 +248,9 @@ class Generator:
             steps = steps[:max(reached, 1)]
         self.has_client = 'clients' in self.story or any(
             step.verb in COMMIT + ['propose', 'submit'] for step in steps)
+        if self.chance(0.05):
+            early = {'never': {'fact': self.fact}, 'for': self.span(self.pick([20, 150]))}
+            self.entries.append(self.named(early))
         for step in steps:
             self.entries.append(copy.deepcopy(step.entry))
             if step.verb in ACTIONS and self.chance(0.4):
@@ -248,6 +263,16 @@ class Generator:
         may_hang = reached < len(steps) or any('when' in entry for entry in self.entries)
         if self.chance(0.97 if may_hang else 0.2):
             story['duration'] = '1500ms'
+        # A disturbed run skips the faults that a protocol does not tolerate.
+        if not may_hang and self.chance(0.5) and all(
+                s.verb in (*ACTIONS, 'wait') or self.roles and s.verb not in ('wipe', 'clock')
+                for s in steps):
+            story['disturbed'] = True
+            if self.chance(0.3):
+                self.entries.insert(0, self.named({'wipe': self.servers[-1]}))
+        for entry in self.entries:
+            if not self.is_baseline and entry.keys() & {'expect', 'never'} and self.chance(0.3):
+                entry['required'] = True
         return story
 
     def result(self, step):
@@ -274,10 +299,15 @@ class Generator:
         boundary = self.pick([min(above.begin.time, now), now])
         event = self.event_near(boundary, ahead=self.chance(0.85 if verb == 'expect' else 0.3))
         entry = {verb: self.pattern(event), length: self.span(200)}
+        changes = [e for e in self.known.run.kinds['fact'] if 'former_role' in e]
+        if changes and self.chance(0.3):
+            event = self.pick(changes + 4 * [e for e in changes if e['fact'] != 'elected'])
+            role = self.pick([event['former_role'], *self.roles])
+            entry.update({verb: {'fact': event['fact'], 'node': role}, 'since': 'start'})
         earlier = [e['expect'] for e in self.entries
                    if verb_of(e) == 'expect' and 'state' not in e['expect']]
         if earlier and self.chance(0.35):
-            entry[verb] = dict(reversed(self.pick(earlier).items()))
+            entry[verb] = self.respelled(self.pick(earlier))
         time = event['time_ns']
         if self.chance(0.15):
             now = max(0, time + self.pick([-1, 0, 1, -10**7 - 1]))
@@ -293,6 +323,21 @@ class Generator:
         if self.chance(0.1):
             entry['wait'] = False
         return entry
+
+    def respelled(self, pattern):
+        pattern = dict(reversed(pattern.items()))
+        if self.chance(0.5):
+            return pattern
+        if 'where' in pattern and self.chance(0.5):
+            pattern['where'] = {key: {'=': wanted} if type(wanted) is int else wanted
+                                for key, wanted in pattern['where'].items()}
+        if 'fact' in pattern and self.protocol not in WITH_MASTER:
+            pattern.setdefault('node', self.pick(['any', self.servers]))
+        elif 'sent' in pattern and 'from' in pattern:
+            pattern['node'] = pattern.pop('from')
+        elif 'fact' not in pattern:
+            pattern.setdefault('to', 'any')
+        return pattern
 
     def event_near(self, time, ahead):
         kinds = self.known.run.kinds
@@ -362,12 +407,25 @@ class Generator:
             is_count = 0 < value < 1000 and field not in ('first', 'end')
             return [value, {self.pick(['<', '<=', '>', '>=', '!=']): value}] if is_count else []
         if value in self.servers:
-            return [value, self.alias(value) if self.modern else value]
-        if isinstance(value, list) and field in ('voters', 'participants', 'members', 'hosts'):
-            is_set = self.modern and value and all(node in self.servers for node in value)
-            return [value[::-1], [self.alias(value[0]), *value[1:]]] if is_set else []
+            return [value, self.alias(value) if self.modern else value] + [
+                {self.pick(['<', '>=']): self.pick(self.servers[1:])}] * (not self.is_baseline)
+        if isinstance(value, list):
+            return self.list_conditions(field, value) if self.modern else []
         is_choice = field in ('outcome', 'vote', 'reason', 'kind', 'role', 'phase', 'status')
         return [value, value, {'!=': value}] if is_choice and isinstance(value, str) else []
+
+    def list_conditions(self, field, value):
+        size = {'size': self.pick([len(value), {'<': len(value) + self.pick([0, 1])}])}
+        if field in SETS and value and all(node in self.servers for node in value):
+            old = [value[::-1], [self.alias(value[0]), *value[1:]]]
+            new = [size, {'contains': self.alias(self.pick(self.servers))}]
+        elif key := LISTS.get((self.protocol, field)):
+            column = [element[key] for element in value]
+            old = [[{key: each} for each in column or [1]]] * 3
+            new = [size, 'empty', {key: column}, {'contains': {key: self.pick([*column, 2])}}]
+        else:
+            return []
+        return old if self.is_baseline else [*old, *new, {'!=': self.pick(old + new)}]
 
     def state_expectation(self, verb, length, now):
         run, node = self.known.run, self.pick(self.servers)
@@ -409,4 +467,8 @@ class Generator:
                          if not self.known.fits(each, run.state(other, count))]
             options = differing if differing and self.chance(0.6) else options
         pattern = {'state': self.pick(options), 'node': self.pick(nodes)}
+        if pattern['node'] != node and not self.is_baseline and self.chance(0.4):
+            pattern['state'] = {**self.pick([{}, self.pick(options)]), **as_same(pattern['state'])}
+            if pattern['node'] == 'all' and self.chance(0.5):
+                del pattern['node']
         return {verb: pattern, length: self.span(10)}

@@ -9,6 +9,8 @@ import re
 import shutil
 import subprocess
 
+from changes import without_additions
+
 # Other strings are sentences or paths, so only their keys count.
 NAMES = set('''digest original_digest fingerprint part_of verdict property rule outcome seed
     first_seed last_seed node kind kinds mutant protocol scenario strategy cut_by unchecked
@@ -92,8 +94,8 @@ class Observation:
             capture_output=True, encoding='utf-8', errors='replace', check=False)
         self.status, self.errors = done.returncode, done.stderr
         own_rules = ('old_rules', engine)  # for the baseline, they are not old
-        self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: dict(
-            pair for pair in pairs if pair != own_rules))
+        self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: (
+            without_additions(dict(pair for pair in pairs if pair != own_rules))))
         self.values = collections.defaultdict(list, status=[self.status])
         flatten(without_account(self.report), 'report', self.values)
         self.repros = [path.read_text(encoding='utf-8') for path in sorted(folder.glob('*.json'))

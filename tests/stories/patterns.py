@@ -1,8 +1,9 @@
 """Rules 3 and 4: which events and results match what a story writes."""
+import json
 import operator
 
 from recording import FIRST_LINE, listed, words_of
-from steps import SOURCES, Finding, Moment, follows, ns, verb_of
+from steps import SOURCES, Finding, Moment, Tie, ns, verb_of
 
 ORDERS = {'<': operator.lt, '<=': operator.le, '>': operator.gt, '>=': operator.ge}
 
@@ -19,6 +20,31 @@ def keys_of(entry):
 
 def ballot_name(ballot):
     return f"{ballot['round']}.{ballot['node']}"
+
+
+def is_set(values):
+    """Generated patterns have no lists of words but those of servers."""
+    return all(isinstance(value, str) for value in values)
+
+
+def plainly(wanted):
+    """One spelling for equal conditions."""
+    if isinstance(wanted, dict):
+        parts = {key: plainly(part) for key, part in wanted.items()}
+        return parts.get('=', parts)
+    return [] if wanted == 'empty' else wanted
+
+
+def part_of(actual, key):
+    if isinstance(actual, list):
+        return len(actual) if key == 'size' else [element[key] for element in actual]
+    return actual.get(key)
+
+
+def compared_parts(wanted, actual):
+    """The values of a state for which the pattern says `same`."""
+    return [actual if key == 'same' else compared_parts(part, part_of(actual, key))
+            for key, part in wanted.items() if 'same' in words_of({key: part})]
 
 
 class Patterns:
@@ -42,7 +68,8 @@ class Patterns:
 
     def members(self, target, world):
         servers = set(self.run.servers)
-        roles = {'all': servers, 'leader': {world.leader} - {None}, 'paused': world.paused,
+        roles = {'all': servers, 'any': servers, 'leader': {world.leader} - {None},
+                 'paused': world.paused,
                  'follower': servers - world.down - {world.leader}, 'crashed': world.down & servers}
         return {node for word in listed(self.unnamed(target)) for node in roles.get(word, [word])}
 
@@ -50,6 +77,8 @@ class Patterns:
         """The value with servers instead of names."""
         if isinstance(value, dict):
             return {key: self.unnamed(part) for key, part in value.items()}
+        if isinstance(value, list) and not is_set(value):
+            return [self.unnamed(part) for part in value]
         if isinstance(value, list):
             return sorted({word for part in value for word in listed(self.unnamed(part))})
         if value not in self.names:
@@ -61,21 +90,35 @@ class Patterns:
         return max((self.names[word].bound for word in words_of(pattern) if word in self.names),
                    default=Moment(0))
 
+    def tie(self):
+        raise Tie
+
+    def follows(self, event, moment):
+        if event['time_ns'] == moment.time and event['event'] >= moment.count and not moment.exact:
+            self.tie()
+        return (event['time_ns'], event['event']) >= moment[:2]
+
+    def meets(self, key, wanted, actual, field):
+        """Whether the value meets one member of a condition that is an object."""
+        if key in ('=', '!='):
+            return self.fits(wanted, actual, field) == (key == '=')
+        if key == 'same' or actual is None:
+            return key == 'same'
+        if key in ORDERS:
+            return ORDERS[key](actual, ns(wanted) if field == 'lasted' else wanted)
+        if key == 'contains':
+            return any(self.fits(wanted, element) for element in actual)
+        if field == 'values' and isinstance(actual, list):
+            actual = {self.keys.get(stored, stored): value for stored, value in actual}
+        return self.fits(wanted, part_of(actual, key), key)
+
     def fits(self, wanted, actual, field=None):
         if isinstance(wanted, dict):
-            if 'contains' in wanted:
-                return any(self.fits(wanted['contains'], element) for element in actual)
-            if 'size' in wanted and isinstance(actual, list):
-                return self.fits(wanted['size'], len(actual))
-            if field == 'log' and 'term' in wanted:
-                return wanted['term'] == [element['term'] for element in actual]
-            if field == 'values' and isinstance(actual, list):
-                actual = {self.keys.get(key, key): value for key, value in actual}
-            return all(not self.fits(part, actual, field) if key == '!='
-                       else ORDERS[key](actual, ns(part) if field == 'lasted' else part)
-                       if key in ORDERS
-                       else actual is not None and self.fits(part, actual.get(key), key)
-                       for key, part in wanted.items())
+            return all(self.meets(key, part, actual, field) for key, part in wanted.items())
+        if isinstance(wanted, list) and not is_set(wanted):
+            return len(wanted) == len(actual) and all(map(self.fits, wanted, actual))
+        if wanted == 'empty':
+            return actual == []
         if isinstance(actual, int) and field in ('key', 'txn'):
             actual = self.keys.get(actual) if field == 'key' else txn_name(actual)
         if field == 'writer':
@@ -87,9 +130,19 @@ class Patterns:
         ends = {'node': 'node', 'from': 'node', 'to': 'peer'}
         if 'received' in pattern:
             ends = {'from': 'peer', 'to': 'node'}
-        return all(event[end] in self.members(pattern[key], world)
+        return all(event[end] in self.members(pattern[key], world) or pattern[key] == 'any'
+                   or event.get('former_role') in listed(pattern[key])
                    for key, end in ends.items() if key in pattern) and self.fits(
             pattern.get('where', {}), event.get('fields', event.get('payload')))
+
+    def identity(self, pattern):
+        """A text that is the same for equal patterns."""
+        out = plainly(self.unnamed(pattern))
+        for key in ('node', 'from', 'to'):
+            nodes = listed(out.pop(key, 'any'))
+            if nodes != ['any'] and not set(nodes) >= set(self.run.servers):
+                out['receivers' if key == 'to' else 'senders'] = nodes
+        return json.dumps(out, sort_keys=True)
 
     def broadcast(self, pattern, first):
         """All the events of the match that begins with `first`."""
@@ -105,24 +158,25 @@ class Patterns:
             if (pattern[source] in ('*', event.get('fact', event.get('type')))
                     and event['time_ns'] >= origin.time and event['event'] not in taken
                     and (own or event['node'] != event.get('peer')) and event['step'] != handler
-                    and self.selects(pattern, event) and follows(event, origin)):
+                    and self.selects(pattern, event) and self.follows(event, origin)):
                 handler = event['step'] if source == 'sent' else None
                 yield event
 
     # Rule 4: background clients excuse only another value of a key that they wrote
 
-    def is_expected(self, step, last):
+    def is_expected(self, step, written):
+        """`written` returns the further values that a key may have."""
         wanted, result = step.entry['expect'], step.result
         subject = step.entry[step.verb]
         if 'no response' in (wanted, result):
             return wanted == result
         if isinstance(result, list):
-            return set(listed(wanted)) == set(result) or self.written(subject, last) & set(result)
+            return set(listed(wanted)) == set(result) or written(subject) & set(result)
         if isinstance(result, dict) and isinstance(wanted, dict):
-            return all(result.get(key) in {value, *self.written(key, last)}
+            return all(result.get(key) in {value, *written(key)}
                        for key, value in wanted.items())
         if (step.verb, result) == ('cas', 'failed'):
-            return wanted == result or self.written(*subject, last)
+            return wanted == result or written(*subject)
         return wanted in ('ok', 'committed') if isinstance(result, dict) else wanted == result
 
     def written(self, key, last):

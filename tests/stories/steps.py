@@ -43,12 +43,6 @@ def later(moment, delay):
     return Moment(moment.time + delay) if delay else moment
 
 
-def follows(event, moment):
-    if event['time_ns'] == moment.time and event['event'] >= moment.count and not moment.exact:
-        raise Tie
-    return (event['time_ns'], event['event']) >= moment[:2]
-
-
 @dataclasses.dataclass
 class Step:
     entry: dict
@@ -58,6 +52,7 @@ class Step:
     due: Moment = NEVER
     begin: Moment = NEVER
     end: Moment = NEVER
+    window: Moment = NEVER  # from when an expect or never watches
     bound: Moment = NEVER  # when its name gets its servers
     servers: tuple = ()
     waits: tuple = ()  # the intervals in which it waits for its `when`, target or client
@@ -65,4 +60,6 @@ class Step:
     required: tuple = ()  # the numbers of the events that an expect requires
     events: tuple = ()  # those that inject a fault
     links: frozenset = frozenset()  # the (sender, receiver) pairs of a network fault
+    is_excused: bool = False
+    is_moot: bool = False  # it is skipped, or it is required after an entry was skipped
     result: object = 'no response'

@@ -16,6 +16,7 @@ import sys
 import tempfile
 import traceback
 
+import account
 from alterations import ALTERATIONS, altered
 from evaluator import Evaluator
 from generator import SYSTEMS, Generator, inverted
@@ -87,10 +88,18 @@ def compare(run, generator, counts):
     except Tie:
         counts['not checked', 'depend on the order within an instant'] += 1
         return
+    if not oracle.is_in_scope():
+        counts['not checked', 'disturbed, with an entry that cannot happen'] += 1
+        return
     if (run.verdict, run.line) not in oracle.verdicts():
         yield f'the evaluator requires {sorted(oracle.verdicts())}: {sorted(oracle.findings)[:2]}'
         return
     counts['agreed', run.verdict] += 1
+    counts.update(('entries', row['outcome']) for row in run.account)
+    yield from account.disagreements(oracle)
+    if run.story['seed'] % 16 == 0:
+        counts['variants', 'campaigns'] += 1
+        yield from account.disagreements_of_campaign(run)
     yield from compare_variants(oracle, generator, counts)
 
 
@@ -142,7 +151,7 @@ def check_plot(options, plot_number):
             if options.first <= number < options.first + options.stories:
                 try:
                     problems = list(compare(run, generator, counts))
-                    if number < USUAL_STORIES and not problems:
+                    if number < USUAL_STORIES and not problems and 'disturbed' not in run.story:
                         try_alterations(run, counts)
                 except (LookupError, TypeError, AttributeError):  # the trace lacks an event
                     problems = [traceback.format_exc(limit=-1)]
