@@ -6,86 +6,24 @@
 #include <set>
 #include <stdexcept>
 
-#include "sim/run/faults_so_far.h"
-#include "sim/run/policy.h"
 #include "tests/support/lab.h"
 #include "tests/support/ring.h"
+#include "tests/unit/run/noting_puppets.h"
 
 namespace ordain {
 namespace {
 
+using test::make;
 using test::Noted;
+using test::noting;
 using test::Poke;
 using test::Puppet;
+using test::puppets;
+using test::Watch;
 using Timer = Puppet::Timer;
 namespace ring = test::ring;
 
 constexpr NodeId n0(0), n1(1);
-
-// A property made of lambdas, kept in the specification.
-struct Watch : PropertyOf<Watch> {
-  PropertyKind what = PropertyKind::always;
-  uint64_t bad = ~uint64_t{0};     // noting this is a violation
-  uint64_t unsure = ~uint64_t{0};  // from here on it cannot tell
-  uint64_t goal = 0;               // of kind eventually: how many notes after healing
-  uint64_t noted = 0;
-  std::vector<NodeId> core;
-  NodeId needed;  // no core suffices without it
-
-  bool core_suffices(const std::vector<NodeId>& drawn) const override {
-    return !needed.valid() || std::count(drawn.begin(), drawn.end(), needed) > 0;
-  }
-  std::string_view name() const override { return "watch"; }
-  PropertyKind kind() const override { return what; }
-  std::vector<const FactType*> facts() const override { return {&kFactType<Noted>}; }
-  void on_fact(const FactEvent& event, Report& report) override {
-    ++noted;
-    const uint64_t number = event.fact.as<Noted>().number;
-    if (number == bad) report.violated(name(), "noted " + std::to_string(number), event);
-    if (number == unsure) report.undecided(name(), "too much was noted");
-    if (what == PropertyKind::sometimes && number == 3) report.probe(name());
-  }
-  void on_heal(const std::vector<NodeId>& healed) override {
-    core = healed;
-    noted = 0;
-  }
-  std::string pending() const override {
-    return noted >= goal ? "" : std::to_string(goal - noted) + " notes";
-  }
-};
-
-std::function<std::unique_ptr<Property>()> make(Watch watch) {
-  return [watch] { return std::make_unique<Watch>(watch); };
-}
-
-RunSpec puppets(uint32_t servers, Puppet::Config script, uint32_t clients = 0) {
-  RunSpec out;
-  out.group().servers = servers;
-  out.group().clients = clients;
-  out.group().quorum = servers / 2 + 1;
-  const auto shared = std::make_shared<const Puppet::Config>(std::move(script));
-  out.group().build = [nodes = servers + clients, shared] {
-    std::vector<std::unique_ptr<NodeTable>> tables;
-    tables.push_back(std::make_unique<TypedNodes<Puppet>>(shared, nodes));
-    return tables;
-  };
-  out.network.all.delay = Distribution::constant(milliseconds(1));
-  out.duration = seconds(1);
-  out.liveness.bound = seconds(1);
-  return out;
-}
-
-// Notes 1, 2, 3, ... every 100 ms at each node.
-Puppet::Config noting() {
-  Puppet::Config script;
-  script.start = [](Puppet&, Ctx& ctx) { ctx.set_timer(Timer::first, milliseconds(100)); };
-  script.timer = [](Puppet& self, Timer, uint64_t, Ctx& ctx) {
-    ctx.fact(Noted{++self.number});
-    ctx.send(NodeId((ctx.self().value + 1) % ctx.servers()), Poke{self.number});
-    ctx.set_timer(Timer::first, milliseconds(100));
-  };
-  return script;
-}
 
 TEST(Run, WithoutGoalsEndsWhenItsDurationDoes) {
   const RunResult result = run(puppets(3, noting()), 7);
@@ -215,77 +153,6 @@ RunSpec with_goal(uint64_t goal) {
   watch.goal = goal;
   spec.group().properties = {make(watch)};
   return spec;
-}
-
-// Grants one grace period, as long as the spec's duration.
-class OneMoreDuration final : public detail::RunPolicy {
- public:
-  std::unique_ptr<RunPolicy> clone() const override {
-    return std::make_unique<OneMoreDuration>(*this);
-  }
-  void begin(const RunSpec& spec) override { grace_ = spec.duration; }
-  std::optional<Duration> grant_grace(const detail::PolicyContext&) override {
-    return std::exchange(grace_, std::nullopt);
-  }
-
- private:
-  std::optional<Duration> grace_;
-};
-
-RunSpec awaiting_notes(uint64_t goal, uint64_t bad = ~uint64_t{0}) {
-  RunSpec out = puppets(1, noting());
-  Watch watch;
-  watch.what = PropertyKind::eventually;
-  watch.goal = goal;
-  watch.bad = bad;
-  out.group().properties = {make(watch)};
-  return out;
-}
-
-TEST(RunPolicy, EachCopyOfARunHasItsOwnWhichSeesTheEditedSpec) {
-  RunSpec spec = awaiting_notes(35);
-  spec.policy = std::make_shared<OneMoreDuration>();
-  EXPECT_EQ(run(spec, 1).liveness.outcome, LivenessOutcome::never);
-  spec.duration = seconds(3);
-  for (ordain::Run& copy : std::vector(2, ordain::Run(spec, 1))) {
-    while (copy.step()) {
-    }
-    EXPECT_EQ(copy.finish().liveness.outcome, LivenessOutcome::late);
-  }
-}
-
-// Only a protocol tries the grace period on a copy, and then ends at the bound.
-TEST(RunPolicy, TheDefaultFollowsTheSubject) {
-  RunSpec spec = awaiting_notes(1);
-  spec.group().build = puppets(1, {}).group().build;
-  spec.liveness.grace = seconds(5);
-  EXPECT_EQ(run(spec, 1).virtual_time, test::at(seconds(2)));
-  spec.group().subject = TestSubject::workload;
-  EXPECT_EQ(run(spec, 1).virtual_time, test::at(seconds(7)));
-}
-
-TEST(Run, OneStepMayReachTheGoalAndViolateAProperty) {
-  const RunResult result = run(awaiting_notes(2, 12), 1);
-  EXPECT_EQ(result.liveness.outcome, LivenessOutcome::on_time);
-  ASSERT_EQ(result.violations.size(), 1u);
-  EXPECT_EQ(result.violations[0].reason, "noted 12");
-}
-
-TEST(Run, DuplicatesAreFaultsThatInterruptNothing) {
-  RunSpec spec = puppets(3, noting());
-  spec.liveness.on = false;
-  const auto faults_at_end = [&] {
-    ordain::Run running(spec, 1);
-    while (running.step()) {
-    }
-    return faults_so_far(running.world());
-  };
-  EXPECT_FALSE(faults_at_end().any());
-  spec.network.all.duplicate = {1, 2};
-  EXPECT_TRUE(faults_at_end().any());
-  EXPECT_FALSE(faults_at_end().may_interrupt());
-  spec.network.all.loss = {1, 2};
-  EXPECT_TRUE(faults_at_end().may_interrupt());
 }
 
 TEST(Liveness, EndsAsSoonAsTheGoalIsReached) {
