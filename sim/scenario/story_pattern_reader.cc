@@ -58,6 +58,10 @@ std::vector<Target> read_pattern_nodes(const At& pattern, const char* key, bool 
       if (placeholder) out[i] = {TargetKind::nodes, {*placeholder}};
     }
     if (!lacks_role(context, role)) continue;
+    if (const std::optional<NodeId> named = read_server_ref(at, reading)) {
+      out[i] = {TargetKind::nodes, {*named}};
+      continue;
+    }
     reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
                     "nodes: " + reading.allowed_nodes());
   }

@@ -100,7 +100,50 @@ case_names_and_roles() {
     '"put": {"x": 1}, "expect": "ok"'
   protocol=sharded_store ends 0 '"put": {"x": 1}' '"name": "p", "pause": "n3", "for": "1ms"' \
     '"move": "x", "to": "p"' '"expect": {"fact": "shard_arrived", "node": "n3"}'
+  protocol=2pc ends 0 '"name": "leader", "crash": "n2"' '"never": {"sent": "*", "from": "leader"}'
   ends 2 '"crash": ["n1", "nobody"]' '"wait": "1s"'
+}
+
+# A name gives the run of its servers, also where they change the shape of a list.
+case_bound_as_written() {
+  same() {
+    local entry counts=()
+    for entry in "$@"; do
+      story '"name": "one", "pause": "n2", "for": "1ms"' '"put": {"x": 1}' \
+        '"name": "two", "pause": ["n2", "n3"], "for": "1ms"' "$before" "$entry" \
+        '"put": {"x": 2}, "to": "n1", "timeout": "1s"'
+      exits 0 "$ORDAIN" run s.json --format json
+      counts+=("$(value "r['events'], r['messages'], r['virtual_time_ns']")")
+    done
+    [[ ${counts[0]} == "${counts[1]}" ]] || fail "$1 differs from $2"
+  }
+  before='"wait": "1ms"'
+  same '"crash": ["two", "n2", "one"]' '"crash": ["n3", "n2"]'
+  same '"partition": {"groups": ["n1", "two"]}' '"partition": [["n1"], ["n2"], ["n3"]]'
+  before='"partition": [["n1"], ["n2"], ["n3"]]' same '"restore": "two"' '"restore": ["n2", "n3"]'
+  keys='"regions": {"east": {"nodes": ["n1", "c1"]}},' same '"isolate": ["east", "one"]' \
+    '"isolate": ["east", "n2"]'
+  lie='"lie": {"message": "Reply", "from": "n1", "set": {"leader":'
+  before='"name": "first", "byzantine": "n1"' same "$lie"' "first"}}' "$lie"' "n1"}}'
+}
+
+# Servers that do not fit their place make the run undecided. If none could, the story is refused.
+case_bound_and_refused() {
+  named=('"put": {"x": 1}' '"name": "c", "pause": "c1", "for": "1ms"'
+    '"name": "two", "pause": ["n1", "n2"], "for": "1ms"')
+  refused() {
+    ends "$1" "${named[@]}" "$2"
+    prints "$3"
+  }
+  refused 4 '"fire": "election", "node": "two"' '"two" was n1, n2; expected one node, got 2'
+  refused 4 '"fire": "election", "node": "c"' 'c1 has no timer "election"'
+  refused 4 '"byzantine": "c"' 'applies only to servers'
+  refused 4 '"partition": [["n1"], ["two"]]' 'a node is in two groups'
+  refused 4 '"byzantine": {"target": "n3", "twins": [["n1"], ["two"]]}' 'share no node'
+  refused 4 '"restore": ["n3", "two"]' 'expected a link between two nodes'
+  refused 4 '"lie": {"message": "Reply", "from": "n3", "set": {"leader": "two"}}' 'not n1, n2'
+  refused 2 '"fire": "electon", "node": "leader"' 'did you mean "election"'
+  refused 2 '"partition": [["n1", "n2", "n3"], ["leader"]]' '/partition: a node is in two groups'
 }
 
 # An entry ends a named fault.
