@@ -31,9 +31,11 @@ void check_timer(const At& timer, NodeId node, const std::vector<NamedNode>& nod
       owners.emplace_back(i);
   }
   const bool is_word = timer.value.is(Value::Kind::string);
-  // Any server serves to report a timer that no node has.
-  if (is_placeholder(node) && (owners.empty() || !is_word))
-    node = reading.nodes().servers().front();
+  const std::vector<NodeId> servers = reading.nodes().servers();
+  const auto is_server = [&](NodeId owner) { return is_listed(owner, servers); };
+  // If no server has the timer, the error lists those of the first one.
+  if (is_placeholder(node) && (std::none_of(owners.begin(), owners.end(), is_server) || !is_word))
+    node = servers.front();
   if (is_placeholder(node)) {
     const std::string lack = " has no timer " + to_json(shortened(timer.value.text, 40));
     check_servers(timer, {node}, reading,

@@ -5,18 +5,26 @@
 #include "sim/fault/message_fault.h"
 
 namespace ordain {
+namespace {
+
+size_t index_of_ref(const std::vector<ServerRef>& refs, NodeId placeholder) {
+  const auto ref = std::find_if(refs.begin(), refs.end(), [&](const ServerRef& one) {
+    return one.placeholder == placeholder;
+  });
+  SIM_ASSERT(ref != refs.end());
+  return ref - refs.begin();
+}
+
+}  // namespace
 
 std::vector<NodeId> Binding::servers(NodeId node) const {
-  if (!is_placeholder(node)) return {node};
-  const auto ref = std::find_if(refs_.begin(), refs_.end(),
-                                [&](const ServerRef& one) { return one.placeholder == node; });
-  SIM_ASSERT(ref != refs_.end());
-  return servers_[ref - refs_.begin()];
+  return is_placeholder(node) ? servers_[index_of_ref(refs_, node)] : std::vector{node};
 }
 
 NodeId Binding::one(NodeId node) {
   const std::vector<NodeId> all = servers(node);
-  if (all.size() > 1) refuse("expected one node, got " + std::to_string(all.size()));
+  if (all.size() > 1)
+    refuse('"' + refs_[index_of_ref(refs_, node)].text + "\" must be a single node here");
   return all.front();
 }
 

@@ -135,7 +135,7 @@ case_bound_and_refused() {
     ends "$1" "${named[@]}" "$2"
     prints "$3"
   }
-  refused 4 '"fire": "election", "node": "two"' '"two" was n1, n2; expected one node, got 2'
+  refused 4 '"fire": "election", "node": "two"' 'was n1, n2; "two" must be a single node here'
   refused 4 '"fire": "election", "node": "c"' 'c1 has no timer "election"'
   refused 4 '"byzantine": "c"' 'applies only to servers'
   refused 4 '"partition": [["n1"], ["two"]]' 'a node is in two groups'
