@@ -67,6 +67,7 @@ class MatcherReader {
     const bool has_parts = is_object ? !at.value.keys.empty() : is_list && !compares_whole();
     if (is_unknown(place) && !has_parts) return read_literal(at, sign);
     if (sign != Comparison::equal) return read_ordering(at, sign, type);
+    if (is_list && is_unknown(place) && !is_in_operand_) return read_leniently(at, type, sign);
     if (is_list) return read_list(at, place);
     if (!is_object) return read_scalar(at, type);
     if (at.value.keys.empty()) {
@@ -94,27 +95,40 @@ class MatcherReader {
            (field.kind() == FieldKind::other || (!rules_.is_typed && field.fact == nullptr));
   }
 
-  // A condition that does not fit the type gets a warning, and is compared as it is written.
+  // Warns if the condition does not fit the type.
   template <class Read>
-  Matcher leniently(const At& at, const StateType& type, const Read& read_as) {
-    if (compares_whole() || type.empty() || type.may_be(Shape::opaque))
-      return read_as(*this, unknown_type());
+  bool fits(const At& at, const StateType& type, const Read& read_as) {
     Reading trial = trial_reading(reading_);
     MatcherReader strict({rules_, nodes_, words_}, trial);
     read_as(strict, type);
-    if (trial.clean()) return read_as(*this, type);
+    if (trial.clean()) return true;
     const Problem problem = trial.problems().front();
     reading_.warn(at, "cannot check this condition, and it may never match: " + problem.message,
                   problem.suggestion);
     has_warned_ = true;
-    return read_as(*this, unknown_type());
+    return false;
   }
 
+  // A condition that does not fit the type is compared as it is written.
+  template <class Read>
+  Matcher leniently(const At& at, const StateType& type, const Read& read_as) {
+    const bool is_known = !compares_whole() && !type.empty() && !type.may_be(Shape::opaque);
+    return read_as(*this, is_known && fits(at, type, read_as) ? type : unknown_type());
+  }
+
+  // Released scenarios may also have anything at all inside a list, or inside the operand of "=".
   Matcher read_leniently(const At& at, const StateType& type, Comparison sign) {
     if (compares_whole()) return read_literal(at, sign);
-    return leniently(at, type, [&](MatcherReader& reader, const StateType& assumed) {
-      return reader.read(at, {assumed}, sign);
-    });
+    if (is_in_operand_) return read(at, {type.empty() ? unknown_type() : type}, sign);
+    const auto read_as = [&](MatcherReader& reader, const StateType& assumed) {
+      reader.is_in_operand_ = true;
+      Matcher out = reader.read(at, {assumed}, sign);
+      reader.is_in_operand_ = false;
+      return out;
+    };
+    if (!at.value.items.empty() && !fits(at, unknown_type(), read_as))
+      return read_literal(at, sign);
+    return leniently(at, type, read_as);
   }
 
   void warn_of_unchecked(const At& at) {
@@ -418,7 +432,8 @@ class MatcherReader {
   const Groups& nodes_;
   const StoryWords& words_;
   Reading& reading_;
-  bool has_warned_ = false;  // that a value is unchecked
+  bool is_in_operand_ = false;  // of read_leniently()
+  bool has_warned_ = false;     // that a value is unchecked
 };
 
 }  // namespace

@@ -142,5 +142,7 @@ case_impossible_patterns() {
   done
   ends 1 "$put" '"expect": {"sent": "AppendEntries", "where": {"entries": [{"trem": 1}]}}'
   prints 'did you mean "term"?'
+  ends 0 "$put" '"never": {"sent": "AppendEntries", "where": {"entries": [{"<": "a"}]}}'
+  prints 'may never match'
   quietly 0 "$put" '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 6, "!=": 4}}}'
 }
