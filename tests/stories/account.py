@@ -80,8 +80,10 @@ def of_entry(oracle, step):
     if run.verdict == 'undecided' and oracle.findings:
         if step.end.time >= min(oracle.findings).time:
             return {'outcome': {IDLE, IN_PART} | ({HELD} if step.line != run.line else set())}
-        if 'required' in step.entry and run.line < step.line:  # as after a skipped entry
-            return {'outcome': {IDLE}}
+    if run.verdict == 'undecided' and 'required' in step.entry and any(
+            above.line == run.line < step.line and (oracle.findings or above.begin == NEVER)
+            for above in oracle.steps):
+        return {'outcome': {IDLE}}  # as after a skipped entry
     is_check = step.verb == 'never' or 'expect' in step.entry
     if step.begin.time > run.end or step.is_moot:
         return {'outcome': {IDLE}}

@@ -300,10 +300,16 @@ class Generator:
         event = self.event_near(boundary, ahead=self.chance(0.85 if verb == 'expect' else 0.3))
         entry = {verb: self.pattern(event), length: self.span(200)}
         changes = [e for e in self.known.run.kinds['fact'] if 'former_role' in e]
-        if changes and self.chance(0.3):
+        if changes and self.chance(0.2):
             event = self.pick(changes + 4 * [e for e in changes if e['fact'] != 'elected'])
             role = self.pick([event['former_role'], *self.roles])
             entry.update({verb: {'fact': event['fact'], 'node': role}, 'since': 'start'})
+        lists = [(e, field) for e in self.known.run.kinds['deliver'] for field in e['payload']
+                 if (self.protocol, field) in LISTS and e['payload'][field]] if self.roles else []
+        if lists and self.chance(0.15):
+            event, field = self.pick(lists)
+            where = {field: self.pick(self.list_conditions(field, event['payload'][field]))}
+            entry[verb] = {self.pick(self.sources()[1:]): event['type'], 'where': where}
         earlier = [e['expect'] for e in self.entries
                    if verb_of(e) == 'expect' and 'state' not in e['expect']]
         if earlier and self.chance(0.35):

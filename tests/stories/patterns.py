@@ -130,7 +130,7 @@ class Patterns:
         ends = {'node': 'node', 'from': 'node', 'to': 'peer'}
         if 'received' in pattern:
             ends = {'from': 'peer', 'to': 'node'}
-        return all(event[end] in self.members(pattern[key], world) or pattern[key] == 'any'
+        return all(event[end] in self.members(pattern[key], world)
                    or event.get('former_role') in listed(pattern[key])
                    for key, end in ends.items() if key in pattern) and self.fits(
             pattern.get('where', {}), event.get('fields', event.get('payload')))
