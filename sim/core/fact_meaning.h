@@ -1,4 +1,5 @@
-// What a fact means to reports, as its struct declares it. No verdict or digest depends on it.
+// What a fact means to reports, as its struct declares it. No verdict or digest depends on it,
+// except that a story takes a fact with the role "follower" as a leader's stepping down.
 //
 //   struct Voted {
 //     uint64_t term = 0;

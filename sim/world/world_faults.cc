@@ -393,7 +393,7 @@ void World::end_fault(uint32_t index) {
 
 // A story or a failed call may have ended the fault sooner.
 void World::undo(uint32_t slot) {
-  const uint32_t index = detail::ActiveFaults::ended_by(env_.queue[slot]);
+  const uint32_t index = detail::ActiveFaults::index_of(env_.queue[slot]);
   env_.queue.release(slot);
   if (!faults_.stopped() && !active_.has_ended(index)) end_fault(index);
 }

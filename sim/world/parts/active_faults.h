@@ -16,7 +16,7 @@ class ActiveFaults {
   uint32_t add(StruckFault fault);
 
   void schedule_end(Environment& env, uint32_t index) const;
-  static uint32_t ended_by(const Pending& end) { return static_cast<uint32_t>(end.number >> 32); }
+  static uint32_t index_of(const Pending& end) { return static_cast<uint32_t>(end.number >> 32); }
   // Starts the durations of the disk faults that have waited for one of the node's calls to fail.
   void note_failed_call(Environment& env, NodeId node);
   // A fault ends once. A `heal` or `restart` removes its effect, but does not end it.
