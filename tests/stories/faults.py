@@ -61,6 +61,12 @@ def culprit(event):
             'loss': ['drop' if 'selected' in event else 'link']}.get(event['cause'])
 
 
+def is_held(run, send):
+    return any(send['node'] in start.get('side', ()) and start['event'] < send['event']
+               < (end_of(run, start) or {'event': math.inf})['event']
+               for start in run.kinds['hold'])
+
+
 def escapes(run, step, events):
     """Whether a message that was sent under the fault has arrived as if there were none."""
     arrival = next((e for e in events if e['kind'] == 'deliver'), None)
@@ -68,6 +74,8 @@ def escapes(run, step, events):
         return False
     if step.verb == 'hold':
         return arrival['event'] < (end_of(run, step.events[0]) or {'event': math.inf})['event']
+    if FAULTS[step.verb] == 'link' and is_held(run, events[0]):
+        return False  # only a lie selects held messages
     if step.verb == 'delay':
         return arrival['time_ns'] < events[0]['time_ns'] + ns(step.entry['delay']['by'])
     if step.verb == 'duplicate':
