@@ -95,16 +95,20 @@ class StoryDirector {
   bool may_match(const LatePart<StoryPattern>& late, const Sighting& seen) const;
   bool offer(AwaitedEvents::OfType& type, const Sighting& seen);
   size_t first_candidate(uint32_t index) const;
-  NodeId node_in_state(const StoryPattern& pattern, bool needs_all,
-                       const std::function<bool(NodeId)>& holds) const;
-  std::string nearest_event(uint32_t index) const;
   const StoryPattern* bound_pattern(uint32_t index);
   bool finds_match(uint32_t index);
   void scan(uint32_t index);
   bool counts(uint32_t index, const Sighting& seen) const;
   void check_blind_triggers();
+
+  // story_states.cc
   NodeId node_in_state(uint32_t index) const;
+  NodeId node_in_state(const StoryPattern& pattern, bool needs_all,
+                       const std::function<bool(NodeId)>& holds) const;
   std::string actual_states(uint32_t index) const;
+
+  // pattern_outcome.cc
+  std::string nearest_event(uint32_t index) const;
   std::string window_text(uint32_t index) const;
   void end_pattern(uint32_t index);
 
