@@ -21,10 +21,10 @@ bool World::inject(const FaultRule& rule, StrikeId id, NodeId reporter, bool obe
     FaultRule added = rule;
     added.id = id.rule;
     added.trigger = {};
-    add_rule(std::move(added));
-  } else if (&rule != &faults_.rule(id)) {
-    faults_.set_fault(id.rule, rule);
+    add_rule(std::move(added));  // this may move `rule`, if it is one of the world's
+    return inject(faults_.rule(id), id, reporter, obeys_max_down);
   }
+  if (&rule != &faults_.rule(id)) faults_.set_fault(id.rule, rule);
   const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
   if (env_.choices.overridden(skip, 0) != 0) return true;
   if (!message_faults_ && involves_messages(rule)) watch_messages();

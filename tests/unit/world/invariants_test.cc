@@ -168,6 +168,15 @@ TEST(WorldInvariants, ACopySharesNoStateWithItsOriginal) {
   }
 }
 
+TEST(WorldInvariants, ARuleOfTheWorldCanBeInjectedWithANewId) {
+  World world = chattering_world(1);
+  const NodeId node(0);
+  ASSERT_TRUE(world.inject(test::rule_at({}, test::action_on<faults::Crash>({node})), {0, 0}));
+  world.end_fault(0);
+  ASSERT_TRUE(world.inject(world.rule(0), {1, 0}));
+  EXPECT_FALSE(world.is_up(node));
+}
+
 TEST(WorldInvariants, AreAsserted) {
   World world = chattering_world(1);
   const NodeId node(0);
