@@ -23,6 +23,7 @@ std::optional<Problem> live_problem(const FaultRule& rule, const std::string& pl
 void require_live_support(const Action& fault) {
   FaultRule rule;
   rule.action = fault;
+  if (auto* crash = rule.action.as<faults::Crash>()) crash->unsent_to.reset();  // it is ignored
   if (const std::optional<Problem> problem = live_problem(rule, ""))
     throw InputError(std::string(fault.text().name), *problem);
 }
