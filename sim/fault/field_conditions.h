@@ -26,6 +26,7 @@ class FieldConditions {
   virtual ~FieldConditions() = default;
 
   virtual bool hold(const EventFields& event) const = 0;
+  virtual bool cannot_match() const = 0;
   // Returns the values that contradict them, such as "term = 1".
   virtual std::vector<std::string> unmet(const EventFields& event) const = 0;
   // Returns a text that is the same for all spellings, and empty if they require nothing.

@@ -31,7 +31,7 @@ void read_where(const At& at, const PatternRules& rules, FactPattern& out, Readi
       for (const Matcher& part : parts) out.where.push_back({word, part.comparison, part.number});
       continue;
     }
-    const auto test = [conditions = conditions_of(field, rules),
+    const auto test = [conditions = conditions_of(field),
                        groups = std::make_shared<Groups>(reading.nodes())](const FactEvent& event) {
       return conditions->hold({&event.fact, nullptr, *groups, event.group});
     };

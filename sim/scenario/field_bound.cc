@@ -330,11 +330,10 @@ class BoundReader {
 // A story may write a field's stored number, unless it looks like a printed one: 3 is not n3, and 1
 // is not t1.
 bool keeps_stored_number(const Value& given, const FieldFormat& format, const PatternRules& rules) {
-  constexpr uint64_t kFirstPacked = 1 << 16;
   const std::optional<uint64_t> number = parse_u64(given.text);
   if (!given.is(Value::Kind::number) || !number) return false;
   const bool has_names = !is_listed(format.pattern(), {std::string_view(), kUndeclaredPattern});
-  if (has_names) return *number >= kFirstPacked;
+  if (has_names) return *number >= kFirstPackedName;
   if (format.kind == FieldKind::server) return rules.is_trigger || *number == 0;
   if (format.kind == FieldKind::boolean) return *number <= 1;
   if (format.kind == FieldKind::choice) return *number < format.choices().size();

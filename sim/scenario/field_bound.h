@@ -9,6 +9,9 @@ namespace ordain {
 
 class MessageCatalog;
 
+// A smaller number is not taken for the stored form of a name such as t1.
+inline constexpr uint64_t kFirstPackedName = 1 << 16;
+
 // What depends on a pattern's scenario, and on its place there.
 struct PatternRules {
   // `catalog` may be null.

@@ -4,6 +4,7 @@
 
 #include "sim/fault/comparison.h"
 #include "sim/scenario/field_bound.h"
+#include "sim/scenario/message_pattern.h"
 #include "sim/story/late_servers.h"
 #include "sim/story/story_pattern.h"
 
@@ -31,7 +32,7 @@ bool has_late_server(const std::vector<Target>& targets) {
 
 }  // namespace
 
-void warn_of_impossible_bounds(const At& object, bool is_unsigned, Reading& reading) {
+bool warn_of_impossible_bounds(const At& object, bool is_unsigned, Reading& reading) {
   const Value& signs = object.value;
   std::vector<std::pair<Comparison, int128>> bounds;
   if (is_unsigned) bounds.emplace_back(Comparison::greater_equal, 0);
@@ -44,14 +45,15 @@ void warn_of_impossible_bounds(const At& object, bool is_unsigned, Reading& read
   const Value *wanted = signs.find("="), *unwanted = signs.find("!=");
   const bool excludes_itself =
       wanted != nullptr && unwanted != nullptr && compact_json(*wanted) == compact_json(*unwanted);
-  if (excludes_itself || !admits_a_number(bounds))
-    reading.warn(object, "this condition cannot match any value", "check its comparisons");
+  if (!excludes_itself && admits_a_number(bounds)) return false;
+  reading.warn(object, "this condition cannot match any value", "check its comparisons");
+  return true;
 }
 
-void warn_of_impossible_nodes(const At& at, const StoryPattern& pattern, bool is_expectation,
+bool warn_of_impossible_nodes(const At& at, const StoryPattern& pattern, bool is_expectation,
                               Reading& reading) {
   if (has_late_server(pattern.node) || has_late_server(pattern.from) || has_late_server(pattern.to))
-    return;
+    return false;
   std::set<NodeId> actors, peers;
   bool is_down = false;
   for (const NodeRoles& roles : pattern.possible_roles(reading.nodes())) {
@@ -61,7 +63,9 @@ void warn_of_impossible_nodes(const At& at, const StoryPattern& pattern, bool is
     is_down = is_down || !roles.is_up;
   }
   const std::string doubt = "this pattern cannot match, because ";
-  if (actors.empty() && is_down) {
+  if (pattern.state && pattern.node.size() == 1 && pattern.node[0].kind == TargetKind::any_client) {
+    reading.warn(at, doubt + "its fields are those of a server", R"(name the client, as in "c1")");
+  } else if (actors.empty() && is_down) {
     reading.warn(at, doubt + "a crashed server has no events and no state",
                  R"(give the crash a "name", and use that)");
   } else if (actors.empty() || peers.empty()) {
@@ -70,7 +74,32 @@ void warn_of_impossible_nodes(const At& at, const StoryPattern& pattern, bool is
   } else if (pattern.trigger.message && !is_expectation && actors.size() == 1 && actors == peers) {
     reading.warn(at, doubt + R"("when" does not see a node's messages to itself)",
                  "wait for a fact or step");
+  } else {
+    return false;
   }
+  return true;
+}
+
+// A node may still get a message that it ignores, so a match is not ruled out.
+void warn_of_unfit_receivers(const At& at, const StoryPattern& pattern, MessageCatalog& catalog,
+                             Reading& reading) {
+  const MessageTrigger& message = *pattern.trigger.message;
+  StoryPattern receivers{.to = pattern.to};
+  if (message.at_receiver && pattern.to.empty()) receivers.to = pattern.node;
+  if (receivers.to.empty() || has_late_server(receivers.to) || message.pattern.type == kAnyMessage)
+    return;
+  const std::set<NodeId> handlers = catalog.handlers(message.pattern.type);
+  if (handlers.empty()) return;
+  for (const NodeRoles& roles : receivers.possible_roles(reading.nodes(), handlers)) {
+    if (handlers.contains(roles.id) && roles.is_among(receivers.to)) return;
+  }
+  reading.warn(
+      at,
+      "this pattern may never match, because none of its receivers handles " + message.pattern.type,
+      reading.nodes().is_server(*handlers.begin())
+          ? "it is handled by " +
+                short_node_list({handlers.begin(), handlers.end()}, reading.nodes())
+          : R"("any" and "all" mean servers; use "any_client")");
 }
 
 }  // namespace ordain

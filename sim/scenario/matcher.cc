@@ -159,29 +159,34 @@ struct ActualValues {
 };
 
 // Adds the normal form of each condition that the matcher requires of the value at `path`.
-void add_normal_forms(const Matcher& matcher, bool flattens, std::string path,
-                      std::set<std::string>& out) {
+void add_normal_forms(const Matcher& matcher, std::string path, std::set<std::string>& out) {
   const Kind kind = matcher.kind;
   if (kind == Kind::all || (kind == Kind::any && matcher.parts.size() == 1)) {
-    for (const Matcher& part : matcher.parts)
-      add_normal_forms(part, flattens, flattens ? path : path + "&", out);
+    for (const Matcher& part : matcher.parts) add_normal_forms(part, path, out);
     return;
   }
   const bool is_word = kind == Kind::word;
   path += "/" + std::to_string(static_cast<int>(is_word ? Kind::compares : kind)) +
           kComparisonSigns.at(static_cast<size_t>(matcher.comparison)) +
           to_json(is_word ? std::to_string(matcher.number) : matcher.text);
-  if (kind >= Kind::field) return add_normal_forms(matcher.parts[0], flattens, path, out);
+  if (matcher.needs_presence) out.insert(path);
+  if (kind >= Kind::field) return add_normal_forms(matcher.parts[0], path, out);
   std::vector<std::string> parts;
   parts.reserve(matcher.parts.size());
-  for (const Matcher& part : matcher.parts) parts.push_back(part.normal_form(flattens));
-  if (kind != Kind::list && flattens) std::sort(parts.begin(), parts.end());
+  for (const Matcher& part : matcher.parts) parts.push_back(part.normal_form());
+  if (kind != Kind::list) std::sort(parts.begin(), parts.end());
   if (matcher.allows_repeats) parts.erase(std::unique(parts.begin(), parts.end()), parts.end());
   out.insert(path + "(" + join(parts, ";") + ")");
 }
 
 }  // namespace
 }  // namespace matching
+
+bool Matcher::cannot_match() const {
+  if (kind == Kind::any || kind == Kind::none) return false;
+  return is_impossible ||
+         std::any_of(parts.begin(), parts.end(), std::mem_fn(&Matcher::cannot_match));
+}
 
 bool Matcher::has(Kind wanted) const {
   return kind == wanted || std::any_of(parts.begin(), parts.end(),
@@ -285,7 +290,7 @@ void Matcher::bind(Binding& binding) {
     for (const NodeId server : binding.servers(placeholder(part))) {
       const Matcher one = part.for_server(server, part.comparison, binding.nodes());
       const auto is_same = [&](const Matcher& other) {
-        return other.normal_form(true) == one.normal_form(true);
+        return other.normal_form() == one.normal_form();
       };
       if (std::none_of(parts.begin(), parts.end(), is_same) &&
           std::none_of(bound.begin(), bound.end(), is_same))
@@ -296,9 +301,9 @@ void Matcher::bind(Binding& binding) {
   if (kind == Kind::none && parts.size() == 1) *this = negation_of(parts[0]);
 }
 
-std::string Matcher::normal_form(bool flattens) const {
+std::string Matcher::normal_form() const {
   std::set<std::string> conditions;
-  matching::add_normal_forms(*this, flattens, "", conditions);
+  matching::add_normal_forms(*this, "", conditions);
   return join({conditions.begin(), conditions.end()}, ",");
 }
 

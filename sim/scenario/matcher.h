@@ -59,7 +59,9 @@ struct Matcher {
   bool needs_presence = false;  // an absent value matches nothing
   bool allows_repeats = false;  // otherwise a set has as many elements as parts
   bool shows_whole = false;     // reports print the value, and not what the parts select
+  bool is_impossible = false;   // its parts contradict each other
 
+  bool cannot_match() const;    // because it requires an impossible part
   bool has(Kind wanted) const;  // itself, or at any depth
   Reads reads() const;
   bool matches(const MatchedValue& value) const;  // requires that no part is late
@@ -71,9 +73,8 @@ struct Matcher {
   std::string actual(const MatchedValue& value) const;
 
   void bind(Binding& binding);
-  // Returns a text that depends neither on the order of the conditions nor on repeated ones. With
-  // `flattens`, it does not depend on their nesting either.
-  std::string normal_form(bool flattens) const;
+  // Returns a text that does not depend on the order, nesting or repetition of the conditions.
+  std::string normal_form() const;
 };
 
 Matcher negation_of(Matcher matcher);

@@ -37,6 +37,13 @@ bool is_unsigned(const MatchedPlace& place) {
   return place.type.may_be(Shape::unsigned_number) && !place.type.may_be(Shape::signed_number);
 }
 
+// Returns whether the value is a key's number, or a packed name such as 65536 for t1.
+bool is_stored_number(const Value& given, const StateType& type) {
+  const std::optional<uint64_t> number = parse_u64(given.text);
+  if (!given.is(Value::Kind::number) || !number) return false;
+  return type.holds_keys() || (type.may_be(Shape::unsigned_number) && *number >= kFirstPackedName);
+}
+
 bool asks_for_same(const Value& object) {
   const Value* same = object.find("same");
   return same != nullptr && same->flag;
@@ -76,8 +83,7 @@ class MatcherReader {
         reading_.problem(at, "this object states nothing", "", "name a field or a comparison");
       return of_size(0);
     }
-    warn_of_impossible_bounds(at, is_unsigned(place), reading_);
-    Matcher out;
+    Matcher out{.is_impossible = warn_of_impossible_bounds(at, is_unsigned(place), reading_)};
     for (size_t i = 0; i < at.value.keys.size(); ++i)
       out.parts.push_back(place.field ? read_declared(at, i, place) : read_member(at, i, place));
     return out;
@@ -100,6 +106,7 @@ class MatcherReader {
   bool fits(const At& at, const StateType& type, const Read& read_as) {
     Reading trial = trial_reading(reading_);
     MatcherReader strict({rules_, nodes_, words_}, trial);
+    strict.is_lenient_ = true;
     read_as(strict, type);
     if (trial.clean()) return true;
     const Problem problem = trial.problems().front();
@@ -113,7 +120,10 @@ class MatcherReader {
   template <class Read>
   Matcher leniently(const At& at, const StateType& type, const Read& read_as) {
     const bool is_known = !compares_whole() && !type.empty() && !type.may_be(Shape::opaque);
-    return read_as(*this, is_known && fits(at, type, read_as) ? type : unknown_type());
+    const bool was_lenient = std::exchange(is_lenient_, true);
+    Matcher out = read_as(*this, is_known && fits(at, type, read_as) ? type : unknown_type());
+    is_lenient_ = was_lenient;
+    return out;
   }
 
   // Released scenarios may also have anything at all inside a list, or inside the operand of "=".
@@ -343,7 +353,7 @@ class MatcherReader {
     const bool is_time = type.may_be(Shape::time) || type.may_be(Shape::opaque);
     std::string bound = at.value.text;
     if (const auto time = parse_duration(bound); time && is_time) bound = std::to_string(time->ns);
-    if (!is_time && (!type.may_be_number() || type.holds_keys())) {
+    if (!is_time && (!type.may_be_number() || (type.holds_keys() && !is_lenient_))) {
       reading_.problem(at, "this value is not a number",
                        "one of: =, !=", is_container(type) ? R"(compare its "size")" : "");
     } else if (!parse_whole_number(bound)) {
@@ -377,7 +387,9 @@ class MatcherReader {
     const auto may_be = [&](Shape kind) { return type.may_be(kind) || type.may_be(Shape::opaque); };
     Matcher out{Match::any};
     const auto accept = [&](std::string json) { out.parts.push_back(equal_to(std::move(json))); };
-    if (const auto number = number_json(given, type)) accept(*number);
+    const std::optional<std::string> number = number_json(given, type);
+    if (number) accept(*number);
+    if (is_lenient_ && number != text && is_stored_number(given, type)) accept(text);
     if (given.is(Value::Kind::string)) {
       if (may_be(Shape::text) || is_listed(text, type.names(Shape::enumeration)))
         accept(to_json(text));
@@ -433,6 +445,7 @@ class MatcherReader {
   const StoryWords& words_;
   Reading& reading_;
   bool is_in_operand_ = false;  // of read_leniently()
+  bool is_lenient_ = false;     // inside leniently(), where stored numbers fit too
   bool has_warned_ = false;     // that a value is unchecked
 };
 

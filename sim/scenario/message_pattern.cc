@@ -50,10 +50,13 @@ const std::vector<MessageShape>& MessageCatalog::types() {
   for (const ScenarioGroup& group : scenario_.groups) {
     const Protocol* protocol = registry_.find(group.protocol);
     if (protocol == nullptr || protocol->runs_programs) return types_.emplace();
+    uint32_t end = 0;
     for (const auto& table : protocol->build(group.plan)) {
+      const uint32_t first = std::exchange(end, end + table->size());
       size_t index = 0;
       for (const MessageShape& shape : table->message_shapes()) {
         if (shape.name.empty()) return types_.emplace();
+        handlers_.emplace(shape.name, std::pair(first, end));
         const auto later = [&](const MessageShape& other) { return other.name > shape.name; };
         const auto place = std::find_if(all.begin(), all.end(), later) - all.begin();
         all.insert(all.begin() + place, shape);
@@ -63,6 +66,16 @@ const std::vector<MessageShape>& MessageCatalog::types() {
     }
   }
   return types_.emplace(std::move(all));
+}
+
+std::set<NodeId> MessageCatalog::handlers(std::string_view type) {
+  std::set<NodeId> out;
+  if (scenario_.groups.size() > 1 || types().empty()) return out;
+  for (const auto& [name, nodes] : handlers_) {
+    if (name != type) continue;
+    for (uint32_t node = nodes.first; node < nodes.second; ++node) out.emplace(node);
+  }
+  return out;
 }
 
 const std::vector<std::string>& MessageCatalog::steps() {
@@ -114,7 +127,7 @@ MessagePattern read_message_pattern(const At& object, const std::string& type_ke
       types.push_back({StateType(catalog->json_shape(i)), TypedField{shape}});
   }
   const PatternRules rules(conditions, catalog);
-  out.fields = conditions_of(read_message_fields(conditions, types, rules, reading), rules);
+  out.fields = conditions_of(read_message_fields(conditions, types, rules, reading));
   out.where = write_value_inline(*where);
   out.bound_where = bound_text(conditions, reading);
   return out;

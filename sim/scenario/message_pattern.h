@@ -1,6 +1,9 @@
 // Reads a message's type and the conditions on its fields, and checks them against the protocol.
 #pragma once
 
+#include <map>
+#include <set>
+
 #include "sim/core/message_shape.h"
 #include "sim/core/state_shape.h"
 #include "sim/fault/message_fault.h"
@@ -23,6 +26,8 @@ class MessageCatalog {
   const std::vector<MessageShape>& types();
   // Describes the JSON of types()[index], in the place of a state.
   const NodeShape& json_shape(size_t index) const { return json_shapes_.at(index); }
+  // Returns the nodes that handle the type; none if that is unknown, as among several groups.
+  std::set<NodeId> handlers(std::string_view type);
   // Returns the names that a trigger's "step" may have; none if the types are unknown.
   const std::vector<std::string>& steps();
   const Scenario& scenario() const { return scenario_; }
@@ -33,6 +38,7 @@ class MessageCatalog {
   const Registry& registry_;
   std::optional<std::vector<MessageShape>> types_;
   std::vector<NodeShape> json_shapes_;
+  std::multimap<std::string_view, std::pair<uint32_t, uint32_t>> handlers_;  // ranges of nodes
   std::vector<std::string> steps_;
 };
 

@@ -113,7 +113,8 @@ void check_servers(const At& at, const std::vector<NodeId>& nodes, Reading& read
       });
 }
 
-std::function<std::string(const Binding&)> bound_text(const At& at, const Reading& reading) {
+std::function<std::string(const Binding&)> bound_text(const At& at, const Reading& reading,
+                                                      std::string (*write)(const Value&)) {
   const detail::ServerWords* part = detail::ServerWords::in(reading);
   if (part == nullptr) return nullptr;
   std::vector<server_words::Word> words;
@@ -121,8 +122,8 @@ std::function<std::string(const Binding&)> bound_text(const At& at, const Readin
     if (const auto* word = server_words::word_at(part->words, text)) words.push_back(*word);
   });
   if (words.empty()) return nullptr;
-  return [value = at.value, root = at.pointer(), words](const Binding& binding) {
-    return write_value_inline(server_words::with_servers({value, nullptr, root}, words, binding));
+  return [value = at.value, root = at.pointer(), words, write](const Binding& binding) {
+    return write(server_words::with_servers({value, nullptr, root}, words, binding));
   };
 }
 

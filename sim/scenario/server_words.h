@@ -24,9 +24,10 @@ using ServerCheck = std::function<void(const std::vector<NodeId>&, Binding&)>;
 void check_servers(const At& at, const std::vector<NodeId>& nodes, Reading& reading,
                    ServerCheck check);
 
-// Returns a function that writes a value for reports, with servers for the names and roles that
+// Returns a function that writes a value, with servers for the names and roles that
 // have been read in it. Returns null if it has none.
-std::function<std::string(const Binding&)> bound_text(const At& at, const Reading& reading);
+std::function<std::string(const Binding&)> bound_text(
+    const At& at, const Reading& reading, std::string (*write)(const Value&) = write_value_inline);
 
 // A part that has been read. Given its servers, it returns a value without placeholders.
 template <class Part>

@@ -49,6 +49,10 @@ class PatternCondition final : public StateCondition {
     SIM_ASSERT(matcher != nullptr);
     return matcher->actual({json(world, node, JsonUse::data), json(world, node, JsonUse::text)});
   }
+  bool cannot_match() const override {
+    return std::all_of(matchers_.begin(), matchers_.end(),
+                       [](const auto& one) { return one.second.cannot_match(); });
+  }
   bool compares_nodes() const override { return matchers_.front().second.has(Matcher::Kind::same); }
   std::string shared(const World& world, NodeId node) const override {
     const Matcher* matcher = find(world.table(node));

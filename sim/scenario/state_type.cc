@@ -78,7 +78,7 @@ std::string StateType::description() const {
   if (may_be(Kind::time)) out.emplace_back("a duration");
   if (may_be(Kind::node)) out.emplace_back("a node");
   if (may_be(Kind::text)) out.emplace_back("a string");
-  if (may_be(Kind::enumeration)) out.emplace_back("an enumerator");
+  if (may_be(Kind::enumeration)) out.emplace_back("the name of a value");
   if (may_be(Kind::record) || may_be(Kind::map)) out.emplace_back("an object");
   if (may_be_list()) out.emplace_back("a list");
   if (may_be(Kind::pair)) out.emplace_back("a list of two values");

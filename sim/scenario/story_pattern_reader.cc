@@ -26,6 +26,29 @@ Value without_nodes(Value pattern) {
   return pattern;
 }
 
+// Returns a text that depends neither on the order of keys, nor on that of nodes.
+std::string sorted_spelling(const Value& value, bool is_set) {
+  if (value.keys.empty() && (!is_set || value.items.empty())) return write_value_inline(value);
+  std::vector<std::string> parts;
+  for (size_t i = 0; i < value.items.size(); ++i) {
+    const std::string key = value.keys.empty() ? "" : value.keys[i].name;
+    const std::string text =
+        sorted_spelling(value.items[i], is_listed(key, {"node", "from", "to"}));
+    if (key.empty()) parts.push_back(text);
+    if (key.empty() || text == (key == "nth" ? "1" : "{}")) continue;
+    parts.emplace_back(key).append("(").append(text).append(")");
+  }
+  std::sort(parts.begin(), parts.end());
+  return join(parts, ",");
+}
+
+std::function<std::string(const Binding&)> spelling_of_pattern(const At& at,
+                                                               const Reading& reading) {
+  const auto write = [](const Value& pattern) { return sorted_spelling(pattern, false); };
+  if (auto late = bound_text(at, reading, write)) return late;
+  return [text = write(at.value)](const Binding&) { return text; };
+}
+
 // Returns whether the word is a role that NodeRoles cannot decide.
 bool is_collective_role(const Value& word) {
   return is_listed(word.text.substr(0, word.text.find(' ')), {"majority", "minority", "writing"});
@@ -91,13 +114,23 @@ std::vector<NodeId> written_nodes(const std::vector<Target>& targets) {
   return out;
 }
 
+bool is_reported_only_by_servers(const FactType* type, const PatternRules& rules) {
+  std::set<ReportedBy> declared;
+  for (const Protocol* protocol : rules.protocols) {
+    for (const auto& [fact, reporters] : protocol->reporters) {
+      if (fact == type) declared.insert(reporters);
+    }
+  }
+  return !declared.empty() && !declared.contains(ReportedBy::clients);
+}
+
 void read_fact_conditions(const At& at, const FaultContext& context, StoryPattern& out,
                           Reading& reading) {
   const FactType* type = out.trigger.fact.type;
   const PatternRules rules(at, context.messages);
+  out.is_server_fact = is_reported_only_by_servers(type, rules);
   if (const Value* where = at.value.find("where"))
-    out.where =
-        conditions_of(read_fact_fields({*where, &at, "/where"}, *type, rules, reading), rules);
+    out.where = conditions_of(read_fact_fields({*where, &at, "/where"}, *type, rules, reading));
   const Value* given = at.value.find("node");
   if (given == nullptr) return;
   const At node{*given, &at, "/node"};
@@ -112,6 +145,7 @@ void read_fact_conditions(const At& at, const FaultContext& context, StoryPatter
   }
   Reading trial = trial_reading(reading);
   check_reporters(node, type, possible, rules, trial);
+  out.cannot_match = !trial.clean();
   for (const Problem& problem : trial.problems())
     reading.warn(node, "this pattern cannot match, because " + problem.message, R"(remove "node")");
 }
@@ -138,8 +172,13 @@ StoryPattern read_event_pattern(const At& at, bool is_expectation, const FaultCo
     out.trigger.message = message;
   }
   out.has_nth = at.value.find("nth") != nullptr;
-  out.keeps_spelling = context.rules().has(quirk::spellings_make_patterns_differ);
-  if (reading.clean()) warn_of_impossible_nodes(at, out, is_expectation, reading);
+  if (context.rules().has(quirk::spellings_make_patterns_differ))
+    out.spelling = spelling_of_pattern(at, reading);
+  if (!reading.clean()) return out;
+  out.cannot_match |= warn_of_impossible_nodes(at, out, is_expectation, reading) ||
+                      (out.where && out.where->cannot_match());
+  if (out.trigger.message && context.messages != nullptr)
+    warn_of_unfit_receivers(at, out, *context.messages, reading);
   return out;
 }
 
@@ -155,7 +194,20 @@ void require_several_servers(const At& at, const std::vector<Target>& targets, R
   if (std::any_of(written.begin(), written.end(), is_placeholder)) return;
   if (roles.size() + std::set(written.begin(), written.end()).size() > 1) return;
   reading.problem(at, R"("same" compares servers, but this "node" needs only one)", "",
-                  R"(use "all", "majority", "followers" or a list)");
+                  R"(use "all", "majority", "followers" or a list of names)");
+}
+
+// In a fault's list, unlike here, each "follower" is another server.
+void warn_of_repeated_roles(const At& at, const std::vector<Target>& targets, Reading& reading) {
+  std::set<std::tuple<TargetKind, uint16_t, std::vector<NodeId>>> roles;
+  for (const Target& target : targets) {
+    if (target.kind == TargetKind::nodes ||
+        roles.emplace(target.kind, target.group, target.within).second)
+      continue;
+    return reading.warn(
+        at, "one server satisfies each " + to_json(enum_name(target.kind)) + " of this list",
+        R"(use "followers", "majority" or names)");
+  }
 }
 
 // A name gives way to one target for each of its servers that the list lacks.
@@ -196,7 +248,9 @@ StoryPattern read_expected_state(const At& at, const StoryContext& context, Read
     if (at.value.find("node") == nullptr) out.node = {{TargetKind::all, {}}};
     require_several_servers(at, out.node, reading);
   }
-  if (reading.clean()) warn_of_impossible_nodes(at, out, true, reading);
+  if (!reading.clean()) return out;
+  warn_of_repeated_roles(at, out.node, reading);
+  out.cannot_match = warn_of_impossible_nodes(at, out, true, reading) || out.state->cannot_match();
   return out;
 }
 
@@ -207,6 +261,11 @@ StoryPattern read_story_trigger(const At& at, const StoryContext& context, Readi
 }
 
 StoryPattern read_story_expectation(const At& at, const StoryContext& context, Reading& reading) {
+  if (at.value.find("required") != nullptr) {
+    reading.problem(at, R"("required" is a key of the entry, not of its pattern)", "",
+                    R"(move it beside "expect" or "never")");
+    return {};
+  }
   if (at.value.find("state") != nullptr) return read_expected_state(at, context, reading);
   for (const char* unused : {"times", "sampled"}) {
     if (at.value.find(unused) == nullptr) continue;
@@ -236,6 +295,8 @@ void bind_servers(StoryPattern& pattern, Binding& binding) {
   if (pattern.where) pattern.where = pattern.where->bound(binding);
   if (pattern.state) {
     pattern.state = pattern.state->bound(binding);
+  } else if (pattern.spelling) {
+    pattern.normal_form = pattern.spelling(binding);
   } else {
     pattern.normalise(binding.nodes());
   }

@@ -53,6 +53,15 @@ class StoryRuleReader {
                   "choose another name");
   }
 
+  void warn_of_sampled_roles(const At& never, const ServerRefs& pattern) {
+    for (const ServerRef& ref : pattern.refs) {
+      if (ref.entry || selection_of(ref.role.kind) != Selects::sample) continue;
+      return reading_.warn(
+          never, to_json(ref.text) + R"( is one random choice here, so "never" allows the others)",
+          R"(use a name, or a condition such as {"!=": "leader"})");
+    }
+  }
+
   FaultRule read_rule(const At& at, uint32_t index) {
     StoryEntry& entry = story_.entries[index];
     Value text = entry.kind == Kind::fault ? fault_of(at) : at.value;
@@ -166,6 +175,7 @@ class StoryRuleReader {
     const char* key = entry.kind == Kind::never ? "never" : "expect";
     const At pattern{*at.value.find(key), &at, pointer_step(key)};
     entry.pattern = read_late_pattern(pattern, index, read_story_expectation);
+    if (entry.kind == Kind::never) warn_of_sampled_roles(pattern, entry.pattern);
     const Value* since = at.value.find("since");
     if (since != nullptr) {
       cause = entry_named(events_.value, index, since->text);

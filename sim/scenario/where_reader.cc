@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/core/group_names.h"
 #include "sim/scenario/server_words.h"
@@ -13,8 +12,8 @@ namespace {
 
 class MatchedFields final : public FieldConditions {
  public:
-  MatchedFields(Matcher matcher, bool flattens)
-      : matcher_(std::move(matcher)), reads_(matcher_.reads()), flattens_(flattens) {}
+  explicit MatchedFields(Matcher matcher)
+      : matcher_(std::move(matcher)), reads_(matcher_.reads()) {}
 
   bool hold(const EventFields& event) const override {
     if (reads_ == Matcher::Reads::words) return matcher_.matches({"{}", "{}", words(event)});
@@ -25,11 +24,12 @@ class MatchedFields final : public FieldConditions {
   std::vector<std::string> unmet(const EventFields& event) const override {
     return matcher_.unmet({json(event, JsonUse::data), json(event, JsonUse::text), words(event)});
   }
-  std::string normal_form() const override { return matcher_.normal_form(flattens_); }
+  bool cannot_match() const override { return matcher_.cannot_match(); }
+  std::string normal_form() const override { return matcher_.normal_form(); }
   std::shared_ptr<const FieldConditions> bound(Binding& binding) const override {
     Matcher out = matcher_;
     out.bind(binding);
-    return std::make_shared<MatchedFields>(std::move(out), flattens_);
+    return std::make_shared<MatchedFields>(std::move(out));
   }
 
  private:
@@ -43,7 +43,6 @@ class MatchedFields final : public FieldConditions {
 
   Matcher matcher_;
   Matcher::Reads reads_;
-  bool flattens_;
 };
 
 Matcher read(const At& at, const MatchedPlace& place, const PatternRules& rules, Reading& reading) {
@@ -130,9 +129,8 @@ Matcher read_message_fields(const At& where, const std::vector<MatchedPlace>& ty
   return where_reader::read(where, type != nullptr ? *type : types.front(), rules, reading);
 }
 
-std::shared_ptr<const FieldConditions> conditions_of(Matcher matcher, const PatternRules& rules) {
-  return std::make_shared<where_reader::MatchedFields>(
-      std::move(matcher), !rules.engine.has(quirk::spellings_make_patterns_differ));
+std::shared_ptr<const FieldConditions> conditions_of(Matcher matcher) {
+  return std::make_shared<where_reader::MatchedFields>(std::move(matcher));
 }
 
 void check_reporters(const At& at, const FactType* type, const std::vector<NodeId>& nodes,

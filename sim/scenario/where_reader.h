@@ -13,7 +13,7 @@ Matcher read_fact_fields(const At& where, const FactType& type, const PatternRul
 Matcher read_message_fields(const At& where, const std::vector<MatchedPlace>& types,
                             PatternRules rules, Reading& reading);
 
-std::shared_ptr<const FieldConditions> conditions_of(Matcher matcher, const PatternRules& rules);
+std::shared_ptr<const FieldConditions> conditions_of(Matcher matcher);
 
 // Refuses the nodes if the protocol's declarations let none of them report the fact.
 void check_reporters(const At& at, const FactType* type, const std::vector<NodeId>& nodes,

@@ -4,6 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/core/group_names.h"
+#include "sim/fault/fault_table.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -114,10 +115,14 @@ class Accountant {
     bool has_effect = false;
     std::string obstacle;
     for (const StruckFault* fault : faults) {
-      has_effect |= fault->changed && !fault->met_no_message;
+      const bool hit_none = records_[index].missed != nullptr && fault->affected_nodes == 0 &&
+                            row_of(fault->action).needs != NodeNeeds{};
+      has_effect |= fault->changed && !fault->met_no_message && !hit_none;
       if (obstacle.empty()) obstacle = fault->obstacle;
     }
     const Action& action = faults.front()->action;
+    if (run_.has_ended && kind_of(action) == FaultKind::link)
+      has_effect &= faults.front()->messages > 0;
     if (!has_effect) {
       if (obstacle.empty()) obstacle = action.text().in_vain;
       return {not_exercised, obstacle.empty() ? "it changed nothing" : obstacle};
@@ -167,18 +172,25 @@ class Accountant {
 
   Finding of_coverage(const StoryEntry& entry, const StoryProgress::Coverage& coverage) const {
     const bool is_never = entry.kind == StoryEntry::Kind::never;
+    if (is_never && entry.pattern.example->cannot_match)
+      return {not_exercised, "its pattern cannot match"};
+    if (coverage.compares_nothing)
+      return {not_exercised, R"("same" had no two servers to compare)"};
     if (coverage.precedes_story && has_action_or_fault_) {
       return {coverage.has_messages ? in_part : not_exercised,
               R"(it ended before the first action or fault; with "wait": false, it watches )"
               "the entries below it"};
     }
+    if (coverage.lacks_majority)
+      return {not_exercised, "at least half of its servers were down throughout"};
+    const std::string down = std::string(coverage.has_paused ? " down or paused" : " down") +
+                             (is_never ? " throughout" : "");
     const bool is_blind = is_never && coverage.watched.empty();
     if (coverage.down.empty())
-      return is_blind ? Finding{not_exercised, "its servers were down throughout"} : Finding{};
-    return {is_blind ? not_exercised : in_part,
-            short_node_list(coverage.down, world_.groups()) +
-                (coverage.down.size() == 1 ? " was down" : " were down") +
-                (is_never ? " throughout" : "")};
+      return is_blind ? Finding{not_exercised, "its servers were" + down} : Finding{};
+    return {is_blind ? not_exercised : in_part, short_node_list(coverage.down, world_.groups()) +
+                                                    (coverage.down.size() == 1 ? " was" : " were") +
+                                                    down};
   }
 
   EntryEvidence evidence_of(uint32_t index) const {

@@ -13,6 +13,7 @@ struct StruckFault;
 struct AccountedRun {
   uint64_t seed = 0;
   bool has_random_faults = false, has_violation = false, has_passed = true;
+  bool has_ended = true;  // otherwise a link fault may still meet a message
 };
 
 // Requires a world with a story. A partition counts as idle only if `struck` marks it so.
@@ -23,5 +24,7 @@ StoryAccount account_of(const World& world, const std::vector<StruckFault>& stru
 void note_outages(const World& world, StoryProgress& progress);
 // Records the servers and the interval that an `expect` or `never` has watched, at its end.
 void note_coverage(const World& world, uint32_t index, StoryProgress& progress);
+// Returns whether the pattern has "same", and at most one of its servers is up.
+bool lacks_servers_to_compare(const World& world, const StoryPattern& pattern);
 
 }  // namespace ordain

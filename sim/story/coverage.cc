@@ -1,7 +1,9 @@
 // Records how much of the cluster an `expect` or `never` has watched.
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/story/account.h"
+#include "sim/story/state_condition.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -44,6 +46,26 @@ Watch watch_of(const StoryPattern& pattern, const World& world, NodeId node) {
   return by_end == Watch::no ? by_end : std::max(by_node, by_end);
 }
 
+bool is_paused_since(const World& world, NodeId node, Time from) {
+  const auto pauses_later = [&](const StruckFault& fault) {
+    return fault.time > from && fault.action.as<faults::Pause>() != nullptr &&
+           fault.affected_nodes > 0 && is_listed(node, fault.nodes);
+  };
+  return world.is_paused(node) &&
+         std::none_of(world.struck().begin(), world.struck().end(), pauses_later);
+}
+
+bool lacks_majority(const StoryPattern& pattern, const World& world,
+                    const std::vector<NodeId>& watched) {
+  if (pattern.node.size() != 1 || pattern.node.front().kind != TargetKind::majority) return false;
+  int margin = 0;
+  for (const NodeId node : world.groups().servers()) {
+    if (world.roles(node).is_among(pattern.node) && pattern.state->applies_to(world, node))
+      margin += is_listed(node, watched) ? 1 : -1;
+  }
+  return margin <= 0;
+}
+
 }  // namespace
 
 void note_outages(const World& world, StoryProgress& progress) {
@@ -51,6 +73,17 @@ void note_outages(const World& world, StoryProgress& progress) {
     if (!world.is_up(node))
       progress.down_since.try_emplace({node, world.incarnation(node)}, world.now());
   }
+}
+
+bool lacks_servers_to_compare(const World& world, const StoryPattern& pattern) {
+  if (!pattern.state || !pattern.state->compares_nodes()) return false;
+  size_t servers = 0;
+  for (NodeId node(0); node.value < world.size(); ++node.value) {
+    if (world.is_up(node) && world.roles(node).is_among(pattern.node) &&
+        pattern.state->applies_to(world, node))
+      ++servers;
+  }
+  return servers < 2;
 }
 
 void note_coverage(const World& world, uint32_t index, StoryProgress& progress) {
@@ -68,13 +101,20 @@ void note_coverage(const World& world, uint32_t index, StoryProgress& progress) 
   for (NodeId node(0); node.value < world.size(); ++node.value) {
     const Watch watch = watch_of(*state.pattern.part, world, node);
     if (watch == Watch::no) continue;
-    if (!was_down(node)) {
+    const bool was_paused =
+        is_never && !entry.has_state() && is_paused_since(world, node, out.from);
+    out.has_paused |= was_paused;
+    if (!was_paused && !was_down(node)) {
       out.watched.push_back(node);
     } else if (watch == Watch::by_name && (is_never || entry.has_state())) {
       out.down.push_back(node);
     }
   }
+  out.lacks_majority =
+      is_never && entry.has_state() && lacks_majority(*state.pattern.part, world, out.watched);
   out.precedes_story = is_never && !progress.has_acted;
+  out.compares_nothing =
+      lacks_servers_to_compare(world, *state.pattern.part) && (!is_never || out.watched.size() < 2);
   out.has_messages = world.messages().sent > 0;
   state.coverage = std::move(out);
 }

@@ -102,6 +102,11 @@ void StoryDirector::end_pattern(uint32_t index) {
                        R"(; "since" counts from an entry instead)");
   }
   if (is_met) return progress_.note(index, StoryNote::Kind::held);
+  for (size_t i = 0; i < state.pattern.servers.size(); ++i) {
+    if (entry.pattern.refs[i].entry) continue;
+    text += "; " + to_json(entry.pattern.refs[i].text) + " had chosen " +
+            short_node_list(state.pattern.servers[i], world_.groups());
+  }
   Match at = state.match.value_or(here(kNoNode));
   if (at.time == world_.now()) at = here(at.node);
   fail(index, {text, premises_of(story_, index), at});

@@ -19,6 +19,7 @@ class StateCondition {
   virtual bool applies_to(const World& world, NodeId node) const = 0;
   // Requires a node that is up.
   virtual bool holds(const World& world, NodeId node) const = 0;
+  virtual bool cannot_match() const = 0;
   // Returns the values of the named fields, such as "role = follower", in bounded length.
   virtual std::string actual(const World& world, NodeId node) const = 0;
   // Returns whether it has "same". Nodes agree if shared() gives them equal texts.

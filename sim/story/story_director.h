@@ -96,6 +96,7 @@ class StoryDirector {
   bool offer(AwaitedEvents::OfType& type, const Sighting& seen);
   size_t first_candidate(uint32_t index) const;
   const StoryPattern* bound_pattern(uint32_t index);
+  void rebind_ended_patterns(const Sighting& seen);
   bool finds_match(uint32_t index);
   void scan(uint32_t index);
   bool counts(uint32_t index, const Sighting& seen) const;

@@ -118,6 +118,15 @@ bool StoryDirector::offer(AwaitedEvents::OfType& type, const Sighting& seen) {
   return false;
 }
 
+// The pattern of an ended entry follows its names, so it stays equal to those below it.
+void StoryDirector::rebind_ended_patterns(const Sighting& seen) {
+  for (uint32_t index = 0; index < progress_.entries.size(); ++index) {
+    const LatePart<StoryPattern>& late = story_.entries[index].pattern;
+    if (!late.refs.empty() && progress_.entries[index].ended > 0 && late.example->has_type_of(seen))
+      bound_pattern(index);
+  }
+}
+
 void StoryDirector::record(Sighting seen) {
   constexpr size_t kMostSightings = 1'000'000;
   if (counts_from_cause()) return;
@@ -126,6 +135,7 @@ void StoryDirector::record(Sighting seen) {
     if (type->tag == world_.leader_fact(seen.fact.group).tag)
       progress_.in_office[seen.node.id] = world_.incarnation(seen.node.id);
   }
+  if (progress_.names_vary && seen.peer.id != seen.node.id) rebind_ended_patterns(seen);
   bool is_needed = false;
   for (AwaitedEvents::OfType& type : awaited().types()) is_needed = offer(type, seen) || is_needed;
   for (const auto& blind : progress_.blind_since)

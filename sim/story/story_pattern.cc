@@ -1,6 +1,6 @@
 #include "sim/story/story_pattern.h"
 
-#include <set>
+#include <algorithm>
 
 namespace ordain {
 namespace story_pattern {
@@ -90,8 +90,8 @@ bool StoryPattern::admits_peer(const NodeRoles& roles) const {
   return roles.is_among(story_pattern::is_receipt(*this) ? from : to);
 }
 
-std::vector<NodeRoles> StoryPattern::possible_roles(const Groups& groups) const {
-  std::set<NodeId> nodes;
+std::vector<NodeRoles> StoryPattern::possible_roles(const Groups& groups,
+                                                    std::set<NodeId> nodes) const {
   for (const std::vector<NodeId>& some : {groups.servers(), groups.clients()})
     nodes.insert(some.begin(), some.end());
   for (const auto* targets : {&node, &from, &to}) {
@@ -108,27 +108,23 @@ std::vector<NodeRoles> StoryPattern::possible_roles(const Groups& groups) const 
   return out;
 }
 
-// Equal patterns select the same nodes in the same roles. All servers count as all nodes.
+// Equal patterns select the same nodes in the same roles.
 void StoryPattern::normalise(const Groups& groups) {
   normal_form = to_json(story_pattern::type_name_of(*this)) + std::to_string(trigger.nth) +
                 (story_pattern::is_receipt(*this) ? "<" : ">") + std::to_string(trigger.fact.group);
   if (where) normal_form += where->normal_form();
-  const std::vector<NodeRoles> candidates = possible_roles(groups);
+  std::vector<NodeRoles> candidates = possible_roles(groups);
+  // These stand for the nodes that a protocol adds, such as an administrator.
+  for (uint16_t group = 0; group < groups.size(); ++group) candidates.push_back({kNoNode, group});
+  if (is_server_fact)
+    std::erase_if(candidates, [](const NodeRoles& one) { return !one.is_server; });
   for (const auto admits : {&StoryPattern::admits_node, &StoryPattern::admits_peer}) {
     normal_form += ';';
-    const auto is_left_out = [&](const NodeRoles& one) {
-      return one.is_server && !(this->*admits)(one);
-    };
+    const auto is_left_out = [&](const NodeRoles& one) { return !(this->*admits)(one); };
     if (std::none_of(candidates.begin(), candidates.end(), is_left_out)) continue;
     for (const NodeRoles& one : candidates) {
       normal_form += (this->*admits)(one) ? std::to_string(one.id.value) + ',' : ",";
     }
-  }
-  if (!keeps_spelling) return;
-  for (const auto* targets : {&node, &from, &to}) {
-    std::multiset<std::string_view> kinds;
-    for (const Target& target : *targets) kinds.insert(enum_name(target.kind));
-    normal_form += to_json(kinds);
   }
 }
 

@@ -1,6 +1,7 @@
 // The patterns of a story's "when", "expect" and "never", and the events that they match.
 #pragma once
 
+#include <set>
 #include <tuple>
 
 #include "sim/fault/message_fault.h"
@@ -37,8 +38,11 @@ struct StoryPattern {
   std::shared_ptr<const FieldConditions> where{};
   std::shared_ptr<const StateCondition> state{};  // if set, it takes the place of `trigger`
   bool has_nth = false;
-  bool keeps_spelling = false;  // see quirk::spellings_make_patterns_differ
-  std::string normal_form{};    // the same for equal patterns of events
+  bool cannot_match = false;    // it contradicts itself
+  bool is_server_fact = false;  // its protocol declares that no other node reports it
+  // If set, it gives the normal form (quirk::spellings_make_patterns_differ).
+  std::function<std::string(const Binding&)> spelling{};
+  std::string normal_form{};  // the same for equal patterns of events
 
   // Sets `normal_form`. Requires that its names and roles are bound.
   void normalise(const Groups& groups);
@@ -50,8 +54,8 @@ struct StoryPattern {
 
   bool admits_node(const NodeRoles& roles) const;  // at which the event happens
   bool admits_peer(const NodeRoles& roles) const;
-  // Returns each server, client and named node in each combination of roles.
-  std::vector<NodeRoles> possible_roles(const Groups& groups) const;
+  // Returns each server, client and named node, and `nodes`, in each combination of roles.
+  std::vector<NodeRoles> possible_roles(const Groups& groups, std::set<NodeId> nodes = {}) const;
 };
 
 }  // namespace ordain

@@ -23,9 +23,12 @@ struct StoryProgress {
   struct Coverage {
     Time from{};
     std::vector<NodeId> watched{};
-    std::vector<NodeId> down{};   // of those that it names
-    bool precedes_story = false;  // it is a `never` that ended before any action or fault
-    bool has_messages = false;    // one had been sent by then
+    std::vector<NodeId> down{};     // of those that it names
+    bool precedes_story = false;    // it is a `never` that ended before any action or fault
+    bool has_paused = false;        // it counts a paused server as down
+    bool lacks_majority = false;    // it is about a majority, and has watched too few servers
+    bool has_messages = false;      // one had been sent by then
+    bool compares_nothing = false;  // its "same" had fewer than two servers
   };
   struct Entry {
     uint32_t begun = 0, ended = 0;  // firings
@@ -91,6 +94,7 @@ struct StoryProgress {
   AwaitedEvents awaited{};
   std::map<NodeId, uint32_t> in_office{};  // the incarnations of leaders that have not stepped down
   uint64_t other_handlers = 0;             // that have run, apart from those of messages
+  bool names_vary = false;                 // a recurring entry has changed its servers
   uint64_t latest_event = 0;               // of those offered to the patterns
   // For each "when" whose name has no server yet, the first event that it could not judge.
   std::map<uint32_t, uint64_t> blind_since{};

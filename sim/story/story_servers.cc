@@ -11,7 +11,9 @@ namespace ordain {
 void StoryDirector::note_servers(uint32_t index, std::vector<NodeId> servers) {
   std::erase(servers, kNoNode);
   if (!story_.is_exact && servers.size() > 1) servers.resize(1);
-  progress_.entries[index].servers = std::move(servers);
+  std::vector<NodeId>& known = progress_.entries[index].servers;
+  if (!known.empty() && known != servers) progress_.names_vary = true;
+  known = std::move(servers);
   check_blind_triggers();
 }
 

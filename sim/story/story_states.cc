@@ -1,5 +1,6 @@
 // Finds the nodes that have the state of an "expect" or "never".
 #include "sim/base/text.h"
+#include "sim/story/account.h"
 #include "sim/story/state_condition.h"
 #include "sim/story/story_director.h"
 
@@ -19,7 +20,11 @@ NodeId StoryDirector::node_in_state(uint32_t index) const {
         state.applies_to(world_, node) && state.holds(world_, node))
       by_values[state.shared(world_, node)].insert(node);
   }
+  // A server that is left alone ends an `expect`, which is then not exercised.
+  const bool one_suffices = story_.entries[index].kind == StoryEntry::Kind::expect &&
+                            lacks_servers_to_compare(world_, pattern);
   for (const auto& agreeing : by_values) {
+    if (agreeing.second.size() == 1 && !one_suffices) continue;
     const NodeId out =
         node_in_state(pattern, true, [&](NodeId node) { return agreeing.second.contains(node); });
     if (out.valid()) return out;

@@ -3,7 +3,7 @@ import collections
 import json
 
 from faults import end_of, messages_under
-from recording import ACTIONS, listed
+from recording import ACTIONS, listed, words_of
 from steps import FAULTS, NEVER
 
 HELD, IN_PART, IDLE = 'held', 'in_part', 'not_exercised'
@@ -38,9 +38,19 @@ def of_fault(oracle, step):
         out['outcome'] = {HELD if count else IDLE for count in counts}
         if FAULTS[step.verb] == 'link':
             out['messages'] = counts
+    elif step.verb == 'link':
+        if all(events[0]['event'] < step.events[0]['event']
+               for events in messages_under(run, step)):
+            out['outcome'] = {IDLE}
     elif not step.links and 'every' not in step.entry:
         out['servers'] = [list(step.servers)]
     return out
+
+
+def is_impossible(wanted):
+    """A negative size is the only contradiction in generated patterns."""
+    return isinstance(wanted, dict) and (wanted.get('size') == {'<': 0} or any(
+        is_impossible(part) for key, part in wanted.items() if key != '!='))
 
 
 def of_never(oracle, step):
@@ -52,6 +62,12 @@ def of_never(oracle, step):
     first, last = step.window.time, step.end.time
     counts = range(run.count_before(first + 1), run.count_before(last) + 1)
     down = {node for node in servers if all(node in run.worlds[n].down for n in counts)}
+    if is_impossible(pattern) or 'same' in words_of(pattern) and len(servers - down) < 2:
+        return {'outcome': {IDLE}}
+    if 'state' not in pattern:
+        down |= {node for node in servers if all(node in run.worlds[n].paused for n in counts)}
+    elif target == 'majority' and 2 * len(down) >= len(servers):
+        down = servers
     acts = [s.begin.time for s in oracle.steps if s.verb not in ('wait', 'expect', 'never')]
     is_early = last <= min(acts)
     if down == servers or is_early and not any(e['time_ns'] < last for e in run.kinds['send']):
@@ -67,7 +83,9 @@ def of_expect(oracle, step):
     first = max(step.end.count, run.count_before(step.end.time))
     running = [sorted(set(run.servers) - world.down)
                for world in run.worlds[first:run.count_before(step.end.time + 1) + 1]]
-    return {'outcome': {HELD if each == run.servers else IN_PART for each in running},
+    least = 2 if 'same' in words_of(pattern) else 0
+    return {'outcome': {HELD if each == run.servers else IN_PART if len(each) >= least else IDLE
+                        for each in running},
             'servers': running}
 
 

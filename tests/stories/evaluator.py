@@ -186,6 +186,8 @@ class Evaluator(Effects):
             states = [observe(node, count) for node in sorted(nodes - world.down)]
             enough = (len(nodes) // 2 + 1 if target == 'majority' else 1 if one_suffices
                       else len(states if target == 'all' else nodes))
+            if step.verb == 'never' and 'same' in words_of(wanted):
+                enough = max(enough, 2)
             values = [compared_parts(wanted, state) for state in states if self.fits(wanted, state)]
             return any(values.count(value) >= enough for value in values)
 

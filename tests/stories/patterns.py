@@ -139,8 +139,13 @@ class Patterns:
         """A text that is the same for equal patterns."""
         out = plainly(self.unnamed(pattern))
         for key in ('node', 'from', 'to'):
-            nodes = listed(out.pop(key, 'any'))
-            if nodes != ['any'] and not set(nodes) >= set(self.run.servers):
+            if key not in out:
+                continue
+            nodes = listed(out.pop(key))
+            if nodes == ['any'] or set(nodes) >= set(self.run.servers):
+                nodes = ['any']
+            # Clients also send and receive, but only servers report the generated facts.
+            if nodes != ['any'] or 'fact' not in pattern:
                 out['receivers' if key == 'to' else 'senders'] = nodes
         return json.dumps(out, sort_keys=True)
 

@@ -17,8 +17,7 @@ inline constexpr Quirk entries_act_in_part = ended_by("0.12");
 inline constexpr Quirk expectations_judge_swarms = ended_by("0.12");
 // A fact matches only the roles that its reporter has after it.
 inline constexpr Quirk facts_match_new_role_only = ended_by("0.13");
-// Two expectations may share an event if they select their nodes in different ways, or if only one
-// of them writes "=".
+// Two patterns are equal only if they are written the same, apart from the order of keys and nodes.
 inline constexpr Quirk spellings_make_patterns_differ = ended_by("0.13");
 // In a message's lists, maps and payloads, "where" takes each value literally and as a whole.
 inline constexpr Quirk where_compares_whole_values = ended_by("0.13");

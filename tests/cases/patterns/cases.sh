@@ -136,13 +136,96 @@ case_impossible_patterns() {
   for pattern in '"fact": "elected", "node": "crashed"' '"fact": "elected", "node": "any_client"' \
     '"fact": "elected", "where": {"term": {">": 3, "<": 4}}' '"state": {"current_term": {"<": 0}}' \
     '"sent": "AppendEntries", "node": "n1", "from": "n2"' \
+    '"state": {"role": "leader"}, "node": "any_client"' \
     '"state": {"role": {"=": "leader", "!=": "leader"}}'; do
     ends 0 "$put" "\"never\": {$pattern}, \"for\": \"1s\""
     prints 'cannot match'
+    prints 'line 3 was not exercised'
   done
   ends 1 "$put" '"expect": {"sent": "AppendEntries", "where": {"entries": [{"trem": 1}]}}'
   prints 'did you mean "term"?'
   ends 0 "$put" '"never": {"sent": "AppendEntries", "where": {"entries": [{"<": "a"}]}}'
   prints 'may never match'
   quietly 0 "$put" '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 6, "!=": 4}}}'
+}
+
+# A required "never" that cannot match is undecided. The negation of a contradiction can match.
+case_impossible_requirement() {
+  ends 4 "$put" '"never": {"fact": "elected", "where": {"term": {"<": 0}}}, "required": true'
+  ends 0 "$put" '"get": "x"' \
+    '"never": {"fact": "elected", "where": {"term": {"!=": {"<": 0}}}}, "required": true'
+  ends 2 '"never": {"fact": "elected", "required": true}'
+  prints 'move it beside'
+}
+
+# "any" leaves out clients, so it differs from an omitted end, and a Reply never goes there.
+case_any_is_a_server() {
+  protocol=2pc quietly 0 "$transaction" '"expect": {"sent": "Prepare"}' \
+    '"expect": {"sent": "Prepare", "to": "any"}'
+  protocol=2pc ends 0 "$transaction" '"expect": {"sent": "Prepare", "to": ["any", "c1"]}' \
+    '"expect": {"sent": "Prepare", "to": "any"}'
+  protocol=2pc ends 1 "$transaction" '"expect": {"sent": "Prepare", "to": ["n1", "n2", "n3"]}' \
+    '"expect": {"sent": "Prepare", "to": "any"}'
+  for pattern in '"sent": "Reply", "from": "old", "to": "any"' '"received": "Reply", "node": "n1"' \
+    '"sent": "AppendEntries", "to": "c1"'; do
+    ends 0 "$put" "\"never\": {$pattern}"
+    prints 'none of its receivers handles'
+  done
+  quietly 1 "$put" '"never": {"sent": "Reply", "to": "any_client"}'
+}
+
+# Under the rules of 0.12, only the order of keys and nodes, and names, make no difference.
+case_spellings_in_saved_runs() {
+  local keys='"fault_semantics": "0.12",'
+  for row in '0 3 ["n1","n2"]' '0 ["n2","n1"] ["n1","n2"]' '1 3 3'; do
+    read -r wanted first second <<<"$row"
+    protocol=2pc ends "$wanted" "$transaction" \
+      "\"expect\": {\"fact\": \"votes_requested\", \"where\": {\"participants\": $first}}" \
+      "\"expect\": {\"where\": {\"participants\": $second}, \"fact\": \"votes_requested\"}"
+  done
+  ends 0 '"expect": {"fact": "elected", "where": {"term": 1}}' \
+    '"expect": {"fact": "elected", "where": {"term": "1"}}'
+  ends 1 "$put" '"expect": {"fact": "elected", "node": ["old", "n1"]}' \
+    '"expect": {"fact": "elected", "node": ["n1", "n2"], "nth": 1}'
+}
+
+# Two patterns with a name stay equal when a recurring entry gives it another server.
+case_name_changes_its_server() {
+  commit='"expect": {"fact": "committed", "node": ["p", "leader"],
+    "where": {"index": 2, "leading": true}}, "since": "start"'
+  ends 1 '"every": "1s", "times": 2, "pause": "any", "for": "1ms", "name": "p"' \
+    "\"at\": \"1500ms\", $put" "$commit" '"at": "2100ms", "put": {"y": 1}' "$commit"
+  prints 'an equal expect above'
+}
+
+# Inside a list or payload, a key's stored number matches without a warning.
+case_stored_key() {
+  for key in 1 '{">": 0}'; do
+    protocol=2pc quietly 0 "$transaction" \
+      "\"expect\": {\"sent\": \"Execute\", \"where\": {\"parts\": [{\"key\": $key}]}}"
+  done
+  appends 0 '[{"command": {"key": 0}}]'
+  appends 1 '[{"command": {"key": 1}}]'
+}
+
+# A server is not compared with itself.
+case_same_on_one_server() {
+  same='"state": {"self": {"same": true}}'
+  ends 4 "$put" "\"expect\": {$same, \"node\": [\"old\", \"leader\"]}, \"required\": true"
+  ends 1 "$put" "\"expect\": {$same, \"node\": [\"n1\", \"follower\"]}"
+  for verb in expect never; do
+    ends 0 "$put" '"crash": ["n1", "n2"]' "\"$verb\": {$same}"
+    prints 'no two servers to compare'
+  done
+}
+
+# A role that means fewer servers than it seems to gets a warning, and a report names its server.
+case_misleading_roles() {
+  ends 0 "$put" '"expect": {"state": {"role": "follower"}, "node": ["follower", "follower"]}'
+  prints 'one server satisfies each "follower"'
+  ends 0 "$put" '"get": "x"' '"never": {"fact": "voted", "where": {"candidate": "follower"}}'
+  prints 'one random choice'
+  ends 1 "$put" '"partition": {"isolate": "leader"}' \
+    '"never": {"state": {"leader": {"!=": "leader"}}, "node": "leader"}'
+  prints '"leader" had chosen n2'
 }
