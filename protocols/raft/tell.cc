@@ -18,8 +18,8 @@ std::string tell_elected(const Elected& fact) {
 }
 
 std::string tell_refused(const VoteRefused& fact) {
-  const std::string whom =
-      "denies " + name_of(fact.candidate) + "'s RequestVote for term " + number(fact.term);
+  const std::string denies = "denies " + name_of(fact.candidate) + "'s RequestVote";
+  const std::string whom = denies + " for term " + number(fact.term);
   switch (fact.reason) {
     case Refusal::voted_for_another:
       return whom + ": it has already voted";
@@ -27,8 +27,8 @@ std::string tell_refused(const VoteRefused& fact) {
       return whom + ": its own log is more up-to-date";
     case Refusal::hears_a_leader:
       return whom + ": it has a current leader";
-    default:
-      return whom + ": the term is stale";
+    default:  // the fact has the server's term, not the request's
+      return denies + " as stale: it is now in term " + number(fact.term);
   }
 }
 
