@@ -24,6 +24,10 @@ class ByHand {
 
   // Throws InputError.
   FaultRule strike(const std::string& line, Time now);
+  // What the last line's fault does that the line does not say.
+  const std::vector<std::string>& remarks() const { return remarks_; }
+  // Adds the setting without which scenario() would skip a typed crash. Returns false if it has it.
+  bool lift_max_down();
 
   const Scenario& scenario() const { return scenario_; }
   // As --set takes them, in their order.
@@ -33,6 +37,7 @@ class ByHand {
   const Registry& registry_;
   Scenario scenario_;
   std::vector<std::string> settings_;
+  std::vector<std::string> remarks_;
 };
 
 }  // namespace ordain::explorer

@@ -19,6 +19,7 @@ Lines::Lines(boost::asio::io_context& io, int descriptor, Hears hears)
 void Lines::read() {
   const auto room = boost::asio::dynamic_buffer(waiting_, kLongestLine);
   async_read_until(stream_, room, '\n', [this](boost::system::error_code gone, size_t size) {
+    if (gone == boost::asio::error::eof && !waiting_.empty()) hears_.line(waiting_);
     if (gone) return hears_.end();
     const std::string line = waiting_.substr(0, size - 1);
     waiting_.erase(0, size);

@@ -26,6 +26,9 @@ struct Audience {
 struct Hand {
   int lines = -1;  // none
   std::function<std::optional<FaultRule>(const std::string& line, Time now)> fault;
+  std::function<void()> ready{};  // the nodes have started, and lines are read from now on
+  std::function<void(const std::string& line, const std::string& why)> changed_nothing{};
+  std::function<void(const std::string& line)> exceeded_max_down{};
 };
 
 struct LiveOptions {

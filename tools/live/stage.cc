@@ -64,12 +64,10 @@ Time Stage::now() const { return {origin_ ? steady_now() - *origin_ : 0}; }
 
 LiveResult Stage::play() {
   for (NodeId node(0); node.value < actors_.size(); ++node.value) launch(node);
-  if (options_.hand.lines >= 0) {
-    hand_.emplace(io_, options_.hand.lines,
-                  Lines::Hears{[this](const std::string& line) { strike(line); },
-                               [this] { stopped_ = true; }});
+  while (!over()) {
+    if (options_.hand.lines >= 0 && !hand_ && judge_.settled() > Time{}) read_typed_lines();
+    io_.run_one();
   }
-  while (!over()) io_.run_one();
   RunResult out = judge_.finish();
   for (const Actor& actor : actors_) count(actor.last);
   out.seed = seed_;
@@ -83,7 +81,9 @@ LiveResult Stage::play() {
 // Safety is judged until the end of the scenario, and then, if it asks for that, progress.
 bool Stage::over() {
   if (judge_.found_violation()) return true;
-  if (stopped_ || (options_.stopped && options_.stopped())) {
+  const bool is_interrupted = options_.stopped && options_.stopped();
+  if (input_end_ || is_interrupted) {
+    if (!is_interrupted && !has_shown_typed_faults()) return false;
     judge_.give_up("the run was stopped early, with no violation so far");
     return true;
   }
@@ -161,12 +161,46 @@ void Stage::begin() {
   tick();
 }
 
+// Every node has reported, so it can be hit. Earlier lines have waited in the descriptor.
+void Stage::read_typed_lines() {
+  if (options_.hand.ready) options_.hand.ready();
+  hand_.emplace(io_, options_.hand.lines,
+                Lines::Hears{[this](const std::string& line) { strike(line); },
+                             [this] { input_end_ = now(); }});
+}
+
 void Stage::strike(const std::string& line) {
-  if (!origin_) return;
+  const Hand& hand = options_.hand;
+  const auto changed_nothing = [&](std::string_view why) {
+    if (hand.changed_nothing) hand.changed_nothing(line, std::string(why));
+  };
   const Time at = now();
   direct(at);
-  const std::optional<FaultRule> fault = options_.hand.fault(line, at);
-  if (fault && !healing_) striker_.strike(*fault, at);  // the next tick applies its events
+  if (healing_) return changed_nothing("the scenario's duration is over; raise --duration");
+  const std::optional<FaultRule> fault = hand.fault(line, at);
+  if (!fault) return;
+  const World& world = director_.world();
+  const size_t index = world.struck().size();
+  striker_.strike(*fault, at);  // the next tick applies its events
+  if (world.struck().size() == index) return changed_nothing("it matched no node or link");
+  if (!world.struck()[index].changed) changed_nothing(fault->action.text().in_vain);
+  if (striker_.exceeded_max_down() && hand.exceeded_max_down) hand.exceeded_max_down(line);
+}
+
+// A crash or restart is shown once its process has ended or begun, and all nodes have reported up
+// to that time. A node that hangs must not keep the run from ending.
+bool Stage::has_shown_typed_faults() {
+  constexpr Duration kLongestWait = seconds(10);
+  if (input_end_ && now() - *input_end_ > kLongestWait) return true;
+  for (NodeId node(0); node.value < actors_.size(); ++node.value) {
+    const Actor& actor = actors_[node.value];
+    const bool is_starting = actor.process && !actor.began && !director_.world().is_paused(node);
+    if (!is_starting && !actor.killed) continue;
+    steady_since_.reset();
+    return false;
+  }
+  if (!steady_since_) steady_since_ = now();
+  return judge_.settled() > *steady_since_;
 }
 
 void Stage::change_links() {

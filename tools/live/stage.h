@@ -52,7 +52,9 @@ class Stage {
   void on(NodeId node, const Broke& broke);
   void ended(NodeId node, const std::string& error);
   void begin();
+  void read_typed_lines();
   void strike(const std::string& line);
+  bool has_shown_typed_faults();
   void change_links();
 
   void tick();
@@ -92,7 +94,8 @@ class Stage {
   std::optional<int64_t> origin_;
   Striker striker_;
   std::optional<Lines> hand_;
-  bool stopped_ = false;
+  std::optional<Time> input_end_;
+  std::optional<Time> steady_since_;  // after the input's end: no process is starting or dying
   bool healing_ = false;
   MessageCounts messages_;
   std::map<std::string, uint64_t> disk_fault_counts_;

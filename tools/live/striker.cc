@@ -12,7 +12,12 @@ std::vector<TraceEvent> Striker::strike(const FaultRule& fault, Time /*now*/) {
   if (rule.id == kByPlace || rules_.contains(rule.id))
     rule.id = kLastRule - static_cast<uint32_t>(rules_.size());
   rules_.insert(rule.id);
-  world_.inject(rule, {rule.id, 0}, kNoNode, /*obeys_max_down=*/false);
+  const StrikeId id{rule.id, 0};
+  std::vector<NodeId> stopped;
+  if (row_of(rule.action).takes_node_down())
+    stopped = world_.drawn(rule.action, id).target()->nodes;
+  exceeded_max_down_ = world_.within_max_down(stopped, id).size() < stopped.size();
+  world_.inject(rule, id, kNoNode, /*obeys_max_down=*/false);
   return {};
 }
 

@@ -16,6 +16,7 @@ class Striker {
   // Injects the fault at the world's time, whatever its trigger and max_down say. Its events are in
   // the world's trace, so the result is empty. Throws InputError if live mode lacks the fault.
   std::vector<TraceEvent> strike(const FaultRule& fault, Time now);
+  bool exceeded_max_down() const { return exceeded_max_down_; }  // of the last fault
   void heal();  // ends the typed partitions and holds
 
   Network links() const { return world_.network(); }
@@ -23,6 +24,7 @@ class Striker {
  private:
   World& world_;
   std::set<uint32_t> rules_;  // the id of each typed fault
+  bool exceeded_max_down_ = false;
 };
 
 }  // namespace ordain::live

@@ -102,3 +102,70 @@ case_live_unsupported_fault() {
 case_typed_crashes_ignore_max_down() {
   typing 'crash all' '("kind":"crash".*){3}' --set /max_down=1
 }
+
+# typed_early LINES [OPTION...]: the whole input, without a final newline, precedes the start.
+typed_early() {
+  echo '{"protocol": "raft", "nodes": 3, "duration": "600s", "clients": {"count": 1}}' >raft.json
+  printf %s "$1" >lines
+  COLUMNS='' exits 4 "$ORDAIN" live raft.json --by-hand --format json "${@:2}" <lines
+}
+
+answers() { grep -qE -- "$1" stderr || fail "the answers lack $1"; }
+
+# Early lines wait for the start, and the last ones are shown before the run ends.
+case_early_lines_are_queued() {
+  typed_early $'pause n2\n crash n1 \ncrash n3\nrestart n3'
+  holds "len(r['by_hand']) == 4"
+  for text in 'are running' 'n2 pauses' 'n1 crashes' 'n3 restarts'; do answers "$text"; done
+}
+
+# A line after healing gets an answer, and is not repeated. No election ends the liveness check.
+case_line_after_healing() {
+  : >feed
+  COLUMNS='' exits 4 "$ORDAIN" live raft --by-hand --format json --feed feed --duration 1ms \
+    --set /liveness/bound=600s --set '/config/election_timeout=["300s","400s"]' \
+    < <(await '"kind":"phase"' && echo 'crash n1')
+  answers 'crash n1.: this changed nothing: .*duration is over'
+  holds "'by_hand' not in r"
+}
+
+# The printed settings inject each typed crash, and keep max_down if they can.
+case_typed_crashes_are_reproduced() {
+  typed_early 'crash n1' --set /max_down=1
+  holds "len(r['by_hand']) == 1"
+  printf 'crash %s\n' n1 n2 n3 >lines
+  exits 4 "$ORDAIN" live raft.json --by-hand --set /max_down=1 <lines
+  test "$(grep -c 'exceeds "max_down"' stderr)" = 1
+  sed -n 's/^reproduce .* live //p' stdout >arguments
+  exits 0 xargs -a arguments "$ORDAIN" run --set /liveness=false --format json
+  holds "r['faults']['crash'] == 3"
+}
+
+# An error quotes the line and shows what can be typed. It blames no file or option.
+case_typed_errors() {
+  typed_early "$(printf '%s\n' 'crash leader for 1s' 'stall n1' help 'crsh n1' '{"crash"' \
+    'crash [' '{"crash": "n1", "fro": "1s"}' '{"crash": "n1", "every": "1s"}')" --quiet
+  answers '^error: .crash leader for 1s.: /crash: expected a target'
+  answers 'crsh n1.: unknown fault.*did you mean "crash"'
+  answers 'remove "every"'
+  test "$(grep -cF '{"pause": "leader", "for": "2s"}' stderr)" = 8
+  ! grep -E -- '--set|raft.json|/faults|"at"' stderr || fail 'an error names what was not typed'
+}
+
+# An ignored key gets a warning, and is not repeated.
+case_typed_keys_are_ignored() {
+  typed_early '{"crash": "n1", "at": "500s", "after": "500s", "unsent_to": "n2"}'
+  for key in at after unsent_to; do answers "\"$key\" is ignored"; done
+  answers 'n1 crashes'
+  holds "'500s' not in r['by_hand'][0] and 'unsent_to' not in r['by_hand'][0]"
+}
+
+# A fault that hits no node gets a warning. So does a bare `crash`, which hits all servers.
+case_typed_targets() {
+  typed_early $'resume n2\nrestart crashed\ncrash'
+  answers 'resume n2.: this changed nothing'
+  answers 'restart crashed.: this changed nothing'
+  answers 'this means .crash all'
+  test "$(grep -c '^warning: `' stderr)" = 3
+  test "$(grep -c 'n[123] crashes' stderr)" = 3
+}

@@ -10,6 +10,9 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/byzantine_text.h"
 #include "tools/api/requests.h"
@@ -95,17 +98,52 @@ void warn_of_omitted_faults(const Scenario& loaded) {
   }
 }
 
+constexpr const char* kTypedForms =
+    R"(Type one fault per line, such as `crash leader`, `restart crashed`, `heal`,
+`partition {"isolate": "n3"}` or `{"pause": "leader", "for": "2s"}`.
+End the input (Ctrl-D) to stop the run.
+)";
+
+void answer_typed_line(const char* level, const std::string& line, const std::string& text) {
+  write_lines(stderr, level, "`" + shortened(line, 80) + "`: " + text);
+}
+
 // What cannot be done is told, and the run goes on.
+std::optional<FaultRule> read_typed_line(explorer::ByHand& faults, const std::string& line,
+                                         Time now) {
+  if (line.empty()) return std::nullopt;
+  try {
+    FaultRule fault = faults.strike(line, now);
+    for (const std::string& remark : faults.remarks()) answer_typed_line("warning", line, remark);
+    return fault;
+  } catch (const InputError& error) {
+    for (const Problem& problem : error.problems())
+      answer_typed_line("error", line, problem.text());
+    write_to(stderr, kTypedForms);
+    return std::nullopt;
+  }
+}
+
 live::Hand LiveVerb::hand(explorer::ByHand& faults) const {
   if (!by_hand) return {};
-  return {STDIN_FILENO, [&](const std::string& line, Time now) -> std::optional<FaultRule> {
-            try {
-              return faults.strike(line, now);
-            } catch (const InputError& error) {
-              write_lines(stderr, "error", error.what());
-              return std::nullopt;
-            }
-          }};
+  live::Hand out;
+  out.lines = STDIN_FILENO;
+  out.fault = [&faults](const std::string& line, Time now) {
+    return read_typed_line(faults, std::string(trim_white_space(line)), now);
+  };
+  if (!output.quiet)
+    out.ready = [] { write_to(stderr, std::string("The nodes are running.\n") + kTypedForms); };
+  out.changed_nothing = [](const std::string& line, const std::string& why) {
+    answer_typed_line("warning", line, "this changed nothing: " + why);
+  };
+  out.exceeded_max_down = [&faults](const std::string& line) {
+    if (!faults.lift_max_down()) return;
+    answer_typed_line(
+        "warning", line,
+        "this exceeds \"max_down\", so the command that reproduces the run lifts that "
+        "limit for all faults");
+  };
+  return out;
 }
 
 int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
@@ -198,7 +236,7 @@ void add_live_verb(CLI::App& app, int& status) {
       ->option_text("FOLDER");
   verb->add_flag("--by-hand", options->by_hand,
                  "inject faults from standard input, one per line, such as `crash leader`; the run "
-                 "ends when the input ends");
+                 "stops early if the input ends");
   verb->add_option("--feed", options->watch.feed,
                    "stream events to this file, one JSON object per line")
       ->option_text("FILE");
