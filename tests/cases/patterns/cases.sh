@@ -176,7 +176,7 @@ case_any_is_a_server() {
 
 # Under the rules of 0.12, only the order of keys and nodes, and names, make no difference.
 case_spellings_in_saved_runs() {
-  local keys='"fault_semantics": "0.12",'
+  export keys='"fault_semantics": "0.12",'
   for row in '0 3 ["n1","n2"]' '0 ["n2","n1"] ["n1","n2"]' '1 3 3'; do
     read -r wanted first second <<<"$row"
     protocol=2pc ends "$wanted" "$transaction" \
