@@ -5,6 +5,11 @@
 namespace ordain {
 
 Action::Action() = default;
+Action::Action(std::in_place_t, detail::LaterFaults later)
+    : kind_(faults::Restart{{TargetKind::nodes, {}}}), later_(std::move(later)) {}
+Action::Action(faults::Maintenance maintenance) : Action(std::in_place, std::move(maintenance)) {}
+Action::Action(faults::Stall stall) : Action(std::in_place, std::move(stall)) {}
+Action::Action(faults::Byzantine byzantine) : Action(std::in_place, std::move(byzantine)) {}
 Action::Action(const Action&) = default;
 Action::Action(Action&&) noexcept = default;
 Action& Action::operator=(const Action&) = default;

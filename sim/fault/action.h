@@ -236,7 +236,10 @@ class Action {
   template <class Kind, class = decltype(Kind::kText)>
   Action(Kind kind) : kind_(std::move(kind)) {}
   template <class Kind, std::enable_if_t<detail::kIsLaterFault<Kind>, int> = 0>
-  Action(Kind kind) : kind_(faults::Restart{{TargetKind::nodes, {}}}), later_(std::move(kind)) {}
+  Action(Kind kind) : Action(std::in_place, std::move(kind)) {}
+  Action(faults::Maintenance maintenance);
+  Action(faults::Stall stall);
+  Action(faults::Byzantine byzantine);
   // Not inline: each is a case for every kind.
   Action(const Action&);
   Action(Action&&) noexcept;
@@ -276,6 +279,7 @@ class Action {
 
  private:
   friend struct detail::StoredFault;
+  Action(std::in_place_t, detail::LaterFaults later);
 
   faults::Any kind_;
   detail::LaterFaults later_;

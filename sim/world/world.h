@@ -112,7 +112,8 @@ class World {
   // --- faults from outside (an explorer's hand, the liveness phase)
   // Injects the rule's fault now, whatever its trigger is, and schedules its end. `id` names its
   // random choices. Returns false if it has no target. A fault that waits for a system call or a
-  // message enters struck() only then.
+  // message enters struck() only then, and always obeys max_down. If the world has a rule with that
+  // id, it gets this action and crash point, and keeps its own name and duration.
   bool inject(const FaultRule& rule, StrikeId id, NodeId reporter = kNoNode,
               bool obeys_max_down = true);
   // These take an index in struck(). A fault ends only once.
