@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/core/story_account.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
 #include "sim/scenario/always_checked.h"
@@ -103,12 +102,6 @@ bool has_idle_unsent(const FaultRule& rule, uint32_t id, const RunResult& result
   });
 }
 
-void warn_of_idle_fault(const At& at, const FaultRule& rule, const std::string& reason,
-                        Reading& reading) {
-  reading.problem(at, "this " + std::string(rule.action.text().name) +
-                          " changed nothing in this run: " + reason);
-}
-
 void check_fault(const At& at, const FaultRule& rule, uint32_t id, const RunResult& result,
                  const Heeded& heeded, bool ended, Reading& reading) {
   const std::string reason = idle_reason(rule, id, result, heeded, ended);
@@ -128,7 +121,9 @@ void check_fault(const At& at, const FaultRule& rule, uint32_t id, const RunResu
                     "no target made the call of this \"crash_point\" in time, so the fault was "
                     "injected without it");
   }
-  if (!reason.empty()) warn_of_idle_fault(at, rule, reason, reading);
+  if (reason.empty()) return;
+  reading.problem(at, "this " + std::string(rule.action.text().name) +
+                          " changed nothing in this run: " + reason);
 }
 
 void check_faults(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
@@ -166,14 +161,7 @@ void check_story(const Scenario& scenario, const RunResult& result, const Heeded
   }
   for (const FaultRule& rule : scenario.story->rules) {
     if (!injected.contains(rule.id) || entry_of_rule(rule.id) >= events->items.size()) continue;
-    const uint32_t index = entry_of_rule(rule.id);
-    const auto& account = result.story_account;
-    if (const auto* idle =
-            account ? account->entries[index].find(EntryOutcome::not_exercised) : nullptr) {
-      warn_of_idle_fault(list.element(index), rule, idle->example.reason, reading);
-    } else {  // only the trace shows whether a changed setting has met any traffic
-      check_fault(list.element(index), rule, rule.id, result, heeded, true, reading);
-    }
+    check_fault(list.element(entry_of_rule(rule.id)), rule, rule.id, result, heeded, true, reading);
   }
 }
 

@@ -22,6 +22,8 @@ const char* counted_as(DeviationKind kind) {
   }
 }
 
+}  // namespace
+
 void note_deviator(detail::ActiveFaults& faults, NodeId server) {
   for (uint32_t index = 0; index < faults.all().size(); ++index) {
     StruckFault& fault = faults[index];
@@ -30,8 +32,6 @@ void note_deviator(detail::ActiveFaults& faults, NodeId server) {
       fault.deviated.push_back(server);
   }
 }
-
-}  // namespace
 
 std::string why_honest(const Groups& groups, NodeId node) {
   const std::string name = groups.name(node);

@@ -25,6 +25,8 @@ ChosenLie::Outcome try_lie(const ChosenLie& lie, const Groups& groups, const Nod
                    FieldText(groups, channel));
 }
 
+// Adds the server to StruckFault::deviated of the story's faults that have made it Byzantine.
+void note_deviator(detail::ActiveFaults& faults, NodeId server);
 void record_deviation(detail::Environment& env, detail::ActiveFaults& faults, NodeId from,
                       NodeId to, uint16_t channel, const Deviation& deviation, uint64_t nth);
 

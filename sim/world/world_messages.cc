@@ -1,11 +1,31 @@
 // Passes the messages that need more than a delay through the transport, triggers and faults.
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/strings.h"
 #include "sim/world/message_in_flight.h"
 #include "sim/world/parts/message_faults.h"
 #include "sim/world/stopped_drop.h"
 #include "sim/world/world.h"
+#include "sim/world/world_observer.h"
 
 namespace ordain {
+namespace {
+
+// Counts a message for each of the observer's link faults that applies to it. A rule that recurs
+// has its count in its first fault.
+void count_under_link_faults(const Network& network, NodeId from, NodeId to,
+                             detail::ActiveFaults& faults) {
+  for (const LinkRule& link : network.config().links) {
+    if (link.id < StrikeId{kFirstObservedRule, 0}.packed()) continue;
+    if (!is_listed(from, link.from) || !is_listed(to, link.to)) continue;
+    for (uint32_t index = 0; index < faults.all().size(); ++index) {
+      if (faults[index].id.packed() >> 32 != link.id >> 32) continue;
+      ++faults[index].messages;
+      break;
+    }
+  }
+}
+
+}  // namespace
 
 // Only the observer sees such a message. It waits in the node's memory, so a crash discards it.
 void World::send_to_self(Effect& effect) {
@@ -32,6 +52,7 @@ void World::send_unusual(NodeId node, Effect& effect) {
   const auto on_queued = [&](uint32_t slot) {
     if (message_faults_ && !message_faults_->is_idle()) intercept(slot);
   };
+  if (observer_) count_under_link_faults(transport_.network(), node, effect.to, active_);
   const bool is_cut = transport_.send(env_, node, effect, on_sent, on_queued);
   if (is_cut && has_healed()) note_stopped_drop(env_.trace, node, is_up(node));
 }

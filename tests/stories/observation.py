@@ -44,8 +44,7 @@ def without_account(value):
         return [without_account(part) for part in value
                 if not isinstance(part, dict) or part.get('rule') != 'account']
     if isinstance(value, dict):
-        return {key: without_account(part) for key, part in value.items()
-                if key not in ('account', 'runs_as_written')}
+        return {key: without_account(part) for key, part in value.items() if key != 'account'}
     return value
 
 

@@ -12,6 +12,7 @@
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
+#include "sim/story/story.h"
 #include "tools/api/requests.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/evidence_report.h"
@@ -21,6 +22,7 @@
 #include "tools/cli/json_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
@@ -213,6 +215,9 @@ int FuzzVerb::execute(const CLI::App& verb) {
   CampaignEnd ending(end, campaign.workers);
   const api::FuzzOutcome outcome = run();
   const int status = ending.tell(outcome);
+  for (const CampaignScenario& each : outcome.scenarios) {
+    if (each.scenario.story) warn(each.scenario, each.scenario.story->warnings);
+  }
   if (status != 0) return status;
   for (const CampaignScenario& each : outcome.scenarios) {
     if (each.role == ScenarioRole::main) warn_of_undetected_mutants(each.scenario, request);

@@ -125,7 +125,10 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   const StepDetail detail = verbose ? StepDetail::full : StepDetail::brief;
   if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
   if (const Value* events = outcome.scenario.find("events"); events != nullptr && !output.quiet) {
-    text += "The shrunk story:\n";
+    const bool has_more = outcome.scenario.at_pointer("/faults/0") != nullptr ||
+                          outcome.scenario.find("overrides") != nullptr;
+    text += has_more ? "The shrunk story, without the other faults and choices in its file:\n"
+                     : "The shrunk story:\n";
     for (const Value& entry : events->items)
       text += wrapped(palette, write_value_inline(entry), "  ");
     text += "\n";

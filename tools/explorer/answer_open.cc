@@ -153,6 +153,18 @@ void write_counterexample(const OpenedRun& run, JsonWriter& out) {
       .write(out, "time_ns");
 }
 
+void write_opened_verdict(const Scenario& scenario, const RunResult& result, JsonWriter& out) {
+  Verdict verdict = result.verdict;
+  std::string undecided = result.undecided;
+  if (verdict == Verdict::pass && scenario.expect.verdict == verdict && result.story_account) {
+    undecided = unexercised_requirements(*result.story_account);
+    if (!undecided.empty()) verdict = Verdict::undecided;
+  }
+  out.field("verdict", verdict);
+  out.field("expected", scenario.expect.met(verdict, result.violations));
+  if (!undecided.empty()) out.field("undecided", undecided);
+}
+
 // The user's own entries are marked in their list instead (answer_play.cc).
 void write_written_account(const OpenedRun& run, JsonWriter& out) {
   const StorySpec* story = run.scenario().story.get();
@@ -182,9 +194,7 @@ void write_opened(OpenedRun& run, const std::string& seed_token, std::string& te
     out.field("resolved", write_value_inline(scenario.tree));
   }
   out.field("digest", result.digest.hex());
-  out.field("verdict", result.verdict);
-  out.field("expected", scenario.expect.met(result.verdict, result.violations));
-  if (!result.undecided.empty()) out.field("undecided", result.undecided);
+  write_opened_verdict(scenario, result, out);
   const auto unchecked = switched_off_properties(scenario, run.registry(), result.struck);
   if (!unchecked.empty()) out.field("unchecked", unchecked);
   out.field("steps", run.timeline().steps());

@@ -240,7 +240,7 @@ class Writer {
 
   // A partition, a Byzantine server and an expectation are in force while they wait for traffic.
   Value not_acted() const {
-    const StoryAccount account = account_of(world_, world_.struck(), {});
+    const StoryAccount account = account_of(world_, world_.struck(), {.has_ended = false});
     Value out = Value::array();
     for (uint32_t i = 0; i < events_.size(); ++i) {
       const EntryRuns* idle = account.entries[first_ + i].find(EntryOutcome::not_exercised);

@@ -71,8 +71,9 @@ void add_rows(const EntryAccount& entry, const EntryRuns& one, AccountOf scope,
   if (scope == AccountOf::run) {
     text += ": " + example.reason;
   } else if (!one.is_gap()) {
-    const EntryRuns* met = entry.find(held);
-    text += "; it held in " + std::to_string(met != nullptr ? met->runs : 0);
+    uint64_t met = 0;
+    for (const EntryRuns& other : entry.outcomes) met += other.outcome <= in_part ? other.runs : 0;
+    text += "; it held in " + std::to_string(met);
   } else {
     text += (runs > 1 ? "; in the first, " : ": ") + example.reason;
   }

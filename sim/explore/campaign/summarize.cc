@@ -93,9 +93,17 @@ StoryEvidence story_evidence_of(const StorySpec& story, const RunResult& result)
       out.checks[note.entry].ignored_event = note.text;
     if (is_excused || note.kind == StoryNote::Kind::missed) out.as_written = 0;
   }
-  if (!result.story_account) return out;
-  for (const EntryAccount& entry : result.story_account->entries) {
-    if (entry.find(EntryOutcome::not_exercised) != nullptr) out.as_written = 0;
+  return out;
+}
+
+// A story that passes by its expected violation lists the expectations that it has not checked.
+std::shared_ptr<StoryAccount> listed_account(const Scenario& scenario, const RunResult& result) {
+  if (!result.story_account || !scenario.story || result.violations.empty() ||
+      scenario.repro() != nullptr || !scenario.expect.met(result.verdict, result.violations))
+    return result.story_account;
+  auto out = std::make_shared<StoryAccount>(*result.story_account);
+  for (uint32_t i = 0; i < scenario.story->written(); ++i) {
+    if (scenario.story->entries[i].is_check()) out->entries[i].outcomes.front().unlisted = 0;
   }
   return out;
 }
@@ -125,7 +133,7 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   const bool continues_story = scenario.story && scenario.story->first_added > 0U;
   if (can_be_workload(scenario) || continues_story)
     out.story = story_evidence_of(*scenario.story, result);
-  out.story.account = result.story_account;
+  out.story.account = listed_account(scenario, result);
   return out;
 }
 

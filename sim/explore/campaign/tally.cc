@@ -5,6 +5,7 @@
 #include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
 #include "sim/check/sanitizer_violation.h"
 #include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
@@ -239,6 +240,11 @@ ScenarioOutcome Tally::finish() {
   }
   outcome_.as_expected =
       runs > 0 && !is_missed && std::all_of(failures.begin(), failures.end(), is_expected);
+  if (const StoryEvidence& story = outcome_.evidence.story;
+      wants_violation && outcome_.as_expected && story.account && story.disturbed == 0) {
+    if (const std::string gaps = account_remark(*story.account); !gaps.empty())
+      objections.push_back({VerdictRule::account, gaps});
+  }
   check_reach();
   for (const VerdictReason& reason : objections) {
     outcome_.as_expected &= row_of(reason.rule).status == api::Status::passed;

@@ -11,6 +11,7 @@
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/story/story.h"
 #include "sim/world/liveness_stop.h"
 
 namespace ordain {
@@ -228,7 +229,8 @@ void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& ste
 }
 
 // Raises the latest steps with a lost or undelivered message whose receiver went on without it.
-void rate_losses(std::vector<TracedStep>& steps) {
+// A story may expect a receiver to act, so its failure also shows the losses of a silent one.
+void rate_losses(bool of_story, std::vector<TracedStep>& steps) {
   std::set<NodeId> act_later;
   size_t raised = 0;
   for (auto step = steps.rbegin(); step != steps.rend() && raised < kSuspectLosses; ++step) {
@@ -237,7 +239,9 @@ void rate_losses(std::vector<TracedStep>& steps) {
     const bool is_routine = step->trigger.kind != EventKind::deliver && !reports_something(*step);
     for (const TraceEvent& drop : step->drops) {
       if (is_routine && drop.kind == EventKind::send) continue;
-      if (step->loses_after_healing || act_later.contains(drop.node)) step->missed.push_back(drop);
+      if (step->loses_after_healing || act_later.contains(drop.node) ||
+          (of_story && is_lost_by_its_link(drop)))
+        step->missed.push_back(drop);
     }
     if (!step->missed.empty()) {
       step->raise_to(Relevance::suspect);
@@ -389,7 +393,7 @@ void rate_steps(const Violation& violation, const GroupSpec& group, const Groups
   if (has_causes) rate_causes(steps);
   if (!has_causes || !is_long) {
     rate_latest(groups, phrases.shows_messages, steps);
-    rate_losses(steps);
+    rate_losses(violation.property == kStoryProperty, steps);
     has_relapse ? rate_steps_before_relapse(steps) : rate_first_after_healing(groups, steps);
   }
   if (is_long) rate_context(groups, phrases, steps);

@@ -147,6 +147,8 @@ bool MessageFaults::apply(const Links& links, Selection& selection, uint32_t slo
   links.faults[selection.index].changed = true;
   if (chosen) ++links.faults[selection.index].messages;
   if (fault.effect == MessageEffect::drop) {
+    if (fault.names_senders && links.nodes.is_faulty(message.from))
+      note_deviator(links.faults, message.from);
     links.transport.note_selected(links.env, message);
     links.env.queue.release(slot);
     return false;

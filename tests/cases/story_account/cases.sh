@@ -27,8 +27,9 @@ case_reversed_drop() {
   for command in run fuzz; do
     exits 0 "$ORDAIN" $command reversed_drop.json --runs 4
     prints '; line 2 was not exercised'; prints 'it selected no message'
-    prints '0 of 4 runs went as written'
   done
+  exits 0 "$ORDAIN" run reversed_drop.json --runs 4 --format json
+  holds 'r["story"]["runs_as_written"] == 4' # by rule 2, such a fault has happened
   exits 0 "$ORDAIN" explore reversed_drop.json --faults 1 --quiet; prints 'line 2 was not exercised'
 }
 
@@ -73,6 +74,33 @@ case_down_throughout() {
   outcomes s.json held held not_exercised in_part held held
 }
 
+# A paused server has a state, but no events. A majority needs enough running servers.
+case_blind_never() {
+  state='"never": {"state": {"current_term": 99}, "node": '
+  story '"put": {"x": 1}' '"pause": "n1", "for": "12s"' "$state"'"n1"}' \
+    '"never": {"sent": "InstallSnapshot", "from": "n1"}'{,}
+  outcomes s.json held held held not_exercised held
+  story '"put": {"x": 1}' '"crash": "n1"' "$state"'"majority"}' '"crash": "n2"' "$state"'"majority"}'
+  outcomes s.json held held held held not_exercised
+}
+
+# A crash that finds its only server down has hit none.
+case_crash_of_crashed() {
+  keys='"disturbed": true,' story '"put": {"x": 1}' '"crash": "n1", "for": "1s"' '"crash": "n1"' \
+    '"crash": ["n1", "n2"]'
+  outcomes s.json held held not_exercised in_part
+}
+
+# `fuzz` shows the loss that breaks a required expectation, and warns of a story as `run` does.
+case_fuzz_explains() {
+  protocol=2pc story '"transaction": {"write": {"x": 1, "y": 2}}' \
+    '"never": {"fact": "in_doubt"}, "for": "1s", "required": true'
+  exits 1 "$ORDAIN" fuzz s.json --nemesis auto --runs 4; prints 'lost Prepare to n2'
+  exits 0 "$ORDAIN" shrink ordain-failures/s-story-*[0-9a-f].json; prints 'without the other faults'
+  story '"put": {"x": 1}' '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 2}}}'
+  exits 0 "$ORDAIN" fuzz s.json --runs 2; grep 'cannot match' stderr
+}
+
 # A Byzantine server counts only if it deviates.
 case_byzantine() {
   story '"byzantine": "n1"' '"put": {"x": 1}'; outcomes s.json not_exercised held
@@ -81,6 +109,42 @@ case_byzantine() {
   outcomes s.json held held held
   sed -i 's/"byzantine": "n1"/"byzantine": ["n1", "n2"]/' s.json
   outcomes s.json in_part held held
+}
+
+# A `drop` of a Byzantine server's messages is its omission. Even an obedient one changes the checks.
+case_silent_byzantine() {
+  story '"byzantine": "n1"' '"drop": {"from": "n1"}' '"put": {"x": 1}'
+  outcomes s.json held held held
+  ends 0 '"byzantine": "n1"' '"put": {"x": 1}'
+  [ ! -s stderr ]
+}
+
+# A `link` needs a message in its own direction while it lasts.
+case_idle_link() {
+  link() { echo '"link": {"from": "'"$1"'", "to": "n2", "delay": "20ms"}, "for": "1s"'; }
+  protocol=2pc story "$(link n3)" '"wait": "2s"' "$(link n3)" "$(link n1)" \
+    '"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"'
+  outcomes s.json not_exercised held held not_exercised held
+}
+
+# A pass by an expected violation names the expectations that the run did not reach.
+case_expected_violation() {
+  keys='"expect": {"violates": "story"},' ends 0 '"get": "x", "expect": 1' '"wait": "1s"' \
+    '"get": "y", "expect": 1'
+  prints 'as the scenario expects; line 4 was not exercised'
+  for command in run fuzz; do
+    exits 0 "$ORDAIN" $command s.json --runs 2; prints '; line 4 was not exercised'
+  done
+}
+
+# An expectation that was met in part counts among the runs in which it held.
+case_held_in_part() {
+  story '"put": {"x": 1}' '"crash": "n3"' \
+    '"expect": {"state": {"machine": {"values": {"x": 1}}}, "node": "all"}'
+  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 12 --format json
+  met=$(value 'sum(o["runs"] for o in r["scenarios"][0]["account"][2]["outcomes"]
+    if o["outcome"] in ("held", "in_part"))')
+  exits 0 "$ORDAIN" fuzz s.json --nemesis auto --runs 12; prints "it held in $met "
 }
 
 # `fuzz` names an entry that every disturbed run skips, and a requirement below it is undecided.

@@ -186,6 +186,16 @@ TEST(PlaygroundSession, AnEntryAffectsTheChosenOneOfEqualMessages) {
   }
 }
 
+TEST(OpenedStory, IsUndecidedIfARequirementIsNotExercised) {
+  const std::string story = R"({"protocol": "raft", "nodes": 3, "events": [{"crash": "n1"},
+      {"never": {"fact": "elected", "node": "n1"}, "required": true}]})";
+  Session session(builtin_registry());
+  const Value opened =
+      read_json(session.answer(R"({"do": "open", "scenario": )" + to_json(story) + "}"), "");
+  EXPECT_EQ(opened.find("verdict")->text, "undecided");
+  EXPECT_EQ(opened.at_pointer("/account/1/outcome")->text, "not_exercised");
+}
+
 TEST(PlaygroundSession, MarksEntriesUntilTheyAct) {
   PlayedSession play("paxos", {R"(/events=[{"at": "2ms", "drop": {"message": "Propose", "nth": 1}},
                                            {"at": "3ms", "restart": "n1"}])"});
