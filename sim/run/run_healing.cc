@@ -1,10 +1,9 @@
-#include "sim/run/healer.h"
-
 #include <algorithm>
 
 #include "sim/check/healing_adviser.h"
 #include "sim/check/idle_invariant.h"
 #include "sim/fault/targets.h"
+#include "sim/run/healer.h"
 #include "sim/world/byzantine_faults.h"
 
 namespace ordain::detail {
