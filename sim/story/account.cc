@@ -160,7 +160,7 @@ class Accountant {
     if (record.missed != nullptr) return {not_exercised, reason_in(*record.missed)};
     if (!state.unmet.empty() && first_skipped_ < records_.size())
       return {not_exercised, "it was not met, but " + missed_text(first_skipped_)};
-    if (!record.has_held) return {not_exercised, "the run ended before it was judged"};
+    if (!record.has_held) return {not_exercised, "the run ended before it was checked"};
     if (story_.entries[index].is_required && first_skipped_ < index)
       return {not_exercised, missed_text(first_skipped_)};
     return state.coverage ? of_coverage(story_.entries[index], *state.coverage) : Finding{};
