@@ -410,7 +410,7 @@ class Generator:
         if field == 'writer':  # the trace has this client's number among all nodes
             return [f'c{value - len(self.servers) + 1}'] * self.modern
         if isinstance(value, int):  # a duration is larger, or 0
-            is_count = 0 < value < 1000 and field not in ('first', 'end')
+            is_count = 0 < value < 1000 and field not in ('first', 'end', 'own')
             return [value, {self.pick(['<', '<=', '>', '>=', '!=']): value}] if is_count else []
         if value in self.servers:
             return [value, self.alias(value) if self.modern else value] + [
