@@ -204,6 +204,9 @@ class Effects(Patterns):
         if not self.begins(step, due, event, ability):
             return NEVER
         world = run.worlds[event['event']]
+        if verb == 'fire' and run.following(event, time_ns=event['time_ns'], kind='deliver',
+                                            node=event['node']):
+            return after(event)  # that message may have reset the timer
         if not run.following(event, time_ns=event['time_ns'], **effect) and not world.paused:
             return self.note(step, event['time_ns'], 'wrong', 'an effect')
         return after(event)
