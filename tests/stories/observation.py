@@ -38,16 +38,6 @@ def flatten(value, path, out):
         values.append(value)
 
 
-def without_account(value):
-    """Leaves out the account of a story, which the baseline lacks. stories_test.py checks it."""
-    if isinstance(value, list):
-        return [without_account(part) for part in value
-                if not isinstance(part, dict) or part.get('rule') != 'account']
-    if isinstance(value, dict):
-        return {key: without_account(part) for key, part in value.items() if key != 'account'}
-    return value
-
-
 def explorer_steps(program, scenario, folder):
     """Returns the explorer's numbering of a run's steps, which links store."""
     # A server simulates natively if its folder has the scenario of a library.
@@ -96,7 +86,7 @@ class Observation:
         self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: (
             without_additions(dict(pair for pair in pairs if pair != own_rules))))
         self.values = collections.defaultdict(list, status=[self.status])
-        flatten(without_account(self.report), 'report', self.values)
+        flatten(self.report, 'report', self.values)
         self.repros = [path.read_text(encoding='utf-8') for path in sorted(folder.glob('*.json'))
                        if path.name not in command.files]
         for text in self.repros:
