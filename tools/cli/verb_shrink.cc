@@ -207,8 +207,9 @@ int ShrinkVerb::execute() const {
     }
     const bool is_lost_run = failing.repro() != nullptr && api::needs_worker(failing);
     write_lines(stderr, "error",
-                is_lost_run ? outcome.found + ", so it cannot be shrunk"
-                            : "the violation does not recur: " + outcome.found);
+                is_lost_run || !outcome.violation.is_shrinkable
+                    ? outcome.found + ", so it cannot be shrunk"
+                    : "the violation does not recur: " + outcome.found);
     return 1;
   }
   return interrupted() ? kInterruptedStatus : 0;

@@ -17,6 +17,12 @@ inline std::string original_of(const std::string& repro) {
   return std::filesystem::path(repro).replace_extension(kOriginalEnding).string();
 }
 
+// A story that is shrunk by steps keeps its shrunk entries beside NAME.json, as NAME.story.json.
+inline constexpr std::string_view kShrunkStoryEnding = ".story.json";
+inline std::string shrunk_story_of(const std::string& repro) {
+  return std::filesystem::path(repro).replace_extension(kShrunkStoryEnding).string();
+}
+
 // Turns a name into part of a file name: at most 64 ASCII letters, digits, "_" and inner "-". A
 // name that is longer or not ASCII ends in its hash, so that it stays distinct.
 std::string safe_file_name(const std::string& name);

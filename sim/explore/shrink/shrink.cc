@@ -397,6 +397,11 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
       run(spec, failing.seed, {.record_history = has_programs(failing, registry)}));
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
+  if (!violation->is_shrinkable) {
+    out.violation = *violation;
+    out.found = "a smaller run would violate " + violation->property + " with correct code too";
+    return out;
+  }
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
   const Timing timing = timing_of(spec, !found.core.empty());
   ExplicitRun start =

@@ -87,6 +87,8 @@ struct ShrinkOutcome {
   bool by_steps = false;             // the result comes from shrinking by steps
   uint64_t steps_replayed = 0;
   NumberedSteps steps{};  // of the shrunk run
+  // For a story that is shrunk by steps: a second repro, with the needed entries as written.
+  std::optional<Value> shrunk_story{};
 };
 
 // `failing`: a repro (its `repro` object says which violation), or any scenario whose run with its
