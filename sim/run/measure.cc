@@ -14,24 +14,31 @@
 namespace ordain {
 namespace meter {
 
-// How many messages lie behind what a node does now, one causing the next, since a timer fired or a
-// client asked. What a write holds back is caused by what caused the write.
+// Follows each client's request through the messages that it causes. What a write holds back is
+// caused by what caused the write.
 class Causes {
  public:
   explicit Causes(uint32_t servers) : servers_(servers) {}
 
-  int64_t of(NodeId node) { return now_[node]; }
+  // Returns nothing if a timer or another operation has caused the response.
+  std::optional<int64_t> hops_of(const TraceEvent& response, Duration latency) {
+    const Chain& chain = now_[response.node];
+    if (chain.client != response.node || response.time - chain.sent > latency) return std::nullopt;
+    return chain.hops;
+  }
 
   void on(const TraceEvent& event) {
     fates_.take(event);
-    of_send_.push_back(0);
+    of_send_.emplace_back();
     switch (event.kind) {
       case EventKind::start:
       case EventKind::timer:
-        now_[event.node] = 0;
+        now_[event.node] = {};
         break;
       case EventKind::send:
-        of_send_.back() = event.node.value >= servers_ ? 0 : now_[event.node];
+        of_send_.back() = event.node.value >= servers_ && event.node != event.peer
+                              ? Chain{event.time, event.node}
+                              : now_[event.node];
         break;
       case EventKind::deliver:
         deliver(event);
@@ -48,16 +55,22 @@ class Causes {
   }
 
  private:
+  struct Chain {
+    Time sent{};              // of the request
+    NodeId client = kNoNode;  // none if no request began the chain
+    uint32_t hops = 0;
+  };
+
   void deliver(const TraceEvent& event) {
     const uint32_t send = fates_.other_ends().back();
-    const int64_t behind = send == MessageFates::kNone ? 0 : of_send_[send];
-    now_[event.node] = behind + (event.node == event.peer ? 0 : 1);  // to oneself takes no time
+    Chain& chain = now_[event.node] = send == MessageFates::kNone ? Chain{} : of_send_[send];
+    if (event.node != event.peer) ++chain.hops;  // to oneself takes no time
   }
 
   MessageFates fates_;
-  std::vector<int64_t> of_send_;  // by event
-  std::map<std::pair<NodeId, uint64_t>, int64_t> of_write_;
-  std::map<NodeId, int64_t> now_;
+  std::vector<Chain> of_send_;  // by event
+  std::map<std::pair<NodeId, uint64_t>, Chain> of_write_;
+  std::map<NodeId, Chain> now_;
   uint32_t servers_;
 };
 
@@ -119,7 +132,8 @@ struct Meter::Parts {
     const Duration latency = outages.complete(event);
     if (event.op.phase == OpPhase::indeterminate) return;
     out.latencies_ns.push_back(latency.ns);
-    if (causes) out.message_delays.push_back(causes->of(event.node));
+    if (!causes) return;
+    if (const auto hops = causes->hops_of(event, latency)) out.message_delays.push_back(*hops);
   }
 
   RunMeasures out;

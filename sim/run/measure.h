@@ -59,7 +59,7 @@ struct RunMeasures {
   // Of the operations that were answered (ok or failed), in the order of their answers.
   std::vector<int64_t> latencies_ns;
   // How many messages lay one behind the other between the client's last request and the answer:
-  // two are a round trip.
+  // two are a round trip. An operation that waited for a timer or another operation has no entry.
   std::vector<int64_t> message_delays;
 
   // Of runs that make files: when the last one was there.

@@ -50,7 +50,7 @@ bool saw_messages(ContenderRef c) { return c.measures.bytes_sent > 0; }
 std::vector<Figure> of_operations(Duration outage) {
   const auto trips = [](std::string name, uint32_t percent) {
     return Figure{std::move(name), Unit::halves, [percent](ContenderRef c) {
-                    return saw_messages(c)
+                    return saw_messages(c) && !c.measures.message_delays.empty()
                                ? std::optional(percentile(c.measures.message_delays, percent))
                                : std::nullopt;
                   }};

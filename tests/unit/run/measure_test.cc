@@ -105,6 +105,34 @@ TEST(Measure, ANewRequestBeginsAnew) {
   EXPECT_EQ(t.measured().message_delays, std::vector<int64_t>{2});
 }
 
+TEST(Measure, AnOperationThatWaitedForAnotherOrForATimerHasNoHops) {
+  Told t;
+  t.operation(kClient, OpPhase::invoke, 1);
+  t.message(kClient, kLeader);
+  t.operation(kOther, OpPhase::invoke, 1);
+  t.message(kOther, kLeader);
+  t.message(kLeader, kClient);
+  t.operation(kClient, OpPhase::ok, 1);
+  t.timer(kLeader);
+  t.message(kLeader, kOther);
+  t.operation(kOther, OpPhase::ok, 1);
+  EXPECT_TRUE(t.measured().message_delays.empty());
+  EXPECT_EQ(t.measured().latencies_ns.size(), 2u);
+}
+
+TEST(Measure, TheHopsOfAClientsEarlierOperationDoNotCount) {
+  Told t;
+  t.operation(kClient, OpPhase::invoke, 1);
+  t.message(kClient, kFollower);
+  t.at(5).operation(kClient, OpPhase::invoke, 2);
+  t.message(kClient, kLeader);
+  t.message(kFollower, kLeader);
+  t.message(kLeader, kClient);
+  t.operation(kClient, OpPhase::ok, 1);
+  t.operation(kClient, OpPhase::ok, 2);
+  EXPECT_EQ(t.measured().message_delays, std::vector<int64_t>{3});
+}
+
 TEST(Measure, SilenceCountsWhileSomebodyWaitsAndOnlyBeyondTheThresholdAsUnavailable) {
   Told t;
   t.at(0).operation(kClient, OpPhase::invoke, 1);
