@@ -176,6 +176,7 @@ class Accountant {
       return {not_exercised, "its pattern cannot match"};
     if (coverage.compares_nothing)
       return {not_exercised, R"("same" had no two servers to compare)"};
+    if (coverage.lacks_pause) return {not_exercised, "no server had been paused"};
     if (coverage.precedes_story && has_action_or_fault_) {
       return {coverage.has_messages ? in_part : not_exercised,
               R"(it ended before the first action or fault; with "wait": false, it watches )"

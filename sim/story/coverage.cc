@@ -55,6 +55,14 @@ bool is_paused_since(const World& world, NodeId node, Time from) {
          std::none_of(world.struck().begin(), world.struck().end(), pauses_later);
 }
 
+bool lacks_pause(const StoryPattern& pattern, const World& world) {
+  const auto is_pause = [](const StruckFault& fault) {
+    return fault.action.as<faults::Pause>() != nullptr && fault.affected_nodes > 0;
+  };
+  return pattern.node.size() == 1 && pattern.node.front().kind == TargetKind::paused &&
+         std::none_of(world.struck().begin(), world.struck().end(), is_pause);
+}
+
 bool lacks_majority(const StoryPattern& pattern, const World& world,
                     const std::vector<NodeId>& watched) {
   if (pattern.node.size() != 1 || pattern.node.front().kind != TargetKind::majority) return false;
@@ -112,6 +120,7 @@ void note_coverage(const World& world, uint32_t index, StoryProgress& progress) 
   }
   out.lacks_majority =
       is_never && entry.has_state() && lacks_majority(*state.pattern.part, world, out.watched);
+  out.lacks_pause = is_never && lacks_pause(*state.pattern.part, world);
   out.precedes_story = is_never && !progress.has_acted;
   out.compares_nothing =
       lacks_servers_to_compare(world, *state.pattern.part) && (!is_never || out.watched.size() < 2);

@@ -29,6 +29,7 @@ struct StoryProgress {
     bool lacks_majority = false;    // it is about a majority, and has watched too few servers
     bool has_messages = false;      // one had been sent by then
     bool compares_nothing = false;  // its "same" had fewer than two servers
+    bool lacks_pause = false;       // it is a `never` on "paused", and no pause had happened
   };
   struct Entry {
     uint32_t begun = 0, ended = 0;  // firings
@@ -86,6 +87,14 @@ struct StoryProgress {
     OpEvent invoked{}, completed{};  // without an entry
   };
 
+  // A call of a node's on_action(), or of its on_action_timeout() if `call` is null.
+  struct HookCall {
+    uint64_t event = 0;  // the number of its first event
+    uint32_t entry = 0;
+    NodeId node{};
+    std::shared_ptr<const ActionCall> call{};
+  };
+
   std::shared_ptr<const StorySpec> spec{};
   std::vector<Entry> entries{};
   std::vector<Firing> firings{};
@@ -113,6 +122,7 @@ struct StoryProgress {
   std::vector<StoryNote> notes{};
   BackgroundWrites background{};
   std::map<NodeId, Request> requests{};
+  std::vector<HookCall> hook_calls{};  // only while the trace is recorded
 
   // Returns whether an entry of the continuation has fired.
   bool is_continued() const { return entries.size() > spec->written(); }

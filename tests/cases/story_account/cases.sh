@@ -21,6 +21,15 @@ case_quiet() {
   ! grep -E 'exercised|^story' stdout || fail 'the report is not quiet'
 }
 
+# A `never` on the paused servers checks nothing unless one has been paused.
+case_nobody_paused() {
+  never='"never": {"state": {"role": "leader"}, "node": "paused"}, "for": "1s", "required": true'
+  story '"put": {"x": 1}' "$never"
+  exits 4 "$ORDAIN" run s.json --seed 1; prints 'no server had been paused'
+  story '"put": {"x": 1}' '"pause": "follower"' "$never"
+  outcomes s.json held held held
+}
+
 # Every command names a fault that selects no message.
 case_reversed_drop() {
   outcomes reversed_drop.json not_exercised held
