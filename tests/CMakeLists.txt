@@ -163,6 +163,9 @@ add_test(NAME stories.comparison
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/compare_test.py $<TARGET_FILE:ordain>)
 set_tests_properties(stories.oracle stories.counts stories.lies stories.comparison
   PROPERTIES LABELS stories TIMEOUT 600)
+add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 40 : 160))]]
+  ${CMAKE_CURRENT_SOURCE_DIR}/requests/requests_test.py $<TARGET_FILE:ordain>)
+set_tests_properties(requests.oracle PROPERTIES LABELS requests TIMEOUT 600)
 foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})

@@ -1,0 +1,178 @@
+#!/usr/bin/env python3
+"""Generates commands, and checks in their traces that each request was met or reported as unmet."""
+import argparse
+import collections
+import functools
+import json
+import math
+import multiprocessing
+import os
+import pathlib
+import random
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+
+from observed import SYNONYMS, Trace
+
+SYSTEMS = ['raft', 'paxos', '2pc', '3pc', 'hashing', 'sharding', 'mapreduce', 'spark']
+SHARED_WORDS = ['partition', 'pause', 'clock', 'loss', 'duplicate', 'slow', 'corrupt', 'power-loss',
+                'process-kill']
+WORDS = SHARED_WORDS + ['crash', 'kill', 'drop', 'delay', 'hold', 'wipe']
+COMPARED = [('raft/leader_crash', 'raft'), ('raft/leader_crash', 'multi_paxos'),
+            ('2pc/coordinator_crash', '2pc'), ('2pc/coordinator_crash', '3pc'),
+            ('2pc', '2pc'), ('2pc', '3pc'), ('raft', 'raft'), ('hashing', 'hashing')]
+MS = 1_000_000
+
+
+class Run:
+    def __init__(self, program, words, has_trace=True):
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'trace.ndjson')
+            result = subprocess.run(
+                [program, *words, '--format', 'json', *(['--trace', path] if has_trace else [])],
+                cwd=folder, capture_output=True, text=True, check=False, timeout=300)
+            self.status, self.errors = result.returncode, ' '.join(result.stderr.split())
+            self.warnings = self.errors.split('warning: ')[1:]
+            if self.status in (0, 1, 4):
+                self.report = json.loads(result.stdout)
+                lines = path.read_bytes().splitlines() if has_trace else []
+                self.trace = Trace(json.loads(b'[' + b','.join(lines) + b']'))
+
+    def warns(self, beginning):
+        return any(warning.startswith(beginning) for warning in self.warnings)
+
+
+def generate(number):
+    draw = random.Random(number)
+    options = {'--seed': draw.randrange(1, 10**6)}
+    option = draw.choice(['--faults'] * 4 + ['--nemesis', None])
+    if option:
+        words = draw.sample(WORDS if option == '--faults' else SHARED_WORDS,
+                            draw.choice([0, 1, 1, 2, 3, 4]))
+        options[option] = ','.join({SYNONYMS.get(w, w): w for w in words}.values()) or 'none'
+    for name, values in [('--nodes', [3, 4, 5, 6, 7]), ('--loss', ['0%', '3%', '10%', '25%']),
+                         ('--delay', ['1ms', '7ms', '20ms']), ('--duration', ['1s', '2s', '4s'])]:
+        if draw.random() < 0.4:
+            options[name] = draw.choice(values)
+    return SYSTEMS[number % len(SYSTEMS)], options
+
+
+def check_faults(run, option, options, counts):
+    words = [word for word in options[option].split(',') if word != 'none']
+    certain, possible = run.trace.faults()
+    for word in words:
+        is_met = SYNONYMS.get(word, word) in certain
+        counts[option, is_met] += 1
+        if is_met == run.warns(f'{option} {word} had no effect'):
+            yield f'{word} took effect: {is_met}, but the warnings say otherwise'
+    added = (possible if option == '--faults' else certain) - {SYNONYMS.get(w, w) for w in words}
+    if options.get('--loss', '0%') != '0%':
+        added.discard('loss')
+    named = re.findall(option + r' also injected ([^:]*):', run.errors)
+    named = {SYNONYMS.get(word, word) for word in ', '.join(named).split(', ') if word}
+    if option == '--faults':  # only the disk of a stopped server can be wiped
+        named &= {'crash', 'kill'} if 'wipe' in words else set()
+    if added - named:
+        yield f'it added {sorted(added - named)}'
+
+
+def check_settings(run, options, counts):
+    trace = run.trace
+    words = options.get('--faults', options.get('--nemesis', 'auto')).split(',')
+    checks = {
+        '--nodes': trace.has_servers,
+        '--delay': lambda value: trace.has_delay(int(value[:-2]) * MS),
+        '--loss': lambda value: bool({'loss', 'drop'} & set(words)) and value == '0%' or
+        trace.has_loss(int(value[:-1]) / 100,
+                       value == '0%' or not {'loss', 'drop', 'auto'} & set(words)),
+        '--duration': lambda value: bool(run.report['violations']) or
+        trace.has_duration(int(value[:-1]) * 1000 * MS)}
+    for name in options.keys() & checks.keys():
+        is_met = checks[name](options[name])
+        counts['settings', is_met] += 1
+        if not is_met and not run.warns(name):
+            yield f'{name} was not met, and no warning says so'
+    if run.report['seed'] != str(options['--seed']):
+        yield f'it ran the seed {run.report["seed"]}'
+
+
+def check_command(program, number):
+    system, options = generate(number)
+    words = ['run', system, *(str(word) for pair in options.items() for word in pair)]
+    run, counts, problems = Run(program, words), collections.Counter(), []
+    if run.status not in (0, 1, 4):
+        counts['refused'] += 1
+        if run.status != 2 or not re.search('--nemesis|--nodes', run.errors):
+            problems.append(f'status {run.status}: {run.errors}')
+    else:
+        for option in options.keys() & {'--faults', '--nemesis'}:
+            problems += check_faults(run, option, options, counts)
+        problems += check_settings(run, options, counts)
+        again = Run(program, shlex.split(run.report['replay'])[1:], has_trace=False)
+        if again.status != run.status or again.report['digest'] != run.report['digest']:
+            problems.append('its printed command gives another run')
+    return counts, [f'ordain {shlex.join(words)}: {problem}' for problem in problems]
+
+
+def percentiles(values):
+    values = sorted(values) or [0]
+    return {name: values[math.ceil(len(values) * percent / 100) - 1]
+            for name, percent in [('p50', 50), ('p90', 90), ('p99', 99), ('max', 100)]}
+
+
+def check_comparison(program, number):
+    draw = random.Random(number)
+    scenario, protocol = COMPARED[number % len(COMPARED)]
+    delay = draw.choice([2, 10, 15])
+    words = ['run', scenario, '--seed', str(draw.randrange(1, 10**6)), '--delay', f'{delay}ms']
+    if '/' not in scenario:
+        words += ['--faults', draw.choice(['none', 'crash', 'loss,duplicate']), '--duration', '2s']
+    words += ['--compare', protocol]
+    run = Run(program, words)
+    stated = Run(program, words + ['--runs', '1'], has_trace=False).report['contenders'][0]
+    operations = list(run.trace.operations())
+    counted = [(latency, hops) for latency, hops in operations if hops is not None]
+    wanted = {'first_digest': run.report['digest'],
+              'latency_ns': percentiles(latency for latency, _ in operations),
+              'message_delays': percentiles(hops for _, hops in counted)}
+    problems = [f'{key} is {stated[key]}, but the trace has {value}'
+                for key, value in wanted.items() if stated[key] != value]
+    if run.trace.has_delay(delay * MS):
+        problems += [f'{hops} hops cannot take {latency} ns'
+                     for latency, hops in counted if hops * delay * MS > latency][:1]
+    return (collections.Counter(operations=len(counted)),
+            [f'ordain {shlex.join(words)}: {problem}' for problem in problems])
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('program', type=os.path.abspath)
+    parser.add_argument('--commands', type=int, default=80)
+    parser.add_argument('--first', type=int, default=0, help='the number of the first command')
+    parser.add_argument('--jobs', type=int, default=1)
+    options = parser.parse_args()
+    counts = collections.Counter()
+    with multiprocessing.Pool(options.jobs) as pool:
+        for check, size in [(check_command, options.commands),
+                            (check_comparison, max(options.commands // 10, len(COMPARED)))]:
+            for some, problems in pool.imap(functools.partial(check, options.program),
+                                            range(options.first, options.first + size)):
+                counts += some + collections.Counter(problems=len(problems))
+                for problem in problems:
+                    print(problem, flush=True)
+    print(f'{options.commands} commands, {counts["refused"]} refused;',
+          f'{counts["operations"]} operations recounted; {counts["problems"]} disagreements')
+    for name in ['--faults', '--nemesis', 'settings']:
+        print(f'{name}: {counts[name, True]} requests met, {counts[name, False]} unmet')
+    if counts['--faults', True] < max(1, 19 * counts['--faults', False]):
+        sys.exit('--faults must meet 19 of 20 requests')
+    if 5 * counts['refused'] > options.commands or not counts['operations']:
+        sys.exit('too few commands ran')
+    sys.exit(counts['problems'] > 0)
+
+
+if __name__ == '__main__':
+    main()
