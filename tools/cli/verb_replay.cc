@@ -15,6 +15,7 @@
 #include "tools/cli/ignored_options.h"
 #include "tools/cli/json_report.h"
 #include "tools/cli/node_state.h"
+#include "tools/cli/output_errors.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
@@ -62,6 +63,7 @@ struct ReplayVerb {
     api::ReplayOutcome outcome;
     std::string timeline{};
     std::optional<programs::NodeStack> stack{};
+    OutputErrors outputs{};
   };
   void open_debugger() const;
   void replay_recording(const CLI::App& verb) const;
@@ -195,9 +197,11 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
     run();
   }
   if (out.outcome.run.result.verdict == Verdict::pass) out.stack.reset();
-  out.timeline = printer.finish(out.outcome.run, !out.outcome.lenient);
-  if (!printing.files.report.empty())
-    printer.write_report(out.outcome.run, scenario.command("replay", loaded));
+  out.outputs.attempt([&] {
+    out.timeline = printer.finish(out.outcome.run, !out.outcome.lenient);
+    if (!printing.files.report.empty())
+      printer.write_report(out.outcome.run, scenario.command("replay", loaded));
+  });
   return out;
 }
 
@@ -218,7 +222,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const bool recurs = expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
   report.verbose = told.verbose;
-  report.closing = page_row(told.files.report, palette);
+  if (replayed.outputs.all().empty()) report.closing = page_row(told.files.report, palette);
   if (replayed.stack) {
     const std::string again = scenario.command("replay", run.scenario);
     report.timeline.insert(0, whole_program().stack_lines(*replayed.stack, again, palette) + "\n");
@@ -369,19 +373,21 @@ Conclusion ReplayVerb::replay_file() const {
       parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
       silent.output.quiet = true;
       silent.verbose = false;
-      replay(loaded, silent);
+      replay(loaded, silent).outputs.throw_first();
     }
     tell_state(loaded, prepared.spec, loaded.seed, wanted, told.output);
     return {};
   }
   ToldRunOptions printing = told;
   const bool shows_steps = told.output.json() || !(told.output.quiet || told.timeline);
-  const bool selects_steps = told.is_brief(loaded) && !loaded.story && !told.output.json();
+  const bool selects_steps = told.is_brief(loaded) && !loaded.story &&
+                             loaded.nodes.subject() == TestSubject::protocol && !told.output.json();
   printing.counterexample = shows_steps && (is_shrunk(loaded) || selects_steps);
   const Replayed replayed = replay(loaded, printing);
   print(replayed, stopwatch.ms());
   const api::RunOutcome& run = replayed.outcome.run;
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
+  replayed.outputs.throw_first();
   return replayed.outcome.conclusion;
 }
 

@@ -3,14 +3,18 @@
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <memory>
-#include <random>
 
 #include "sim/base/error.h"
+#include "sim/scenario/story_swarm.h"
 #include "tools/api/requests.h"
+#include "tools/api/seeds.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/compare.h"
+#include "tools/cli/failed_variant.h"
 #include "tools/cli/failure_report.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/node_state.h"
+#include "tools/cli/output_errors.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
@@ -22,6 +26,7 @@
 #include "tools/cli/told_run.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/unmet_settings.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -55,11 +60,15 @@ struct RunVerb {
  private:
   uint64_t choose_seed(const Scenario& loaded) const;
   bool has_many_seeds() const { return runs > 0 || !seeds.empty() || !time.empty(); }
+  bool has_single_run_options() const {
+    return told.files.any_but_report() || told.verbose || told.timeline || told.why ||
+           !state.node.empty();
+  }
   int simulate(const Scenario& loaded) const;
   int run_token(const Scenario& loaded) const;
   int show_state(const PreparedRun& prepared) const;
   void require_fixed_seeds() const;
-  int one(const PreparedRun& prepared) const;
+  int one(const PreparedRun& prepared, const Scenario& unsampled) const;
   void require_no_single_run_options(const std::string& option) const;
   int many(const Scenario& loaded, uint64_t first) const;
   int side_by_side(const Scenario& loaded, uint64_t first) const;
@@ -72,8 +81,8 @@ struct RunVerb {
 uint64_t RunVerb::choose_seed(const Scenario& loaded) const {
   if (!seed.empty()) return parse_seed(seed);
   if (loaded.tree.find("seed") != nullptr) return loaded.seed;
-  std::random_device device;
-  return uint64_t{device()} << 32 | device();
+  const uint64_t fresh = random_seed();
+  return scenario.request.faults.empty() || !is_undisturbed_seed(fresh) ? fresh : fresh + 1;
 }
 
 std::string RunVerb::run_command(const Scenario& loaded, uint64_t first) const {
@@ -82,7 +91,8 @@ std::string RunVerb::run_command(const Scenario& loaded, uint64_t first) const {
   if (is_seed_token(seed) && !is_transient_path(scenario.path)) {
     return command_of("run") + shell_word(scenario.path) + " --seed " + seed + scenario.words();
   }
-  return scenario.command("run", loaded, " --seed " + std::to_string(first));
+  return scenario.command("run", loaded, " --seed " + std::to_string(first)) +
+         (contenders.empty() ? "" : variant_words(parse_contenders(contenders).front()));
 }
 
 std::string RunVerb::replay_command(const Scenario& loaded, uint64_t first) const {
@@ -91,22 +101,27 @@ std::string RunVerb::replay_command(const Scenario& loaded, uint64_t first) cons
   return command_of("replay") + shell_word(repro);
 }
 
-int RunVerb::one(const PreparedRun& prepared) const {
+int RunVerb::one(const PreparedRun& prepared, const Scenario& unsampled) const {
   const auto start = std::chrono::steady_clock::now();
   const Scenario& loaded = prepared.scenario;
   SummaryFiles files("", junit);
   ToldRunOptions printing = told;
   if (is_seed_token(seed)) printing.seed_token = seed;
-  printing.changes = api::request_words({scenario.request.settings, {}, scenario.request.faults});
+  ScenarioRequest changes = scenario.request;
+  changes.mutants.clear();
+  printing.changes = api::request_words(changes);
   // A story, or a scenario that is written to show a violation, reads better as a timeline.
   printing.counterexample = told.is_brief(loaded) && !told.why && !told.output.quiet &&
                             !told.output.json() && !loaded.story &&
+                            loaded.nodes.subject() == TestSubject::protocol &&
                             loaded.expect.verdict != Verdict::violation;
   RunPrinter printer(loaded, loaded.seed, printing);
   api::RunOptions options = printer.run_options();
   options.verify = verify;
   const api::RunOutcome run = api::run(bound_registry(), prepared, options);
-  const std::string timeline = printer.finish(run, options.stop_at_violation);
+  OutputErrors outputs;
+  std::string timeline;
+  outputs.attempt([&] { timeline = printer.finish(run, options.stop_at_violation); });
   const std::string as_run = run.cause || run.divergence ? run_command(loaded, loaded.seed) : "";
   RunReport report =
       report_of(run, run.divergence ? as_run + " --verify" : replay_command(loaded, loaded.seed),
@@ -121,11 +136,17 @@ int RunVerb::one(const PreparedRun& prepared) const {
           ? page_row(told.files.report, told.output.palette())
           : labelled(told.output.palette(), "next",
                      "add --why to shrink this run, and --report FILE.html for its page");
-  printer.write_report(run, report.replay);
+  if (!outputs.all().empty() && !run.divergence) report.replay = run_command(loaded, loaded.seed);
+  outputs.attempt([&] { printer.write_report(run, report.replay); });
+  if (!outputs.all().empty()) report.closing.clear();
   tell(report, told.output, std::chrono::steady_clock::now() - start);
   warn(loaded, run.warnings);
+  warn_of_faults(scenario.request.selected_faults(), unsampled, run.conclusion.evidence);
+  if (run.result.messages.sent == 0)
+    warn_of_idle_network(loaded, scenario.request, bound_registry());
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   files.write_junit(run, report.replay);
+  outputs.throw_first();
   return static_cast<int>(run.status);
 }
 
@@ -140,9 +161,7 @@ std::pair<uint64_t, uint64_t> RunVerb::span(uint64_t first) const {
 }
 
 void RunVerb::require_no_single_run_options(const std::string& option) const {
-  if (!told.files.any_but_report() && !told.verbose && !told.timeline && !told.why &&
-      state.node.empty())
-    return;
+  if (!has_single_run_options()) return;
   throw InputError(
       option, Problem{"",
                       "--trace, --history, --output, --save-repro, --state, --timeline, --why and "
@@ -185,7 +204,8 @@ int RunVerb::many(const Scenario& loaded, uint64_t first) const {
   }
   const auto again = [&](uint64_t failing) { return run_command(loaded, failing); };
   return run_many({loaded, from, to, verify, again, told.output, &files, jobs_or_default(jobs),
-                   time.empty() ? Duration{} : read_duration("--time", time), until_failure});
+                   time.empty() ? Duration{} : read_duration("--time", time), until_failure,
+                   scenario.request});
 }
 
 int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
@@ -198,9 +218,12 @@ int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
   }
   const auto [from, to] = span(first);
   SummaryFiles files(told.files.report, "");
+  const auto again = [&](uint64_t failing) {
+    return scenario.command("run", loaded, " --seed " + std::to_string(failing));
+  };
   return compare({loaded, parse_contenders(contenders), from, to,
                   milliseconds(static_cast<int64_t>(outage_ms)), told.output, &files,
-                  jobs_or_default(jobs)});
+                  jobs_or_default(jobs), again, scenario.request});
 }
 
 int RunVerb::execute() const {
@@ -246,10 +269,14 @@ int RunVerb::simulate(const Scenario& loaded) const {
   if (is_seed_token(seed) && !is_many && contenders.empty()) return run_token(loaded);
   const uint64_t first = choose_seed(loaded);
   catch_interrupts();
-  if (!contenders.empty()) return side_by_side(loaded, first);
+  const std::vector<ContenderName> variants = parse_contenders(contenders);
+  const bool shows_variant = variants.size() == 1 && !is_many && has_single_run_options();
+  if (!variants.empty() && !shows_variant) return side_by_side(loaded, first);
   if (is_many) return many(loaded, first);
-  const PreparedRun prepared = api::prepare(bound_registry(), loaded, first);
-  return state.node.empty() ? one(prepared) : show_state(prepared);
+  const PreparedRun prepared =
+      shows_variant ? api::prepare_compared(bound_registry(), loaded, variants.front(), first)
+                    : api::prepare(bound_registry(), loaded, first);
+  return state.node.empty() ? one(prepared, loaded) : show_state(prepared);
 }
 
 int RunVerb::run_token(const Scenario& loaded) const {
@@ -261,7 +288,7 @@ int RunVerb::run_token(const Scenario& loaded) const {
                            replay_command(seeded.scenario, seeded.scenario.seed));
   }
   const PreparedRun prepared = api::prepare(bound_registry(), seeded.scenario);
-  return state.node.empty() ? one(prepared) : show_state(prepared);
+  return state.node.empty() ? one(prepared, loaded) : show_state(prepared);
 }
 
 int RunVerb::show_state(const PreparedRun& prepared) const {
@@ -291,7 +318,7 @@ void add_run_verb(CLI::App& app, int& status) {
   verb->add_option("MORE", options->more_paths,
                    "further scenarios; the report then has a line for each")
       ->option_text("FILE...");
-  add_nemesis_option(*verb, options->scenario.request);
+  add_fault_options(*verb, options->scenario.request);
   add_seed_option(*verb, options->seed, "the scenario's, or a new one");
   verb->add_option("--runs", options->runs, "run N seeds, starting at --seed")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))

@@ -17,6 +17,7 @@
 #include "sim/scenario/byzantine_text.h"
 #include "tools/api/requests.h"
 #include "tools/cli/options.h"
+#include "tools/cli/output_errors.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/run_report.h"
@@ -187,7 +188,8 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
   catch_interrupts();  // nothing is left to clean up, so a second Ctrl-C may end the program
   const RunResult& result = real.run;
   watching.finish(result.virtual_time);
-  written.write(loaded, result, names);
+  OutputErrors outputs;
+  outputs.attempt([&] { written.write(loaded, result, names); });
 
   std::string again = repeatable.command("live", loaded, " --seed " + std::to_string(drawn));
   for (const std::string& fault : faults.settings()) again += " --set " + shell_word(fault);
@@ -203,6 +205,7 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
   }
   if (interrupted()) report.conclusion.add(api::interruption());
   cli::tell(report, output, spent);
+  outputs.throw_first();
   return static_cast<int>(report.conclusion.status());
 }
 
