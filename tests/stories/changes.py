@@ -16,6 +16,7 @@ DISK_LOSSES = {'wipe', 'bit_rot', 'lying_fsync'}
 def without_additions(part):
     """Takes an object of a report, and removes what the baseline lacks: a story's account."""
     part.pop('account', None)
+    part.pop('shrunk_story', None)
     if 'reasons' in part:
         part['reasons'] = [each for each in part['reasons'] if each['rule'] != 'account']
     return part

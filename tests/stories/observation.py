@@ -69,6 +69,13 @@ def explorer_steps(program, scenario, folder):
             'explorer/step_of_event': array.array('I', columns[8 * events:12 * events]).tolist()}
 
 
+def saved_runs(command, folder):
+    """The baseline's `explore` does not shrink, so only its run as it was found is compared."""
+    paths = [path for path in sorted(folder.glob('*.json')) if path.name not in command.files]
+    originals = [path for path in paths if path.name.endswith('.original.json')]
+    return originals if originals and command.words[0] == 'explore' else paths
+
+
 class Observation:
     """The result of a Command. `folder` is emptied first, so that no cache serves two programs."""
 
@@ -87,8 +94,7 @@ class Observation:
             without_additions(dict(pair for pair in pairs if pair != own_rules))))
         self.values = collections.defaultdict(list, status=[self.status])
         flatten(self.report, 'report', self.values)
-        self.repros = [path.read_text(encoding='utf-8') for path in sorted(folder.glob('*.json'))
-                       if path.name not in command.files]
+        self.repros = [path.read_text(encoding='utf-8') for path in saved_runs(command, folder)]
         for text in self.repros:
             flatten(json.loads(text)['repro'], 'repro', self.values)
         if self.repros and not command.tested and 'digest' in self.report and (

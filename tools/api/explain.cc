@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "sim/core/node_error.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/failure_path.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -43,8 +45,7 @@ WhySubject subject_of_why(const PreparedRun& failing, const Control& control) {
 }
 
 NumberedSteps steps_to_violation(const PreparedRun& failing, const Violation& violation,
-                                 RecordStepsOptions options) {
-  options.phrases.shows_messages = options.phrases.shows_messages || has_programs(failing.spec);
+                                 const RecordStepsOptions& options) {
   const uint64_t seed = failing.scenario.seed;
   return record_steps(failing.spec, seed,
                       shrinking::with_witnesses(failing.spec, seed, violation, options.stop),
@@ -64,24 +65,20 @@ ToldWhy search_counterfactual(const PreparedRun& failing, const NumberedSteps& s
   return tell(search, failing.spec);
 }
 
-ShrinkOutcome shrink_for_why(const Registry& registry, const PreparedRun& failing,
-                             const WhySubject& subject, const Control& control) {
+ExaminedFailure examine_for_why(const Registry& registry, const PreparedRun& failing,
+                                const WhySubject& subject, bool shrinks, const Control& control) {
   Scenario scenario = failing.scenario;
-  if (!subject.is_saved) scenario.tree.erase("repro");
-  ordain::ShrinkOptions limits;
-  limits.stop = control.stop;
-  limits.progress = [&](const ShrinkProgress& now) {
-    control.report({"replays", now.replays, 0, "shrinking"});
-  };
-  ShrinkOutcome out = ordain::shrink(scenario, registry, limits);
-  if (control.stopped()) throw Interrupted{};
+  FailurePlan plan{.violation = &subject.violation, .spec = &failing.spec, .stop = control.stop};
+  if (shrinks) {
+    if (!subject.is_saved) scenario.tree.erase("repro");
+    plan.shrinking.emplace().progress = [&](const ShrinkProgress& now) {
+      control.report({"replays", now.replays, 0, "shrinking"});
+    };
+  }
+  ExaminedFailure out = examine_failure(registry, scenario, plan);
+  if (out.divergence) throw NondeterminismError(out.difference());
+  if (out.is_interrupted) throw Interrupted{};
   return out;
-}
-
-std::shared_ptr<const Scenario> shrunk_run_of(const ShrinkOutcome& outcome,
-                                              const Registry& registry) {
-  if (!outcome.recurs) return nullptr;
-  return std::make_shared<Scenario>(read_scenario(outcome.scenario, "the shrunk run", registry));
 }
 
 // Shrinking has already tried the run without each of its faults.
@@ -97,67 +94,46 @@ std::string cause_among_faults(const Scenario& shrunk) {
                            "; without any one of them, this run does not fail so. ";
 }
 
-ToldWhy explain_real_servers(const Registry& registry, const PreparedRun& failing,
-                             const Control& control) {
-  ToldWhy out;
-  const bool shrinks = !is_shrunk(failing.scenario);
-  const WhySubject subject = subject_of_why(failing, control);
-  ShrinkOutcome outcome =
-      shrinks ? shrink_for_why(registry, failing, subject, control) : ShrinkOutcome{};
-  if (outcome.recurs) {
-    out.conclude(std::move(outcome.steps), StepsOrigin::shrunk);
-    out.shrunk_run = shrunk_run_of(outcome, registry);
-    out.cause = cause_among_faults(*out.shrunk_run);
-  } else {
-    out.conclude(steps_to_violation(failing, subject.violation,
-                                    step_options(failing.scenario, registry, control.stop)),
-                 shrinks ? StepsOrigin::not_shrunk : StepsOrigin::already_shrunk);
-    if (shrinks) return out;
-    out.cause = cause_among_faults(failing.scenario);
-  }
-  out.cause += "Check the last operations, and the servers' logs from the first fault on.";
-  return out;
-}
-
 }  // namespace
 
 NumberedSteps counterexample(const Registry& registry, const PreparedRun& failing,
                              const Violation& violation, const Control& control) {
   const RepeatedRuns repeated;
-  const uint64_t seed = failing.scenario.seed;
-  return record_steps(failing.spec, seed,
-                      shrinking::with_witnesses(failing.spec, seed, violation, control.stop),
-                      step_options(failing.scenario, registry, control.stop));
+  return steps_to_violation(failing, violation,
+                            step_options(failing.scenario, registry, control.stop));
 }
 
 ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
   const RepeatedRuns repeated;
-  if (failing.scenario.nodes.is_cluster_file()) {
-    return explain_real_servers(registry, failing, control);
-  }
+  const bool is_cluster = failing.scenario.nodes.is_cluster_file();
   const WhySubject subject = subject_of_why(failing, control);
-  NumberedSteps steps = steps_to_violation(failing, subject.violation,
-                                           step_options(failing.scenario, registry, control.stop));
-  StepsOrigin origin = StepsOrigin::already_shrunk;
-  std::shared_ptr<const Scenario> shrunk_run;
-  if (!is_shrunk(failing.scenario) || steps.count - steps.after_healing > kShortRepro) {
-    ShrinkOutcome outcome = shrink_for_why(registry, failing, subject, control);
-    origin = outcome.recurs ? StepsOrigin::shrunk : StepsOrigin::not_shrunk;
-    shrunk_run = shrunk_run_of(outcome, registry);
-    if (outcome.recurs) steps = std::move(outcome.steps);
+  bool shrinks = !is_shrunk(failing.scenario);
+  ExaminedFailure shown = examine_for_why(registry, failing, subject, shrinks, control);
+  if (!shrinks && !is_cluster && shown.steps.count - shown.steps.after_healing > kShortRepro) {
+    shrinks = true;
+    shown = examine_for_why(registry, failing, subject, shrinks, control);
   }
+  const StepsOrigin origin = shown.shrunk ? StepsOrigin::shrunk
+                             : shrinks    ? StepsOrigin::not_shrunk
+                                          : StepsOrigin::already_shrunk;
   const NumberedSteps none;
-  ToldWhy out =
-      search_counterfactual(failing, origin == StepsOrigin::not_shrunk ? none : steps, control);
-  out.conclude(std::move(steps), origin);
-  out.shrunk_run = std::move(shrunk_run);
-  out.cause.insert(0, subject.remark);
+  ToldWhy out = search_counterfactual(
+      failing, origin == StepsOrigin::not_shrunk ? none : shown.steps, control);
+  out.conclude(std::move(shown.steps), origin);
+  if (shown.shrunk_run) out.shrunk_run = std::make_shared<Scenario>(*shown.shrunk_run);
+  if (!is_cluster) {
+    out.cause.insert(0, subject.remark);
+  } else if (origin != StepsOrigin::not_shrunk) {
+    out.cause = cause_among_faults(shown.shrunk_run.value_or(failing.scenario)) +
+                "Check the last operations, and the servers' logs from the first fault on.";
+  }
   return out;
 }
 
 ToldWhy explain(const PreparedRun& failing, const Control& control) {
   const WhySubject subject = subject_of_why(failing, control);
   FactPhrases phrases;
+  phrases.shows_messages = has_programs(failing.spec);
   phrases.hides_packets = failing.scenario.nodes.is_cluster_file();
   NumberedSteps steps =
       steps_to_violation(failing, subject.violation, {phrases, nullptr, control.stop});

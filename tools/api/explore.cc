@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/check/isolation/strict_serializable.h"
 #include "sim/check/job_goal.h"
+#include "sim/core/node_error.h"
 #include "sim/explore/exhaustive/path_walk.h"
 #include "sim/explore/exhaustive/timed_repro.h"
 #include "sim/explore/steps/quiet_scenario.h"
@@ -18,8 +19,10 @@
 #include "sim/scenario/size_limits.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/explore_verdict.h"
+#include "tools/api/repro_files.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::api {
@@ -81,11 +84,35 @@ std::string refuted_path_text(GlobalModel& model, const FoundViolation& found, b
          "when they run: use `fuzz` for a protocol that reads its clock" + exclude;
 }
 
-// Saves the repro in `file` if that is open, or else under its default name if `save` is set.
+// Takes a path's timed run along failure_path.h. A breadth-first path is a shortest one already.
+void examine_timed_run(const Registry& registry, const Scenario& scenario, const Value& tree,
+                       const ExploreOptions& options, Counterexample& out) {
+  std::string path = options.save_as;
+  if (path.empty() && options.save_repros) {
+    const bool has_folder = scenario.name.find('/') != std::string::npos;
+    path = (has_folder ? safe_file_name(scenario.name) : scenario.name) + "-" +
+           out.violation.property + ".repro.json";
+  }
+  const bool shrinks = scenario.explore.order == SearchOrder::depth_first;
+  SavedFailure saved;
+  ReproFiles files(registry, {path, scenario.source, false, shrinks}, tree, saved);
+  FailurePlan plan{
+      .store = path.empty() ? nullptr : &files, .verifies = true, .violation = &out.violation};
+  if (shrinks) plan.shrinking.emplace().stop = options.control.stop;
+  const Scenario found = read_scenario(tree, scenario.source, registry);
+  ExaminedFailure examined = examine_failure(registry, found, plan);
+  if (examined.divergence) throw NondeterminismError(examined.difference());
+  out.timed_run = examined.shrunk_run.value_or(found);
+  out.timed_steps = std::move(examined.steps);
+  out.repro = saved.repro;
+  if (out.repro.empty()) out.no_repro = saved.trouble;
+  if (!out.repro.empty() && !saved.trouble.empty()) report_warning(saved.trouble);
+}
+
 // Returns nothing, and adds the reason to `refuted`, if a timed run does not confirm the path.
 std::optional<Counterexample> counterexample_of(const Registry& registry, const Scenario& scenario,
                                                 Search& search, const FoundViolation& found,
-                                                bool save, std::optional<OutputFile>& file,
+                                                const ExploreOptions& options,
                                                 std::vector<std::string>& refuted) {
   Counterexample out;
   out.violation = found.violation;
@@ -108,18 +135,7 @@ std::optional<Counterexample> counterexample_of(const Registry& registry, const 
   for (const Violation& violation : timed->result.violations) {
     if (violation.property == found.violation.property) out.violation = violation;
   }
-  out.timed_run = read_scenario(timed->tree, scenario.source, registry);
-  out.timed_steps = counterexample(registry, prepare(registry, *out.timed_run), out.violation);
-  if (!file && save) {
-    const bool has_folder = scenario.name.find('/') != std::string::npos;
-    const std::string name = has_folder ? safe_file_name(scenario.name) : scenario.name;
-    file.emplace("--save-repro", name + "-" + found.violation.property + ".repro.json",
-                 scenario.source);
-  }
-  if (!file) return out;
-  ordain::save_repro(*file, timed->tree, scenario.source, registry);
-  out.repro = file->path();
-  file.reset();
+  examine_timed_run(registry, scenario, timed->tree, options, out);
   return out;
 }
 
@@ -187,7 +203,7 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   const PathClaimScope claims;
   const Scenario bounded = explorable(registry, scenario);
   const RunSpec spec = prepare(registry, bounded).spec;
-  std::optional<OutputFile> file;
+  std::optional<OutputFile> file;  // tries the path before the search, and keeps a pipe open
   if (!options.save_as.empty()) file.emplace("--save-repro", options.save_as, scenario.source);
   if (options.on_start) options.on_start(bounded);
   ordain::ExploreOptions searching;
@@ -215,12 +231,13 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   }
   out.result.unchecked = unchecked_properties(registry, bounded);
   std::vector<std::string> refuted;
+  ExploreOptions saving = options;
   for (FoundViolation& found : std::exchange(out.result.violations, {})) {
     std::optional<Counterexample> path;
     try {
       found.violation = violation_on_path(search.model(), found);
-      path =
-          counterexample_of(registry, bounded, search, found, options.save_repros, file, refuted);
+      path = counterexample_of(registry, bounded, search, found, saving, refuted);
+      if (path && path->timed_run) saving.save_as.clear();
     } catch (const std::exception&) {
       if (!platform::has_blocked_handler()) throw;
     }

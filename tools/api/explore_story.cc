@@ -7,10 +7,12 @@
 #include "sim/check/conclusion/account_text.h"
 #include "sim/check/job_goal.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/time_limit.h"
 #include "sim/explore/variations/story_search.h"
 #include "sim/run/export/event_text.h"
 #include "sim/story/story.h"
 #include "tools/api/explore_verdict.h"
+#include "tools/api/repro_files.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/write_repro.h"
@@ -80,36 +82,59 @@ Conclusion conclude_story(const Registry& registry, const PreparedRun& workload,
   return out;
 }
 
-// `file` is open if the user has named it.
-StoryFailure story_failure(const Registry& registry, const variations::VariedStory& story,
-                           variations::StorySearchResult::Failure found,
-                           const ExploreStoryOptions& options, std::optional<OutputFile>& file) {
+// Takes the failure's run along the path of failure_path.h.
+void examine_variation(const Registry& registry, const Scenario& scenario, const RunSummary& run,
+                       const ExploreStoryOptions& options, ExploreStoryOutcome& out) {
+  const Value tree = make_campaign_repro(scenario, registry, run, 0, options.workers);
+  const Scenario found = read_scenario(tree, scenario.source, registry);
+  const Violation* violation = run.violations.empty() ? nullptr : &run.violations.front();
+  std::string path = options.save_as;
+  if (path.empty() && options.save_repro) {
+    path = safe_file_name(scenario.name) + "-" +
+           safe_file_name(violation != nullptr ? violation->property : "undecided") + ".repro.json";
+  }
+  SavedFailure saved;
+  ReproFiles files(registry, {path, scenario.source}, tree, saved);
+  FailurePlan plan{.store = path.empty() ? nullptr : &files,
+                   .verifies = true,
+                   .violation = violation,
+                   .stop = options.control.stop};
+  const TimeLimit time(options.budget.time, milliseconds(out.wall_ms));
+  if (can_shrink(run))
+    plan.shrinking.emplace().stop = [&] { return time.has_ended(TimeLimit::Work::shrinking); };
+  if (violation != nullptr && has_crashed_handler(registry, scenario, run, *violation) &&
+      !is_safe_to_repeat(registry, found, options.control)) {
+    saved.trouble = kCorruptsMemory;
+    plan.may_repeat = false;
+  }
+  plan.may_repeat &= !is_lost(run);
+  options.control.report({"failures", 0, 0, "verifying and shrinking"});
+  ExaminedFailure examined = examine_failure(registry, found, plan);
+  StoryFailure& failure = *out.failure;
+  if (plan.may_repeat) failure.run = examined.shrunk_run.value_or(found);
+  failure.steps = std::move(examined.steps);
+  failure.repro = saved.repro;
+  failure.trouble = saved.trouble;
+  failure.shrunk_story = saved.shrunk_story;
+  if (examined.is_interrupted) add_reason(out, interruption());
+  if (!examined.divergence) return;
+  failure.trouble = "the failing run does not repeat: " + examined.difference();
+  add_reason(out, {VerdictRule::determinism, failure.trouble});
+}
+
+void add_story_failure(const Registry& registry, const variations::VariedStory& story,
+                       variations::StorySearchResult::Failure found,
+                       const ExploreStoryOptions& options, ExploreStoryOutcome& out) {
   RunSummary& run = found.run;
   const Scenario& scenario = (found.variation ? story.workload() : story.as_written()).scenario;
-  StoryFailure out{run.violations, run.undecided, !found.variation};
-  const Names names(make_cast(story.workload().spec));
+  out.failure = {run.violations, run.undecided, !found.variation};
   const variations::Variation placed = found.variation.value_or(variations::Variation{});
   for (const variations::Placement& fault : placed)
-    out.faults.push_back(placement_text(fault, story.length(), names.groups()));
-  if (is_unfinished(run)) return out;
+    out.failure->faults.push_back(placement_text(fault, story.length(), out.names.groups()));
+  if (is_unfinished(run)) return;
   story.add_choices(placed, options.workers, options.control.stop, run);
   if (options.control.stopped()) throw Interrupted{};
-  const Value tree = make_campaign_repro(scenario, registry, run, 0, options.workers);
-  if (!file && options.save_repro) {
-    const std::string cause = run.violations.empty() ? "undecided" : run.violations[0].property;
-    file.emplace("--save-repro",
-                 safe_file_name(scenario.name) + "-" + safe_file_name(cause) + ".repro.json",
-                 scenario.source);
-  }
-  if (file && is_lost(run)) save_repro_as_found(*file, tree, scenario.source, registry);
-  if (file && !is_lost(run)) ordain::save_repro(*file, tree, scenario.source, registry);
-  if (file) out.repro = file->path();
-  if (is_lost(run)) return out;
-  out.run = read_scenario(tree, scenario.source, registry);
-  if (run.violations.empty()) return out;
-  out.steps = counterexample(registry, prepare(registry, *out.run), run.violations.front(),
-                             {options.control.stop});
-  return out;
+  examine_variation(registry, scenario, run, options, out);
 }
 
 }  // namespace
@@ -122,7 +147,7 @@ ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scen
   }
   const PathClaimScope claims;
   const variations::VariedStory story(scenario, registry);
-  std::optional<OutputFile> file;
+  std::optional<OutputFile> file;  // tries the path before the search, and keeps a pipe open
   if (!options.save_as.empty()) file.emplace("--save-repro", options.save_as, scenario.source);
   if (options.on_start) options.on_start(story.as_written().scenario);
   const auto report = [&](const StoryCoverage& now) {
@@ -142,7 +167,7 @@ ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scen
   if (out.conclusion.passed() && !found.failure)
     out.warnings = api::run(registry, story.as_written()).warnings;
   if (found.failure && found.coverage.cut_by != StoryCoverage::End::interrupted)
-    out.failure = story_failure(registry, story, *found.failure, options, file);
+    add_story_failure(registry, story, *found.failure, options, out);
   return out;
 }
 

@@ -17,14 +17,11 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
-#include "sim/platform/run_ahead.h"
-#include "sim/scenario/json_reader.h"
-#include "tools/files/file_kinds.h"
+#include "tools/api/repro_files.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_files.h"
-#include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/run_deadline.h"
 
@@ -32,15 +29,6 @@ namespace ordain::api {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr const char* kCorruptsMemory =
-    "not examined further, because repeating a failing run corrupted memory; to find the "
-    "cause, build with -fsanitize=address";
-
-bool path_exists(const std::string& path) {
-  std::error_code none;
-  return fs::exists(fs::symlink_status(path, none));
-}
 
 // Returns false only if another holder prevents it. Some file systems have no locks.
 bool try_lock_folder(DIR* folder, int mode) {
@@ -53,28 +41,9 @@ std::string plain_name(const std::string& path) {
   return path.substr(0, path.size() - kOriginalEnding.size()) + ".json";
 }
 
-// Another command may have found the same run, and shares its files.
-bool is_shrunk_by_another(const std::string& path, const Value& found) {
-  return holds_same_run(original_of(path), found) && !holds_same_run(path, found);
-}
-
 fs::file_time_type time_of_write(const std::string& path) {
   std::error_code missing;
   return fs::last_write_time(path, missing);
-}
-
-void set_repro(SavedFailure& saved, const std::string& path) {
-  saved.repro = path;
-  saved.failure.again = command_of("replay") + shell_word(path);
-}
-
-// Each replay of a storm lasts until its limit. `ordain shrink` accepts any length.
-bool can_shrink(const SavedFailure& saved) {
-  constexpr uint64_t kMostEvents = 1'000'000;
-  const RunSummary& run = saved.failure.first;
-  if (saved.repro.empty() || is_lost(run)) return false;
-  return !saved.failure.is_undecided() ||
-         (run.counts.events <= kMostEvents && run.can_shrink_undecided);
 }
 
 // Reports show a storm once, by its first violation, and each of its replays is long.
@@ -87,6 +56,24 @@ bool is_part_of_storm(const SavedFailure& saved, const std::vector<SavedFailure>
          });
 }
 
+// How far a program gets before a limit of the runner depends on real time.
+bool is_repeatable(const RunSummary& run, bool runs_programs) {
+  return !is_unfinished(run) &&
+         !(runs_programs && run.verdict == Verdict::undecided &&
+           run.undecided_by == VerdictRule::limits && !run.can_shrink_undecided);
+}
+
+void record_shrinking(const ShrinkOutcome& outcome, SavedFailure& saved) {
+  saved.original = counts_of(outcome.original);
+  saved.shrunk = counts_of(outcome.shrunk);
+  saved.original_steps = outcome.original.steps;
+  saved.shrunk_steps = outcome.shrunk.steps;
+  saved.story = outcome.story;
+  saved.steps = outcome.steps;
+  saved.shrinking_cut_short = !outcome.in_budget;
+}
+
+// Gives the failures of a campaign their names and budgets.
 class Saver {
  public:
   Saver(const Registry& registry, const ReproOptions& options, const Control& control)
@@ -94,93 +81,54 @@ class Saver {
 
   // Returns whether it saved a run that the folder did not have.
   bool save(const CampaignScenario& scenario, SavedFailure& saved) {
+    if (options_.folder.empty()) return false;
     if (is_unfinished(saved.failure.first)) {
       saved.trouble = "no repro is saved, because the run did not finish";
       return false;
     }
-    const Value found = found_tree(scenario, saved);
     const FolderLock lock(options_.folder);
-    const std::string taken = take_path(scenario.scenario, saved.failure.violation, found);
-    const std::string path = options_.shrink ? taken : plain_name(taken);
+    const std::string taken =
+        take_path(scenario.scenario, saved.failure.violation, found_tree(scenario, saved));
     const bool is_new = !path_exists(taken);
-    try {
-      if (!path_exists(path) || (path != taken && !holds_same_run(path, found))) {
-        if (peek_json(path).keys.empty()) vacate_path(path);
-        OutputFile file("--out", path);
-        save_repro_as_found(file, found, scenario.path, registry_);
-        stamp_as_own(path);
-      }
-      std::error_code ignored;  // the new time tells the file's writer that it is cited here too
-      fs::last_write_time(path, fs::file_time_type::clock::now(), ignored);
-      if (path != taken) remove_if_own(taken);  // `path` now has the same run
-      set_repro(saved, saved.original_repro = path);
-    } catch (const InputError& error) {
-      saved.trouble = error.what();
-      return false;
-    }
-    return is_new;
+    files_at(taken, scenario, saved).save_found();
+    return is_new && !saved.repro.empty();
   }
 
-  // Replays the file, and verifies a program's run unless that has been done. If the run is
-  // nondeterministic, the file says at least what was seen.
-  void confirm(const CampaignScenario& scenario, SavedFailure& saved, ScenarioOutcome& tally) {
-    const RunSummary& run = saved.failure.first;
-    if (is_unfinished(run) || control_.stopped()) return;
-    // How far a program gets before a limit of the runner depends on real time.
-    const bool runs_programs = registry_.find(scenario.scenario.protocol)->runs_programs;
-    if (runs_programs && saved.failure.is_undecided() && run.undecided_by == VerdictRule::limits &&
-        !run.can_shrink_undecided)
-      return;
-    const Value found = found_tree(scenario, saved);
-    std::string difference = replay(scenario, found, saved);
-    if (run.verified || !run.divergence.empty() || is_lost(run) || !runs_programs ||
-        !verified_.emplace(saved.scenario, run.index()).second) {
-      return;
+  // One crash that corrupts memory keeps this process from repeating any run.
+  bool may_repeat(const std::vector<CampaignScenario>& scenarios,
+                  const std::vector<SavedFailure>& failures) const {
+    std::function<bool()> ask = options_.may_repeat_crashes;
+    for (const SavedFailure& saved : failures) {
+      const CampaignScenario& scenario = scenarios[saved.scenario];
+      const DistinctFailure& failure = saved.failure;
+      if (!has_crashed_handler(registry_, scenario.scenario, failure.first, failure.violation))
+        continue;
+      if (ask && !std::exchange(ask, nullptr)()) return false;
+      if (!is_safe_to_repeat(registry_, found_run(scenario, saved), control_)) return false;
     }
-    const PreparedRun prepared = prepare(registry_, read_scenario(found, scenario.path, registry_));
-    if (const std::optional<Divergence> divergence = verify_repeated(prepared.spec, run.seed())) {
-      difference = divergence->text();
-    }
-    if (difference.empty()) {
-      ++tally.verified;
-    } else {
-      tally.nondeterministic.emplace_back(run.seed(), difference);
-    }
-  }
-
-  bool has_crashed_handler(const CampaignScenario& scenario, const SavedFailure& saved) const {
-    return saved.failure.violation.property == kNoCrash && !is_lost(saved.failure.first) &&
-           !registry_.find(scenario.scenario.protocol)->runs_programs;
-  }
-
-  // The crash may be the effect of an earlier handler that corrupts memory and returns. This
-  // process would call that one, so a worker first tries the beginning of the work.
-  bool is_safe_to_repeat(const CampaignScenario& scenario, const SavedFailure& saved) const {
-    PoolTasks trial;
-    trial.count = 1;
-    trial.stop = [this] { return control_.stopped() || RunDeadline::has_passed(); };
-    trial.work = [&](uint32_t) {
-      const Control unstoppable;
-      Saver brief(registry_, options_, unstoppable);
-      brief.limit_shrinking(seconds(1));
-      try {
-        brief.shrunk_run(scenario, saved);
-      } catch (...) {
-        return "thrown";  // this process will meet it too
-      }
-      return "shrunk";
-    };
-    const std::vector<WorkResult> results = run_forked(trial, {});
-    return results.empty() || results.front().end != WorkResult::End::crashed;
+    return true;
   }
 
   void limit_shrinking(Duration time) { share_ = TimeLimit(std::max(time, Duration{1})); }
 
-  // The smallest story found within the budget takes its place. What shrinking cannot repeat, or is
-  // not allowed to go on with, stays as it was saved.
-  void shrink(const CampaignScenario& scenario, SavedFailure& saved) {
-    if (!can_shrink(saved) || control_.stopped()) return;
-    save_shrunk(scenario, shrunk_run(scenario, saved), saved);
+  // Verifies each run of programs once. Throws Interrupted.
+  std::optional<Divergence> examine(const CampaignScenario& scenario, SavedFailure& saved,
+                                    bool shrinks, ScenarioOutcome& tally) {
+    const RunSummary& run = saved.failure.first;
+    const bool runs_programs = registry_.find(scenario.scenario.protocol)->runs_programs;
+    if (!is_repeatable(run, runs_programs)) return std::nullopt;
+    ReproFiles files = files_at(saved.repro, scenario, saved);
+    FailurePlan plan = plan_for(shrinks);
+    if (!saved.repro.empty()) plan.store = &files;
+    plan.verifies = runs_programs && !run.verified && run.divergence.empty() && !is_lost(run) &&
+                    verified_.emplace(saved.scenario, run.index()).second;
+    const ExaminedFailure out = examine_failure(registry_, found_run(scenario, saved), plan);
+    if (out.is_verified) ++tally.verified;
+    if (out.shrunk) record_shrinking(*out.shrunk, saved);
+    if (out.divergence && (plan.verifies || tally.nondeterministic.empty()))
+      tally.nondeterministic.emplace_back(run.seed(), out.difference());
+    if (out.is_interrupted && !out.divergence) throw Interrupted{};
+    return out.divergence;
   }
 
   // Shrinks the variants of a shrunk failure, and returns those that need other faults as failures
@@ -193,7 +141,9 @@ class Saver {
       SavedFailure other;
       other.scenario = saved.scenario;
       other.failure = {variant.violation, variant.first, 0, saved.failure.expected, ""};
-      const ShrinkOutcome outcome = shrunk_run(scenario, other);
+      const ExaminedFailure outcome =
+          examine_failure(registry_, found_run(scenario, other), plan_for(true));
+      if (outcome.divergence) throw NondeterminismError(outcome.difference());
       const FaultNeeds* needs = outcome.steps.needs.get();
       if (needs == nullptr || needs->is_upper_bound || needs->is_like(*own)) continue;
       auto same = std::find_if(out.begin(), out.end(), [&](const SavedFailure& each) {
@@ -201,7 +151,9 @@ class Saver {
       });
       if (same == out.end()) {
         save(scenario, other);
-        if (!other.repro.empty()) save_shrunk(scenario, outcome, other);
+        if (!other.repro.empty() && files_at(other.repro, scenario, other)
+                                        .save_shrunk(*outcome.shrunk, *outcome.shrunk_run))
+          record_shrinking(*outcome.shrunk, other);
         other.steps = outcome.steps;
         same = out.insert(out.end(), std::move(other));
       }
@@ -216,28 +168,28 @@ class Saver {
     return control_.stopped() || share_.has_ended(TimeLimit::Work::new_runs);
   }
 
-  ShrinkOutcome shrunk_run(const CampaignScenario& scenario, const SavedFailure& saved) const {
-    ordain::ShrinkOptions how;
+  FailurePlan plan_for(bool shrinks) const {
+    FailurePlan plan{.stop = control_.stop};
+    if (!shrinks) return plan;
+    ordain::ShrinkOptions& how = plan.shrinking.emplace();
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
     how.exact_replays = options_.exact_replays;
     how.jobs = options_.shrinks_on_threads ? options_.workers.jobs : 1;
     how.stop = [this] { return stops_shrinking(); };
-    return ordain::shrink(read_scenario(found_tree(scenario, saved), scenario.path, registry_),
-                          registry_, how);
+    return plan;
   }
 
-  void save_shrunk(const CampaignScenario& scenario, const ShrinkOutcome& outcome,
-                   SavedFailure& saved) {
-    if (!outcome.recurs || !replace(scenario, found_tree(scenario, saved), outcome.scenario, saved))
-      return;
-    saved.original = counts_of(outcome.original);
-    saved.shrunk = counts_of(outcome.shrunk);
-    saved.original_steps = outcome.original.steps;
-    saved.shrunk_steps = outcome.shrunk.steps;
-    saved.story = outcome.story;
-    saved.steps = outcome.steps;
-    saved.shrinking_cut_short = !outcome.in_budget;
+  ReproFiles files_at(const std::string& path, const CampaignScenario& scenario,
+                      SavedFailure& saved) const {
+    return {registry_,
+            {plain_name(path), scenario.path, true, options_.shrink},
+            found_tree(scenario, saved),
+            saved};
+  }
+
+  Scenario found_run(const CampaignScenario& scenario, const SavedFailure& saved) const {
+    return read_scenario(found_tree(scenario, saved), scenario.path, registry_);
   }
 
   Value found_tree(const CampaignScenario& scenario, const SavedFailure& saved) const {
@@ -267,52 +219,6 @@ class Saver {
     }
   }
 
-  // Returns why the repro does not replay, or "". It then lists all files that its program reads.
-  std::string replay(const CampaignScenario& scenario, const Value& found, SavedFailure& saved) {
-    if (saved.repro.empty()) return "";
-    try {
-      OutputFile file("--out", saved.repro);
-      std::string why = write_repro(file, found, scenario.path, registry_);
-      const FolderLock lock(options_.folder);
-      if (is_shrunk_by_another(saved.repro, found)) {
-        set_repro(saved, saved.original_repro = original_of(saved.repro));
-      } else {
-        close_own_file(file);
-      }
-      if (!why.empty()) saved.trouble = "the repro does not replay: " + why;
-      return why;
-    } catch (const InputError& error) {
-      saved.trouble = error.what();
-      return "";
-    }
-  }
-
-  bool replace(const CampaignScenario& scenario, const Value& found, const Value& shrunk,
-               SavedFailure& saved) {
-    const std::string path = plain_name(saved.repro);
-    try {
-      OutputFile file("--out", path);
-      const std::string why = write_repro(file, shrunk, scenario.path, registry_);
-      if (why.empty()) {
-        const FolderLock lock(options_.folder);
-        if (!holds_same_run(path, found)) back_up_other_repro(path, shrunk);
-        if (!path_exists(original_of(path))) {
-          OutputFile original("--out", original_of(path));
-          save_repro_as_found(original, found, scenario.path, registry_);
-          stamp_as_own(original.path());
-        }
-        saved.original_repro = original_of(path);
-        close_own_file(file);
-        set_repro(saved, path);
-        return true;
-      }
-      saved.trouble = "saved without shrinking, because the shrunk run does not replay: " + why;
-    } catch (const InputError& error) {
-      saved.trouble = "saved without shrinking: " + std::string(error.what());
-    }
-    return false;
-  }
-
   const Registry& registry_;
   const ReproOptions& options_;
   const Control& control_;
@@ -320,19 +226,6 @@ class Saver {
   std::set<std::string> taken_;
   std::set<std::pair<size_t, uint64_t>> verified_;  // by scenario and run
 };
-
-bool may_repeat(const Saver& saver, const std::vector<CampaignScenario>& scenarios,
-                const std::vector<SavedFailure>& failures, const ReproOptions& options) {
-  bool has_crash = false, is_safe = true;
-  for (const SavedFailure& saved : failures) {
-    if (!saver.has_crashed_handler(scenarios[saved.scenario], saved)) continue;
-    if (!std::exchange(has_crash, true) && options.may_repeat_crashes)
-      is_safe = options.may_repeat_crashes();
-    platform::expect_handler_crashes();  // the failure may be from a resume file or a shard
-    is_safe = is_safe && saver.is_safe_to_repeat(scenarios[saved.scenario], saved);
-  }
-  return is_safe;
-}
 
 }  // namespace
 
@@ -420,44 +313,51 @@ std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& sce
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
                                         const ReproOptions& options, const Control& control,
-                                        const TimeLimit& time) {
+                                        const TimeLimit& time,
+                                        std::optional<Divergence>* divergence) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
   const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
   Saver saver(registry, options, control);
-  if (!may_repeat(saver, scenarios, out, options)) {
+  if (!saver.may_repeat(scenarios, out)) {
     for (SavedFailure& saved : out) {
       if (saved.trouble.empty()) saved.trouble = kCorruptsMemory;
     }
     return out;
   }
+  const auto is_to_shrink = [&](const SavedFailure& saved) {
+    return options.shrink && !saved.shrunk && !saved.repro.empty() &&
+           !saved.failure.prevents_start && can_shrink(saved.failure.first) &&
+           !is_part_of_storm(saved, out, outcome.scenarios[saved.scenario]);
+  };
   const RepeatedRuns repeated;
   try {
-    for (SavedFailure& saved : out) {
-      saver.confirm(scenarios[saved.scenario], saved, outcome.scenarios[saved.scenario]);
-    }
     for (auto next = out.begin(); next != out.end(); ++next) {
+      const CampaignScenario& scenario = scenarios[next->scenario];
+      ScenarioOutcome& tally = outcome.scenarios[next->scenario];
       try {
-        if (options.shrink && !next->shrunk && !next->failure.prevents_start &&
-            !is_part_of_storm(*next, out, outcome.scenarios[next->scenario])) {
+        if (!next->shrunk) {  // a variant is shrunk when it is split off
           if (time.is_set())
             saver.limit_shrinking(time.left_for(TimeLimit::Work::shrinking) / (out.end() - next));
-          saver.shrink(scenarios[next->scenario], *next);
-          const auto others = saver.split_by_needs(scenarios[next->scenario], *next);
+          if (auto found = saver.examine(scenario, *next, is_to_shrink(*next), tally)) {
+            if (divergence != nullptr) *divergence = std::move(found);
+            continue;
+          }
+          const auto others = saver.split_by_needs(scenario, *next);
           next = out.insert(next + 1, others.begin(), others.end()) - 1;
         }
         if (options.on_final && !control.stopped()) options.on_final(*next);
       } catch (const NondeterminismError& error) {
-        auto& known = outcome.scenarios[next->scenario].nondeterministic;
-        if (known.empty()) known.emplace_back(next->failure.first.seed(), error.what());
+        if (tally.nondeterministic.empty())
+          tally.nondeterministic.emplace_back(next->failure.first.seed(), error.what());
+        if (divergence != nullptr) *divergence = {0, kNoNode, Time{}, error.what()};
+      } catch (const InputError& error) {  // such as a run that is too large for a scenario
+        next->trouble = error.what();
       }
     }
   } catch (const Interrupted&) {
     outcome.interrupted |= !RunDeadline::has_passed();
-    for (SavedFailure& saved : out) {
-      const bool was_due = options.shrink && !saved.shrunk && can_shrink(saved) &&
-                           !is_part_of_storm(saved, out, outcome.scenarios[saved.scenario]);
-      saved.shrinking_cut_short |= was_due && !outcome.interrupted;
-    }
+    for (SavedFailure& saved : out)
+      saved.shrinking_cut_short |= is_to_shrink(saved) && !outcome.interrupted;
   }
   for (ScenarioOutcome& each : outcome.scenarios)
     std::erase_if(each.failures, [](const DistinctFailure& one) { return !one.is_duplicate; });

@@ -9,7 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/error.h"
 #include "sim/explore/campaign/time_limit.h"
+#include "sim/run/verify.h"
 
 namespace ordain::api {
 
@@ -30,13 +32,14 @@ class ReproFolder {
 
 // Files are named SCENARIO-PROPERTY-FINGERPRINT.json, with -2, -3, ... added where that name
 // belongs to another run. All failures are saved as they were found before the first is verified.
-// A shrunk repro takes the name only if it replays, and once the original is safe in
-// NAME.original.json, so an interrupt or a full disk loses nothing. Also records each replay
-// command, and each verification of a program, in the outcome.
+// Each then takes the path of failure_path.h; without a folder, it is only verified. Also records
+// each replay command, and each verification of a program, in the outcome. `divergence` gets the
+// details of the last verification that has failed.
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
                                         const ReproOptions& options, const Control& control,
-                                        const TimeLimit& time = {});
+                                        const TimeLimit& time = {},
+                                        std::optional<Divergence>* divergence = nullptr);
 
 // Returns the limit for the work that follows a campaign's runs. An explicit budget for shrinking
 // replaces it.
@@ -68,6 +71,15 @@ class EarlyRepros {
 
 // Throws InputError for an unknown strategy, or for seeds beyond 64 bits.
 void require_valid(const CampaignOptions& campaign);
+
+// The result of shrink(), which stands even if its file cannot be written.
+struct ShrinkAndSave {
+  ShrinkOutcome outcome{};
+  std::string shrunk_story{};  // the file, if one is saved
+  std::optional<InputError> error{};
+};
+ShrinkAndSave shrink_and_save(const Registry& registry, const Scenario& failing,
+                              const ShrinkOptions& options);
 
 inline StoryCounts counts_of(const StorySize& size) {
   return {size.events, size.faults, size.operations, size.nodes};

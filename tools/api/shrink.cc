@@ -19,8 +19,8 @@ std::string size_text(const StorySize& size) {
          count(size.operations, "operation") + ", " + count(size.nodes, "node");
 }
 
-ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
-                     const ShrinkOptions& options) {
+ShrinkAndSave shrink_and_save(const Registry& registry, const Scenario& failing,
+                              const ShrinkOptions& options) {
   const PathClaimScope claims;
   std::optional<OutputFile> file;
   if (!options.save_as.empty()) file.emplace("--out", options.save_as, failing.source);
@@ -42,13 +42,27 @@ ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
   };
   const RepeatedRuns repeated;
   ShrinkOutcome out = ordain::shrink(failing, registry, limits);
-  if (!out.recurs || !file) return out;
+  if (!out.recurs || !file) return {std::move(out)};
   // A scenario is named like its file: NAME.shrunk.json holds NAME.
   const std::string file_name = options.save_as.substr(options.save_as.rfind('/') + 1);
   const std::string name = file_name.substr(0, file_name.find('.'));
   if (!name.empty()) out.scenario.set("name", Value::string(name));
-  ordain::save_repro(*file, out.scenario, failing.source, registry);
-  return out;
+  try {
+    ordain::save_repro(*file, out.scenario, failing.source, registry);
+  } catch (const InputError& error) {
+    return {std::move(out), "", error};
+  }
+  std::string story;
+  if (out.shrunk_story)
+    story = save_shrunk_story(file->path(), *out.shrunk_story, failing.source, registry);
+  return {std::move(out), story};
+}
+
+ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
+                     const ShrinkOptions& options) {
+  ShrinkAndSave done = shrink_and_save(registry, failing, options);
+  if (done.error) throw InputError(*done.error);
+  return std::move(done.outcome);
 }
 
 }  // namespace ordain::api

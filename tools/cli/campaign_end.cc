@@ -60,7 +60,7 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
   options.repros.on_final = [of_programs = options.tests_programs](SavedFailure& saved) {
     // An undecided run of programs may take minutes to reach its limit again.
     if (of_programs && (!saved.failure.is_undecided() || saved.shrunk)) {
-      whole_program().keep_evidence(bound_registry(), saved, {{interrupted}, {}, true});
+      whole_program().keep_evidence(bound_registry(), saved, {{interrupted}, true});
     } else {
       report::save_failure_page(bound_registry(), saved, {interrupted});
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/codec.h"
 #include "tools/api/explore_verdict.h"
 #include "tools/cli/counterexample_text.h"
@@ -73,7 +74,8 @@ std::string violation_text(const ToldViolation& told, const Palette& palette) {
   const NumberedSteps& steps = told.timed_steps;
   std::string out =
       violated_rows(told.violation, "at depth " + std::to_string(told.steps), steps, palette);
-  if (!steps.empty()) return out + "\n" + counterexample_text(steps, "", palette) + "\n";
+  const char* remark = told.timed_run && is_shrunk(*told.timed_run) ? "shrunk" : "";
+  if (!steps.empty()) return out + "\n" + counterexample_text(steps, remark, palette) + "\n";
   if (!told.story.empty()) out += "\nCounterexample:\n";
   for (const StoryLine& line : told.story) {
     std::string head = line.fact ? "" : std::to_string(line.step);

@@ -128,7 +128,11 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
              ? seed_line(failure, palette)
              : labelled(palette, "seed",
                         failure.first.token + " (for --seed, if you lack the saved file)");
+  // A campaign with new seeds cannot simply be run again, so its log has the whole command.
+  if (report.options.first_seed != 1 && !saved.repro.empty() && !failure.seed_command.empty())
+    out += seed_line(failure, palette);
   out += continue_lines(saved, palette) + cited_history_line(saved, scenario, palette);
+  if (!saved.shrunk_story.empty()) out += labelled_command(palette, "story", saved.shrunk_story);
   if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
   if (!saved.repro.empty()) out += labelled_command(palette, "reproduce", failure.again);
   const std::string page = ordain::report::page_of_failure(saved);
@@ -200,7 +204,9 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
       remarks += labelled(palette, "result", name + ": " + conclude(outcome).summary);
     }
   }
-  std::string out = labelled(palette, "swarms", "runs of each: " + join(swarms, ", ")) +
+  const uint64_t seed = report.options.first_seed;
+  const std::string from = seed == 1 ? "" : ", from seed " + std::to_string(seed);
+  std::string out = labelled(palette, "swarms", "runs of each" + from + ": " + join(swarms, ", ")) +
                     old_rules_row(report.scenarios[system.first].scenario, palette) +
                     unfinished_row(unfinished, palette) + remarks;
   ScenarioOutcome all = tally.outcome();
@@ -268,6 +274,7 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   if (!failure.first.settings.empty()) out.field("strategy_settings", failure.first.settings);
   out.key("original_repro");
   saved.original_repro.empty() ? out.null() : out.string(saved.original_repro);
+  if (!saved.shrunk_story.empty()) out.field("shrunk_story", saved.shrunk_story);
   if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   write_last_states(out, saved);
   if (!saved.trouble.empty()) out.field("trouble", saved.trouble);

@@ -3,6 +3,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/account_text.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
@@ -29,9 +30,10 @@ std::string failed_variation_text(const api::StoryFailure& failure, const Palett
   std::string out = failure.violations.empty()
                         ? rows_under("undecided", {where, failure.undecided}, palette)
                         : violated_rows(failure.violations.front(), where, failure.steps, palette);
-  out += rows_under("placed", failure.faults, palette);
-  if (failure.steps.empty()) return out;
-  return out + "\n" + counterexample_text(failure.steps, "", palette) + "\n";
+  const char* remark = failure.run && is_shrunk(*failure.run) ? "shrunk" : "";
+  if (!failure.steps.empty())
+    out += "\n" + counterexample_text(failure.steps, remark, palette) + "\n";
+  return out + rows_under("placed", failure.faults, palette);
 }
 
 std::string search_scope_text(const StoryCoverage& coverage, const Palette& palette) {
@@ -50,6 +52,7 @@ void write_failed_variation(JsonWriter& out, const api::StoryFailure& failure) {
   out.field("as_written", failure.is_as_written);
   out.key("repro");
   failure.repro.empty() ? out.null() : out.string(failure.repro);
+  if (!failure.shrunk_story.empty()) out.field("shrunk_story", failure.shrunk_story);
 }
 
 void write_levels(JsonWriter& out, const StoryCoverage& coverage) {
@@ -78,6 +81,8 @@ std::string variations_text(const api::ExploreStoryOutcome& outcome, const Palet
     out += account_lines(outcome.conclusion.evidence.story, palette);
     if (!failure) out += search_scope_text(coverage, palette);
   }
+  if (failure && !failure->shrunk_story.empty())
+    out += labelled_command(palette, "story", failure->shrunk_story);
   if (failure && !failure->repro.empty()) {
     out +=
         labelled_command(palette, "reproduce", command_of("replay") + shell_word(failure->repro));

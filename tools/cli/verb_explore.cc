@@ -64,6 +64,7 @@ struct ExploreVerb {
   void print_header(const Scenario& explored) const;
   void write_page(std::optional<OutputFile>& file, const std::optional<Scenario>& failing,
                   const NumberedSteps& steps, const std::string& saved) const;
+  void report_trouble(const std::string& saved, const std::string& trouble) const;
   int check_model(const Scenario& loaded, std::optional<OutputFile>& page_file) const;
   int vary_story(const Scenario& loaded, std::optional<OutputFile>& page_file) const;
 };
@@ -114,11 +115,20 @@ void ExploreVerb::write_page(std::optional<OutputFile>& file,
                              const std::optional<Scenario>& failing, const NumberedSteps& steps,
                              const std::string& saved) const {
   if (failing) {
-    if (file) write_failure_page(*file, *failing, steps, command_of("replay") + shell_word(saved));
+    const std::string again = saved.empty() ? "" : command_of("replay") + shell_word(saved);
+    if (file) write_failure_page(*file, *failing, steps, again);
     if (!output.json() && !output.quiet) write_to(stdout, page_row(page, output.palette()));
   } else if (file) {
     write_lines(stderr, "warning", "--report: no page is written, because there is no failing run");
   }
+}
+
+// A missing repro is an error only if the user has named it.
+void ExploreVerb::report_trouble(const std::string& saved, const std::string& trouble) const {
+  if (trouble.empty()) return;
+  if (saved.empty() && !repro.empty())
+    throw InputError("--save-repro", Problem{"", trouble, "", ""});
+  write_lines(stderr, "warning", trouble);
 }
 
 int ExploreVerb::execute() const {
@@ -151,6 +161,7 @@ int ExploreVerb::check_model(const Scenario& loaded, std::optional<OutputFile>& 
   const auto& found = outcome.counterexamples;
   const api::Counterexample first = found.empty() ? api::Counterexample{} : found.front();
   write_page(page_file, first.timed_run, first.timed_steps, first.repro);
+  if (first.timed_run) report_trouble(first.repro, first.no_repro);
   if (outcome.status == api::Status::passed)
     warn_of_undetected_mutants(loaded, scenario.request, remedy_for_mutants(report));
   return static_cast<int>(outcome.status);
@@ -174,7 +185,8 @@ int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& p
                    : output.quiet ? unwrapped_result(outcome.status, summary, palette)
                                   : variations_text(outcome, palette));
   const api::StoryFailure failure = outcome.failure.value_or(api::StoryFailure{});
-  write_page(page_file, failure.run, failure.steps, failure.repro);
+  if (!interrupted()) write_page(page_file, failure.run, failure.steps, failure.repro);
+  report_trouble(failure.repro, failure.trouble);
   warn(loaded, outcome.warnings);
   if (outcome.conclusion.passed())
     warn_of_undetected_mutants(loaded, scenario.request, "more --faults, another story, or `fuzz`");

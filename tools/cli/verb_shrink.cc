@@ -15,9 +15,11 @@
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/failure_report.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/json_report.h"
 #include "tools/cli/options.h"
+#include "tools/cli/output_errors.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
@@ -57,11 +59,11 @@ struct ShrinkVerb {
 
  private:
   Scenario load() const;
-  std::optional<ShrinkOutcome> work(const Scenario& failing) const;  // nothing: out of time
+  std::optional<api::ShrinkAndSave> work(const Scenario& failing) const;  // nothing: out of time
   int tell_out_of_time(const Scenario& failing) const;
   std::string file_for(const Scenario& failing) const;
-  void tell(const ShrinkOutcome& outcome, const std::string& path) const;
-  void tell_json(const ShrinkOutcome& outcome, const Scenario& failing, const std::string& path,
+  void tell(const api::ShrinkAndSave& done, const std::string& path) const;
+  void tell_json(const api::ShrinkAndSave& done, const Scenario& failing, const std::string& path,
                  int64_t wall_ms) const;
 };
 
@@ -76,16 +78,16 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
   return file.empty() ? safe_file_name(failing.name) + ".shrunk.json" : file;
 }
 
-std::optional<ShrinkOutcome> ShrinkVerb::work(const Scenario& failing) const {
+std::optional<api::ShrinkAndSave> ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
   const Duration limit = time ? read_duration("--time", *time) : kNoShrinkTimeLimit;
   // The search may add a quarter of its time for its last steps.
   const TimeLimit whole(time ? std::min(limit, kNoShrinkTimeLimit) * 5 / 4 : Duration{});
   const RunDeadline deadline(whole.left_for(TimeLimit::Work::any));
   try {
-    return api::shrink(bound_registry(), failing,
-                       {replays.value_or(ShrinkOptions{}.max_replays), limit, jobs,
-                        file_for(failing), display.control(), steps, replays.has_value()});
+    return api::shrink_and_save(bound_registry(), failing,
+                                {replays.value_or(ShrinkOptions{}.max_replays), limit, jobs,
+                                 file_for(failing), display.control(), steps, replays.has_value()});
   } catch (const Interrupted&) {
     if (interrupted()) throw;
     return std::nullopt;
@@ -104,7 +106,8 @@ int ShrinkVerb::tell_out_of_time(const Scenario& failing) const {
   return static_cast<int>(ended.status());
 }
 
-void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
+void ShrinkVerb::tell(const api::ShrinkAndSave& done, const std::string& path) const {
+  const ShrinkOutcome& outcome = done.outcome;
   const Palette palette = output.palette();
   const std::string effort =
       count(outcome.replays, "replay") + "; " +
@@ -139,6 +142,8 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
     text += labelled(palette, "after", api::size_text(outcome.shrunk));
   }
   text += labelled(palette, "search", effort);
+  if (done.error) return write_to(output.people(), text);
+  if (!done.shrunk_story.empty()) text += labelled_command(palette, "story", done.shrunk_story);
   if (!outcome.in_budget) {
     const char* budget = shrinking::more_replays(program.names_programs());
     text += labelled_command(palette, "continue", command_of("shrink") + shell_word(path) + budget);
@@ -152,8 +157,9 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   write_to(output.people(), text);
 }
 
-void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing,
+void ShrinkVerb::tell_json(const api::ShrinkAndSave& done, const Scenario& failing,
                            const std::string& path, int64_t wall_ms) const {
+  const ShrinkOutcome& outcome = done.outcome;
   const std::string json = report_line([&](JsonWriter& out) {
     out.field("scenario", failing.name);
     out.field("recurs", outcome.recurs);
@@ -169,7 +175,9 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
       out.field("slips", outcome.slips);
       out.field("minimal", outcome.minimal);
       out.field("in_budget", outcome.in_budget);
-      out.field("repro", path);
+      out.key("repro");
+      done.error ? out.null() : out.string(path);
+      if (!done.shrunk_story.empty()) out.field("shrunk_story", done.shrunk_story);
       out.field("story", outcome.story);
       out.field("mermaid", outcome.mermaid);
       out.key("counterexample");
@@ -190,16 +198,21 @@ int ShrinkVerb::execute() const {
   std::optional<OutputFile> page_file;
   if (!page.empty()) page_file.emplace("--report", page);
   catch_interrupts();
-  const std::optional<ShrinkOutcome> in_time = work(failing);
+  const std::optional<api::ShrinkAndSave> in_time = work(failing);
   if (!in_time) return tell_out_of_time(failing);
-  const ShrinkOutcome& outcome = *in_time;
-  if (page_file && outcome.recurs && !interrupted()) {
-    write_failure_page(*page_file,
-                       read_scenario(outcome.scenario, failing.source, bound_registry()),
-                       outcome.steps, command_of("replay") + shell_word(path));
+  const ShrinkOutcome& outcome = in_time->outcome;
+  OutputErrors outputs;
+  if (page_file && outcome.recurs && !in_time->error && !interrupted()) {
+    outputs.attempt([&] {
+      write_failure_page(*page_file,
+                         read_scenario(outcome.scenario, failing.source, bound_registry()),
+                         outcome.steps, command_of("replay") + shell_word(path));
+    });
   }
-  if (output.json()) tell_json(outcome, failing, path, stopwatch.ms());
-  if (outcome.recurs && !output.json()) tell(outcome, path);
+  if (output.json()) tell_json(*in_time, failing, path, stopwatch.ms());
+  if (outcome.recurs && !output.json()) tell(*in_time, path);
+  if (in_time->error) throw InputError(*in_time->error);
+  outputs.throw_first();
   if (!outcome.recurs) {
     if (!output.json()) {
       write_to(stdout, result_line({"there is nothing to shrink", {{VerdictRule::replay}}},
@@ -223,7 +236,7 @@ void add_shrink_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ShrinkVerb>();
   add_scenario_options(*verb, options->scenario, "REPRO",
                        "a saved run, or a story or scenario that fails");
-  add_nemesis_option(*verb, options->scenario.request);
+  add_fault_options(*verb, options->scenario.request);
   add_seed_option(*verb, options->seed, "the file's seed");
   verb->add_option("--out", options->file, "save the shrunk repro here; default: NAME.shrunk.json")
       ->option_text("FILE");

@@ -77,7 +77,7 @@ class EvidenceRecorder {
 
 std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailure& saved,
                                        const EvidenceOptions& options) {
-  std::optional<NodeStack> stack = options.stack;
+  std::optional<NodeStack> stack;
   if (saved.repro.empty() || is_lost(saved.failure.first)) return stack;
   try {
     PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));

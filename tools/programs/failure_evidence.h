@@ -18,9 +18,8 @@ inline constexpr uint64_t kEvidenceBytes = uint64_t{16} << 20;
 
 struct EvidenceOptions {
   api::Control control{};
-  std::optional<NodeStack> stack{};  // of the crash, if it is known
-  bool seeks_stack = false;          // a crash then needs new processes instead of stored steps
-  std::string software{};            // the programs and their versions, for the page
+  bool seeks_stack = false;  // a crash then needs new processes instead of stored steps
+  std::string software{};    // the programs and their versions, for the page
 };
 
 // Runs the repro once, and sets SavedFailure::evidence, or `trouble` if a file cannot be written.

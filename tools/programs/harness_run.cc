@@ -234,23 +234,22 @@ TestRun TestRecorder::write_files() {
   return std::move(out_);
 }
 
-void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& options) {
+void conclude_single_run(const Registry& registry, TestRun& test, const api::TestRuns& options) {
   api::RunOutcome& run = test.run;
-  if (!options.verify && run.violation() == nullptr) return;
-  api::begin_stage(options.control, "checking determinism");
-  api::set_divergence(run,
-                      verify_repeated(api::prepare(registry, run.scenario).spec, run.result.seed));
-  test.verified = !run.divergence;
-  if (run.divergence || test.saved.repro.empty()) return;
-  api::begin_stage(options.control, options.repros.shrink ? "shrinking" : "replaying the repro");
-  CampaignOutcome& found = test.found;
-  found.scenarios.front().failures.front().first.verified = true;
-  test.saved =
-      api::save_failures({{run.scenario, ""}}, registry, found, options.repros, options.control)[0];
-  for (const auto& [seed, what] : found.scenarios.front().nondeterministic) {
-    api::set_divergence(run, Divergence{0, kNoNode, Time{}, "in a shrunk run, " + what});
-    test.verified = false;
+  std::optional<Divergence> divergence;
+  if (run.violation() != nullptr) {
+    options.control.report(
+        {"failures", 0, 0, options.repros.shrink ? "verifying and shrinking" : "verifying"});
+    test.saved = api::save_failures({{run.scenario, ""}}, registry, test.found, options.repros,
+                                    options.control, {}, &divergence)[0];
+    test.verified = test.found.scenarios.front().verified > 0 && !divergence;
+  } else if (options.verify) {
+    api::begin_stage(options.control, "checking determinism");
+    divergence = verify_repeated(api::prepare(registry, run.scenario).spec, run.result.seed);
+    test.verified = !divergence;
   }
+  api::set_divergence(run, std::move(divergence));
+  if (test.found.interrupted) throw Interrupted{};
 }
 
 std::string text_with_seed(const Scenario& scenario) {

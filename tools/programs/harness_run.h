@@ -67,9 +67,9 @@ class TestRecorder {
   std::vector<OpRecord> history_;  // from the events, because an interrupted run has no result
 };
 
-// Checks a single test's determinism, and has its violation shrunk as a campaign's is. Throws
-// Interrupted.
-void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& options);
+// Ends a single test as a campaign of one run ends. It repeats a run without a violation only if
+// the options ask for that. Throws Interrupted.
+void conclude_single_run(const Registry& registry, TestRun& test, const api::TestRuns& options);
 
 // Returns the scenario's text, with its seed.
 std::string text_with_seed(const Scenario& scenario);

@@ -17,7 +17,6 @@
 #include "tools/cli/whole/harness_software.h"
 #include "tools/cli/whole/setup_report.h"
 #include "tools/process/run_deadline.h"
-#include "tools/programs/failure_evidence.h"
 #include "tools/programs/store_files.h"
 
 namespace ordain::cli {
@@ -145,26 +144,11 @@ RunWatch TestCommand::watch_first_run(FirstRun& first) {
 }
 
 api::FuzzOutcome TestCommand::search(FirstRun& first) {
-  constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
   how.time = time_;
   how.repros.on_found = [&](const api::SavedFailure& saved) {
     results_->keep();
     if (!output_.quiet && !until_failure_) display_.note(notices_.while_searching(saved));
-  };
-  size_t failures = 0;
-  how.repros.on_saved = [&](const api::SavedFailure& saved) {
-    ++failures;
-    if (!output_.quiet && !interrupted()) display_.note(notices_.before_reruns(saved));
-  };
-  how.repros.on_final = [&](api::SavedFailure& saved) {
-    // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.
-    if (failures == 1 && saved.failure.is_undecided() && !saved.shrunk) return;
-    const programs::EvidenceOptions evidence{
-        how.control, {}, stacks_.size() < kMostStacks, software_summary(plan_.cluster)};
-    if (auto stack = programs::keep_evidence(bound_registry(), saved, evidence)) {
-      stacks_.push_back(std::move(*stack));
-    }
   };
   const RunWatch watch = watch_first_run(first);
   // These options need the run in this process.
@@ -181,6 +165,7 @@ int TestCommand::many_runs() {
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
+  warn_of_named_faults(tally.evidence);
   std::optional<SeedReport> shown;
   if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.report;
   if (shown) results_->take_files_of(first.folder);

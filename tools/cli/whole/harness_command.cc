@@ -8,6 +8,7 @@
 #include "sim/explore/campaign/seed_token.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/with_seed.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
@@ -17,6 +18,7 @@
 #include "tools/files/warnings.h"
 #include "tools/process/run_deadline.h"
 #include "tools/programs/aimed_search.h"
+#include "tools/programs/failure_evidence.h"
 #include "tools/programs/nemesis.h"
 #include "tools/programs/store_files.h"
 #include "tools/programs/worker_faults.h"
@@ -155,6 +157,11 @@ report::TestScope TestCommand::scope_of(const Evidence& evidence) const {
   return {std::move(untried), software_summary(plan_.cluster)};
 }
 
+void TestCommand::warn_of_named_faults(const Evidence& evidence) const {
+  const programs::ClusterDefaults* file = plan_.cluster ? &*plan_.cluster : nullptr;
+  warn_of_faults(programs::selected_faults(options_.flags, file), scenario_, evidence);
+}
+
 void TestCommand::warn_of_patterns(const std::map<std::string, uint64_t>& probes,
                                    uint64_t runs) const {
   for (const std::string& text : programs::unmatched_patterns(scenario_, probes, runs)) {
@@ -169,24 +176,32 @@ void TestCommand::set_deadline(const std::string& verdict) {
                                    "\n"));
 }
 
-// An output that cannot be written must not cost the verdict, so its error comes after the report.
-void TestCommand::write_output(const std::function<void()>& write) {
-  try {
-    write();
-  } catch (const InputError& error) {
-    output_errors_.emplace_back(error.what());
-  }
-}
-
 int TestCommand::exit_status(api::Status status) {
   write_output([&] { results_->require_complete(); });
-  for (const std::string& error : output_errors_) write_lines(stderr, "error", error);
+  for (const InputError& error : output_errors_.all()) write_lines(stderr, "error", error.what());
   if (interrupted()) return kInterruptedStatus;
-  return status == api::Status::passed && !output_errors_.empty() ? 2 : static_cast<int>(status);
+  return status == api::Status::passed && !output_errors_.all().empty() ? 2
+                                                                        : static_cast<int>(status);
 }
 
 api::TestRuns TestCommand::test_runs() {
-  return {options_.runs, {}, until_failure_, options_.verify, repros_, display_.control()};
+  constexpr size_t kMostStacks = 5;
+  api::TestRuns how{options_.runs,   {},      until_failure_,
+                    options_.verify, repros_, display_.control()};
+  how.repros.on_saved = [this](const api::SavedFailure& saved) {
+    ++saved_failures_;
+    if (!output_.quiet && !interrupted()) display_.note(notices_.before_reruns(saved));
+  };
+  how.repros.on_final = [this](api::SavedFailure& saved) {
+    // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.
+    if (saved_failures_ == 1 && saved.failure.is_undecided() && !saved.shrunk) return;
+    const programs::EvidenceOptions evidence{display_.control(), stacks_.size() < kMostStacks,
+                                             software_summary(plan_.cluster)};
+    if (auto stack = programs::keep_evidence(bound_registry(), saved, evidence)) {
+      stacks_.push_back(std::move(*stack));
+    }
+  };
+  return how;
 }
 
 std::vector<std::string> TestCommand::warnings_of(const programs::TestRun& test) const {

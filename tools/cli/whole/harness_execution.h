@@ -5,6 +5,7 @@
 
 #include "tools/cli/fuzz_notices.h"
 #include "tools/cli/options.h"
+#include "tools/cli/output_errors.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/story.h"
@@ -30,8 +31,8 @@ class TestCommand {
   // harness_one_run.cc. Each write_index() returns the line that names a failure's page, if any.
   int one_run();
   programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr);
-  void secure_failure(programs::TestRun& test);
-  void examine(programs::TestRun& test);
+  void save_early(programs::TestRun& test);
+  void add_reruns(programs::TestRun& test);
   std::string write_index(const programs::TestRun& test, const report::TestScope& scope);
 
   // harness_campaign.cc
@@ -50,9 +51,10 @@ class TestCommand {
   void isolate_failed_start();
   std::vector<std::string> warnings_of(const programs::TestRun& test) const;
   api::TestRuns test_runs();
+  void warn_of_named_faults(const Evidence& evidence) const;
   void warn_of_patterns(const std::map<std::string, uint64_t>& probes, uint64_t runs) const;
   void set_deadline(const std::string& verdict);
-  void write_output(const std::function<void()>& write);
+  void write_output(const std::function<void()>& write) { output_errors_.attempt(write); }
   int exit_status(api::Status status);
   bool is_logged(EventKind kind) const;
   std::string own_seed() const;
@@ -81,8 +83,9 @@ class TestCommand {
   programs::SetupObserver setup_;  // of the run that simulate() makes
   std::optional<OutputFile> scenario_file_;
   std::optional<InterruptDeadline> deadline_;
-  std::vector<std::string> output_errors_;
-  std::vector<programs::NodeStack> stacks_;  // of a campaign's failures
+  OutputErrors output_errors_;
+  size_t saved_failures_ = 0;
+  std::vector<programs::NodeStack> stacks_;  // of the saved failures
 };
 
 }  // namespace ordain::cli

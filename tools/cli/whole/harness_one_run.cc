@@ -27,15 +27,12 @@
 
 namespace ordain::cli {
 
-// Saves and announces a single run's violation. The reruns that follow take much longer.
-void TestCommand::secure_failure(programs::TestRun& test) {
+// Saves a single run's violation at once, as a campaign does during its search.
+void TestCommand::save_early(programs::TestRun& test) {
   const api::RunOutcome& run = test.run;
   if (run.violation() == nullptr) return;
-  test.saved.failure = test.found.scenarios.front().failures.front();
-  if (!repros_.folder.empty()) {
-    test.saved = api::save_as_found({{run.scenario, ""}}, bound_registry(), test.found, repros_)[0];
-  }
-  test.saved.failure.first.token = own_seed();
+  test.found.scenarios.front().failures.front().first.token = own_seed();
+  api::save_as_found({{run.scenario, ""}}, bound_registry(), test.found, repros_);
   const std::string& named = options_.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
     write_output([&] {
@@ -44,23 +41,15 @@ void TestCommand::secure_failure(programs::TestRun& test) {
                           bound_registry());
     });
   }
-  if (!output_.quiet && run.status == api::Status::failed)
-    display_.note(notices_.before_reruns(test.saved));
   set_deadline(" after a violation of " + run.violation()->property);
 }
 
-// Verifies, shrinks and explains the run, as far as an interrupt allows.
-void TestCommand::examine(programs::TestRun& test) {
+// Does all that repeats the run, as far as an interrupt allows.
+void TestCommand::add_reruns(programs::TestRun& test) {
   const Registry& registry = bound_registry();
   api::RunOutcome& run = test.run;
   try {
-    api::TestRuns how = test_runs();
-    how.repros.on_final = [&](api::SavedFailure& saved) {
-      programs::EvidenceOptions evidence{how.control, {}, false, software_summary(plan_.cluster)};
-      if (!test.stacks.empty()) evidence.stack = test.stacks.front();
-      programs::keep_evidence(registry, saved, evidence);
-    };
-    if (!options_.is_campaign()) programs::examine_test(registry, test, how);
+    if (!options_.is_campaign()) programs::conclude_single_run(registry, test, test_runs());
     if (run.divergence) return;
     if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
       api::begin_stage(display_.control(), "explaining");
@@ -100,14 +89,14 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
   };
   programs::TestRecorder recorder(bound_registry(), seeded, *results_);
   programs::TestRun test = recorder.run(how, [&](programs::TestRun& ended) {
-    campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
+    campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : save_early(ended);
   });
   deferred.reset();
   const api::RunOutcome& run = test.run;
   write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
   write_output([&] { files_.write_folders(run.folders); });
   results_->append("timeline.txt", without_colours(story_->text(run.violation())));
-  examine(test);
+  add_reruns(test);
   const bool has_evidence =
       campaign != nullptr ? run.violation() != nullptr : !test.saved.evidence.empty();
   if (run.result.verdict != Verdict::pass && !has_evidence) {
@@ -152,6 +141,7 @@ int TestCommand::one_run() {
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   if (passed) warn_of_patterns(run.result.probes, 1);
+  warn_of_named_faults(run.conclusion.evidence);
   if (report.shown == nullptr && (!passed || run.names.groups().is_cluster_file())) {
     report.timeline = story_->text(run.violation());
   }

@@ -74,6 +74,7 @@ struct SavedFailure {
   NumberedSteps steps{};                          // of the shrunk run; empty if it was not shrunk
   std::string evidence{};  // the folder with the history, logs and files of `repro`'s run, if any
   std::vector<NodeExcerpt> last_states{};
+  std::string shrunk_story{};  // the file with a story's needed entries, if it was shrunk by steps
 };
 
 struct FuzzOutcome {

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "protocols/maelstrom/config.h"
+#include "protocols/maelstrom/registration.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/program/host_resources.h"
@@ -15,6 +16,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
 #include "sim/world/driver_node.h"
+#include "tools/api/failure_path.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/program_files.h"
@@ -41,17 +43,6 @@ bool has_crash_rule(const Scenario& scenario) {
                      [](const Value& fault) { return fault.find("crash") != nullptr; });
 }
 
-// The saved run violates no property, so only its description can say what is wrong with it.
-void describe_lost_points(const Grading& grading, const LabTest& test, const Finding& finding,
-                          Scenario& scenario) {
-  const std::string hint = text_of_rule(grading, test, finding.rule).hint;
-  scenario.about = "The graded code fails the test " + to_json(test.name) + " by the rule `" +
-                   finding.rule.name + "`: " + finding.reason +
-                   ". Only `ordain grade` checks this rule, so a replay does not report it." +
-                   (hint.empty() ? "" : " " + hint);
-  scenario.tree.set("about", Value::string(scenario.about));
-}
-
 // Several nodes can restart at once, so the recorded steps may continue after the violation.
 void end_at(const Violation& violation, NumberedSteps& run) {
   while (!run.liveness && run.steps.size() > 1 && run.steps.back().event > violation.event) {
@@ -62,7 +53,9 @@ void end_at(const Violation& violation, NumberedSteps& run) {
 // The student's program has neither the runner's timers nor its facts. `timers` has the servers'
 // timers, by event. Of the driver's steps, only those with facts matter.
 void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, NumberedSteps& run) {
-  const auto is_internal = [](const StepReport& report) { return !is_reported_fact(report.fact); };
+  const auto is_internal = [](const StepReport& report) {
+    return !maelstrom::is_reported_fact(report.fact);
+  };
   for (NumberedStep& step : run.steps) {
     if (step.node == kDriverName && step.key_reports.empty()) step.relevance = Relevance::idle;
     if (step.kind != EventKind::timer || step.node.empty()) continue;
@@ -111,14 +104,12 @@ void word_for_students(const Grading& grading, const LabTest& test, const Findin
   page.tone = "bad";
   const RuleText rule = text_of_rule(grading, test, finding.rule);
   page.notes = {rule.hint.empty() ? "" : "Hint: " + rule.hint};
-  if (page.violation && !finding.only_grader_checks()) {
+  if (page.violation && (test.runs_program() || finding.rule.kind != RuleKind::limits)) {
     page.reason = reason_for_students(*page.violation);
     return;
   }
   page.headline = page.steps.ending = finding.reason;
   page.labels = {finding.rule.name};
-  if (!finding.only_grader_checks()) return;
-  page.notes.emplace_back("Only `ordain grade` checks this rule, so a replay does not report it.");
 }
 
 // Adds -2, -3, ... if the name belongs to another run, such as that of another submission.
@@ -129,19 +120,6 @@ std::string unused_name(const std::string& folder, const std::string& stem, cons
     std::error_code ignored;
     const bool exists = is_regular_file(std::filesystem::symlink_status(path, ignored));
     if (!exists || holds_same_run(path, repro)) return name;
-  }
-}
-
-// Another command may have taken the name since it was chosen. Returns whether it can be used.
-bool keep_other_example(const Example& example) {
-  std::error_code ignored;
-  if (!is_regular_file(std::filesystem::symlink_status(example.repro, ignored))) return true;
-  try {
-    back_up_other_repro(example.repro, read_json(example.repro_text, example.repro));
-    return true;
-  } catch (const InputError& error) {
-    report_warning(error.what());
-    return false;
   }
 }
 
@@ -175,53 +153,78 @@ Example Examples::make(const LabTest& test, const Finding& finding) {
       load_scenario(finding.example, test.scenario_file, grading_.registry_of(test));
   Example out{scenario.seed};
   if (finding.status == TestStatus::not_graded) return out;
-  if (finding.only_grader_checks()) describe_lost_points(grading_, test, finding, scenario);
   out.may_shrink_further = finding.worth_shrinking;
   until_stopped(grading_, [&] { replay(test, scenario, finding, out); });
   return out;
 }
 
-void Examples::shrink(const LabTest& test, const Finding& finding, Example& example) {
-  if (options_.no_shrink || !example.may_shrink_further) return;
-  const bool is_first = shrunk_rules_.insert(finding.rule.name).second;
-  if (shrink_work_ >= (is_first ? kAllShrinkWork : kShrinkWork)) return;
-  until_stopped(grading_, [&] {
-    Scenario scenario =
-        load_scenario(finding.example, test.scenario_file, grading_.registry_of(test));
-    Example shorter{scenario.seed};
-    if (!shrink_into(test, scenario, shorter)) return;
-    replay(test, scenario, finding, shorter);
-    if (!grading_.control.stopped()) example = std::move(shorter);
-  });
-}
+// Saves only the final run, and never replays its file, so that grading stays cheap.
+class Examples::Store final : public api::FailureStore {
+ public:
+  Store(Examples& all, const LabTest& test, const Finding& finding, Example& example)
+      : all_(all), test_(test), finding_(finding), example_(example) {}
 
-bool Examples::shrink_into(const LabTest& test, Scenario& scenario, Example& example) {
-  const uint64_t work_before = grading_.meter.work;
-  api::ShrinkOptions options;
-  options.control.stop = [&, last = work_before +
-                                    std::min(kShrinkWork, kAllShrinkWork - shrink_work_)] {
-    return grading_.meter.work > last || grading_.control.stopped();
-  };
-  ShrinkOutcome outcome;
-  try {
-    outcome = api::shrink(grading_.registry_of(test), scenario, options);
-  } catch (const NondeterminismError& error) {
-    report_warning(error.what());
+  uint64_t work() const { return all_.grading_.meter.work - work_before_; }
+
+  bool save_shrunk(const ShrinkOutcome& outcome, const Scenario& run) override {
+    charge_work();
+    const StorySize& size = outcome.shrunk;
+    Example shorter{example_.seed, reason_for_students(outcome.violation)};
+    shorter.size = count(size.faults, "fault") + ", " +
+                   (size.operations == 0 ? "" : count(size.operations, "operation") + ", ") +
+                   count(size.nodes, "node");
+    shorter.may_shrink_further = !outcome.in_budget && size.steps > kShortExample;
+    all_.replay(test_, run, finding_, shorter, &outcome.steps);
+    if (all_.grading_.control.stopped()) return false;
+    example_ = std::move(shorter);
+    if (example_.run) all_.save(test_, finding_, run.tree, example_);
+    return true;
   }
-  example.may_shrink_further = !outcome.in_budget && outcome.shrunk.steps > kShortExample;
-  shrink_work_ += grading_.meter.work - work_before;
-  if (!outcome.recurs) return false;
-  scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry_of(test));
-  example.reason = reason_for_students(outcome.violation);
-  const uint64_t operations = outcome.shrunk.operations;
-  example.size = count(outcome.shrunk.faults, "fault") + ", " +
-                 (operations == 0 ? "" : count(operations, "operation") + ", ") +
-                 count(outcome.shrunk.nodes, "node");
-  return true;
+
+  void keep_found() override {
+    charge_work();
+    const auto& run = example_.run;
+    if (run) all_.save(test_, finding_, make_repro(run->scenario, run->result), example_);
+  }
+
+ private:
+  void charge_work() {
+    all_.shrink_work_ += work();
+    work_before_ += work();
+  }
+
+  Examples& all_;
+  const LabTest& test_;
+  const Finding& finding_;
+  Example& example_;
+  uint64_t work_before_ = all_.grading_.meter.work;
+};
+
+void Examples::finish(const LabTest& test, const Finding& finding, bool may_shrink,
+                      Example& example) {
+  Store store(*this, test, finding, example);
+  api::FailurePlan plan{.store = &store, .stop = grading_.control.stop};
+  if (may_shrink && !options_.no_shrink && example.may_shrink_further) {
+    const bool is_first = shrunk_rules_.insert(finding.rule.name).second;
+    if (shrink_work_ < (is_first ? kAllShrinkWork : kShrinkWork)) {
+      plan.shrinking.emplace().stop = [&] {
+        return store.work() > std::min(kShrinkWork, kAllShrinkWork - shrink_work_);
+      };
+    }
+  }
+  const Registry& registry = grading_.registry_of(test);
+  try {
+    const api::ExaminedFailure examined = api::examine_failure(
+        registry, load_scenario(finding.example, test.scenario_file, registry), plan);
+    if (examined.divergence) report_warning(examined.difference());
+  } catch (const RunAborted& error) {
+    if (!grading_.control.stopped()) report_warning(error.what());
+    store.keep_found();
+  }
 }
 
 void Examples::replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
-                      Example& example) {
+                      Example& example, const NumberedSteps* shrunk) {
   const Registry& registry = grading_.registry_of(test);
   api::RunOptions options;
   options.control.stop = grading_.control.stop;
@@ -258,7 +261,8 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   Violation end;  // for a run that breaks only a rule of the grader
   end.event = run.result.events;
   const Violation& shown = violation != nullptr ? *violation : end;
-  NumberedSteps steps = api::counterexample(registry, prepared, shown, options.control);
+  NumberedSteps steps =
+      shrunk != nullptr ? *shrunk : api::counterexample(registry, prepared, shown, options.control);
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
   example.lines = excerpt_of(steps, witness_facts(shown, facts), kExcerptLines);
@@ -277,48 +281,38 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
     api::run(registry, prepared, again);
   }
   if (has_driver || names_subject) narrow_to_subject(prepared, shown, events, example);
-  if (!options_.folder.empty()) add_files(test, scenario, finding, run, std::move(steps), example);
+  if (options_.folder.empty()) return;
+  example.run = run;
+  example.numbered = std::move(steps);
 }
 
-void Examples::add_files(const LabTest& test, const Scenario& scenario, const Finding& finding,
-                         const api::RunOutcome& run, NumberedSteps steps, Example& example) const {
-  Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
+void Examples::save(const LabTest& test, const Finding& finding, Value repro,
+                    Example& example) const {
+  const Registry& registry = grading_.registry_of(test);
+  const api::RunOutcome run = *std::exchange(example.run, std::nullopt);
   repro.erase("$schema");
-  ProgramLauncher* launcher = launcher_of(grading_.registry_of(test), scenario.protocol);
+  ProgramLauncher* launcher = launcher_of(registry, run.scenario.protocol);
   if (launcher != nullptr) record_processor(repro);
   if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);
-  const std::string name =
-      unused_name(options_.folder,
-                  std::to_string(test.number) + "-" + safe_file_name(finding.rule.name), repro);
-  const std::string path = std::filesystem::path(options_.folder) / name;
-  example.repro = path + ".json";
-  example.repro_text = write_scenario(repro);
-  report::RunPage page = report::describe_run(run, std::move(steps));
+  report::RunPage page = report::describe_run(run, std::move(example.numbered));
   word_for_students(grading_, test, finding, page);
-  page.command = command_of("replay") + shell_word(context_.shown_path(example.repro)) +
-                 context_.replay_words(test);
-  example.page_text = report::run_page_html(page, run);
-  example.page_with_variables = [this, &test, page, run]() mutable {
-    report::add_variables(grading_.registry_of(test), run, {grading_.control.stop}, page);
-    return report::run_page_html(page, run);
-  };
-  example.page = path + ".html";
-}
-
-void Examples::save(Example& example) const {
-  if (example.repro.empty()) return example.page.clear();
-  until_stopped(grading_, [&] { example.page_text = example.page_with_variables(); });
+  until_stopped(grading_,
+                [&] { report::add_variables(registry, run, {grading_.control.stop}, page); });
   std::error_code ignored;
   std::filesystem::create_directories(options_.folder, ignored);
   const FolderLock lock(options_.folder);
-  if (!keep_other_example(example) || !write(example.repro, example.repro_text))
-    example.repro.clear();
-  if (example.repro.empty() || !write(example.page, example.page_text)) example.page.clear();
+  const std::string stem = std::to_string(test.number) + "-" + safe_file_name(finding.rule.name);
+  const std::string path =
+      std::filesystem::path(options_.folder) / unused_name(options_.folder, stem, repro);
+  if (!write(path + ".json", write_scenario(repro))) return;
+  example.repro = path + ".json";
+  page.command = command_of("replay") + shell_word(context_.shown_path(example.repro)) +
+                 context_.replay_words(test);
+  if (write(path + ".html", report::run_page_html(page, run))) example.page = path + ".html";
 }
 
 // The score does not depend on these files, so an error is only a warning.
 bool Examples::write(const std::string& path, const std::string& text) const {
-  if (path.empty()) return false;
   try {
     std::error_code ignored;
     // The folder may be a student's, and a link in it must not redirect root's write.

@@ -22,11 +22,11 @@ struct Example {
   std::string size{};        // "2 faults, 1 operation, 3 nodes", if it was shrunk
   bool lacks_crash = false;  // the test crashes a node, but this run fails without a crash
   std::vector<ExcerptLine> lines{};
-  std::string repro{}, page{};  // paths; empty if they are not saved
-  // Returns the page with the servers' variables. Only the example that is saved is worth that.
-  std::function<std::string()> page_with_variables{};
+  std::string repro{}, page{};      // paths; empty if they are not saved
   bool may_shrink_further = false;  // the run is still long
-  std::string repro_text{}, page_text{};
+  // The run and its steps, until its files are saved.
+  std::optional<api::RunOutcome> run{};
+  NumberedSteps numbered{};
   std::string subject{};            // "key k7", if `lines` has only the events of that
   std::optional<uint64_t> steps{};  // empty if the run was not repeated
 };
@@ -47,16 +47,17 @@ class Examples {
 
   // Requires a finding with an example. The result is incomplete if the time limit is reached.
   Example make(const LabTest& test, const Finding& finding);
-  // Replaces the example with a shorter one. An interrupt or the time limit leaves it as it is.
-  void shrink(const LabTest& test, const Finding& finding, Example& example);
-  void save(Example& example) const;
+  // Saves the example, or a shorter one that replaces it. An interrupt or the time limit leaves it
+  // as it is.
+  void finish(const LabTest& test, const Finding& finding, bool may_shrink, Example& example);
 
  private:
-  bool shrink_into(const LabTest& test, Scenario& scenario, Example& example);
+  class Store;
+
+  // `shrunk` has the steps of a shrunk run, and is null for any other.
   void replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
-              Example& example);
-  void add_files(const LabTest& test, const Scenario& scenario, const Finding& finding,
-                 const api::RunOutcome& run, NumberedSteps steps, Example& example) const;
+              Example& example, const NumberedSteps* shrunk = nullptr);
+  void save(const LabTest& test, const Finding& finding, Value repro, Example& example) const;
   bool write(const std::string& path, const std::string& text) const;
 
   const Grading& grading_;

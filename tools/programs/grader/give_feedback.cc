@@ -43,14 +43,15 @@ void add_feedback(const Grading& grading, const FeedbackContext& context,
   uint64_t done = 0;
   for (const size_t i : order) {
     grading.control.report({"failures shrunk", done++, order.size()});
-    if (made.contains(i)) examples.shrink(*marks.tests[i].test, marks.tests[i].finding, made[i]);
+    if (made.contains(i))
+      examples.finish(*marks.tests[i].test, marks.tests[i].finding, true, made[i]);
   }
   for (size_t i = 0; i < marks.tests.size(); ++i) {
     GradedTest& graded = marks.tests[i];
     if (graded.finding.status == TestStatus::passed) continue;
     Example* example = made.contains(i) ? &made[i] : nullptr;
     if (example != nullptr) {
-      examples.save(*example);
+      if (example->run) examples.finish(*graded.test, graded.finding, false, *example);
       graded.repro = example->repro;
       graded.page = example->page;
     }
