@@ -4,12 +4,24 @@
 
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
+#include "sim/base/value_tree.h"
 
 namespace ordain {
 
 void JsonWriter::separate() {
   if (comma_) out_ += ',';
   comma_ = true;
+  is_at_key_ = false;
+}
+
+void JsonWriter::leaf(ValueKind kind, std::string_view json) {
+  separate();
+  out_ += json;
+  if (tree_ != nullptr) tree_->add(kind, out_.size() - json.size(), out_.size());
+}
+
+void JsonWriter::set_format(ValueFormat format) {
+  if (tree_ != nullptr) tree_->nodes_.back().format = format;
 }
 
 void JsonWriter::open(char bracket) {
@@ -17,12 +29,15 @@ void JsonWriter::open(char bracket) {
   out_ += bracket;
   comma_ = false;
   if (bracket == '{') ++numbers_.depth;
+  if (tree_ != nullptr)
+    tree_->add(bracket == '{' ? ValueKind::record : ValueKind::list, out_.size() - 1, out_.size());
 }
 
 void JsonWriter::close(char bracket) {
   out_ += bracket;
   comma_ = true;
   if (bracket == '}') --numbers_.depth;
+  if (tree_ != nullptr) tree_->close(out_.size());
 }
 
 size_t JsonWriter::begin_list(size_t items) {
@@ -39,50 +54,51 @@ void JsonWriter::key(std::string_view name) {
   string(name);
   out_ += ':';
   comma_ = false;
+  is_at_key_ = name == "key";
+  if (tree_ != nullptr) tree_->nodes_.back().is_key = true;
+}
+
+// Writes the word, or else the name of a generated value. Returns false if there is neither.
+bool JsonWriter::story_word(const std::string* word, int64_t value) {
+  if (word == nullptr) return is_for_reports() && label(names_->generated_name(value));
+  string(*word);
+  return true;
 }
 
 void JsonWriter::integer(int64_t value) {
-  if (const std::string* word = names_ != nullptr ? names_->value_word(value) : nullptr) {
-    return string(*word);
-  }
-  if (names_ != nullptr && is_for_reports() && label(names_->generated_name(value))) return;
-  separate();
-  out_ += std::to_string(value);
+  if (names_ != nullptr && story_word(names_->value_word(value), value)) return;
+  leaf(ValueKind::number, std::to_string(value));
+  set_format(ValueFormat::signed_number);
 }
 
 void JsonWriter::number(std::string_view digits) {
   separate();
   out_ += digits;
+  if (tree_ != nullptr) tree_->parse_from(out_.size() - digits.size());  // it may be any JSON
 }
 
 void JsonWriter::unsigned_integer(uint64_t value) {
+  const ValueFormat format = is_at_key_ ? ValueFormat::key : ValueFormat::unsigned_number;
   const bool may_have_name =
       use_ != JsonUse::data && numbers_.name != nullptr && numbers_.depth == 1;
-  if (may_have_name && label(numbers_.name(numbers_.field, value))) return;
+  if (may_have_name && label(numbers_.name(numbers_.field, value))) return set_format(format);
   if (names_ != nullptr) {
-    const bool is_key = use_ != JsonUse::data && out_.ends_with("\"key\":");
-    const std::string* word =
-        is_key ? names_->key_word(value) : names_->value_word(static_cast<int64_t>(value));
-    if (word != nullptr) return string(*word);
-    if (is_for_reports() && label(names_->generated_name(static_cast<int64_t>(value)))) return;
+    const auto number = static_cast<int64_t>(value);
+    const bool is_key = use_ != JsonUse::data && is_at_key_;
+    if (story_word(is_key ? names_->key_word(value) : names_->value_word(number), number)) return;
   }
-  separate();
-  out_ += std::to_string(value);
+  leaf(ValueKind::number, std::to_string(value));
+  set_format(format);
 }
 
-void JsonWriter::boolean(bool value) {
-  separate();
-  out_ += value ? "true" : "false";
-}
+void JsonWriter::boolean(bool value) { leaf(ValueKind::boolean, value ? "true" : "false"); }
 
-void JsonWriter::null() {
-  separate();
-  out_ += "null";
-}
+void JsonWriter::null() { leaf(ValueKind::null, "null"); }
 
 void JsonWriter::node(NodeId node) {
   if (!node.valid()) return null();
   names_ == nullptr ? unsigned_integer(node.value) : string(names_->name(node));
+  set_format(ValueFormat::node);
 }
 
 std::string duration_label(int64_t ns) {
@@ -94,11 +110,13 @@ std::string duration_label(int64_t ns) {
 void JsonWriter::duration(int64_t ns) {
   if (use_ == JsonUse::data || ns == 0) return integer(ns);
   label(duration_label(ns));
+  if (ns != INT64_MIN && ns != INT64_MAX) set_format(ValueFormat::time);  // "never" is a name
 }
 
 void JsonWriter::moment(int64_t ns) {
   if (use_ == JsonUse::data || ns <= 0 || ns == INT64_MAX) return duration(ns);
   label(format_seconds(ns));
+  set_format(ValueFormat::time);
 }
 
 bool JsonWriter::label(const std::string& text) {
@@ -116,6 +134,8 @@ JsonWriter::NumberNames JsonWriter::exchange_number_names(const NumberNames& nam
 
 void JsonWriter::string(std::string_view text) {
   separate();
+  const size_t begin = out_.size();
+  const ValueKind kind = text.starts_with(kLabelMark) ? ValueKind::label : ValueKind::text;
   out_ += '"';
   while (!text.empty()) {
     const Utf8Character next = first_character(text);
@@ -138,6 +158,7 @@ void JsonWriter::string(std::string_view text) {
     text.remove_prefix(next.size);
   }
   out_ += '"';
+  if (tree_ != nullptr) tree_->add(kind, begin, out_.size());
 }
 
 void JsonWriter::counts(std::string_view name, std::initializer_list<Count> members) {

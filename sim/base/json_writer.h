@@ -3,7 +3,7 @@
 // nlohmann/json's work, in sim/scenario.) Numbers are integers; times and durations are
 // nanoseconds. Nodes are numbers, too, unless the writer is told what they are called.
 //
-// Text for people is made from the same JSON (sim/run/export/brief.h). For that audience alone, the
+// Text for people is made from the same calls (sim/base/value_tree.h). For that audience alone, the
 // writer calls these functions if a type's namespace declares them. Each may return "" for the
 // default.
 //
@@ -53,6 +53,10 @@ class NodeNames {
   // As sentence(), but without those names.
   virtual std::string matched_sentence(std::string_view text) const { return sentence(text); }
 };
+
+class ValueTree;  // these three are internal (value_tree.h)
+enum class ValueKind : uint8_t;
+enum class ValueFormat : uint8_t;
 
 class JsonWriter {
  public:
@@ -105,16 +109,23 @@ class JsonWriter {
   void field(NodeId node, const T& value);
 
  private:
+  friend class ValueTree;
+
   void open(char bracket);
   void close(char bracket);
   void separate();
+  void leaf(ValueKind kind, std::string_view json);
+  bool story_word(const std::string* word, int64_t value);
+  void set_format(ValueFormat format);  // of the last leaf
 
   std::string& out_;
   const NodeNames* names_;
   size_t longest_;
   JsonUse use_;
   bool comma_ = false;
+  bool is_at_key_ = false;  // the next value is a member `key`, for which a story has words
   NumberNames numbers_;
+  ValueTree* tree_ = nullptr;  // it owns `out_`, and gets each value too
 };
 
 template <class T>

@@ -24,6 +24,7 @@
 
 namespace ordain {
 
+struct DeclaredNumbers;
 struct StoryWords;
 
 // The names of a group's nodes, for protocols whose nodes already have names of their own.
@@ -36,6 +37,7 @@ struct NodeNaming {
   bool loses_power = false;  // sentences say so for a crash, since a program can crash by itself
   std::shared_ptr<const StoryWords> words{};           // of the last group, if it has a story
   uint32_t first_story_client = 0, story_clients = 0;  // in the group's numbers
+  std::shared_ptr<const DeclaredNumbers> numbers{};    // internal; may be null
 };
 
 // What a group tests: a native protocol, programs under a Maelstrom workload, or a cluster file.
