@@ -6,7 +6,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/comparison.h"
-#include "sim/run/export/brief.h"
+#include "sim/run/export/value_text.h"
 #include "sim/story/late_servers.h"
 
 namespace ordain {
@@ -17,16 +17,15 @@ using Kind = Matcher::Kind;
 
 constexpr MatchedValue kAbsent{.is_absent = true};
 
-bool is_object(const MatchedValue& value) { return value.data.starts_with('{'); }
-bool is_list(const MatchedValue& value) { return value.data.starts_with('['); }
+bool is_object(const MatchedValue& value) { return value.data.is(ValueKind::record); }
+bool is_list(const MatchedValue& value) { return value.data.is(ValueKind::list); }
+std::string_view json_of(ValueRef value) { return value ? value.json() : "null"; }
 
 // Inside a value with a display name, the data stands in for the text.
 std::vector<MatchedValue> parts_of(const MatchedValue& value) {
-  if (!is_object(value) && !is_list(value)) return {};
-  const std::vector<std::string_view> data = json_parts(value.data);
-  std::vector<std::string_view> text;
-  if (value.text != value.data && value.text.starts_with(value.data[0]))
-    text = json_parts(value.text);
+  const std::vector<ValueRef> data = value.data.items();
+  std::vector<ValueRef> text;
+  if (value.text != value.data && value.text.kind() == value.data.kind()) text = value.text.items();
   std::vector<MatchedValue> out(data.size());
   for (size_t i = 0; i < data.size(); ++i)
     out[i] = {data[i], text.size() == data.size() ? text[i] : data[i]};
@@ -40,9 +39,8 @@ std::vector<MatchedValue> elements_of(const MatchedValue& list) {
 MatchedValue field_of(const MatchedValue& object, const std::string& name) {
   if (!is_object(object)) return kAbsent;
   const std::string key = to_json(name);
-  const std::vector<MatchedValue> parts = parts_of(object);
-  for (size_t i = 0; i + 1 < parts.size(); i += 2) {
-    if (parts[i].data == key) return parts[i + 1];
+  for (const MatchedValue& member : parts_of(object)) {
+    if (member.data.key().json() == key) return member;
   }
   return kAbsent;
 }
@@ -50,9 +48,12 @@ MatchedValue field_of(const MatchedValue& object, const std::string& name) {
 // A map is written as an object or as a list of pairs.
 MatchedValue entry_of(const MatchedValue& map, const Matcher& selector, bool by_value) {
   std::vector<MatchedValue> parts;
-  if (is_object(map)) parts = parts_of(map);
-  for (const MatchedValue& pair : elements_of(map)) {
-    for (const MatchedValue& member : elements_of(pair)) parts.push_back(member);
+  for (const MatchedValue& item : parts_of(map)) {
+    if (is_object(map)) {
+      parts.insert(parts.end(), {{item.data.key(), item.text.key()}, item});
+    } else {
+      for (const MatchedValue& member : elements_of(item)) parts.push_back(member);
+    }
   }
   for (size_t i = 0; i + 1 < parts.size(); i += 2) {
     if (selector.matches(parts[by_value ? i + 1 : i])) return parts[i + 1];
@@ -60,9 +61,9 @@ MatchedValue entry_of(const MatchedValue& map, const Matcher& selector, bool by_
   return kAbsent;
 }
 
-// Owns the JSON of a size or column, which is no part of the value's.
-struct DerivedJson {
-  std::string data, text;
+// Owns a size or column, which is no part of the value's trees.
+struct DerivedValue {
+  ValueTree data, text;
 };
 
 Kind kind_for(const Matcher& matcher, const MatchedValue& value) {
@@ -72,7 +73,7 @@ Kind kind_for(const Matcher& matcher, const MatchedValue& value) {
   return matcher.text == "contains" ? Kind::contains : Kind::column;
 }
 
-MatchedValue selected(const Matcher& by, const MatchedValue& value, DerivedJson& derived) {
+MatchedValue selected(const Matcher& by, const MatchedValue& value, DerivedValue& derived) {
   const Kind kind = kind_for(by, value);
   if (kind == Kind::fact_field) {
     const MatchedValue field = field_of(value, by.text);
@@ -82,17 +83,20 @@ MatchedValue selected(const Matcher& by, const MatchedValue& value, DerivedJson&
   if (kind == Kind::field) return field_of(value, by.text);
   if (kind >= Kind::entry) return entry_of(value, by.parts[1], kind == Kind::entry_by_value);
   if (kind == Kind::size) {
-    derived.data = std::to_string(json_parts(value.data).size() / (is_object(value) ? 2 : 1));
-    return {derived.data, derived.data};
+    derived.data = ValueTree::of(value.data.size());
+    return {derived.data.root(), derived.data.root()};
   }
-  std::vector<std::string> data, text;
-  for (const MatchedValue& element : elements_of(value)) {
-    const MatchedValue field = field_of(element, by.text);
-    data.emplace_back(field.data);
-    text.emplace_back(field.text);
-  }
-  derived = {"[" + join(data, ",") + "]", "[" + join(text, ",") + "]"};
-  return {derived.data, derived.text};
+  std::vector<MatchedValue> fields = elements_of(value);
+  for (MatchedValue& element : fields) element = field_of(element, by.text);
+  const auto column = [&](ValueRef MatchedValue::*form) {
+    return ValueTree::written(nullptr, [&](JsonWriter& out) {
+      out.begin_array();
+      for (const MatchedValue& field : fields) ValueTree::copy(out, field.*form);
+      out.end_array();
+    });
+  };
+  derived = {column(&MatchedValue::data), column(&MatchedValue::text)};
+  return {derived.data.root(), derived.text.root()};
 }
 
 bool compares(int128 number, Comparison comparison, int128 bound) {
@@ -129,18 +133,18 @@ struct ActualValues {
 
   void add(const Matcher& matcher, const MatchedValue& value, const std::string& path) {
     const Kind kind = kind_for(matcher, value);
-    const bool is_whole = matcher.shows_whole || value.data == "null";
+    const bool is_whole = matcher.shows_whole || value.data.is_none();
     if (kind == Kind::all && !is_whole) {
       for (const Matcher& part : matcher.parts) add(part, value, path);
     } else if (kind == Kind::list && !is_whole && is_list(value)) {
       std::vector<MatchedValue> elements = elements_of(value);
-      show(elements.size() == matcher.parts.size(), std::to_string(elements.size()),
+      show(elements.size() == matcher.parts.size(), ValueTree::of(elements.size()).root(),
            path + ".size");
       elements.resize(matcher.parts.size());
       for (size_t i = 0; i < elements.size(); ++i)
         add(matcher.parts[i], elements[i], path + "[" + std::to_string(i) + "]");
     } else if (kind >= Kind::field && !is_whole) {
-      DerivedJson derived;
+      DerivedValue derived;
       const MatchedValue inner = selected(matcher, value, derived);
       const std::string longer = path + (path.empty() ? "" : ".") + matcher.text;
       if (inner.is_absent && matcher.needs_presence)
@@ -151,10 +155,10 @@ struct ActualValues {
     }
   }
 
-  void show(bool is_met, std::string_view json, const std::string& path) {
+  void show(bool is_met, ValueRef value, const std::string& path) {
     constexpr size_t kLongestValue = 120;
     (is_met ? met : unmet)
-        .push_back(path + " = " + (json == "null" ? "none" : brief_value(json, kLongestValue)));
+        .push_back(path + " = " + (value.is_none() ? "none" : print_value(value, kLongestValue)));
   }
 };
 
@@ -212,29 +216,30 @@ bool Matcher::matches(const MatchedValue& value) const {
     case Kind::none:
       return std::none_of(parts.begin(), parts.end(), is_met);
     case Kind::equals:
-      return value.data == text;
+      return matching::json_of(value.data) == text;
     case Kind::prints:
-      return value.text == text;
+      return matching::json_of(value.text) == text;
     case Kind::compares: {
-      const auto found = parse_whole_number(value.data), bound = parse_whole_number(text);
+      const auto found = parse_whole_number(value.data.json()), bound = parse_whole_number(text);
       return found && bound && matching::compares(*found, comparison, *bound);
     }
     case Kind::word:
       return holds(*value.words, comparison, number);
     case Kind::stores:
-      return matching::compares_literally(value.data, *this);
+      return matching::compares_literally(matching::json_of(value.data), *this);
     case Kind::shows:
-      return matching::compares_literally(value.data, *this) ||
-             matching::compares_literally(replace_all(value.text, kLabelMark, ""), *this);
+      return matching::compares_literally(matching::json_of(value.data), *this) ||
+             matching::compares_literally(
+                 replace_all(matching::json_of(value.text), kLabelMark, ""), *this);
     case Kind::same:  // an opaque value may have a field of that name
-      return matching::field_of(value, "same").data != "false";
+      return matching::field_of(value, "same").data.json() != "false";
     case Kind::contains:
     case Kind::list:
     case Kind::set:
       return matching::has_elements(value, *this);
     default: {
-      if (value.data == "null") return false;
-      matching::DerivedJson derived;
+      if (value.data.is_none() && kind != Kind::fact_field) return false;
+      matching::DerivedValue derived;
       const MatchedValue inner = matching::selected(*this, value, derived);
       return !(inner.is_absent && needs_presence) && parts[0].matches(inner);
     }
@@ -243,9 +248,11 @@ bool Matcher::matches(const MatchedValue& value) const {
 
 std::string Matcher::shared(const MatchedValue& value) const {
   if (kind == Kind::same)
-    return matching::field_of(value, "same").is_absent ? std::string(value.data) + "," : "";
+    return matching::field_of(value, "same").is_absent
+               ? std::string(matching::json_of(value.data)) + ","
+               : "";
   if (!has(Kind::same)) return "";
-  matching::DerivedJson derived;
+  matching::DerivedValue derived;
   if (kind >= Kind::field) return parts[0].shared(matching::selected(*this, value, derived));
   std::vector<MatchedValue> values;
   if (kind == Kind::list) values = matching::elements_of(value);

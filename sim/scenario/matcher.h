@@ -1,4 +1,4 @@
-// A condition on a fact, message or state, and its evaluation on their JSON (matcher_reader.h).
+// A condition on a fact, message or state, and its evaluation on their values (matcher_reader.h).
 #pragma once
 
 #include <optional>
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/int128.h"
+#include "sim/base/value_tree.h"
 #include "sim/core/group.h"
 #include "sim/fault/fault_spec.h"
 
@@ -16,7 +17,7 @@ class Binding;
 
 // One value, written with JsonUse::data and with JsonUse::text.
 struct MatchedValue {
-  std::string_view data = "null", text = "null";
+  ValueRef data{}, text{};          // an absent one counts as null
   const uint64_t* words = nullptr;  // of a fact, or the word of its field
   bool is_absent = false;
 };
@@ -46,7 +47,7 @@ struct Matcher {
     entry,           // the mapped value whose key parts[1] matches; `text` names it
     entry_by_value,  // the mapped value that parts[1] matches
   };
-  // The JSON that matches() needs. The data may stand in for a text that it does not need.
+  // The tree that matches() needs. The data may stand in for a text that it does not need.
   enum class Reads : uint8_t { words, data, text };
   using ForServer = Matcher (*)(NodeId, Comparison, const Groups&);
 

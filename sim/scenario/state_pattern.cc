@@ -40,14 +40,16 @@ class PatternCondition final : public StateCondition {
   bool holds(const World& world, NodeId node) const override {
     const Matcher* matcher = find(world.table(node));
     SIM_ASSERT(matcher != nullptr);
-    const std::string data = json(world, node, JsonUse::data);
+    const ValueTree state = tree(world, node, JsonUse::data);
+    const ValueRef data = state.root();
     if (matcher->reads() != Matcher::Reads::text) return matcher->matches({data, data});
-    return matcher->matches({data, json(world, node, JsonUse::text)});
+    return matcher->matches({data, tree(world, node, JsonUse::text).root()});
   }
   std::string actual(const World& world, NodeId node) const override {
     const Matcher* matcher = find(world.table(node));
     SIM_ASSERT(matcher != nullptr);
-    return matcher->actual({json(world, node, JsonUse::data), json(world, node, JsonUse::text)});
+    return matcher->actual(
+        {tree(world, node, JsonUse::data).root(), tree(world, node, JsonUse::text).root()});
   }
   bool cannot_match() const override {
     return std::all_of(matchers_.begin(), matchers_.end(),
@@ -57,9 +59,10 @@ class PatternCondition final : public StateCondition {
   std::string shared(const World& world, NodeId node) const override {
     const Matcher* matcher = find(world.table(node));
     SIM_ASSERT(matcher != nullptr);
-    const std::string data = json(world, node, JsonUse::data);
+    const ValueTree state = tree(world, node, JsonUse::data);
+    const ValueRef data = state.root();
     if (matcher->reads() != Matcher::Reads::text) return matcher->shared({data, data});
-    return matcher->shared({data, json(world, node, JsonUse::text)});
+    return matcher->shared({data, tree(world, node, JsonUse::text).root()});
   }
   std::shared_ptr<const StateCondition> bound(Binding& binding) const override {
     auto out = std::make_shared<PatternCondition>(*this);
@@ -68,18 +71,15 @@ class PatternCondition final : public StateCondition {
   }
 
  private:
-  std::string json(const World& world, NodeId node, JsonUse use) const {
+  ValueTree tree(const World& world, NodeId node, JsonUse use) const {
     const GroupNames names(world.groups(), world.groups().of(node), use);
-    std::string out;
-    JsonWriter writer(out, &names);
     const NodeTable& table = world.table(node);
-    if (use == JsonUse::text && shape_of(table).state->number_pattern != nullptr) {
-      table.write_json(world.slot(node),
-                       writer);  // write_fields() omits the node's display_number()
-    } else {
-      table.write_fields(world.slot(node), fields_, writer);
-    }
-    return out;
+    // write_fields() omits the node's display_number().
+    const bool is_whole = use == JsonUse::text && shape_of(table).state->number_pattern != nullptr;
+    return ValueTree::written(&names, [&](JsonWriter& out) {
+      const uint32_t slot = world.slot(node);
+      is_whole ? table.write_json(slot, out) : table.write_fields(slot, fields_, out);
+    });
   }
 
   std::vector<std::string> fields_;

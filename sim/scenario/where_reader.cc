@@ -16,13 +16,15 @@ class MatchedFields final : public FieldConditions {
       : matcher_(std::move(matcher)), reads_(matcher_.reads()) {}
 
   bool hold(const EventFields& event) const override {
-    if (reads_ == Matcher::Reads::words) return matcher_.matches({"{}", "{}", words(event)});
-    const std::string data = json(event, JsonUse::data);
+    if (reads_ == Matcher::Reads::words) return matcher_.matches({{}, {}, words(event)});
+    const ValueTree fields = tree(event, JsonUse::data);
+    const ValueRef data = fields.root();
     if (reads_ == Matcher::Reads::data) return matcher_.matches({data, data, words(event)});
-    return matcher_.matches({data, json(event, JsonUse::text), words(event)});
+    return matcher_.matches({data, tree(event, JsonUse::text).root(), words(event)});
   }
   std::vector<std::string> unmet(const EventFields& event) const override {
-    return matcher_.unmet({json(event, JsonUse::data), json(event, JsonUse::text), words(event)});
+    return matcher_.unmet(
+        {tree(event, JsonUse::data).root(), tree(event, JsonUse::text).root(), words(event)});
   }
   bool cannot_match() const override { return matcher_.cannot_match(); }
   std::string normal_form() const override { return matcher_.normal_form(); }
@@ -36,9 +38,10 @@ class MatchedFields final : public FieldConditions {
   static const uint64_t* words(const EventFields& event) {
     return event.fact != nullptr ? event.fact->words.data() : nullptr;
   }
-  static std::string json(const EventFields& event, JsonUse use) {
+  static ValueTree tree(const EventFields& event, JsonUse use) {
     const GroupNames names(event.groups, event.channel, use);
-    return event.fact != nullptr ? to_json(*event.fact, &names) : to_json(*event.message, &names);
+    return event.fact != nullptr ? ValueTree::of(*event.fact, &names)
+                                 : ValueTree::of(*event.message, &names);
   }
 
   Matcher matcher_;
