@@ -1,6 +1,7 @@
 #include "sim/fault/swarm.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/text.h"
 #include "sim/fault/fault_table.h"
@@ -16,7 +17,7 @@ class Drawer {
 
   // Whether the kind is on, and a position in its range; each kind has a place of its own, so that
   // adding a kind leaves the draws of others alone.
-  bool on(uint32_t kind) const { return on(kind, spec_.chance); }
+  bool on(uint32_t kind) const { return spec_.has_every_kind || on(kind, spec_.chance); }
   bool on(uint32_t kind, Ratio chance) const {
     const Site site{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), kSwarmRule, kind, 0};
     const uint64_t bits = choices_.bits(site.stream, site.a, site.b, 0);
@@ -83,14 +84,32 @@ std::string occasion_of(const Trigger& trigger) {
   return trigger.message->sampled ? " at some " + message + "s" : " at each " + message;
 }
 
+// Returns whether the rule is the first fault of a kind that each run must have.
+bool is_first_fault(const FaultRule& rule) {
+  return rule.trigger.message && rule.trigger.times != 0 && !row_of(rule.action).is_permanent;
+}
+
 // Draws the recurring faults that are on, and a period for each.
 void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRule>& faults,
                 SwarmDraw& out) {
   faults.reserve(faults.size() + spec.rules.size());
+  std::set<FaultKind> kinds;
+  std::set<uint32_t> taken;  // two faults at one message would hide each other
   for (uint32_t i = 0; i < spec.rules.size(); ++i) {
+    if (is_first_fault(spec.rules[i])) {
+      FaultRule& first = faults.emplace_back(spec.rules[i]);
+      first.id = kFirstSwarmRule + i;
+      first.trigger.nth = static_cast<uint32_t>(drawer.between(100 + i, 1, first.trigger.nth));
+      while (!taken.insert(first.trigger.nth).second) ++first.trigger.nth;
+      out.on.push_back(std::string(first.action.text().name) + " at an early message");
+      continue;
+    }
+    const bool is_needed =
+        spec.has_every_kind && kinds.insert(kind_of(spec.rules[i].action)).second;
     const bool is_once =
         row_of(spec.rules[i].action).is_permanent && spec.rules[i].trigger.kind == TriggerKind::at;
-    if (!drawer.on(100 + i, is_once ? spec.rules[i].share_of_runs : spec.chance)) continue;
+    const Ratio chance = is_once ? spec.rules[i].share_of_runs : spec.chance;
+    if (!drawer.on(100 + i, is_needed ? Ratio{1, 1} : chance)) continue;
     FaultRule rule = spec.rules[i];
     if (is_once) rule.share_of_runs = {1, 1};
     rule.id = kFirstSwarmRule + i;

@@ -34,6 +34,8 @@ struct SwarmSpec {
   std::vector<FaultRule> rules;  // recurring ones (trigger every); a period is drawn for each
   // Whether the network's faults also reach links with a rule; see quirk::swarm_spares_ruled_links.
   bool every_link = true;
+  // Internal. Each run has all the ranges, and a recurring rule of each kind.
+  bool has_every_kind = false;
 
   bool empty() const;
 };

@@ -16,6 +16,7 @@ class Healer {
     uint32_t quorum = 0;
     bool awaits_recovery = false;
     std::function<bool(const std::vector<NodeId>&)> can_progress;
+    bool shutdowns = true;
   };
   struct Outcome {
     std::vector<NodeId> core;

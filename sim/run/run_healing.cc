@@ -110,8 +110,8 @@ std::vector<NodeId> CoreChooser::choose_core(uint16_t group) {
       std::erase_if(all, [&](NodeId number) {
         return number.value >= members.parties && world_.is_faulty(members.outside(number));
       }) > 0;
-  const bool keeps_all =
-      members.parties > 0 || has_faulty || checks_only_idleness(monitor_.of(group));
+  const bool keeps_all = !needs_[group].shutdowns || members.parties > 0 || has_faulty ||
+                         checks_only_idleness(monitor_.of(group));
   const int64_t least = keeps_all ? most : std::min<int64_t>(needs_[group].quorum, most);
   const auto suffices = [&](const std::vector<NodeId>& servers) {
     return monitor_.core_suffices(group, servers) && can_progress(group, servers);
@@ -127,7 +127,7 @@ std::vector<NodeId> CoreChooser::choose_core(uint16_t group) {
     found = std::move(drawn);
     break;
   }
-  if (!found && !suffices(sound) && suffices(all)) found = all;
+  if ((!needs_[group].shutdowns || (!found && !suffices(sound))) && suffices(all)) found = all;
   std::vector<NodeId> core = found.value_or(sound);
   widen_to_max_down(group, core);
   std::vector<NodeId> healthy = sound;
@@ -190,8 +190,10 @@ std::vector<std::vector<NodeId>> CoreChooser::choose_cores() {
 
 Healer::Healer(const RunSpec& spec, bool needs_sound_quorum)
     : needs_sound_quorum_(needs_sound_quorum) {
-  for (const GroupSpec& group : spec.groups)
-    needs_.push_back({group.clients, group.quorum, group.awaits_recovery, group.can_progress});
+  for (const GroupSpec& group : spec.groups) {
+    needs_.push_back(
+        {group.clients, group.quorum, group.awaits_recovery, group.can_progress, spec.shutdowns});
+  }
 }
 
 Healer::Outcome Healer::choose(World& world, Monitor& monitor) const {

@@ -107,6 +107,7 @@ struct RunSpec {
   // Internal. Null: the policy of programs if a group runs programs, and otherwise that of
   // protocols.
   std::shared_ptr<const detail::RunPolicy> policy{};
+  bool shutdowns = true;  // false: the liveness core has every healthy server
 };
 
 // The nodes of a run, group after group, and who belongs together.

@@ -12,6 +12,7 @@
 #include "sim/scenario/default_faults.h"
 #include "sim/scenario/default_ranges.h"
 #include "sim/scenario/drift_bound.h"
+#include "sim/scenario/exact_swarm.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/paced_clients.h"
@@ -100,6 +101,13 @@ class Expansion {
     cuts_power_ = stops.value.text != "kill";
   }
 
+  void keep_only(const At& only, Reading& reading) {
+    exact_.emplace(only, scenario_, registry_, reading);
+    kills_ = exact_->has(NemesisKind::process_kill);
+    cuts_power_ = exact_->keeps(NemesisKind::power_loss);
+    common_.kinds.buggify &= exact_->has(NemesisKind::automatic);
+  }
+
   // Measures the protocol, and returns the scenario's tree at its main time scale.
   Value scale(const Value& written) {
     scales_ = measure_time_scales(scenario_, written, registry_);
@@ -115,6 +123,7 @@ class Expansion {
     kinds.client_crashes &= kinds.crashes;
     Value out = Value::object();
     Value ranges = default_ranges(scaled_ ? *scaled_ : scenario_, written, registry_, common_);
+    if (exact_) exact_->select(kinds);
     if (!scales_.others.empty()) ranges.set("time scale", other_scales(written));
     if (!ranges.keys.empty()) out.set("config", std::move(ranges));
     for (const RangeRow& row : kRanges) {
@@ -122,6 +131,7 @@ class Expansion {
       if (row.kind == &Tolerance::clock_drift && drift_.is_set()) continue;
       if (std::optional<Value> values = range(row)) out.set(row.key, std::move(*values));
     }
+    if (exact_) exact_->edit_ranges(out);
     out.set("faults", rules(scales_.main));
     return out;
   }
@@ -145,7 +155,7 @@ class Expansion {
     if (!common_.kinds.reordering && !is_set("/network/fifo")) {
       set_member(tree, "network", "fifo", Value::boolean(true));
     }
-    if (applies(&Tolerance::bit_rot, Needs::disks) && damaged < MaxDown::kMinority &&
+    if (applies(&Tolerance::bit_rot, Needs::disks) && damaged < MaxDown::kMinority && damaged > 0 &&
         !is_set("/disk/budget")) {
       set_member(tree, "disk", "budget", Value::number(damaged));
     }
@@ -246,6 +256,8 @@ class Expansion {
       out.items.push_back(byzantine_rule("up_to_f", group.empty() ? "any" : "any of " + group)
                               .with("share_of_runs", Value::string("80%")));
     }
+    const auto times = [&](Range<int64_t> ms, Duration least) { return scaled(ms, scale, least); };
+    if (exact_) exact_->edit_rules(out.items, scale, times);
     return out;
   }
 
@@ -350,6 +362,7 @@ class Expansion {
   TimeScales scales_;
   std::optional<Scenario> scaled_;  // at the main scale, if that changes a setting
   std::set<std::string> byzantine_groups_;
+  std::optional<ExactSwarm> exact_;
   bool leader_ = false;
   bool disks_ = false;
   bool kills_ = false, cuts_power_ = true;
@@ -439,6 +452,7 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
   }
   if (const Value* stops = request.find("stops"))
     expansion.choose_stops({*stops, &at, "/stops"}, reading);
+  if (const Value* only = request.find("only")) expansion.keep_only({*only, &at, "/only"}, reading);
   if (!reading.clean()) throw InputError(source, reading.problems());
   Value out = expansion.scale(written);
   Value swarm = default_swarm::placed(expansion.swarm(written), request.place);

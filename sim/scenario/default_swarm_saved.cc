@@ -56,6 +56,8 @@ std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value&
   if (!scenario.unexpanded || swarm == nullptr) return std::nullopt;
   Value tree = *scenario.unexpanded;
   if (!fulfils(*swarm, *tree.find("swarm"))) return std::nullopt;
+  if (swarm->find("only") != nullptr && tree.at_pointer("/swarm/only") == nullptr)
+    return std::nullopt;
   if (tree.at_pointer("/swarm/without") != nullptr &&
       has_more_faults(*swarm, *scenario.tree.find("swarm"))) {
     return std::nullopt;

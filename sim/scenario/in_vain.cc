@@ -43,7 +43,7 @@ std::string unreached_stall_text(const StallSite& site) {
   return "no thread reached offset " + std::to_string(*site.offset) + " of " +
          (site.function.empty() ? "" : site.function + " in ") +
          (site.library.empty() ? "the executable" : site.library) +
-         ". A rebuilt program may lack that site; search again with --nemesis stall";
+         ". A rebuilt program may lack that site; search again with --faults stall";
 }
 
 // Why the rule changed nothing in this run, or "".

@@ -214,6 +214,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.buggify = scenario.buggify;
   out.duration = scenario.duration;
   out.liveness = scenario.liveness;
+  if (const Value* shutdowns = scenario.tree.find("shutdowns")) out.shutdowns = shutdowns->flag;
   out.long_settings = scenario.long_settings;
   out.limits = scenario.limits;
   out.max_down = with_declared_recovery(scenario, registry);

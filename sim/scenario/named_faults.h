@@ -1,4 +1,4 @@
-// The table of the words of --nemesis, for C++ protocols, programs and servers.
+// The words of --faults and --nemesis, for C++ protocols, programs and servers.
 #pragma once
 
 #include <optional>
@@ -11,6 +11,14 @@
 #include "sim/fault/action.h"
 
 namespace ordain {
+
+// --faults has a story's words, and gives each run exactly those faults. --nemesis keeps the words
+// and the runs of earlier releases.
+enum class FaultOption : uint8_t { faults, nemesis };
+
+inline std::string flag_of(FaultOption option) {
+  return option == FaultOption::faults ? "--faults" : "--nemesis";
+}
 
 enum class NemesisKind : uint8_t {
   automatic,
@@ -36,7 +44,11 @@ enum class NemesisKind : uint8_t {
   duplicate,
   corrupt,
   slow,
-  byzantine
+  byzantine,
+  hold,
+  link,
+  disk,
+  wipe
 };
 
 // A word has one row for each of its meanings.
@@ -60,15 +72,21 @@ struct NamedFault {
   bool is_injected_by(const Action& injected) const;
 };
 
-std::span<const NamedFault> named_faults();
+std::span<const NamedFault> named_faults();  // the words of --nemesis
 
-// Returns the subject's words. For help, they can show their arguments: "bitflip[=GLOB]".
+// Returns the word with which reports name a kind. It is one of --faults.
+std::string word_for_kind(NemesisKind kind);
+// Returns the stop without which a kind can have no effect, or `none`.
+NemesisKind needed_stop(NemesisKind kind, TestSubject subject);
+
+// Returns the subject's words for --faults. Help shows their arguments: "bitflip[=GLOB]".
 std::vector<std::string> fault_words(TestSubject subject, bool with_arguments = false);
 
 // Returns why the subject cannot have this word, if it cannot. `defined` has the words for a
 // cluster file's versions and tasks, such as "admin=compact".
 std::optional<Problem> fault_word_problem(const std::string& word, TestSubject subject,
-                                          const std::vector<std::string>& defined);
+                                          const std::vector<std::string>& defined,
+                                          FaultOption option = FaultOption::nemesis);
 
 // Returns the words that apply to a test of programs, and that none of the actions stands for.
 std::vector<std::string> faults_not_among(const std::vector<Action>& injected, const Groups& nodes);
@@ -79,13 +97,17 @@ struct SelectedFault {
   std::optional<std::string> argument;
 };
 
-// The value of --nemesis, with each word's meaning for one subject.
+// The value of either option, with each word's meaning for one subject.
 class FaultSelection {
  public:
   // Throws InputError with the first fault_word_problem().
   FaultSelection(const std::vector<std::string>& words, TestSubject subject,
-                 const std::vector<std::string>& defined = {});
+                 const std::vector<std::string>& defined = {},
+                 FaultOption option = FaultOption::nemesis);
 
+  bool is_exact() const { return option_ == FaultOption::faults; }
+  std::string flag() const { return flag_of(option_); }
+  std::vector<std::string> exact_words() const;  // the same kinds, for --faults
   const std::vector<SelectedFault>& all() const { return faults_; }
   bool has(NemesisKind kind) const { return has_any({kind}); }
   bool has_any(std::initializer_list<NemesisKind> kinds) const;
@@ -94,6 +116,7 @@ class FaultSelection {
 
  private:
   std::vector<SelectedFault> faults_;
+  FaultOption option_;
 };
 
 }  // namespace ordain

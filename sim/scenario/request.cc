@@ -131,9 +131,10 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
                          const ScenarioRequest& request, InputSource* files,
                          std::vector<Problem>* warnings) {
   require_scenario_tree(tree, source);
-  const FaultSelection faults(request.faults, TestSubject::protocol);
+  const FaultSelection faults = request.selected_faults();
   std::vector<Ambiguity> ambiguities;
   to_standard_form(tree, source, registry, ambiguities);
+  refuse_faults_of_programs(tree, faults, registry);
   select_swarm_faults(tree, faults);
   for (const TreeSetting& setting : request.settings) {
     Value* swarm = setting.is_named() ? tree.find("swarm") : nullptr;
@@ -149,8 +150,10 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   enable_host_setting(tree, registry, "stalls", mentions_thread_stall);
   drop_foreign_reach(tree);
   Scenario out = expand_and_decode(std::move(tree), source, registry, request.settings, files);
-  drop_unselected_liars(out, faults, registry);
-  for (const SelectedFault& fault : faults.all()) require_fault_effect(out, fault, registry);
+  if (!faults.is_exact()) {
+    drop_unselected_liars(out, faults, registry);
+    for (const SelectedFault& fault : faults.all()) require_fault_effect(out, fault, registry);
+  }
   // Only the decoded groups tell which protocol a mutant belongs to.
   for (const std::string& mutant : request.mutants) out = with_named_mutant(out, mutant, registry);
   return out;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/named_faults.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/setting.h"
 
@@ -12,11 +13,15 @@ namespace ordain {
 struct ScenarioRequest {
   SettingList settings{};              // those within "overrides" take effect after sampling
   std::vector<std::string> mutants{};  // full or short names
-  std::vector<std::string> faults{};   // words of --nemesis (named_faults.h)
+  std::vector<std::string> faults{};   // the words of `fault_option`
   // Those of the seed token or the saved campaign for which the scenario is read. A bundled name
   // keeps the meaning that it had in their engine.
   EngineRules saved_rules{};
+  FaultOption fault_option = FaultOption::faults;
 
+  FaultSelection selected_faults() const {
+    return {faults, TestSubject::protocol, {}, fault_option};
+  }
   // Appends settings of the form "KEY=VALUE".
   void add_settings(const std::vector<std::string>& texts, const std::string& option = "--set");
 };

@@ -1,5 +1,7 @@
 #include "sim/scenario/requested_faults.h"
 
+#include <algorithm>
+
 #include "sim/base/quirks/scenarios.h"
 #include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/default_swarm.h"
@@ -15,6 +17,7 @@ void add_default_swarm(Value& tree) {
     swarm->set("base", Value::string("default"));
     swarm->erase("without");
     swarm->erase("stops");
+    swarm->erase("only");
   }
 }
 
@@ -53,6 +56,56 @@ Value& swarm_as_object(Value& tree) {
   return swarm;
 }
 
+// Removes the members whose keys are pointers to faults, or to objects that may contain some.
+void erase_fault_settings(Value& object) {
+  for (const Key& key : std::vector(object.keys)) {
+    for (const char* part :
+         {"/swarm/", "/faults/", "/network/", "/disk/", "/clocks/", "/buggify/"}) {
+      if ((key.name + "/").starts_with(part)) object.erase(key.name);
+    }
+  }
+}
+
+Value ranges_without_faults(Value ranges, const FaultSelection& selection) {
+  erase_fault_settings(ranges);
+  for (Value& range : ranges.items) {
+    Value* sets = range.find("any");
+    if (sets != nullptr)
+      std::for_each(sets->items.begin(), sets->items.end(), erase_fault_settings);
+  }
+  Value* sizes = ranges.find("/nodes");
+  if (sizes == nullptr ||
+      !selection.has_any({NemesisKind::partition, NemesisKind::hold, NemesisKind::link}))
+    return ranges;
+  // These faults need a link between two servers.
+  const auto is_single = [](const Value& size) { return size.text == "1"; };
+  std::vector<Value>& values = (sizes->find("any") != nullptr ? sizes->find("any") : sizes)->items;
+  std::replace_if(values.begin(), values.end(), is_single, Value::number(2));
+  return ranges;
+}
+
+// Sizes, settings and workloads vary as they did before.
+void select_exact_faults(Value& tree, const FaultSelection& selection) {
+  if (selection.has(NemesisKind::automatic)) {
+    add_default_swarm(tree);
+    if (selection.has_only({NemesisKind::automatic})) return;
+  } else {
+    if (tree.find("shutdowns") == nullptr) tree.set("shutdowns", Value::boolean(false));
+    if (selection.has(NemesisKind::none) && tree.find("swarm") == nullptr) return;
+    Value swarm = Value::object().with("base", Value::string("default"));
+    if (!names_a_swarm(tree))
+      swarm.set("without", Value::strings({"workloads", "cluster_sizes", "settings", "long_runs"}));
+    if (const Value* without = tree.at_pointer("/swarm/without")) swarm.set("without", *without);
+    if (const Value* ranges = tree.at_pointer("/swarm/config"))
+      swarm.set("config", ranges_without_faults(*ranges, selection));
+    tree.set("swarm", std::move(swarm));
+    tree.erase("reach");  // its probes may need the other faults
+  }
+  std::vector<std::string> words = selection.exact_words();
+  std::sort(words.begin(), words.end());  // a seed token hashes them
+  swarm_as_object(tree).set("only", Value::strings(words));
+}
+
 void set_byzantine_count(Value& swarm, const std::string& count) {
   if (swarm.find("faults") == nullptr) swarm.set("faults", Value::array());
   if (!swarm.find("faults")->is(Value::Kind::array)) return;  // the loader reports it
@@ -68,13 +121,26 @@ void require_byzantine_tolerance(const Scenario& scenario, const Registry& regis
   throw InputError(
       "--nemesis byzantine",
       Problem{"", scenario.protocol + " tolerates no Byzantine server in " + scenario.source, "",
-              "to inject one anyway, use --nemesis byzantine=1"});
+              "to inject one anyway, use --faults byzantine"});
 }
 
 }  // namespace
 
+void refuse_faults_of_programs(const Value& tree, const FaultSelection& selection,
+                               const Registry& registry) {
+  const Value* name = tree.find("protocol");
+  for (const SelectedFault& fault : selection.all()) {
+    const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
+    if (fault.row->action.empty() || protocol == nullptr || !protocol->runs_programs) continue;
+    throw InputError(selection.flag() + " " + fault.word,
+                     Problem{"", "a program's scenario has the faults of its test", "",
+                             "pass this option to `ordain test`"});
+  }
+}
+
 void select_swarm_faults(Value& tree, const FaultSelection& selection) {
   if (selection.all().empty()) return;
+  if (selection.is_exact()) return select_exact_faults(tree, selection);
   if (selection.has_only({NemesisKind::none})) {
     for (const char* key : {"faults", "keep_faults"}) tree.erase(key);
   }
@@ -85,7 +151,8 @@ void select_swarm_faults(Value& tree, const FaultSelection& selection) {
   }
   if (!selection.has(NemesisKind::process_kill)) return;
   Value& swarm = swarm_as_object(tree);
-  const bool cuts_power = selection.has_any({NemesisKind::automatic, NemesisKind::power_loss});
+  const bool cuts_power =
+      selection.has_any({NemesisKind::automatic, NemesisKind::power_loss, NemesisKind::truncate});
   swarm.set("stops", Value::string(cuts_power ? "both" : "kill"));
 }
 
@@ -102,14 +169,9 @@ void drop_unselected_liars(Scenario& scenario, const FaultSelection& selection,
 
 void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
                           const Registry& registry) {
-  const std::string kind(fault.row->swarm.required), setting(fault.row->setting);
+  const std::string kind(fault.row->swarm.required);
   if (kind.empty()) return;
   const std::string option = "--nemesis " + fault.word;
-  const Protocol* protocol = registry.find(scenario.protocol);
-  if (protocol != nullptr && protocol->runs_programs) {
-    throw InputError(option, Problem{"", "a program's scenario has the faults of its test", "",
-                                     "pass this option to `ordain test`"});
-  }
   if (fault.row->kind == NemesisKind::byzantine) {
     const std::string count = fault.argument.value_or("f");
     if (count == "f" || count == "up_to_f") require_byzantine_tolerance(scenario, registry);
@@ -125,12 +187,11 @@ void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
                                                      registry, {"/swarm/without/-=" + kind}))) {
     return;
   }
-  const std::string remedy =
-      setting.empty() ? "write it into the scenario" : "use --set '" + setting + "'";
-  throw InputError(option, Problem{"",
-                                   scenario.protocol + " does not tolerate this fault in " +
-                                       scenario.source + ", or the scenario sets it already",
-                                   "", "to inject it anyway, " + remedy});
+  throw InputError(
+      option, Problem{"",
+                      scenario.protocol + " does not tolerate this fault in " + scenario.source +
+                          ", or the scenario sets it already",
+                      "", "to inject it anyway, use --faults " + word_for_kind(fault.row->kind)});
 }
 
 bool restore_old_selection(Value& tree, EngineRules rules) {

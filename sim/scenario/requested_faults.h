@@ -1,10 +1,14 @@
-// Applies --nemesis to a C++ protocol's scenario, by selecting parts of the default swarm.
+// Applies --faults or --nemesis to a C++ protocol's scenario, through the default swarm.
 #pragma once
 
 #include "sim/scenario/named_faults.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
+
+// Throws InputError if the selection names a kind, and the scenario runs programs.
+void refuse_faults_of_programs(const Value& tree, const FaultSelection& selection,
+                               const Registry& registry);
 
 // The tree must be in its standard form. An empty selection leaves it unchanged.
 void select_swarm_faults(Value& tree, const FaultSelection& selection);

@@ -248,6 +248,8 @@ void add_run(Table<Top>& table) {
       .field("liveness", &Top::liveness,
              "the time after healing within which each liveness property must hold; false: not "
              "checked")
+      .field("shutdowns", &Top::shutdowns,
+             "whether the liveness check may shut down healthy servers that a quorum can spare")
       .object("limits", &Top::limits, limits_table(),
               "resource limits; a run that exceeds one is undecided")
       .field_as<Seed>("seed", &Top::seed,

@@ -78,6 +78,7 @@ struct Top {
   Raw events{}, playground{}, continuation{};
   bool disturbed = false;
   Raw keep_faults{};
+  bool shutdowns = true;
 };
 
 std::shared_ptr<const Table<Top>> top_table();

@@ -85,9 +85,6 @@ bool samples_nothing(const Scenario& sample) {
   return draw_swarm(sample.swarm, choices, network, disk, clocks, rules).on.empty();
 }
 
-// The default seed, 1, has the swarm, and a campaign's second run already lacks it.
-bool is_undisturbed_seed(uint64_t seed) { return seed % 4 == 2; }
-
 }  // namespace
 
 bool can_be_workload(const Scenario& scenario) {

@@ -6,6 +6,9 @@
 
 namespace ordain {
 
+// The default seed, 1, has the swarm, and a campaign's second run already lacks it.
+inline bool is_undisturbed_seed(uint64_t seed) { return seed % 4 == 2; }
+
 // Returns false for a story of faults alone, and under the rules of an old engine.
 bool can_be_workload(const Scenario& scenario);
 

@@ -1,3 +1,4 @@
+#include "sim/base/strings.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/default_swarm.h"
@@ -34,6 +35,7 @@ struct SwarmText {
   Raw config;
   Raw base;
   Raw without, stops;
+  std::vector<std::string> only;
 };
 
 std::shared_ptr<const Table<SwarmSpec>> range_table() {
@@ -72,6 +74,8 @@ std::shared_ptr<const Table<SwarmText>> text_table() {
                            .with("type", Value::string("array"))
                            .with("items", codec::choice_schema(default_swarm_kinds())),
                        "list of names")
+          .field("only", &SwarmText::only,
+                 "words of `--faults`: each run has these faults, instead of a sample of `base`")
           .field("stops", &SwarmText::stops,
                  "the action with which `base` stops nodes; default: `crash`")
           .with_schema(codec::choice_schema(default_swarm_stops()), "`crash`, `kill` or `both`")
@@ -100,7 +104,11 @@ SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading
     if (raw->value == nullptr) continue;  // the loader has expanded a swarm with a base
     reading.problem(raw->at(), std::string(key) + " needs a base", "", "add \"base\": \"default\"");
   }
+  // An expansion keeps "only", and always has "faults".
+  if (!text.only.empty() && text.faults.value == nullptr)
+    reading.problem(at, R"("only" needs a base)", "", R"(add "base": "default")");
   if (text.faults.value == nullptr) return text.spec;
+  text.spec.has_every_kind = !text.only.empty() && !is_listed(std::string("auto"), text.only);
   const At list = text.faults.at();
   text.spec.rules = read_faults(list, context, reading);
   for (size_t i = 0; i < list.value.items.size(); ++i) {
@@ -110,8 +118,9 @@ SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading
                           text.spec.rules[i].trigger.times == 0;
     const FaultRow* row = fault_row_in(rule.value);
     const bool is_permanent = row != nullptr && row->is_permanent;
+    const bool is_first = known && !text.only.empty() && text.spec.rules[i].trigger.message;
     if (rule.value.is(Value::Kind::object) && rule.value.find("every") == nullptr && !whenever &&
-        !is_permanent) {
+        !is_permanent && !is_first) {
       reading.problem(rule, "a swarm fault must recur",
                       "it needs \"every\", or \"when\" with \"times\": 0");
     }

@@ -8,6 +8,7 @@
 
 #include "sim/platform/isolated_call.h"
 #include "sim/scenario/prepare_groups.h"
+#include "sim/story/story_progress.h"
 
 namespace ordain::default_swarm {
 namespace {
@@ -293,7 +294,43 @@ uint64_t count_operations(const RunSpec& spec, const CountLimits& limits, void (
   return out;
 }
 
+void count_sends(World& world, uint32_t most, SendingSteps& out) {
+  bool sends = false, to_server = false;
+  for (const TraceEvent& event : world.trace().events()) {
+    if (event.kind != EventKind::send || event.node == event.peer) continue;
+    if (!world.groups().is_server(event.node)) continue;
+    sends = true;
+    to_server |= world.groups().is_server(event.peer);
+  }
+  world.trace().forget_events();
+  if (sends && out.all < most) ++out.all;
+  if (to_server) ++out.to_servers;
+}
+
 }  // namespace
+
+SendingSteps count_sending_steps(const Scenario& scenario, const Registry& registry,
+                                 uint32_t most) {
+  SendingSteps out;
+  const auto measure = [&](std::span<std::byte> result, void (*note_progress)()) {
+    try {
+      RunSpec spec = calm_spec(scenario, registry);
+      spec.story = scenario.story;
+      Run run(spec, 1, {.record_trace = true});
+      SendingSteps steps;
+      for (uint64_t left = kMostSteps; left > 0 && steps.to_servers < most && run.step(); --left) {
+        note_progress();
+        count_sends(run.world(), most, steps);
+        if (spec.story && run.world().story()->unfinished == 0) break;
+      }
+      std::memcpy(result.data(), &steps, result.size());
+    } catch (const std::exception&) {
+      return;  // a real run reports the error
+    }
+  };
+  platform::call_isolated(std::as_writable_bytes(std::span(&out, 1)), measure);
+  return out;
+}
 
 bool operations_grow(const Scenario& usual, const Scenario& longer, const Registry& registry) {
   constexpr uint64_t kFewOperations = 100;

@@ -43,4 +43,12 @@ Timing measure_timing(const Scenario& scenario, const Registry& registry);
 // at least some hundreds. It runs the beginning of both without faults.
 bool operations_grow(const Scenario& usual, const Scenario& longer, const Registry& registry);
 
+// The steps in which a server sends a message.
+struct SendingSteps {
+  uint32_t all = 0, to_servers = 0;
+};
+
+// Counts them in a run without sampled faults, until its story ends or each count is `most`.
+SendingSteps count_sending_steps(const Scenario& scenario, const Registry& registry, uint32_t most);
+
 }  // namespace ordain::default_swarm

@@ -329,7 +329,7 @@ class Endings(Project):
                          "result checked: the standard.*one for all lines")
         self.declare(output=["-"])
         self.assertRegex(self.report(lines, "--nemesis", "none"),
-                         r'standard output, "1".*not tried process-kill, pause \(')
+                         r'standard output, "1".*not tried kill, pause \(')
         self.assertIn("cannot hit workers", self.report(lines, "--nemesis", "delay", status=2))
         terminate = '/faults=[{"at": "500ms", "terminate": "w"}]'
         self.assertIn("cannot terminate w", self.report(lines, "--set", terminate, status=4))

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/fault/fault_table.h"
@@ -105,6 +106,19 @@ std::string subjects_of_meaning(const NamedFault& row) {
   return join(subjects, " and ");
 }
 
+// Returns the kind's own word for --faults, and those of its special cases.
+std::vector<std::string> option_words_of(const FaultRow& kind) {
+  std::vector<std::string> out;
+  for (const TestSubject subject : {TestSubject::protocol, TestSubject::cluster}) {
+    for (const std::string& word : fault_words(subject)) {
+      const SelectedFault fault = FaultSelection({word}, subject, {}, FaultOption::faults).all()[0];
+      if (fault.row->action == kind.text.name && !is_listed(fault.word, out))
+        out.push_back(fault.word);
+    }
+  }
+  return out;
+}
+
 Value faults(const Registry&) {
   Value out = Value::array();
   for (const FaultRow& kind : fault_rows()) {
@@ -118,6 +132,7 @@ Value faults(const Registry&) {
       if (!only.empty()) subjects.set(words.back(), Value::string(only));
     }
     out.items.push_back(entry(std::string(fault.name), std::string(fault.about))
+                            .with("faults", Value::strings(option_words_of(kind)))
                             .with("nemesis", Value::strings(words))
                             .with("nemesis_for", subjects));
   }

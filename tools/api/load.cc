@@ -33,7 +33,8 @@ Scenario load_request(const Registry& registry, const std::string& path,
 std::vector<std::string> request_arguments(const ScenarioRequest& request) {
   std::vector<std::string> out;
   for (const std::string& mutant : request.mutants) out.insert(out.end(), {"--mutant", mutant});
-  if (!request.faults.empty()) out.insert(out.end(), {"--nemesis", join(request.faults, ",")});
+  if (!request.faults.empty())
+    out.insert(out.end(), {flag_of(request.fault_option), join(request.faults, ",")});
   for (const TreeSetting& setting : request.settings)
     out.insert(out.end(), {setting.option == "--sweep" ? "--set" : setting.option, setting.text()});
   return out;

@@ -6,9 +6,13 @@
 #include "sim/scenario/json_reader.h"
 #include "tools/api/seeds.h"
 #include "tools/cli/compare_report.h"
+#include "tools/cli/failed_variant.h"
+#include "tools/cli/fault_options.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
@@ -24,6 +28,32 @@ ContenderName parse_contender(const std::string& word) {
     }
   }
   return out;
+}
+
+// Returns the first reason about a run of each variant that has one, with its command. The text
+// names the variant, the seed and the property.
+Conclusion failures_of_variants(const Comparison& comparison, const std::vector<Contender>& columns,
+                                const std::vector<Conclusion>& conclusions) {
+  Conclusion out;
+  for (size_t i = 0; i < columns.size(); ++i) {
+    const VerdictReason* first = conclusions[i].first_of_a_run();
+    if (first == nullptr || conclusions[i].passed() || !comparison.command) continue;
+    VerdictReason reason = *first;
+    reason.text = columns[i].heading + ", " + failed_run_text(reason);
+    reason.again = comparison.command(reason.seed) + variant_words(comparison.contenders[i]);
+    out.add(reason);
+  }
+  return out;
+}
+
+// A fault that waits for a fact may spare a variant, which then looks better than it is.
+void warn_of_spared_variants(const Scenario& scenario, const std::vector<Contender>& columns,
+                             const std::vector<Conclusion>& conclusions) {
+  for (size_t i = 0; i < columns.size() && scenario.swarm.empty(); ++i) {
+    const std::vector<std::string> idle = conclusions[i].evidence.faults_without_effect();
+    if (idle.empty()) continue;
+    report_warning(join(idle, ", ") + " took effect in no run of " + columns[i].heading);
+  }
 }
 
 }  // namespace
@@ -58,13 +88,23 @@ std::vector<ContenderName> parse_contenders(const std::vector<std::string>& word
 int compare(const Comparison& comparison) {
   const Stopwatch stopwatch;
   ProgressDisplay display(comparison.output.quiet);
-  const api::CompareOutcome outcome =
+  std::vector<Conclusion> of_variants;
+  api::CompareOutcome outcome =
       api::compare_in(in_jobs(comparison.jobs), bound_registry(), comparison.scenario,
                       {comparison.contenders,
                        {comparison.first, comparison.last},
                        comparison.outage,
-                       display.control()});
+                       display.control()},
+                      &of_variants);
   display.finish();
+  warn_of_spared_variants(comparison.scenario, outcome.variants, of_variants);
+  warn_of_faults(comparison.request.selected_faults(), comparison.scenario,
+                 outcome.conclusion.evidence);
+  const Conclusion failures = failures_of_variants(comparison, outcome.variants, of_variants);
+  for (VerdictReason& reason : outcome.conclusion.reasons) {
+    if (&reason == outcome.conclusion.first_of_a_run() && !failures.reasons.empty())
+      reason.again = failures.reasons.front().again;
+  }
   const CompareReport report{comparison.scenario.name, comparison.first,
                              comparison.last,          comparison.outage,
                              outcome.variants,         outcome.status == api::Status::interrupted,
@@ -77,7 +117,13 @@ int compare(const Comparison& comparison) {
   const OutputOptions& output = comparison.output;
   const std::string summary =
       runs_summary(report.scenario, {report.first, report.last}, rows.runs, outcome.conclusion);
-  const std::string result = status_line(outcome.status, summary, output.palette());
+  std::string result = status_line(outcome.status, summary, output.palette());
+  std::vector<std::string> notes = compare_notes(report);
+  for (const VerdictReason& failure : failures.reasons) {
+    result += labelled(output.palette(), "first", failure.text) +
+              labelled_command(output.palette(), "reproduce", failure.again);
+    notes.insert(notes.end(), {failure.text, "Reproduce: " + failure.again});
+  }
   if (output.format == "csv") {
     write_csv(rows);
     if (outcome.status != api::Status::passed) write_to(stderr, result);
@@ -86,8 +132,7 @@ int compare(const Comparison& comparison) {
                                    : result + compare_text(report, output.palette()));
   }
   if (comparison.files != nullptr) {
-    comparison.files->write_page(report.scenario, outcome.status, summary, compare_notes(report),
-                                 rows);
+    comparison.files->write_page(report.scenario, outcome.status, summary, notes, rows);
   }
   return static_cast<int>(outcome.status);
 }

@@ -4,6 +4,7 @@
 
 #include <ordain/compare.h>
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,8 @@ struct Comparison {
   const OutputOptions& output;
   SummaryFiles* files = nullptr;
   unsigned jobs = 1;
+  std::function<std::string(uint64_t seed)> command{};  // that runs the scenario with a seed
+  ScenarioRequest request{};
 };
 
 // The exit status: 1 if a run did not end as the scenario expects, 4 if all such runs are

@@ -1,5 +1,7 @@
 #include "tools/cli/help_examples.h"
 
+#include <sstream>
+
 #include "sim/scenario/systems.h"
 
 namespace ordain::cli {
@@ -22,11 +24,12 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain list raft                          see settings, mutants and stories
   ordain test -w echo --bin ./node          test your own program
 )"},
-    {"run", "--seed --runs --nodes --set --nemesis --mutant --timeline --why --state --save-repro",
+    {"run", "--seed --runs --nodes --faults --loss --duration --set --mutant --timeline --why",
      R"(
+  ordain run raft --seed 7                     a system under random faults
+  ordain run 2pc --faults crash,partition      only these faults
   ordain run raft/put_crash_get --nodes 5      a bundled story, changed
   ordain run story.json --seeds 1..100         your own story, with many seeds
-  ordain run raft --seed 7                     a system under random faults
   ordain run rdd/crash mapreduce/lost_worker   several scenarios, a line each
   ordain run mutants/raft/fig8 --why           the steps that explain a failure
   ordain run raft --state n3 --at 2s           a node's state at a time
@@ -34,22 +37,24 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain run raft/leader_crash --sweep /network/loss=1%,5%,20%
   ordain run raft/leader_crash --compare raft,multi_paxos
 )"},
-    {"fuzz", "--runs --time --nemesis --mutant --until-failure --set --jobs --out --report", R"(
-  ordain fuzz story.json --nemesis auto   your story under random faults
-  ordain fuzz raft                        all of Raft's swarms of random faults
-  ordain fuzz 2pc 3pc --time 5m --jobs 2  two systems, on two cores
+    {"fuzz", "--runs --time --seed --faults --mutant --until-failure --set --jobs --out --report",
+     R"(
+  ordain fuzz story.json --faults auto       your story under random faults
+  ordain fuzz raft                           all of Raft's swarms of random faults
+  ordain fuzz 2pc 3pc --time 5m --jobs 2     two systems, on two cores
+  ordain fuzz raft --seed random --time 10m  a nightly job, with new seeds
   ordain fuzz paxos --mutant px.ignore_accepted --until-failure
-  ordain fuzz raft --nemesis partition,power-loss --report report.html
+  ordain fuzz raft --faults partition,crash --report report.html
   ordain fuzz my_scenario.json --junit fuzz.xml
   ordain fuzz raft --runs 1000000 --resume raft.campaign
   ordain fuzz raft --runs 80000 --shard 3/8 --report out/
 )"},
-    {"test", "--bin --workload --cluster --node-count --time-limit --nemesis --seed --runs", R"(
+    {"test", "--bin --workload --cluster --node-count --time-limit --faults --seed --runs", R"(
   ordain test -w echo --bin ./node --node-count 1 --time-limit 10
-  ordain test -w lin-kv --bin ./node --nemesis partition,power-loss --runs 50
+  ordain test -w lin-kv --bin ./node --faults partition,crash --runs 50
   ordain test -w g-counter --bin python3 node.py --set /network/loss=5%
   ordain test -w kafka --bin ./node --seed 7 --log-stderr -- --node-option
-  ordain test --cluster cluster.json --nemesis partition,power-loss --runs 20
+  ordain test --cluster cluster.json --faults partition,crash --runs 20
 )"},
     {"replay", "--why --timeline --state --at --expect-pass --set --bin --cluster", R"(
   ordain run ping/corrupted --save-repro repro.json
@@ -147,6 +152,15 @@ std::string help_examples(const std::string& subcommand) {
     if (subcommand == examples.subcommand) return std::string("Examples:") + examples.lines;
   }
   return "";
+}
+
+std::string example_with_option(const std::string& subcommand) {
+  std::istringstream lines(help_examples(subcommand));
+  for (std::string line; std::getline(lines >> std::ws, line);) {
+    line = line.substr(0, line.find("  "));
+    if (line.starts_with("ordain " + subcommand) && line.find(" -") != line.npos) return line;
+  }
+  return "ordain " + subcommand + " -h";
 }
 
 std::vector<std::string> common_options(const std::string& subcommand) {

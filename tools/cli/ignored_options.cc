@@ -3,6 +3,7 @@
 #include <sstream>
 #include <vector>
 
+#include "tools/files/changed_command.h"
 #include "tools/files/warnings.h"
 
 namespace ordain::cli {
@@ -20,11 +21,12 @@ constexpr IdleOptions kIdleOptions[] = {
      "--trace"},
     {"", "--shrink-time --shrink-replays", true, "--no-shrink"},
     {"", "--verify --why --verbose --timeline --lenient", true, "--state"},
+    {"", "--timeline", true, "--quiet"},
     {"run", "--outage", false, "--sweep --compare"},
     {"run", "--jobs --until-failure", false, "--runs --seeds --time --sweep --compare"},
     {"replay", "--lenient --strict --expect-pass --timeline", true, "--debug"},
     {"test", "--until-failure", false, "--runs --seeds --time --test-count"},
-    {"test", "--nemesis-interval", false, "--nemesis --cluster"},
+    {"test", "--nemesis-interval", false, "--faults --nemesis --cluster"},
     {"test", "--store", true, "--no-store"},
     {"serve", "--port --listen --allow-host", true, "--write"},
 };
@@ -39,6 +41,18 @@ std::vector<std::string> given_options(const CLI::App& verb, const char* options
   return out;
 }
 
+// A campaign never starts from the scenario's seed.
+void warn_of_idle_seed_setting(const CLI::App& verb) {
+  if (given_options(verb, "--set").empty()) return;
+  if (verb.get_name() != "fuzz" && given_options(verb, "--seed --seeds").empty()) return;
+  for (const std::string& text : verb.get_option("--set")->results()) {
+    if (!text.starts_with("seed=") && !text.starts_with("/seed=")) continue;
+    report_warning("--set " + text + " is ignored, because the command chooses the seed" +
+                   changed_command("for that seed", {{{"--set", text}, {"--seed"}, {"--seeds"}},
+                                                     {"--seed", text.substr(text.find('=') + 1)}}));
+  }
+}
+
 }  // namespace
 
 void warn_if_given(const CLI::App& verb, const char* options, const std::string& reason) {
@@ -47,6 +61,7 @@ void warn_if_given(const CLI::App& verb, const char* options, const std::string&
 }
 
 void warn_of_idle_options(const CLI::App& verb) {
+  warn_of_idle_seed_setting(verb);
   // A CSV table is a sweep over no key.
   const bool is_csv = !given_options(verb, "--format").empty() &&
                       verb.get_option("--format")->results().back() == "csv";

@@ -7,6 +7,7 @@
 #include "tools/api/seeds.h"
 #include "tools/cli/checked_text.h"
 #include "tools/cli/evidence_report.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -131,6 +132,7 @@ int run_many(const ManyRuns& many) {
                        : seeds_text(many, outcome, stopwatch.ms()) +
                              unfinished_row(unfinished, many.output.palette()));
   warn(many.scenario, outcome.warnings);
+  warn_of_faults(many.request.selected_faults(), many.scenario, outcome.conclusion.evidence);
   if (many.files != nullptr && many.files->wants_junit()) {
     JunitSuite suite =
         junit_suite(many.scenario, outcome.conclusion, outcome.runs, outcome.probes, many.command);

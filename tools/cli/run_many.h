@@ -26,6 +26,7 @@ struct ManyRuns {
   unsigned jobs = 1;
   Duration time{};  // 0: no limit
   bool until_failure = false;
+  ScenarioRequest request{};
 };
 
 // The exit status: 3 if a run was nondeterministic, 1 if one did not end as expected, 130 if

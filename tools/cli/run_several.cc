@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/json_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
@@ -132,6 +133,7 @@ int run_several(const SeveralScenarios& several, const OutputOptions& output, Su
       if (!output.quiet || !conclusion.passed())
         write_to(output.people(), listed_text(result, output.palette()));
       warn(listed.scenario, result.warnings);
+      warn_of_faults(listed.source.request.selected_faults(), listed.scenario, conclusion.evidence);
       if (conclusion.passed()) warn_of_undetected_mutants(listed.scenario, listed.source.request);
       suites.push_back(junit_suite(listed.scenario, conclusion, result.runs, result.probes,
                                    [&](uint64_t seed) { return result.command(seed); }));

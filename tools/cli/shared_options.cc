@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <random>
 #include <set>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/platform/usable_memory.h"
-#include "sim/scenario/named_faults.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/files/scenario_files.h"
@@ -38,6 +38,15 @@ std::string own_scenario_hint(const MutantEntry& mutant) {
 
 }  // namespace
 
+// A range is a list in a scenario, but a shell would remove its quotes.
+TreeSetting KeyOption::setting(const std::string& text) const {
+  const size_t dots = text.find("..");
+  if (dots == text.npos || option != std::string_view("--delay"))
+    return {pointer, text, option, text};
+  const Value range = Value::strings({text.substr(0, dots), text.substr(dots + 2)});
+  return {pointer, write_value_inline(range), option, text};
+}
+
 void add_setting_options(CLI::App& verb, ScenarioRequest& request) {
   add_list_option(
       verb, "--set", [&request](const CLI::results_t& texts) { request.add_settings(texts); },
@@ -58,15 +67,6 @@ void add_setting_options(CLI::App& verb, ScenarioRequest& request) {
       ->option_text("NAME");
 }
 
-void add_nemesis_option(CLI::App& verb, ScenarioRequest& request) {
-  add_list_option(
-      verb, "--nemesis", [&request](const CLI::results_t& words) { request.faults = words; },
-      "the faults to inject, with commas: " + join(fault_words(TestSubject::protocol), ", ") +
-          "; auto is all that the protocol tolerates, and kill is short for power-loss")
-      ->delimiter(',')
-      ->option_text("FAULTS");
-}
-
 void add_jobs_option(CLI::App& verb, unsigned& jobs) {
   jobs = 0;
   verb.add_option("--jobs,-j", jobs,
@@ -78,6 +78,11 @@ void add_jobs_option(CLI::App& verb, unsigned& jobs) {
 unsigned jobs_or_default(unsigned jobs, uint64_t run_memory_mb) {
   if (jobs != 0) return jobs;
   return platform::usable_jobs(run_memory_mb != 0 ? run_memory_mb << 20 : WorkerLimits{}.memory);
+}
+
+uint64_t random_seed() {
+  std::random_device device;
+  return std::uniform_int_distribution<uint64_t>(1, 999'999'999'999)(device);
 }
 
 void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time) {
@@ -111,8 +116,7 @@ void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& r
       if (!seen.insert(mutant.name).second) continue;
       std::string text = "the mutant " + mutant.name + " was not detected in " + passed.name;
       if (!mutant.armed_by.empty()) text += "; it needs: " + mutant.armed_by;
-      const std::string more =
-          passed.tree.find("swarm") == nullptr ? "--nemesis auto" : "more runs";
+      const std::string more = passed.tree.find("swarm") == nullptr ? "--faults auto" : "more runs";
       const std::string advice = "try " + (remedy.empty() ? "`fuzz` with " + more : remedy);
       text += "; " + (obstacle.empty() ? advice : obstacle);
       report_warning(text + own_scenario_hint(mutant));

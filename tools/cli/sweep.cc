@@ -6,6 +6,8 @@
 #include "tools/api/seeds.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/compare_report.h"
+#include "tools/cli/failed_variant.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -113,9 +115,7 @@ class SweepPrinter {
 
  private:
   static std::string failure(const api::SweepPoint& point) {
-    const VerdictReason& reason = *point.runs.conclusion.first_of_a_run();
-    return "seed " + std::to_string(reason.seed) + ": " +
-           (reason.property.empty() ? "" : reason.property + " violated: ") + reason.text;
+    return failed_run_text(*point.runs.conclusion.first_of_a_run());
   }
 
   // Returns a point that accounts for the exit status, or null.
@@ -211,6 +211,8 @@ int run_sweep(const SweepCommand& command) {
   }
   if (csv && outcome.status != api::Status::passed) write_to(stderr, printer.result());
   warn(command.scenario, outcome.warnings);
+  warn_of_faults(command.source.request.selected_faults(), command.scenario,
+                 outcome.conclusion.evidence);
   printer.write_files();
   return static_cast<int>(outcome.status);
 }

@@ -128,9 +128,12 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   if (name == "debugger") return {{"gdb", ""}, {"dlv", "for Go"}, {"py-spy", "for Python"}};
   if (name == "color") return {{"auto", ""}, {"always", ""}, {"never", ""}};
   if (name == "latency-dist") return {{"constant", ""}, {"uniform", ""}, {"exponential", ""}};
-  if (name == "nemesis") {
-    const auto subject = words.front() == "test" ? TestSubject::cluster : TestSubject::protocol;
+  const auto subject = words.front() == "test" ? TestSubject::cluster : TestSubject::protocol;
+  if (name == "faults" && words.front() != "explore") {
     for (const std::string& each : fault_words(subject)) out.push_back({each, ""});
+  }
+  for (const NamedFault& row : named_faults()) {
+    if (name == "nemesis" && row.applies_to(subject)) out.push_back({std::string(row.name), ""});
   }
   const Protocol* maelstrom = builtin_registry().find("maelstrom");
   if (name == "workload" && maelstrom != nullptr) {

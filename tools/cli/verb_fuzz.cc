@@ -16,6 +16,7 @@
 #include "tools/api/requests.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/evidence_report.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/fuzz_notices.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/ignored_options.h"
@@ -24,9 +25,11 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
+#include "tools/files/changed_command.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
 #include "tools/files/shard_of_job.h"
+#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
 
@@ -34,8 +37,8 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kFuzzExamples =
-    R"(A system's name stands for all of its swarms. With --seed, --seeds or --runs, it
-stands for its main swarm.
+    R"(A system's name stands for all of its swarms. With --seed N, --seeds or --runs,
+it stands for its main swarm. --seed random keeps all swarms, also with --runs.
 
 Each distinct failure is shrunk and saved in --out as a self-contained repro for
 `ordain replay`. The run before shrinking is kept as NAME.original.json.
@@ -64,6 +67,7 @@ struct FuzzVerb {
  private:
   void read_options();
   api::FuzzOutcome run() const;
+  void warn_of_campaign_faults(const api::FuzzOutcome& outcome) const;
   int run_shard(const CLI::App& verb);
 };
 
@@ -86,9 +90,10 @@ void FuzzVerb::read_options() {
   if (!campaign.report.empty() && !campaign.resume.empty())
     throw CLI::ExcludesError("--resume", "--report");
   apply_seed_range(seeds, seed, campaign.runs);
-  scope.further_swarms = seed.empty() && campaign.runs == 0;
+  scope.has_random_seed = seed == kRandomSeed;
+  scope.further_swarms = scope.has_random_seed || (seed.empty() && campaign.runs == 0);
   scope.mutant_scenario = scope.further_swarms || campaign.until_failure;
-  if (!seed.empty()) campaign.first_seed = parse_seed(seed);
+  if (!seed.empty()) campaign.first_seed = scope.has_random_seed ? random_seed() : parse_seed(seed);
   if (!time.empty()) campaign.time = read_duration("--time", time);
   if (campaign.runs == 0 && time.empty()) {
     campaign.runs = program.names_programs() ? kDefaultProgramRuns : kDefaultRuns;
@@ -105,6 +110,7 @@ void FuzzVerb::read_options() {
   campaign.workers.memory = memory_mb != 0 ? memory_mb << 20 : default_run_memory(jobs);
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
+  if (shard.empty() && scope.has_random_seed) return;  // each task gets its own seeds
   if (shard.empty()) return warn_if_launched_in_parallel();
   throw InputError("--shard", Problem{"", "a shard must write a report", "",
                                       "add --report FOLDER/, which `ordain merge` reads"});
@@ -155,7 +161,8 @@ std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& op
   if (!json) {
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
-           "\n  report for `merge`: " + options.report + "\n" +
+           "\n  report for `merge`: " + options.report +
+           "\n  a shard exits with 0 even after failures; `merge` gives the verdict\n" +
            (unfinished.empty() ? "" : "  unfinished seeds: " + join(unfinished, ", ") + "\n") +
            (outcome.resumed_runs == 0 ? ""
                                       : "  " + std::to_string(outcome.resumed_runs) +
@@ -179,8 +186,34 @@ std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& op
   });
 }
 
+void warn_of_implied_shard(const std::string& report, const CLI::App& verb) {
+  CommandChange whole{{{"--report"}}};
+  if (report.ends_with(".json") && verb.count("--format") == 0) whole.added = {"--format", "json"};
+  if (report.ends_with(".xml") && verb.count("--junit") == 0) whole.added = {"--junit", report};
+  report_warning(
+      "--report makes this command a shard, which writes a binary file for `merge` and exits with "
+      "0 even after failures" +
+      changed_command("for the verdict", whole));
+}
+
+void FuzzVerb::warn_of_campaign_faults(const api::FuzzOutcome& outcome) const {
+  for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
+    warn_of_faults(request.selected_faults(), outcome.scenarios[i].scenario,
+                   outcome.campaign.scenarios[i].evidence);
+  }
+}
+
 int FuzzVerb::run_shard(const CLI::App& verb) {
   const JobShard job = shard_of_job(shard, campaign.report);
+  if (scope.has_random_seed && job.shard.of > 1) {
+    throw InputError("--seed random",
+                     Problem{"", "all shards need the same first seed", "",
+                             "give each the same number, or leave out --shard and --report, so "
+                             "that each task fuzzes its own new seeds"});
+  }
+  if (shard.empty() &&
+      (job.variables.empty() || job.report.ends_with(".json") || job.report.ends_with(".xml")))
+    warn_of_implied_shard(campaign.report, verb);
   campaign.shard = job.shard;
   campaign.report = job.report;
   const BoundProgram bound(program, {.campaigns = {job.report, peer_report_of(job.report)},
@@ -191,16 +224,11 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
   if (names_html_file(campaign.report)) {
     write_lines(stderr, "warning",
                 "--report: a shard's report is not HTML; `merge --report` writes HTML");
-  } else if (shard.empty() &&
-             (campaign.report.ends_with(".json") || campaign.report.ends_with(".xml"))) {
-    write_lines(
-        stderr, "warning",
-        "--report: this file is a shard's binary report, and failures do not change the exit "
-        "status; for the result, use --format json, --junit FILE or --report FILE.html");
   }
   const api::FuzzOutcome result = run();
   const CampaignOutcome& outcome = result.campaign;
   write_to(stdout, shard_text(result, campaign, job.variables, end.output.json()));
+  warn_of_campaign_faults(result);
   if (!outcome.trouble.empty()) throw InputError("--report", Problem{"", outcome.trouble, "", ""});
   return outcome.interrupted ? kInterruptedStatus : 0;
 }
@@ -218,6 +246,7 @@ int FuzzVerb::execute(const CLI::App& verb) {
   for (const CampaignScenario& each : outcome.scenarios) {
     if (each.scenario.story) warn(each.scenario, each.scenario.story->warnings);
   }
+  warn_of_campaign_faults(outcome);
   if (status != 0) return status;
   for (const CampaignScenario& each : outcome.scenarios) {
     if (each.role == ScenarioRole::main) warn_of_undetected_mutants(each.scenario, request);
@@ -238,7 +267,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->required()
       ->option_text("FILE...");
   add_setting_options(*verb, options->request);
-  add_nemesis_option(*verb, options->request);
+  add_fault_options(*verb, options->request);
   add_input_option(*verb, options->inputs);
   verb->add_option(
           "--runs", campaign.runs,

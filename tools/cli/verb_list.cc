@@ -53,13 +53,10 @@ std::string remark(const Value& row) {
         std::pair{"armed_by", "requires "}}) {
     if (const std::string text = text_of(row, key); !text.empty()) parts.push_back(before + text);
   }
-  if (const Value* words = row.find("nemesis"); words != nullptr && !words->items.empty()) {
+  if (const Value* words = row.find("faults"); words != nullptr && !words->items.empty()) {
     std::string option;
-    for (const Value& word : words->items) {
-      option += (option.empty() ? "--nemesis " : ", ") + word.text;
-      if (const Value* subjects = row.at_pointer("/nemesis_for/" + word.text))
-        option += " for " + subjects->text;
-    }
+    for (const Value& word : words->items)
+      option += (option.empty() ? "--faults " : ", ") + word.text;
     parts.push_back(option);
   }
   return join(parts, "; ");

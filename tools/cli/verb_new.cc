@@ -39,7 +39,7 @@ void print_added_files(const NewProject& project, const std::string& folder) {
   text += "2. Put the requests that read and write a key into workload.py.\n3. Run it:\n\n";
   const std::string path = (std::filesystem::path(folder) / start).lexically_normal().string();
   const std::string test = "  " + command_of("test") + "--cluster " + shell_word(path);
-  write_to(stdout, text + test + "\n" + test + " --nemesis auto --runs 20\n");
+  write_to(stdout, text + test + "\n" + test + " --faults auto --runs 20\n");
 }
 
 void print_new_project(const NewProject& project, const NewOptions& options) {
@@ -99,7 +99,7 @@ void print_new_story(const std::string& path, const Protocol& protocol) {
   };
   std::string out = "Created " + path + ", a story for " + protocol.name + ".\n\n";
   out += step("Run it:                 ", "run", " --seed 1");
-  out += step("Fuzz it:                ", "fuzz", " --nemesis auto --runs 100");
+  out += step("Fuzz it:                ", "fuzz", " --faults auto --runs 100");
   out += step("Try every fault in it:  ", "explore", " --faults 1");
   out += step("Open it in a browser:   ", "serve", "");
   out += "\nThese list the entries that you can add:\n\n";

@@ -11,6 +11,8 @@
 #include "sim/base/error.h"
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/key_advice.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -107,6 +109,9 @@ int validate(const ValidateOptions& options) {
     } catch (const InputError& error) {
       status = 2;
       write_to(stderr, message_lines(stderr, "", error.what()));
+      if (const std::string guide = guide_of(error);
+          !guide.empty() && !options.output.quiet && !json)
+        write_to(stderr, message_lines(stderr, "", guide));
       for (const Problem& problem : error.problems()) problems.items.push_back(to_value(problem));
     }
     report.items.push_back(Value::object()
@@ -131,7 +136,7 @@ void add_validate_verb(CLI::App& app, int& status) {
       ->option_text("FILE...")
       ->required();
   add_setting_options(*verb, options->request);
-  add_nemesis_option(*verb, options->request);
+  add_fault_options(*verb, options->request);
   add_input_option(*verb, options->inputs);
   add_cluster_options(*verb, options->program);
   verb->get_option("--var")->remove_needs(verb->get_option("--cluster"));

@@ -17,7 +17,7 @@ namespace {
 // The swarms sample other jobs, and their workers are too slow for real files.
 std::string word_count_scenario(const std::string& protocol) {
   constexpr const char* kCommon = R"({"name": "word_count",
-    "about": "Runs a job over your files while nodes crash; by default it counts their words.",
+    "about": "Runs a job (by default, a word count) over your files; two crashes may hit it.",
     "nodes": 5, "inputs": {"text": {"text": ""}}, "duration": "2s", "seed": 1,
     "faults": [{"every": ["20ms", "200ms"], "times": 2, "crash": "any", "for": "300ms"}]})";
   constexpr const char* kMapReduce =
@@ -28,6 +28,13 @@ std::string word_count_scenario(const std::string& protocol) {
       read_json(kCommon, protocol)
           .with("protocol", Value::string(protocol))
           .with("config", read_json(protocol == "rdd" ? kRdd : kMapReduce, protocol)));
+}
+
+// The user has not written that scenario's crashes, so --faults replaces them.
+SettingList word_count_settings(const ScenarioRequest& request) {
+  if (request.faults.empty() || request.fault_option != FaultOption::faults) return {};
+  return {{"/faults", "[]"},
+          {"/about", R"j("Runs a job (by default, a word count) over your files.")j"}};
 }
 
 // The swarm of RDDs has its own input "text", which NAME=PATH replaces.
@@ -97,21 +104,23 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
     if (setting.is_named() && setting.is_within("nodes")) nodes = setting.value.value_or("");
   }
   if (system != nullptr && !has_inputs && asks_for_word_count(system->name, inputs))
-    return {{word, word_count_scenario(system->name)}};
+    return {{word, word_count_scenario(system->name), word_count_settings(request)}};
   std::vector<ScenarioCandidate> out;
   for (const std::string& file : named.files) {
     SettingList& settings = out.emplace_back(swarm_candidate(file)).settings;
     if (pins) settings.push_back({"/reach", "[]"});  // its probes may need the other values
     if (!has_mutants) break;
+    if (out.size() == 1) continue;
+    out.back().warning = "the main swarm of " + word +
+                         " does not fit the mutant or the settings; the first one that does is " +
+                         system_swarm_name(file);
   }
   if (system == nullptr) return out;
   if (const auto own = mutant_candidate(registry, word, request, system->name)) out.push_back(*own);
   if (!pins) return out;
-  // A swarm that lists the ring's members would leave further servers idle.
-  const bool lists_members = system->name == "ring_store" || system->name == "placement";
   if (system->name == "ring_store") fit_replicas_to_ring(nodes, starter);
-  out.insert(!nodes.empty() && lists_members ? out.begin() : out.end(),
-             ScenarioCandidate{word, write_value(starter)});
+  out.insert(!nodes.empty() && lists_ring_members(system->name) ? out.begin() : out.end(),
+             ScenarioCandidate{.path = word, .text = write_value(starter), .is_plain = true});
   return out;
 }
 

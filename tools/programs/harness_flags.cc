@@ -169,11 +169,11 @@ Value config_of(const TestFlags& flags, const std::vector<std::string>& names) {
   }
   // Maelstrom's lin-kv clients wait for ten latencies, and at least one second. So do all clients
   // if servers crash, or a short test would send no request to a restarted server.
-  const FaultSelection faults(list_words(flags.nemesis), TestSubject::workload);
+  const FaultSelection faults = selected_faults(flags, nullptr);
   const Duration timeout = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
   if (faults.has_any({NemesisKind::process_kill, NemesisKind::power_loss, NemesisKind::disk_error,
                       NemesisKind::disk_full, NemesisKind::disk_stuck, NemesisKind::bitflip,
-                      NemesisKind::truncate}) ||
+                      NemesisKind::truncate, NemesisKind::wipe}) ||
       (flags.workload == "lin-kv" && timeout > seconds(1))) {
     out.set("timeout", duration_value(std::max(timeout, seconds(1))));
   }
@@ -195,10 +195,7 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
                    const ClusterDefaults* file = nullptr) {
   const Duration interval =
       flag_duration("--nemesis-interval", flags.nemesis_interval, "s", milliseconds(1));
-  const std::vector<std::string> words = list_words(flags.nemesis);
-  return {.faults = file != nullptr
-                        ? FaultSelection(words, TestSubject::cluster, defined_fault_words(*file))
-                        : FaultSelection(words, TestSubject::workload),
+  return {.faults = selected_faults(flags, file),
           .interval = interval,
           .time_limit = time_limit,
           .nodes = nodes,
@@ -368,6 +365,13 @@ Scenario load_generated(const Registry& registry, const Value& tree,
 }
 
 }  // namespace
+
+FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file) {
+  std::vector<std::string> words = list_words(flags.nemesis);
+  if (words.empty() && flags.fault_option == FaultOption::faults) words.emplace_back();  // an error
+  if (file == nullptr) return {words, TestSubject::workload, {}, flags.fault_option};
+  return {words, TestSubject::cluster, defined_fault_words(*file), flags.fault_option};
+}
 
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
                             const std::vector<std::string>& settings) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/named_faults.h"
 #include "sim/scenario/scenario.h"
 #include "tools/programs/prepared_cluster.h"
 
@@ -31,6 +32,7 @@ struct TestFlags {
   std::string faults_from = "ready";
   Duration ready{};     // not a flag: the result of measure_startup()
   EngineRules rules{};  // not a flag: an old lab keeps the faults of its engine
+  FaultOption fault_option = FaultOption::nemesis;  // which has given the words of `nemesis`
 };
 
 // Returns flags that override nothing in a cluster file.
@@ -39,6 +41,9 @@ inline TestFlags flags_of_cluster_file() {
   out.time_limit = out.concurrency = out.latency = out.latency_dist = out.nemesis_interval = "";
   return out;
 }
+
+// `file` is null for a Maelstrom program. Throws InputError.
+FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file);
 
 // Returns the scenario, with `settings` applied as by --set. Throws InputError, which names the
 // flag.

@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/fault/maintenance.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/settings.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/job_span.h"
@@ -29,7 +30,8 @@ class NemesisRules {
         time_limit_(nemesis.time_limit),
         start_(nemesis.start),
         counts_bytes_(nemesis.rules.has(quirk::disk_counts_bytes)),
-        is_for_job_(is_for_job(nemesis)) {}
+        is_for_job_(is_for_job(nemesis)),
+        named_(nemesis.faults) {}
 
   Value tenths(int64_t lowest, int64_t highest) const {
     return range_value(tenth_ * lowest, tenth_ * highest);
@@ -83,7 +85,7 @@ class NemesisRules {
       if (!has_datagrams) continue;
       const Value datagram = Value(late).with("message", Value::string("datagram"));
       add_message_faults("delay", datagram);
-      add_message_faults("duplicate", datagram);
+      if (may_add(NemesisKind::duplicate)) add_message_faults("duplicate", datagram);
     }
   }
 
@@ -117,14 +119,14 @@ class NemesisRules {
     add(disk("any", "sync_error", Value::string("100%"), tenths(1, 3)), 5, 16);
     add(disk("any", "write_error", Value::string("30%"), tenths(1, 3)), 8, 16);
     add_once(disk("all", "sync_error", Value::string("100%"), tenths(4, 4)), 13, 14);
-    add_once(stop("crash", "all", tenths(1, 2)), 15, 17);
+    if (may_add(NemesisKind::power_loss)) add_once(stop("crash", "all", tenths(1, 2)), 15, 17);
   }
 
   // Most programs read only in a recovery. The later power loss restarts a server that has given
   // up.
   void add_read_errors() {
     add_once(disk("all", "read_error", Value::string("30%"), tenths(4, 4)), 8, 9);
-    add_once(stop("kill", "any", tenths(1, 1)), 9, 10);
+    if (may_add(NemesisKind::process_kill)) add_once(stop("kill", "any", tenths(1, 1)), 9, 10);
     add_once(disk("any", "evicts", Value::boolean(true), tenths(1, 4)), 2, 10);
   }
 
@@ -182,7 +184,9 @@ class NemesisRules {
     add_rule(Value::object().with("at", duration_value(start_)),
              Value::object()
                  .with("stall", Value::string("all"))
-                 .with("share_of_runs", Value::string(is_sampled_ ? "70%" : "90%")));
+                 .with("share_of_runs", Value::string(is_exact()    ? "100%"
+                                                      : is_sampled_ ? "70%"
+                                                                    : "90%")));
   }
 
   // A job may take milliseconds, but its coordinator waits for seconds before it repeats a task.
@@ -197,11 +201,31 @@ class NemesisRules {
     add(maintenance("admin", task.target, "task", task.name), 5, 12);
   }
 
+  // Adds the kinds that only --faults has. A rate alone may spare all messages of a short run.
+  void add_story_faults() {
+    constexpr std::pair<NemesisKind, const char*> kLasting[] = {
+        {NemesisKind::hold, R"({"hold": {"from": "any", "to": "all"}})"},
+        {NemesisKind::link, R"({"link": {"from": "any", "to": "all", "delay": "200ms"}})"},
+        {NemesisKind::slow, R"({"slow": {"target": "any", "service_time": "10ms"}})"},
+        {NemesisKind::disk, R"({"disk": {"target": "any", "latency": "100ms"}})"}};
+    for (const auto& [kind, action] : kLasting) {
+      if (named_.has(kind)) add(read_json(action, "").with("for", tenths(3, 8)), 5, 16);
+    }
+    const Value next = read_json(R"({"from": "all", "to": "all", "first": 1})", "");
+    if (named_.has(NemesisKind::loss)) add_once(Value::object().with("drop", next), 0, 5);
+    if (named_.has(NemesisKind::duplicate)) add_once(Value::object().with("duplicate", next), 0, 5);
+    if (!named_.has(NemesisKind::wipe)) return;
+    add_once(stop("kill", "any", tenths(4, 5)), 6, 8);
+    add_once(Value::object().with("wipe", Value::string("crashed")), 9, 9);
+  }
+
   // The rules that are added from now on apply to only some runs.
   void begin_sampled_rules() { is_sampled_ = true; }
   Value take() { return std::move(rules_); }
 
  private:
+  bool is_exact() const { return named_.is_exact() && !is_sampled_; }
+  bool may_add(NemesisKind kind) const { return !is_exact() || named_.has(kind); }
   static Value stop(const char* kind, const char* target, Value lasts) {
     return Value::object().with(kind, Value::string(target)).with("for", std::move(lasts));
   }
@@ -243,7 +267,8 @@ class NemesisRules {
     return Value::object().with("within", duration_value(tenth_ * count));
   }
   void add_rule(Value trigger, const Value& action) {
-    if (is_sampled_ || is_for_job_) trigger.set("share_of_runs", Value::string("60%"));
+    if (is_sampled_ || (is_for_job_ && !is_exact()))
+      trigger.set("share_of_runs", Value::string("60%"));
     // A job's run lasts much longer than its time limit.
     if (is_for_job_ && trigger.find("every") != nullptr) trigger.set("times", Value::number(2));
     rules_.items.push_back(joined(std::move(trigger), action));
@@ -253,6 +278,7 @@ class NemesisRules {
   Duration time_limit_;
   Duration start_;
   bool counts_bytes_, is_for_job_;
+  const FaultSelection& named_;
   bool is_sampled_ = false;
   Value rules_ = Value::array();
 };
@@ -262,7 +288,7 @@ void add_maintenance(const FaultSelection& selection, const ClusterDefaults& fil
   const auto require = [&](const std::string& word, bool is_defined, const std::string& key,
                            const char* example) {
     if (is_defined || !selection.has_word(word)) return;
-    throw InputError("--nemesis " + word,
+    throw InputError(selection.flag() + " " + word,
                      Problem{"", "the cluster file has no " + to_json(key), "", example});
   };
   require("upgrade", !file.versions.empty(), "versions",
@@ -298,7 +324,7 @@ void add_long_faults(const Nemesis& nemesis, NemesisRules& rules) {
 void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rules) {
   const FaultSelection& selection = nemesis.faults;
   if (selection.has(NemesisKind::partition) && nemesis.nodes < 2) {
-    report_warning("--nemesis partition has no effect on a single node");
+    if (!selection.is_exact()) report_warning("--nemesis partition has no effect on a single node");
   } else if (selection.has(NemesisKind::partition)) {
     rules.add(
         Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),
@@ -337,10 +363,11 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   if (selection.has(NemesisKind::disk_error) && !nemesis.rules.has(quirk::reads_never_fail))
     rules.add_read_errors();
   if (is_for_job(nemesis)) add_long_faults(nemesis, rules);
+  if (selection.is_exact()) rules.add_story_faults();
   for (const SelectedFault& fault : selection.all()) {
-    if (fault.row->kind == NemesisKind::loss || fault.row->kind == NemesisKind::duplicate) {
-      apply_settings(scenario, {std::string(fault.row->setting)});
-    }
+    const NemesisKind kind = fault.row->kind;
+    if (kind == NemesisKind::loss || kind == NemesisKind::duplicate)
+      apply_settings(scenario, {"/network/" + word_for_kind(kind) + "=5%"});
   }
 }
 
@@ -397,7 +424,10 @@ void add_nemesis(Value& scenario, const Nemesis& nemesis) {
   add_named_faults(scenario, nemesis, rules);
   if (nemesis.faults.has(NemesisKind::automatic)) {
     std::vector<std::string> words = faults_of_auto(nemesis);
-    std::erase_if(words, [&](const std::string& word) { return nemesis.faults.has_word(word); });
+    std::erase_if(words, [&](const std::string& word) {
+      if (!nemesis.faults.is_exact()) return nemesis.faults.has_word(word);
+      return nemesis.faults.has(FaultSelection({word}, TestSubject::cluster).all()[0].row->kind);
+    });
     Nemesis sampled = nemesis;
     sampled.faults = {words,
                       nemesis.cluster != nullptr ? TestSubject::cluster : TestSubject::workload};

@@ -1,4 +1,4 @@
-// The fault rules that --nemesis stands for. Jepsen's nemesis starts or ends a fault once in each
+// The fault rules of --faults for programs. Jepsen's nemesis starts or ends a fault once in each
 // interval, on average. These rules do too, and give even a short run at least one fault of a kind.
 #pragma once
 

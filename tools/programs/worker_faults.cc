@@ -50,12 +50,11 @@ bool applies_to_workers(const SelectedFault& fault) {
 void check_worker_faults(const FaultSelection& faults, bool has_others) {
   for (const SelectedFault& fault : faults.all()) {
     if (applies_to_workers(fault)) continue;
-    const std::string flag = "--nemesis " + fault.word;
+    const std::string flag = faults.flag() + " " + fault.word;
     const std::string problem = "this fault cannot hit workers that share a machine";
     if (!has_others) {
       throw InputError(
-          flag,
-          Problem{"", problem, "", R"(use pause or process-kill, or set "shared_machine": false)"});
+          flag, Problem{"", problem, "", R"(use pause or kill, or set "shared_machine": false)"});
     }
     report_warning(flag + ": " + problem);
   }
@@ -91,8 +90,10 @@ void add_worker_faults(Value& scenario, const Nemesis& nemesis) {
     add_worker_stops("pause", Value::object().with("<", Value::number(selected)), "100%", nemesis,
                      rules);
   if (kills) {
+    const bool is_required =
+        nemesis.faults.is_exact() && nemesis.faults.has(NemesisKind::process_kill);
     add_worker_stops("kill", Value::object().with(">=", Value::number(all - selected)),
-                     pauses ? "50%" : "100%", nemesis, rules);
+                     pauses && !is_required ? "50%" : "100%", nemesis, rules);
   }
   if (pauses && writes > 0) {
     // A slow worker does the most harm if it continues while another one repeats its task.

@@ -62,6 +62,7 @@ void Evidence::add(const Evidence& more) {
   }
   for (const auto& [text, times] : more.known_failures) known_failures[text] += times;
   for (const auto& [name, times] : more.faults) faults[name] += times;
+  for (const auto& [name, times] : more.fault_kinds) fault_kinds[name] += times;
   for (const auto& [name, times] : more.operations) operations[name] += times;
   for (const auto& [name, times] : more.damage) damage[name] += times;
   for (const auto& [names, times] : more.unhandled) unhandled[names] += times;

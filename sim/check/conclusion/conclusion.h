@@ -86,6 +86,7 @@ struct Evidence {
   uint64_t runs_with_step_counts = 0;
   std::map<std::string, uint64_t> messages{}, timers{}, picks{};
   StoryEvidence story{};
+  std::map<std::string, uint64_t> fault_kinds{};  // internal; see campaign/fault_account.h
 
   void add(const Evidence& more);
   std::vector<std::string> faults_without_effect() const;

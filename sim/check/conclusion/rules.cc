@@ -154,7 +154,7 @@ std::string faults(const RuleInput& in) {
   }
   if (!in.is_search || injected || !progress(in).empty()) return "";
   return std::string("this campaign injected no fault") +
-         (in.subject == TestSubject::protocol ? " (try --nemesis auto)" : "");
+         (in.subject == TestSubject::protocol ? " (try --faults auto)" : "");
 }
 
 // Without a continuation, the run itself is undecided if it ends before an expectation.

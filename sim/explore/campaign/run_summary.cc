@@ -240,6 +240,7 @@ std::string encode_summary(const RunSummary& summary) {
   write_story_evidence(out, summary.evidence.story);
   for (const Violation& each : summary.violations) out.number(is_sanitizer_report(each) ? 1 : 0);
   write_story_account(out, summary.evidence.story);
+  out.counts(summary.evidence.fault_kinds);
   return out.take();
 }
 
@@ -282,6 +283,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
     if (!in.at_end() && in.number() != 0) each.kind = ViolationKind::assertion;
   }
   read_story_account(in, out.evidence.story);
+  if (!in.at_end()) out.evidence.fault_kinds = in.counts();
   return out;
 }
 

@@ -3,6 +3,7 @@
 
 #include "sim/core/story_account.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/fault_account.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/fault/fault_table.h"
@@ -130,6 +131,7 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   count_fault_rules(scenario, result, aimed, out);
   count_fault_rates(scenario, result, out);
   count_byzantine_runs(scenario, result, out);
+  out.fault_kinds = observe_fault_kinds(scenario, result);
   const bool continues_story = scenario.story && scenario.story->first_added > 0U;
   if (can_be_workload(scenario) || continues_story)
     out.story = story_evidence_of(*scenario.story, result);

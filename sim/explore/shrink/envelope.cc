@@ -22,9 +22,9 @@ bool is_changeable(std::string_view key) {
 
 // Any other key may restrict faults or say something about single servers.
 bool is_understood(std::string_view key) {
-  return is_changeable(key) ||
-         is_listed(key, {"$schema", "name", "inputs", "properties", "limits", "explore", "configs",
-                         "hosts", "fault_semantics", "count", "on", "reach", "keep_faults"});
+  return is_changeable(key) || is_listed(key, {"$schema", "name", "inputs", "properties", "limits",
+                                               "explore", "configs", "hosts", "fault_semantics",
+                                               "count", "on", "reach", "keep_faults", "shutdowns"});
 }
 
 bool is_same_value(const Value* a, const Value* b) {

@@ -30,6 +30,7 @@ void Transport::apply_fate(Environment& env, NodeId from, Effect& send, const Fa
   if (fate.dropped) {
     ++counts_.dropped;
     if (fate.cause != DropCause::partition) ++counts_.lost;
+    if (fate.cause == DropCause::checksum) ++counts_.rejected;
     return env.trace.message(env.now(), EventKind::drop, static_cast<uint8_t>(fate.cause),
                              send.channel, send.to, from, fate.number, 0, send.payload);
   }

@@ -1,13 +1,13 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
-# The table in runner.md has exactly the faults that --nemesis accepts.
+# The table in runner.md has exactly the faults that --faults lists.
 case_documented() {
   echo '{"servers": {"db": {"command": ["true"]}}, "clients": {"command": ["true"]}}' >idle.json
-  "$ORDAIN" test --cluster idle.json --nemesis '?' 2>error || true
+  "$ORDAIN" test --cluster idle.json --faults '?' 2>error || true
   tr -d ' \n' <error | sed 's/.*oneof://' | tr , '\n' | sort >accepted
   sed -n '/^## Faults/,/^## /p' "$SCENARIOS/../tools/docs/runner.md" | cut -sd'|' -f2 >cells
-  grep -o '`[a-z][a-z-]*`' cells | tr -d '`' | sort | diff - accepted
+  grep -o '`[a-z][a-z_-]*`' cells | tr -d '`' | sort | diff - accepted
 }
 
 # A reset reaches a client, is shrunk and replays.
@@ -46,7 +46,7 @@ case_auto() { # slow
   holds 'set(r["untried_faults"]) & {"pause", "delay", "reset", "stall", "partition",
     "process-kill", "power-loss"} == {"process-kill", "power-loss"}'
   probe 0 --nemesis delay
-  grep -qE '^not tried +process-kill' stdout
+  grep -qE '^not tried +kill' stdout
   sed -i 's/"startup"/"nemesis": ["power-loss"], &/' cluster.json
   probe 0 --nemesis auto --runs 4 --format json
   holds '"power-loss" not in r["untried_faults"]'
@@ -72,13 +72,13 @@ case_refusals() {
   grep -q 'only to programs' stderr
 }
 
-# `list faults` shows each meaning of a word of --nemesis under its action.
+# `list faults` shows the words of --faults, and its JSON also has each meaning of --nemesis.
 case_listed_words() {
   exits 0 "$ORDAIN" list faults --long
   tr '\n' '~' <stdout | sed 's/~  */ /g' | tr '~' '\n' >rows
-  grep -q '^crash .*kill for protocols and --bin, .*bitflip for protocols' rows
-  grep -q '^kill .*kill for --cluster, .*bitflip for --bin and --cluster' rows
-  grep -q '^drop .*--nemesis loss' rows
-  grep -q '^duplicate .*--nemesis duplicate' rows
-  grep -q '^link .*--nemesis .*corrupt' rows
+  grep -q '^drop .*--faults drop, loss' rows
+  grep -q '^link .*--faults link, corrupt' rows
+  ! grep nemesis rows || fail 'the list has two vocabularies'
+  exits 0 "$ORDAIN" list faults --format json
+  grep -q '"kill": *"protocols and --bin"' stdout
 }

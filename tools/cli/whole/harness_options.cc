@@ -5,20 +5,19 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/scenario/named_faults.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/ignored_options.h"
 #include "tools/cli/shared_options.h"
 
 namespace ordain::cli {
 namespace {
 
-std::string nemesis_help() {
+std::string fault_choices() {
   const std::vector<std::string> common = fault_words(TestSubject::workload, true);
   std::vector<std::string> further = fault_words(TestSubject::cluster, true);
   for (const std::string& word : common) std::erase(further, word);
-  return "the faults to inject, with commas: " + join(common, ", ") + "; with --cluster also " +
-         join(further, ", ") +
-         ". auto samples those that any correct server survives. kill is short for power-loss, or "
-         "with --cluster for process-kill";
+  return join(common, ", ") + "; with --cluster also " + join(further, ", ") +
+         ". auto samples those that any correct server survives";
 }
 
 // Jepsen's options for real machines.
@@ -54,7 +53,8 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   value("--concurrency", flags.concurrency, "N", "the number of clients; 2n means two per node");
   value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
   value("--latency-dist", flags.latency_dist, "KIND", "constant, uniform or exponential");
-  list("--nemesis", flags.nemesis, "FAULTS", nemesis_help().c_str());
+  add_fault_options(verb, flags.nemesis, flags.fault_option, fault_choices());
+  for (const char* flag : {"--faults", "--nemesis"}) verb.get_option(flag)->group(kTestFlagsGroup);
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
         "scales the length and spacing of faults; capped at half of the time limit");
   value("--faults-from", flags.faults_from, "WHEN",

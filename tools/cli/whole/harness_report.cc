@@ -7,6 +7,7 @@
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/named_faults.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/result_line.h"
@@ -198,11 +199,11 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
 std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
                           const Palette& palette) {
   std::string out;
-  if (!faults.empty())
-    out = labelled(palette, "not tried", join(faults, ", ") + " (see --nemesis)");
+  const std::vector<std::string> words = FaultSelection(faults, nodes.subject()).exact_words();
+  if (!faults.empty()) out = labelled(palette, "not tried", join(words, ", ") + " (see --faults)");
   if (!nodes.is_cluster_file() || nodes.servers().size() > 1 || nodes.clients().empty()) return out;
   return out + labelled(palette, "note",
-                        "--nemesis cannot partition a single node; if " +
+                        "--faults cannot partition a single node; if " +
                             nodes.name(nodes.servers().front()) +
                             " starts several servers, give each its own line or role");
 }
@@ -210,7 +211,7 @@ std::string untried_lines(const std::vector<std::string>& faults, const Groups& 
 std::string next_step_line(const programs::TestRun& test, const Palette& palette) {
   return labelled(palette, "next",
                   std::string("this was one schedule; add --runs 20") +
-                      (test.measures.test.has_faults ? " to try others" : ", and --nemesis auto"));
+                      (test.measures.test.has_faults ? " to try others" : ", and --faults auto"));
 }
 
 void write_test_members(JsonWriter& out, const programs::TestRun& test,

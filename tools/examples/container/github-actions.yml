@@ -9,7 +9,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: >
-          ordain test -w lin-kv --node-count 3 --time-limit 20 --nemesis partition
+          ordain test -w lin-kv --node-count 3 --time-limit 20 --faults partition
           --runs 20 --junit results.xml --out failures --bin python3 node.py
       - if: failure()
         uses: actions/upload-artifact@v7

@@ -27,7 +27,7 @@ Table<TaskFields> task_table() {
       .field("steps", &TaskFields::steps, R"(a list of commands, "stop", "wipe" and "start")")
       .field("env", &TaskFields::env, "environment variables by name")
       .field("role", &TaskFields::role, "the role of the task's targets")
-      .field("target", &TaskFields::target, "the target for --nemesis")
+      .field("target", &TaskFields::target, "the target for --faults")
       .field("removes", &TaskFields::removes, "whether the target leaves the cluster")
       .field("timeout", &TaskFields::timeout, "the time after which a command is killed")
       .at_least(milliseconds(1))
@@ -69,7 +69,7 @@ void read_task_steps(const Raw& field, AdminTask& task, Reading& reading) {
   if (task.procedure.steps.empty()) reading.expected(field.at(), "at least one step");
 }
 
-// Returns the target for --nemesis, or "".
+// Returns the target for --faults, or "".
 std::string read_task_object(const At& at, const ClusterFile& file, AdminTask& task,
                              Reading& reading) {
   TaskFields fields;

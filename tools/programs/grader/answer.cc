@@ -18,9 +18,9 @@ namespace {
 constexpr uint64_t kMostAnswerClients = 20;
 constexpr uint64_t kMostPendingEvents = 100'000;
 
-constexpr std::string_view kFreeKeys[] = {"nodes",  "clients",  "network",   "disk",
-                                          "clocks", "faults",   "max_down",  "duration",
-                                          "seed",   "liveness", "overrides", "buggify"};
+constexpr std::string_view kFreeKeys[] = {"nodes",     "clients",  "network",  "disk", "clocks",
+                                          "faults",    "max_down", "duration", "seed", "liveness",
+                                          "overrides", "buggify",  "shutdowns"};
 constexpr std::string_view kIgnoredKeys[] = {"$schema",    "name",    "about",      "mutants",
                                              "properties", "reach",   "limits",     "repro",
                                              "expect",     "explore", "keep_faults"};

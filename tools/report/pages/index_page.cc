@@ -12,6 +12,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/run/fault_effects.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/named_faults.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/read_file.h"
 #include "tools/report/html_page.h"
@@ -188,7 +189,8 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
   const std::string injected = fault_rows(scenario, evidence, faults, unit, missed);
   for (const std::string& name : never_counted(outcome.probes)) missed += index_row(name, "probe");
   for (const std::string& name : scope.untried)
-    missed += index_row("--nemesis " + name, "not tried");
+    missed += index_row("--faults " + FaultSelection({name}, TestSubject::cluster).exact_words()[0],
+                        "not tried");
   std::string totals = count(outcome.runs, "run") + " and " + count(outcome.events, "event") + ".";
   if (evidence.invoked > 0) {
     totals += " " + std::to_string(evidence.ok) + " of " + count(evidence.invoked, "operation") +

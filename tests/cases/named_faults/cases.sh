@@ -1,0 +1,99 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+warns() { tr -s ' \n' ' ' <stderr | grep -qE -- "$1" || fail "no /$1/ in: $(cat stderr)"; }
+has_only() { holds "{k for k, n in r['faults'].items() if n} - {'restart'} == set('$*'.split())"; }
+
+# A run has the named faults and no others, although its seed samples others without the option.
+case_exact() {
+  exits 0 "$ORDAIN" run raft --seed 7 --faults partition,kill --trace t.ndjson --format json
+  has_only partition kill
+  holds 'all(e["time_ns"] < 6e9 for e in trace("t.ndjson") if e["kind"] == "crash")'
+  [[ ! -s stderr ]]
+  exits 0 "$ORDAIN" run 2pc --seed 1 --faults none --format json
+  has_only
+}
+
+# --nemesis says what it left out or kept, and which command does neither.
+case_nemesis_warns() {
+  exits 0 "$ORDAIN" run raft --seed 7 --nemesis partition --format json
+  warns 'partition had no effect in this run.*also injected .*shutdown.* --faults partition'
+  exits 0 "$ORDAIN" run 2pc --seed 1 --nemesis none --format json
+  warns 'also injected loss, duplicate.* --faults none'
+  exits 0 "$ORDAIN" fuzz raft --nemesis loss --duration 1s --runs 12 --jobs 2
+  warns 'loss had no effect in [0-9]+ of 12 runs'
+}
+
+# Written faults stay, but the crashes that Ordain adds to a job over the user's file do not.
+case_written_faults_stay() {
+  exits 0 "$ORDAIN" run raft/leader_crash --faults none --loss 5% --format json
+  has_only crash loss
+  echo 'a b a' >small.txt
+  exits 0 "$ORDAIN" run spark --input small.txt --faults pause --format json
+  has_only pause
+}
+
+# A short story gets each fault, except in its undisturbed runs.
+case_short_story() {
+  exits 0 "$ORDAIN" fuzz 2pc/short_story --faults partition,pause,duplicate --runs 20 --jobs 1
+  [[ ! -s stderr ]]
+  grep -q 'had no random faults' <(tr -s ' \n' ' ' <stdout)
+  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2
+  warns 'pause had no effect.*--set disturbed=true'
+  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2 --set disturbed=true --format json
+  holds 'r["faults"]["pause"] > 0'
+}
+
+# A fault that cannot take effect gets its reason, and one that needs another names it.
+case_reasons() {
+  exits 0 "$ORDAIN" run raft --nodes 1 --faults partition --format json
+  warns 'partition had no effect in this run: there is only one server'
+  exits 0 "$ORDAIN" run raft --set max_down=0 --faults crash --duration 1s --runs 2 --jobs 1
+  warns 'crash had no effect in 2 of 2 runs: "max_down"'
+  exits 0 "$ORDAIN" run raft --faults bitflip
+  warns 'also injected crash: bitflip needs'
+}
+
+# 3PC fails under partitions, with a remark. The printed command and the repro repeat the failure.
+case_textbook_experiment() { # slow cpu=60
+  exits 1 "$ORDAIN" fuzz 3pc --faults partition --until-failure --jobs 1 --out found
+  warns 'does not claim to tolerate'
+  seed=$(grep -oP -m1 -- '--seed \K\S+' stdout)
+  exits 1 "$ORDAIN" run 3pc --faults partition --seed "$seed"
+  for repro in found/*.json; do exits 0 "$ORDAIN" replay "$repro" --strict; done
+}
+
+# A saved run keeps its faults and its servers.
+case_saved_run() {
+  exits 0 "$ORDAIN" run raft --faults crash,delay,loss --save-repro saved.json
+  exits 0 "$ORDAIN" replay saved.json --strict
+}
+
+# Each word of a story is accepted, or its error names what to write.
+case_words() {
+  exits 2 "$ORDAIN" run raft --faults heal
+  warns 'use partition'
+  exits 2 "$ORDAIN" run raft --faults crahs
+  warns 'did you mean "crash"'
+  exits 2 "$ORDAIN" run raft --faults none,crash
+  exits 2 "$ORDAIN" run raft --faults crash --nemesis pause
+  exits 2 "$ORDAIN" run raft --nemesis crash
+  warns 'use --faults crash'
+  exits 2 "$ORDAIN" run 3pc --nemesis partition
+  warns 'use --faults partition'
+  exits 2 "$ORDAIN" run raft --set '/swarm={"base": "default", "only": ["crahs"]}'
+  warns 'did you mean "crash"'
+}
+
+# A program's kill keeps unsynced writes, as a story's does, and its crash loses them.
+case_programs() { # slow cpu=60
+  nodes=$SCENARIOS/../tools/examples/maelstrom/python
+  counter=(test -w g-counter --node-count 1 --time-limit 5 --seed 3 --no-shrink --no-store
+    --bin "$nodes/durable_counter_no_fsync.py")
+  exits 1 "$ORDAIN" "${counter[@]}" --faults crash
+  exits 0 "$ORDAIN" "${counter[@]}" --faults kill,partition --format json
+  warns 'partition had no effect in this run: there is only one server'
+  exits 0 "$ORDAIN" test -w broadcast --node-count 3 --time-limit 4 --seed 1 --no-store \
+    --bin "$nodes/broadcast.py" --faults hold,link,slow,drop,duplicate,delay
+  [[ ! -s stderr ]]
+}

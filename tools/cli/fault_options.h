@@ -1,0 +1,19 @@
+// The options --faults and --nemesis, and the warnings about what became of their faults.
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+#include "sim/check/conclusion/conclusion.h"
+#include "sim/scenario/request.h"
+
+namespace ordain::cli {
+
+// `choices` describes the words in the help.
+void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOption& given,
+                       const std::string& choices);
+void add_fault_options(CLI::App& verb, ScenarioRequest& request);
+
+// `scenario` is as it was loaded, before any sampling.
+void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs);
+
+}  // namespace ordain::cli
