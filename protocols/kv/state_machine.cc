@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/value_tree.h"
+
 namespace ordain::kv {
 namespace {
 
@@ -79,6 +81,19 @@ Result StateMachine::call(const Payload& operation) {
   Payload answer = application.apply(operation);
   hash += application.hash();
   return {answer ? Status::ok : Status::mismatch, false, 0, std::move(answer)};
+}
+
+bool display_json(JsonWriter& out, const StateMachine& machine) {
+  const auto outer = out.exchange_number_names({&ordain::detail::number_in<StateMachine>});
+  out.begin_object();
+  for_each_field(machine, [&](std::string_view name, const auto& field) {
+    if (static_cast<const void*>(&field) != &machine.hash) return out.field(name, field);
+    out.key(name);
+    ValueTree::write_hash(out, machine.hash);
+  });
+  out.end_object();
+  out.exchange_number_names(outer);
+  return true;
 }
 
 }  // namespace ordain::kv

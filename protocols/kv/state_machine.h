@@ -119,6 +119,7 @@ struct StateMachine {
   void raise_floor(NodeId client, Session& session, uint64_t floor);
 };
 
+bool display_json(JsonWriter& out, const StateMachine& machine);  // declares its hash
 inline std::string display_number(const StateMachine* /*owner*/, std::string_view field,
                                   uint64_t number) {
   return field == "values" ? "k" + std::to_string(number) : "";

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/fault/action.h"
+#include "sim/run/export/run_values.h"
 #include "sim/scenario/protocol.h"
 #include "sim/story/story.h"
 #include "sim/world/driver_node.h"
@@ -13,6 +14,14 @@ namespace ordain {
 
 NodeNaming naming_of(const Protocol& protocol, const ClusterPlan& plan) {
   NodeNaming out = protocol.naming;
+  if (!protocol.field_meanings.empty()) {
+    DeclaredNumbers numbers = out.numbers ? *out.numbers : DeclaredNumbers{};
+    for (const auto& [name, meaning] : protocol.field_meanings) {
+      if (meaning == FieldMeaning::key) numbers.keys.push_back(name);
+      if (meaning == FieldMeaning::hash) numbers.hashes.push_back(name);
+    }
+    out.numbers = std::make_shared<const DeclaredNumbers>(std::move(numbers));
+  }
   if (plan.story) {
     out.words = {plan.story, &plan.story->words};
     out.first_story_client = plan.story->first_client;

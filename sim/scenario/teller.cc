@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/group_names.h"
-#include "sim/run/export/brief.h"
+#include "sim/run/export/value_text.h"
 #include "sim/scenario/additions.h"
 
 namespace ordain {
@@ -47,7 +47,7 @@ Teller teller(const Scenario& scenario, const Registry& registry) {
   return [own, added, nodes = scenario.nodes](const FactEvent& event) {
     if (std::find(added.begin(), added.end(), event.fact.type) == added.end()) return own(event);
     const GroupNames names(nodes, event.group);
-    const std::string fields = brief(to_json(event.fact, &names), std::string::npos);
+    const std::string fields = print_fields(ValueTree::of(event.fact, &names).root());
     return "reports " + std::string(event.fact.type->name) + (fields.empty() ? "" : ": " + fields);
   };
 }

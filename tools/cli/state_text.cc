@@ -5,10 +5,10 @@
 
 #include "sim/base/text.h"
 #include "sim/core/file_changes.h"
-#include "sim/explore/counterexample/state_changes.h"
-#include "sim/run/export/brief.h"
+#include "sim/explore/counterexample/shown_changes.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/narrator.h"
+#include "sim/run/export/value_text.h"
 #include "tools/cli/paragraph.h"
 #include "tools/files/program_folder.h"
 
@@ -20,65 +20,18 @@ using nlohmann::ordered_json;
 constexpr size_t kMostElements = 6;  // of a list; of a longer one the last are told
 constexpr size_t kMostBytes = 400;   // of a value
 
-bool is_nothing(const ordered_json& value) {
-  return value.is_null() || value == false || value == 0 || value == "" ||
-         (value.is_structured() && value.empty());
-}
-
-// A live recording has no types, so only its keys tell which numbers are times.
-void add_time_units(std::string_view key, ordered_json& value) {
-  if (value.is_structured()) {
-    for (const auto& item : value.items()) add_time_units(item.key(), item.value());
-  } else if (value.is_number_integer()) {
-    const std::string time = time_with_unit(key, value.get<int64_t>());
-    if (!time.empty()) value = time;
-  }
-}
-
-// What is 0, false or empty inside of an object says little, and there is much of it.
-ordered_json without_nothing(const ordered_json& value) {
-  ordered_json out = value.is_array() ? ordered_json::array() : value;
-  if (value.is_array()) {
-    for (const ordered_json& element : value) out.push_back(without_nothing(element));
-  } else if (value.is_object()) {
-    out = ordered_json::object();
-    for (const auto& [key, field] : value.items()) {
-      ordered_json kept = without_nothing(field);
-      if (!is_nothing(kept)) out[key] = std::move(kept);
-    }
-  }
-  return out;
-}
-
-// The ends of time, which stand for "not yet" and "not ever".
-std::string with_never(std::string text) {
-  for (const char* end : {"-9223372036854775808", "9223372036854775807"}) {
-    for (size_t at = 0; (at = text.find(end, at)) != text.npos;) {
-      text.replace(at, std::string_view(end).size(), "never");
-    }
-  }
-  return text;
-}
-
 // "{term=1 command=7}": as messages are told, but with brackets around an object.
-std::string value_text(const ordered_json& value) {
-  if (value.is_string()) {
-    const auto& text = value.get_ref<const std::string&>();
-    return text.substr(text.starts_with(kLabelMark) ? kLabelMark.size() : 0);
-  }
-  if (value.is_null()) return "none";
-  const ordered_json kept = without_nothing(value);
-  const std::string text = with_never(
-      brief(kept.dump(-1, ' ', false, ordered_json::error_handler_t::replace), kMostBytes));
-  return value.is_object() ? "{" + text + "}" : text;
+std::string value_text(ValueRef value) {
+  if (value.is(ValueKind::text) || value.is(ValueKind::label)) return value.text();
+  return value.is_none() ? "none" : print_value(value, kMostBytes, Digits::readable);
 }
 
 // Of a list of objects each has a line.
-std::string list_text(const ordered_json& list) {
+std::string list_text(const std::vector<ValueRef>& list) {
   if (list.empty()) return "empty";
   const size_t size = list.size();
   const size_t left_out = size > kMostElements ? list.size() - kMostElements : 0;
-  const bool lines = list.back().is_structured() && list.size() > 1;
+  const bool lines = list.back().is_nested() && list.size() > 1;
   std::string out = left_out > 0 ? count(size, "element") + ", ending with:" : "";
   for (size_t i = left_out; i < list.size(); ++i) {
     if (!out.empty()) out += lines ? "\n" : " ";
@@ -88,20 +41,21 @@ std::string list_text(const ordered_json& list) {
 }
 
 // Of an object of objects, such as what is known of each node, each has a line.
-std::string members_text(const ordered_json& members) {
+std::string members_text(const std::vector<ValueRef>& members) {
   std::string out;
-  for (const auto& [name, member] : members.items()) {
-    out += (out.empty() ? "" : "\n") + name + " " + value_text(member);
+  for (const ValueRef member : members) {
+    out += (out.empty() ? "" : "\n") + member.key().text() + " " + value_text(member);
   }
   return out;
 }
 
-std::string field_text(const ordered_json& value) {
-  if (value.is_array()) return list_text(value);
-  const bool lines = value.is_object() && value.size() > 1 &&
-                     std::all_of(value.begin(), value.end(),
-                                 [](const ordered_json& member) { return member.is_object(); });
-  return lines ? members_text(value) : value_text(value);
+std::string field_text(ValueRef value) {
+  const std::vector<ValueRef> items = value.items();
+  if (value.is(ValueKind::list)) return list_text(items);
+  const bool lines =
+      items.size() > 1 && std::all_of(items.begin(), items.end(),
+                                      [](ValueRef member) { return member.is(ValueKind::record); });
+  return lines ? members_text(items) : value_text(value);
 }
 
 // `text` may have several lines.
@@ -118,35 +72,36 @@ std::string field_lines(const Palette& palette, std::string head, const std::str
 }
 
 // A program has already cut its values short, and its zeros may matter.
-std::string variable_text(const ordered_json& value) {
-  if (!value.is_structured()) return value.dump();
+std::string variable_text(ValueRef value) {
+  if (!value.is_nested()) return std::string(value.json());
   std::string out;
-  for (const auto& [key, item] : value.items())
-    out += (out.empty() ? "" : ", ") + (value.is_object() ? single_line(key) + ": " : "") +
+  for (const ValueRef item : value.items())
+    out += (out.empty() ? "" : ", ") + (item.key() ? single_line(item.key().text()) + ": " : "") +
            variable_text(item);
-  return value.is_object() ? "{" + out + "}" : "[" + out + "]";
+  return value.is(ValueKind::record) ? "{" + out + "}" : "[" + out + "]";
 }
 
-std::string fields_text(const ordered_json& state, const Palette& palette,
-                        std::string (*text_of)(const ordered_json&) = field_text) {
-  if (!state.is_object()) return wrapped(palette, field_text(state), "  ");
+std::string fields_text(const std::vector<ValueRef>& fields, const Palette& palette,
+                        std::string (*text_of)(ValueRef)) {
   size_t column = 0;
-  for (const auto& [key, value] : state.items()) column = std::max(column, key.size() + 4);
+  for (const ValueRef field : fields) column = std::max(column, field.name().size() + 4);
   std::string out;
-  for (const auto& [key, value] : state.items()) {
-    std::string head = "  " + key;
+  for (const ValueRef field : fields) {
+    std::string head = "  " + std::string(field.name());
     head.resize(column, ' ');
-    out += field_lines(palette, palette.paint(Colour::dim, head), text_of(value), column);
+    out += field_lines(palette, palette.paint(Colour::dim, head), text_of(field), column);
   }
   return out;
 }
 
-// Removes a program's variables from its state, and returns them as a section.
-std::string take_variables(ordered_json& state, const Palette& palette) {
-  if (!state.contains("variables") || !state["variables"].is_object()) return "";
-  const std::string lines = fields_text(state["variables"], palette, variable_text);
-  state.erase("variables");
-  return lines.empty() ? "" : "\nIts variables:\n" + lines;
+// A program's `variables` are a member of its state, and get a section of their own.
+std::string state_sections(ValueRef state, ValueRef variables, const Palette& palette) {
+  if (!state.is(ValueKind::record)) return wrapped(palette, field_text(state), "  ");
+  std::vector<ValueRef> fields = state.items();
+  std::erase_if(fields, [&](ValueRef field) { return field.key() == variables.key(); });
+  return fields_text(fields, palette, field_text) +
+         (variables.is_blank() ? "" : "\nIts variables:\n") +
+         fields_text(variables.items(), palette, variable_text);
 }
 
 std::string step_text(const NodeState& state, const Names& names, const Palette& palette) {
@@ -202,10 +157,8 @@ std::vector<std::string> folder_changes(const FileImage& before, const FileImage
 
 std::string state_text(const NodeState& state, const Scenario& scenario, uint64_t seed,
                        const Names& names, const Palette& palette, const FileImage* folder_before) {
-  const bool has_names = !state.named_now.empty();  // a live recording has none
-  const std::string& json = has_names ? state.named_now : state.now;
-  ordered_json now = ordered_json::parse(json);
-  if (!has_names) add_time_units("", now);
+  const bool has_names = !state.named_now.empty();
+  const ValueTree now = ValueTree::parse(has_names ? state.named_now : state.now);
   std::string out = palette.paint(Colour::bold, names.node(state.node)) + " in " + scenario.name +
                     ", seed " + std::to_string(seed) + ", at event " + std::to_string(state.event) +
                     ", " + format_seconds(state.time.ns) + "\n";
@@ -218,21 +171,22 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                                "(Inside {}, fields that are 0, false or empty are omitted. Times "
                                "without a unit are in nanoseconds.)"),
                  "  ");
-  const std::string variables = state.folder ? take_variables(now, palette) : "";
-  out += fields_text(now, palette) + variables + folder_text(state, palette) +
+  ValueRef variables = now.root().member("variables");
+  if (!state.folder || !variables.is(ValueKind::record)) variables = {};
+  out += state_sections(now.root(), variables, palette) + folder_text(state, palette) +
          step_text(state, names, palette);
   if (state.before.empty()) return out;
   std::vector<std::string> changes;
   if (folder_before != nullptr && state.folder)
     changes = folder_changes(*folder_before, *state.folder);
-  for (const FieldChange& change :
-       state_changes(has_names ? state.named_before : state.before, json, kMostBytes)) {
-    const bool repeats_log = !variables.empty() && change.path.starts_with("last_log_lines");
-    if (!repeats_log) changes.push_back(change.text());
+  const ValueTree before = ValueTree::parse(has_names ? state.named_before : state.before);
+  for (const ShownChange& change : shown_changes(before.root(), now.root(), kMostBytes)) {
+    const bool repeats_log = !variables.is_blank() && change.field == "last_log_lines";
+    if (!repeats_log) changes.push_back(change.whole.text());
   }
   out += changes.empty()
              ? "\nThe step changed " +
-                   std::string(state.folder && variables.empty()
+                   std::string(state.folder && variables.is_blank()
                                    ? "no file. Ordain does not see a program's memory.\n"
                                    : "nothing.\n")
              : "\nThe step changed:\n";

@@ -1,6 +1,6 @@
 #include <map>
 
-#include "sim/base/strings.h"
+#include "sim/base/value_tree.h"
 #include "sim/core/group_names.h"
 #include "tools/explorer/answers.h"
 
@@ -10,31 +10,11 @@ namespace {
 // The members of a state, each as JSON.
 using Fields = std::map<std::string, std::string, std::less<>>;
 
-// The end of the JSON value or key that begins at `at`, which no blank interrupts.
-size_t end_of_value(std::string_view json, size_t at) {
-  for (int depth = 0; at < json.size(); ++at) {
-    const char c = json[at];
-    if (c == '"') at = closing_quote(json, at);
-    if (depth == 0 && (c == ',' || c == ':' || c == '}' || c == ']')) break;
-    if (c == '{' || c == '[') ++depth;
-    if (c == '}' || c == ']') --depth;
-  }
-  return at;
-}
-
 // What is no object has one member, "state".
-Fields split(std::string_view json) {
+Fields split(ValueRef state) {
+  if (!state.is(ValueKind::record)) return {{"state", std::string(state.json())}};
   Fields out;
-  if (json.substr(0, 1) != "{") {
-    out.emplace("state", json);
-    return out;
-  }
-  for (size_t at = 1; at < json.size() && json[at] != '}';) {
-    const size_t colon = end_of_value(json, at);
-    const size_t end = end_of_value(json, colon + 1);
-    out.emplace(json.substr(at + 1, colon - at - 2), json.substr(colon + 1, end - colon - 1));
-    at = json[end] == ',' ? end + 1 : end;
-  }
+  for (const ValueRef member : state.items()) out.emplace(member.name(), member.json());
   return out;
 }
 
@@ -74,13 +54,13 @@ class ChangeWriter {
   };
 
   Known look(const World& world, NodeId node) {
-    text_.clear();
     const GroupNames inside(world.groups(), world.groups().of(node));
-    JsonWriter writer(text_, &inside);
     const NodeTable& table = world.table(node);
     const uint32_t slot = world.slot(node);
-    only_.empty() ? table.write_json(slot, writer) : table.write_fields(slot, only_, writer);
-    return {split(text_), world.is_up(node), world.is_paused(node)};
+    const ValueTree state = ValueTree::written(&inside, [&](JsonWriter& writer) {
+      only_.empty() ? table.write_json(slot, writer) : table.write_fields(slot, only_, writer);
+    });
+    return {split(state.root()), world.is_up(node), world.is_paused(node)};
   }
 
   void compare(const World& world, NodeId node, uint32_t step) {
@@ -119,7 +99,6 @@ class ChangeWriter {
   const OpenedRun& run_;
   const std::vector<std::string>& only_;
   std::string& out_;
-  std::string text_;
   std::vector<Known> known_;
   bool any_ = false;
 };

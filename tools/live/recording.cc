@@ -27,8 +27,8 @@ std::string recorded_engine(const std::string& folder) {
   return text.substr(0, text.find_first_of("\r\n"));
 }
 
-std::string state_json_of(const Machine& machine) {
-  const GroupNames inside(machine.groups(), machine.group());
+std::string state_json_of(const Machine& machine, JsonUse use = JsonUse::data) {
+  const GroupNames inside(machine.groups(), machine.group(), use);
   std::string out;
   JsonWriter writer(out, &inside);
   machine.table().write_json(machine.slot(), writer);
@@ -131,12 +131,14 @@ api::NodeState Recording::inspect(const std::string& node, std::optional<uint64_
   }
   TapeViewer viewer;
   viewer.before = [&](uint64_t number, const Input& input, const Machine& machine) {
-    if (number == state.event && input.kind != InputKind::start)
-      state.before = state_json_of(machine);
+    if (number != state.event || input.kind == InputKind::start) return;
+    state.before = state_json_of(machine);
+    state.named_before = state_json_of(machine, JsonUse::text);
   };
   viewer.after = [&](uint64_t number, const Input& input, const Machine& machine) {
     if (number != state.event) return;
     state.now = state_json_of(machine);
+    state.named_now = state_json_of(machine, JsonUse::text);
     state.time = {input.now.ns};
     state.step = {taped_event(input, state.node, number)};
   };

@@ -14,6 +14,7 @@
 #include "protocols/sharding/ring/state_layout.h"
 #include "protocols/sharding/ring/tell.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/run/export/run_values.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"
@@ -236,6 +237,8 @@ void register_protocol(Registry& registry) {
   out.declare_reporters(ReportedBy::servers, out.facts);
   out.declare_reporters(ReportedBy::clients, fact_types<RingAnnounced, RingSettled, Found>());
   out.field_meanings = {{"key", FieldMeaning::key}, {"tokens", FieldMeaning::hash}};
+  // Only reports learn of this hash, because saved stories may compare it with any number.
+  out.naming.numbers = std::make_shared<DeclaredNumbers>(DeclaredNumbers{{}, {"hash"}});
   out.max_servers = NodeBits::kMost;
   out.core = core;
   out.build = build;

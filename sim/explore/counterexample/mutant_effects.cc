@@ -13,6 +13,7 @@
 #include "sim/platform/run_ahead.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/run_values.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/without_mutants.h"
 
@@ -26,15 +27,19 @@ constexpr size_t kBriefEffects = 2 * kSummaryWidth - 10, kFullEffects = 320;  //
 struct StepAction {
   std::string text;
   NodeId to{};
-  std::string fields{};  // JSON
+  ValueTree fields{};
   bool awaits_disk = false;
-  friend bool operator==(const StepAction&, const StepAction&) = default;
+  std::string own_fields{};  // those that differ in the other version
+  friend bool operator==(const StepAction& a, const StepAction& b) {
+    return a.text == b.text && a.to == b.to && a.fields.root() == b.fields.root() &&
+           a.awaits_disk == b.awaits_disk;
+  }
 };
 
 // One of the two versions of a step.
 struct StepVersion {
   std::vector<StepAction> actions;
-  std::string state;
+  ValueTree state;
   std::vector<std::string>
       disk_order{};  // the texts of its actions on the disk, without repetitions
 };
@@ -72,10 +77,9 @@ std::vector<std::pair<TraceEvent, bool>> done_and_waiting(const World& world, No
 StepVersion version_of(const World& world, NodeId node, const std::vector<Effect>& writes,
                        const Names& names, const Narrator& narrator) {
   const auto fields_of = [&](const Payload& payload, uint16_t channel) {
-    const GroupNames inside = names.inside(channel, JsonUse::long_text);
-    return to_json(payload, &inside);
+    return message_tree(payload, channel, names, JsonUse::long_text);
   };
-  StepVersion out{{}, state_of(world, node)};
+  StepVersion out{{}, state_tree(world, node)};
   for (const auto& [event, waits] : done_and_waiting(world, node)) {
     if (event.kind == EventKind::send && event.payload) {
       out.actions.push_back({"sends " + std::string(event.payload.name()), event.peer,
@@ -83,7 +87,7 @@ StepVersion version_of(const World& world, NodeId node, const std::vector<Effect
     } else if (event.kind == EventKind::operation) {
       out.actions.push_back({event_sentence(event, names)});
     } else if (event.kind == EventKind::fact && !event.fact.is_bookkeeping()) {
-      out.actions.push_back({fact_sentence(event, names, narrator), kNoNode, "", waits});
+      out.actions.push_back({fact_sentence(event, names, narrator), kNoNode, {}, waits});
     }
   }
   const size_t first_write = out.actions.size();
@@ -107,25 +111,25 @@ StepVersion version_of(const World& world, NodeId node, const std::vector<Effect
 
 // Describes the fields in which two values differ by those of the first: "term=1". With the value
 // `before` the step, a field reads "term: 2 -> 1" or "term stays 2".
-std::vector<std::string> differing_fields(const std::string& own, const std::string& other,
-                                          const std::string& before = "") {
-  const std::vector<FieldChange> changes =
-      before.empty() ? std::vector<FieldChange>() : state_changes(before, own, kLongestEffectValue);
+std::vector<std::string> differing_fields(const ValueTree& own, const ValueTree& other,
+                                          ValueRef before = {}) {
+  const auto changes_from = [&](ValueRef value) {
+    return shown_changes(value, own.root(), kLongestEffectValue);
+  };
+  const std::vector<ShownChange> changes = changes_from(before ? before : own.root());
   std::vector<std::string> out, lacking;
-  for (const FieldChange& field :
-       simplest_changes(state_changes(other, own, kLongestEffectValue), kMostEffectFields)) {
-    if (field.after.empty())
-      lacking.push_back(with_short_numbers(field.path) + " lacks " + field.before);
+  for (const ShownChange& found : simplest_changes(changes_from(other.root()), kMostEffectFields)) {
+    const FieldChange& field = found.brief;
+    if (field.after.empty()) lacking.push_back(field.path + " lacks " + field.before);
     if (field.after.empty() || field.after == field.before) continue;
-    const auto change = std::find_if(changes.begin(), changes.end(), [&](const FieldChange& one) {
-      return one.path.starts_with(field.path) || field.path.starts_with(one.path);
-    });
-    const bool is_same = change != changes.end() && change->path == field.path &&
-                         change->after == field.after && change->before != "none";
-    const bool stays = !before.empty() && change == changes.end();
+    const auto change = std::find_if(changes.begin(), changes.end(),
+                                     [&](const ShownChange& one) { return one.overlaps(found); });
+    const bool is_same = change != changes.end() && change->places == found.places &&
+                         change->brief.after == field.after && !change->is_new;
+    const bool stays = before && change == changes.end();
     const char* verb = field.before.empty() ? " has " : stays ? " stays " : "=";
-    const std::string path = field.path.empty() ? "value" : with_short_numbers(field.path);
-    out.push_back(is_same ? FieldChange{path, change->before, change->after}.text()
+    const std::string path = field.path.empty() ? "value" : field.path;
+    out.push_back(is_same ? FieldChange{path, change->brief.before, field.after}.text()
                           : path + verb + field.after);
   }
   return out.empty() ? lacking : out;
@@ -144,7 +148,7 @@ std::vector<std::string> own_actions(const StepVersion& own, std::vector<StepAct
       return other.text == action.text && other.to == action.to;
     });
     action.awaits_disk = action.awaits_disk && similar != others.end() && !similar->awaits_disk;
-    action.fields =
+    action.own_fields =
         similar == others.end() ? "" : join(differing_fields(action.fields, similar->fields), ", ");
   }
   std::vector<std::string> out;
@@ -152,7 +156,7 @@ std::vector<std::string> own_actions(const StepVersion& own, std::vector<StepAct
     const StepAction first = left.front();
     std::vector<NodeId> receivers;
     std::erase_if(left, [&](const StepAction& action) {
-      const bool is_alike = action.text == first.text && action.fields == first.fields &&
+      const bool is_alike = action.text == first.text && action.own_fields == first.own_fields &&
                             action.awaits_disk == first.awaits_disk;
       if (is_alike && action.to.valid() &&
           std::find(receivers.begin(), receivers.end(), action.to) == receivers.end())
@@ -161,16 +165,16 @@ std::vector<std::string> own_actions(const StepVersion& own, std::vector<StepAct
     });
     out.push_back(first.text +
                   (receivers.empty() ? "" : " to " + node_list(receivers, names, ", ")) +
-                  (first.fields.empty() ? "" : " with " + first.fields) +
+                  (first.own_fields.empty() ? "" : " with " + first.own_fields) +
                   (first.awaits_disk ? " only once its write is durable" : ""));
   }
   return out;
 }
 
 // Actions come before the last of the fields. A phrase that does not fit is left out.
-std::string differences(const StepVersion& own, const StepVersion& other, const std::string& before,
+std::string differences(const StepVersion& own, const StepVersion& other, const ValueTree& before,
                         size_t room, const Names& names) {
-  std::vector<std::string> parts = differing_fields(own.state, other.state, before);
+  std::vector<std::string> parts = differing_fields(own.state, other.state, before.root());
   const std::vector<std::string> actions = own_actions(own, other.actions, names);
   parts.insert(parts.end() - (parts.size() == kMostEffectFields ? 1 : 0), actions.begin(),
                actions.end());
@@ -191,8 +195,7 @@ std::string differences(const StepVersion& own, const StepVersion& other, const 
 
 // Returns nothing if no difference is visible.
 std::vector<StepReport> compare_versions(const StepVersion& mutant, const StepVersion& correct,
-                                         const std::string& before, size_t room,
-                                         const Names& names) {
+                                         const ValueTree& before, size_t room, const Names& names) {
   const std::string wrong = differences(mutant, correct, before, room, names);
   const std::string right = differences(correct, mutant, before, room, names);
   if (wrong == right) return {};
@@ -262,7 +265,7 @@ void describe_mutant_effects(const RunSpec& spec, const RunSpec& correct, uint64
     if (platform::asks_to_stop(stop)) throw Interrupted{};
     const auto wanted = by_call.extract(call);
     const NodeId node = wanted ? wanted.mapped()->mutant->node : kNoNode;
-    const std::string before = node.valid() && call > 0 ? state_of(world, node) : "";
+    const ValueTree before = node.valid() && call > 0 ? state_tree(world, node) : ValueTree();
     if (call > 0) {
       world.trace().forget_events();
       writes.clear();

@@ -11,6 +11,7 @@
 #include "sim/explore/counterexample/key_causes.h"
 #include "sim/explore/counterexample/late_timers.h"
 #include "sim/explore/counterexample/mutant_effects.h"
+#include "sim/explore/counterexample/program_wakes.h"
 #include "sim/explore/counterexample/related_steps.h"
 #include "sim/explore/counterexample/standstill.h"
 #include "sim/explore/counterexample/step_collector.h"
@@ -21,6 +22,7 @@
 #include "sim/platform/run_ahead.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/run_values.h"
 #include "sim/scenario/teller.h"
 
 namespace ordain {
@@ -78,7 +80,7 @@ void add_changes_and_writes(Run run, std::vector<TracedStep>& traced,
     looks.emplace(traced[i].first_call - 1, i);
     looks.emplace(traced[i].last_call, i);
   }
-  std::vector<std::string> before(traced.size());
+  std::vector<ValueTree> before(traced.size());
   mark_steps_before_crashes(run.world(), traced);
   std::vector<Effect> writes;
   run.world().log_writes(writes);
@@ -93,16 +95,17 @@ void add_changes_and_writes(Run run, std::vector<TracedStep>& traced,
         if (step != nullptr && calls < step->last_call) step->writes.push_back(std::move(write));
       }
     }
-    std::string state = state_of(run.world(), traced[i].trigger.node);
+    ValueTree state = state_tree(run.world(), traced[i].trigger.node);
     if (call < traced[i].first_call) {
       before[i] = std::move(state);
       if (traced[i].precedes_crash) in_progress[traced[i].trigger.node] = &traced[i];
       continue;
     }
-    std::vector<FieldChange>& changes = out[i].changes;
-    changes = state_changes(std::exchange(before[i], {}), state, kLongestValue);
+    std::vector<ShownChange>& changes = traced[i].changes;
+    changes = shown_changes(std::exchange(before[i], {}).root(), state.root(), kLongestValue);
     out[i].omitted_changes = changes.size() - std::min(changes.size(), kMostChanges);
     changes.resize(changes.size() - out[i].omitted_changes);
+    out[i].changes = whole_changes(changes);
   }
 }
 
@@ -113,13 +116,13 @@ std::vector<HealedState> states_after(Run run, const std::function<bool(const Ru
                                       const RecordStepsOptions& options) {
   constexpr size_t kNameWidth = 4;
   const World& world = run.world();
-  std::map<NodeId, std::string> initial;
-  for (const NodeId node : nodes) initial[node] = state_of(world, node);
+  std::map<NodeId, ValueTree> initial;
+  for (const NodeId node : nodes) initial[node] = state_tree(world, node);
   while (goes_on(run) && run.step()) throw_if_stopped(options);
   std::vector<NodeSnapshot> snapshots;
   for (const auto& [node, before] : initial) {
     if (world.is_up(node))
-      snapshots.push_back({world.groups().name(node), state_of(world, node), before});
+      snapshots.push_back({world.groups().name(node), state_tree(world, node), before});
   }
   const std::vector<std::string> texts = state_excerpts(
       snapshots, std::max<size_t>(lines, 2) * kSummaryWidth, lines * kSummaryWidth - kNameWidth);
@@ -127,7 +130,8 @@ std::vector<HealedState> states_after(Run run, const std::function<bool(const Ru
   out.reserve(snapshots.size());
   for (size_t i = 0; i < snapshots.size(); ++i) {
     out.push_back({snapshots[i].node,
-                   state_changes(snapshots[i].initial, snapshots[i].state, kLongestValue),
+                   whole_changes(shown_changes(snapshots[i].initial.root(),
+                                               snapshots[i].state.root(), kLongestValue)),
                    texts[i].empty() ? "as at the start" : texts[i]});
   }
   return out;
@@ -210,17 +214,6 @@ std::string ending_of(const Violation& violation, const FactPhrases& phrases) {
   return phrases.shows_messages ? sentence.substr(0, end) : sentence;
 }
 
-// The long form of a step keeps its keys.
-void shorten_keys(NumberedSteps& out) {
-  const auto shorten = [](std::string& text) { text = with_short_keys(std::move(text)); };
-  for (NumberedStep& step : out.steps) {
-    shorten(step.summary);
-    shorten(step.gist);
-    for (StepReport& report : step.key_reports) shorten(report.text);
-  }
-  for (KeyCause& cause : out.causes) shorten(cause.text);
-}
-
 // `core` has the nodes that the liveness phase keeps.
 std::vector<NumberedStep> word_steps(std::vector<TracedStep>& traced,
                                      const std::vector<NodeId>& core, const Names& names,
@@ -267,9 +260,11 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   StepFolder folder(violation, names.groups(), collector);
   Headline headline(spec.groups[violation.group].leader);
   Standstill standstill(names);
+  ProgramWakes wakes;
   const uint64_t calls = collect_steps(run, violation, options, timers, collector, folder,
                                        [&](const TraceEvent& event) {
                                          headline.take(event);
+                                         if (phrases.shows_messages) wakes.take(event, run.world());
                                          if (!phrases.hides_packets) standstill.take(event);
                                        });
   out.standstill = standstill.reports(violation);
@@ -292,6 +287,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   }
   if (correct != nullptr)
     describe_mutant_effects(spec, *correct, seed, phrases, options.stop, traced);
+  wakes.describe(spec, seed, options.stop, traced);
   out.causes = key_causes(traced, violation, names, phrases);
   out.steps = word_steps(traced, run.core(), names, phrases);
   if (!phrases.shows_messages) {
@@ -300,7 +296,6 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
     add_states(spec, seed, names.groups(), calls, options, out);
   }
   summarise_steps(traced, violation, names, phrases, out.steps);
-  if (!out.of_programs) shorten_keys(out);
   folder.add_entries(out.steps);
   if (options.events != nullptr) *options.events = events_of(traced);
   out.ending = single_line(out.liveness ? liveness_ending(violation, spec, run)

@@ -2,150 +2,14 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "sim/base/text.h"
 #include "sim/core/liveness_keys.h"
-#include "sim/run/export/brief.h"
+#include "sim/explore/counterexample/shown_changes.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
-
-constexpr size_t kDeepestPath = 16, kHashDigits = 16;
-constexpr size_t kSmallValue = 40;  // bytes of JSON
-
-using JsonParts = std::vector<std::string_view>;
-using JsonMembers = std::vector<std::pair<std::string_view, std::string_view>>;
-
-// Returns false unless the value is an object, or a map that was written as a list of pairs.
-bool read_members(std::string_view json, JsonMembers& out) {
-  const JsonParts parts = json_parts(json);
-  if (json.starts_with('{')) {
-    for (size_t i = 0; i + 1 < parts.size(); i += 2) out.emplace_back(parts[i], parts[i + 1]);
-    return true;
-  }
-  std::set<std::string_view> keys;
-  for (const std::string_view part : parts) {
-    const JsonParts pair = part.starts_with('[') ? json_parts(part) : JsonParts();
-    if (pair.size() != 2 || !keys.insert(pair[0]).second) return false;
-    out.emplace_back(pair[0], pair[1]);
-  }
-  return true;
-}
-
-class StateDiff {
- public:
-  explicit StateDiff(size_t limit) : limit_(limit) {}
-
-  void compare(const std::string& path, std::string_view before, std::string_view after,
-               size_t depth) {
-    if (before == after) return;
-    const auto both = [&](char c) { return before.starts_with(c) && after.starts_with(c); };
-    if (depth == kDeepestPath || !(both('{') || both('[')) ||
-        (both('[') && is_small(before) && is_small(after))) {
-      replace(path, before, after);
-    } else if (JsonMembers old, now; read_members(before, old) && read_members(after, now)) {
-      const size_t known = changes_.size();
-      compare_members(path, old, now, both('{'), depth + 1);
-      if (depth == 0 || changes_.size() < known + 2 || !is_small(before) || !is_small(after))
-        return;
-      changes_.resize(known);  // a small record, such as a ballot, reads better as a whole
-      replace(path, before, after);
-    } else {
-      compare_lists(path, json_parts(before), json_parts(after), depth + 1);
-    }
-  }
-
-  std::vector<FieldChange> take() { return std::move(changes_); }
-
- private:
-  static bool is_small(std::string_view json) {
-    return json.size() <= kSmallValue && json.find_first_of("{[", 1) == json.npos;
-  }
-
-  void replace(const std::string& path, std::string_view before, std::string_view after) {
-    FieldChange change{path, value_text(path, before), value_text(path, after)};
-    if (change.before == "[]" && change.after.starts_with('{')) change.before = "{}";  // a set
-    if (change.after == "[]" && change.before.starts_with('{')) change.after = "{}";
-    changes_.push_back(std::move(change));
-  }
-
-  // An entry that is stored under a hash goes by its member `key`, if it has one.
-  std::string entry_name(std::string_view key, std::string_view value) const {
-    if (key.size() >= kHashDigits && parse_u64(key)) {
-      for (const JsonField& field : json_fields(value)) {
-        if (field.key == "key")
-          return (parse_u64(field.value) ? "k" : "") + value_text("", field.value);
-      }
-    }
-    return value_text("", key);
-  }
-
-  void compare_members(const std::string& path, const JsonMembers& before, const JsonMembers& after,
-                       bool named, size_t depth) {
-    const auto path_of = [&](std::string_view key, std::string_view value) {
-      if (!named) return path + "[" + entry_name(key, value) + "]";
-      const std::string name(key.substr(1, key.size() - 2));
-      return (path.empty() ? "" : path + ".") + shortened(name, limit_);
-    };
-    std::map<std::string_view, std::string_view> old(before.begin(), before.end());
-    for (const auto& [key, value] : after) {
-      const auto found = old.find(key);
-      if (found == old.end()) {
-        changes_.push_back({path_of(key, value), "none", value_text(path_of(key, value), value)});
-        continue;
-      }
-      if (found->second != value) compare(path_of(key, value), found->second, value, depth);
-      old.erase(found);
-    }
-    for (const auto& [key, value] : old) {
-      changes_.push_back({path_of(key, value), value_text(path_of(key, value), value), "none"});
-    }
-  }
-
-  // Skips the equal elements at both ends, so that a queue that loses its head is one change.
-  void compare_lists(const std::string& path, JsonParts before, JsonParts after, size_t depth) {
-    size_t first = 0;
-    while (first < std::min(before.size(), after.size()) && before[first] == after[first]) ++first;
-    while (first < std::min(before.size(), after.size()) && before.back() == after.back()) {
-      before.pop_back();
-      after.pop_back();
-    }
-    if (before.size() == after.size()) {
-      for (size_t i = first; i < after.size(); ++i) {
-        if (before[i] != after[i]) {
-          compare(path + "[" + ordinal_of(i) + "]", before[i], after[i], depth);
-        }
-      }
-      return;
-    }
-    if (before.size() > first) changes_.push_back({path, elements_text(before, first), ""});
-    if (after.size() > first) changes_.push_back({path, "", elements_text(after, first)});
-  }
-
-  std::string elements_text(const JsonParts& list, size_t first) const {
-    std::string out;
-    size_t next = first;
-    for (; next < list.size() && out.size() <= limit_ / 2; ++next) {
-      out += (out.empty() ? "" : " ") + value_text("", list[next]);
-    }
-    return next == list.size() ? out : out + " and " + std::to_string(list.size() - next) + " more";
-  }
-
-  std::string value_text(const std::string& path, std::string_view json) const {
-    if (json == "null") return "none";
-    if (is_label(json)) return shortened(brief(json, 4 * limit_), limit_);
-    std::string key = path.substr(path.find_last_of(".] ") + 1);
-    std::erase_if(key, [](char c) { return c != '_' && (c < 'a' || c > 'z'); });
-    const std::string member = "{\"" + key + "\":" + std::string(json) + "}";
-    const std::string text = with_readable_numbers(brief(member, 4 * limit_ + key.size()));
-    return shortened(text.substr(key.size() + 1), limit_);
-  }
-
-  size_t limit_;
-  std::vector<FieldChange> changes_;
-};
 
 std::string readable_number(std::string_view key, std::string_view digits) {
   if (digits == "-9223372036854775808" || digits == "9223372036854775807") return "never";
@@ -165,21 +29,22 @@ std::string FieldChange::text() const {
 
 std::vector<FieldChange> state_changes(std::string_view before, std::string_view after,
                                        size_t limit) {
-  StateDiff diff(limit);
-  diff.compare("", before, after, 0);
-  return diff.take();
+  return whole_changes(
+      shown_changes(ValueTree::parse(before).root(), ValueTree::parse(after).root(), limit));
 }
 
 std::vector<JsonField> json_fields(std::string_view json) {
-  JsonMembers members;
-  if (json.starts_with('{')) read_members(json, members);
+  const ValueTree tree = ValueTree::parse(json);
   std::vector<JsonField> out;
-  out.reserve(members.size());
-  for (const auto& [key, value] : members) out.push_back({key.substr(1, key.size() - 2), value});
+  for (const ValueRef member : tree.root().items()) {
+    if (!member.key()) continue;
+    out.push_back({json.substr(member.key().offset() + 1, member.name().size()),
+                   json.substr(member.offset(), member.json().size())});
+  }
   return out;
 }
 
-size_t json_length(std::string_view list) { return json_parts(list).size(); }
+size_t json_length(std::string_view list) { return ValueTree::parse(list).root().size(); }
 
 bool names_a_hash(std::string_view key) {
   return key.ends_with("hash") || key.ends_with("checksum") || key.ends_with("digest");
@@ -205,7 +70,7 @@ std::string time_with_unit(std::string_view key, int64_t value) {
 
 // Returns the text unchanged if different numbers would look equal.
 std::string with_short_numbers(std::string text) {
-  constexpr size_t kShownDigits = 4, kDecimals = 3;
+  constexpr size_t kHashDigits = 16, kShownDigits = 4, kDecimals = 3;
   std::map<std::string, std::string> meanings;
   std::string out = text;
   for (size_t at = 0; (at = out.find_first_of("0123456789", at)) != out.npos;) {

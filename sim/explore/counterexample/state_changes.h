@@ -1,4 +1,5 @@
-// The difference between two states of a node, field by field, for people.
+// The difference between two states of a node, field by field, for people. These functions are for
+// callers that have only text. Ordain's reports have typed values (shown_changes.h).
 #pragma once
 
 #include <cstdint>
@@ -43,7 +44,7 @@ std::string time_with_unit(std::string_view key, int64_t value);
 std::string with_readable_numbers(std::string_view fields);
 
 // Abbreviates numbers that no reader needs in full: a hash to "#2484", a key of the liveness check
-// to "check4", and a duration to three decimals. state.js does the same.
+// to "check4", and a duration to three decimals.
 std::string with_short_numbers(std::string text);
 
 }  // namespace ordain

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/core/trace.h"
-#include "sim/explore/counterexample/state_changes.h"
+#include "sim/explore/counterexample/shown_changes.h"
 #include "sim/run/export/names.h"
 
 namespace ordain {
@@ -33,9 +33,9 @@ class KeyFields {
   std::string of(const TraceEvent& event, size_t room) const;
 
  private:
-  std::string json_of(const TraceEvent& event) const;
+  ValueTree tree_of(const TraceEvent& event) const;
   bool varies(const std::string& type, const std::string& path) const;
-  std::string value_text(const std::string& type, const JsonField& field, size_t room) const;
+  std::string value_text(const std::string& type, ValueRef field, size_t room) const;
 
   const Names& names_;
   bool verbatim_;
@@ -43,22 +43,15 @@ class KeyFields {
   std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and path
 };
 
-// Returns whether the change is that of a number, of a nested field or of a long value.
-bool is_bookkeeping(const FieldChange& change);
 // Returns the simplest changes that fit into `room` bytes, and names the other changed fields:
 // "role: follower -> leader; term: 1 -> 2; also log, votes".
-std::string key_changes(const std::vector<FieldChange>& changes, size_t room);
+std::string key_changes(const std::vector<ShownChange>& changes, size_t room);
 // Returns the `most` simplest changes in their order, and those of hashes only if no other exists.
-std::vector<FieldChange> simplest_changes(const std::vector<FieldChange>& changes, size_t most);
-
-// Abbreviates only the long keys of a sentence: "check4". Its other numbers are what it states.
-std::string with_short_keys(std::string sentence);
-
-std::string state_of(const World& world, NodeId node);  // as JSON, with display names
+std::vector<ShownChange> simplest_changes(const std::vector<ShownChange>& changes, size_t most);
 
 struct NodeSnapshot {
   std::string node;
-  std::string state, initial;  // from state_of()
+  ValueTree state, initial;
 };
 // Returns a text for each node: "role=leader term=2". A state that fits into `whole` bytes is shown
 // whole. Otherwise `room` bytes have the fields in which nodes of its kind differ, and then those

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/base/value_tree.h"
 #include "sim/core/output.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -31,10 +32,11 @@ std::string repeatable_text(const TraceEvent& event) {
     return text;
   }
   if (event.kind != EventKind::send && event.kind != EventKind::deliver) return "";
-  std::string text = to_json(event.payload);
-  for (const char* id : {"\"msg_id\":", "\"in_reply_to\":"}) {
-    const size_t at = text.find(id);
-    if (at != text.npos) text.erase(at, text.find_first_of(",}", at) - at);
+  const ValueTree body = ValueTree::of(event.payload);
+  std::string text;
+  for (const ValueRef field : body.root().items()) {
+    if (field.name() != "msg_id" && field.name() != "in_reply_to")  // Maelstrom reserves them
+      text.append(field.key().json()).append(field.json());
   }
   return text.append(event.payload.name()).append(enum_name(event.kind)) +
          std::to_string(event.peer.value);

@@ -71,15 +71,17 @@ class StepSummariser {
         kind == EventKind::deliver && !out.highlighted && !fields_.summary_of(step.trigger).empty();
     // A restart matters for the state that it loses.
     const bool restarts = kind == EventKind::start;
+    const auto is_bookkeeping = [](const ShownChange& change) { return change.is_bookkeeping(); };
     const bool is_volatile = step.precedes_crash && step.writes.empty() &&
                              kind == EventKind::deliver &&
-                             !std::all_of(out.changes.begin(), out.changes.end(), is_bookkeeping);
+                             !std::all_of(step.changes.begin(), step.changes.end(), is_bookkeeping);
     const bool is_compared = step.mutant_reports.size() > 1;  // which shows the key changes
     if (step.numbered && names_.groups().is_server(step.trigger.node) && !is_compared &&
         ((!has_meaning && !is_summarised) || restarts || is_volatile || step.explains_mutant)) {
-      std::vector<FieldChange> shown = out.changes;
-      std::erase_if(shown, [&](const FieldChange& change) {  // the step itself says so
-        return restarts && (change.path == "life" || change.path.ends_with("incarnation"));
+      std::vector<ShownChange> shown = step.changes;
+      std::erase_if(shown, [&](const ShownChange& change) {  // it counts restarts or starts
+        return restarts &&
+               (change.counts_to == step.trigger.a || change.counts_to == step.trigger.a + 1);
       });
       const bool is_key_step =
           step.explains_mutant || (out.highlighted && kind != EventKind::timer && !step.in_cycle);

@@ -7,11 +7,10 @@
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/explore/counterexample/selector.h"
-#include "sim/explore/counterexample/state_changes.h"
-#include "sim/run/export/brief.h"
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/run_values.h"
 
 namespace ordain {
 namespace {
@@ -31,7 +30,7 @@ class StepWording {
       : step_(step),
         names_(names),
         narrator_(names, phrases),
-        verbatim_(phrases.shows_messages),
+        digits_(phrases.shows_messages ? Digits::exact : Digits::readable),
         is_start_(step.first_call == 0 && !phrases.hides_packets) {}
 
   NumberedStep word() {
@@ -53,6 +52,7 @@ class StepWording {
     if (event.node.valid() && !is_start_) out_.node = names_.node(event.node);
     out_.text = is_start_ ? "the nodes start"
                           : single_line(narrator_.entry(event).value_or(TimelineEntry{}).text);
+    if (!step_.wake.empty()) out_.text = out_.node + single_line(step_.wake);
     if (step_.is_byzantine) mark_byzantine_node();
     out_.text += trigger_phrase(event);
     if (step_.overlaps_stall) out_.text += ", invoked at " + format_seconds(step_.invoked.ns);
@@ -88,13 +88,13 @@ class StepWording {
     out_.text = "Byzantine " + out_.text + (is_of_twin ? " in its twin" : "");
   }
 
-  // The numbers in a program's messages may mean anything.
-  std::string readable(const std::string& fields) const {
-    return shortened(single_line(verbatim_ ? fields : with_readable_numbers(fields)),
-                     kLongestStepText);
-  }
   std::string fields_of(const TraceEvent& event) const {
-    return readable(payload_text(event, names_, 2 * kLongestStepText));
+    return single_line(print_message(event, names_, kLongestStepText, digits_));
+  }
+  std::string plain_fact_text(const TraceEvent& event) const {
+    if (event.fact.type == nullptr) return single_line(event_text(event, names_));
+    const std::string words = detail_predicate(event, names_);
+    return words.empty() ? single_line(print_fact(event, names_, digits_)) : words;
   }
   void report(const char* kind, const std::string& text) {
     out_.reports.push_back({kind, shortened(single_line(text), kLongestStepText)});
@@ -118,9 +118,7 @@ class StepWording {
     } else if (const auto entry = narrator_.entry(event, Importance::notable)) {
       if (repeats_.take(event) != FactRepeat::result) report("fact", entry->text);
     } else {
-      const std::string words = event.fact.type != nullptr ? detail_predicate(event, names_) : "";
-      add_plain_fact(subject + (words.empty() ? readable(event_text(event, names_)) : words),
-                     extends);
+      add_plain_fact(subject + plain_fact_text(event), extends);
     }
   }
 
@@ -155,7 +153,7 @@ class StepWording {
   const Names& names_;
   Narrator narrator_;
   RepeatedFacts repeats_;
-  bool verbatim_;
+  Digits digits_;  // the numbers in a program's messages may mean anything
   bool is_start_;
   bool open_facts_ = false;  // the last report consists of facts without a sentence
   NumberedStep out_;
@@ -166,7 +164,8 @@ class StepWording {
 std::string fact_sentence(const TraceEvent& event, const Names& names, const Narrator& narrator) {
   if (const auto entry = narrator.entry(event, Importance::notable)) return entry->text;
   const std::string predicate = detail_predicate(event, names);
-  if (predicate.empty()) return with_readable_numbers(event_sentence(event, names));
+  if (predicate.empty())
+    return names.node(event.node) + " reports " + print_fact(event, names, Digits::readable);
   return names.node(event.node) + " " + predicate;
 }
 

@@ -9,6 +9,7 @@
 #include "sim/core/effect.h"
 #include "sim/explore/counterexample/late_messages.h"
 #include "sim/explore/counterexample/numbered_steps.h"
+#include "sim/explore/counterexample/shown_changes.h"
 #include "sim/run/planted_steps.h"
 
 namespace ordain {
@@ -41,8 +42,10 @@ struct TracedStep {
   bool in_cycle = false;
   bool precedes_crash = false;        // of its node, which has a disk
   std::vector<Effect> writes;         // only with `precedes_crash`
+  std::vector<ShownChange> changes;   // of its node's state
   Time invoked;                       // of an operation on real servers
   std::optional<PlantedStep> mutant;  // the first of its calls in which a mutant took effect
+  std::string wake;  // of a program: the words that follow its name (program_wakes.h)
 
   // The selector sets these.
   Relevance relevance = Relevance::routine;

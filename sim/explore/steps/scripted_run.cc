@@ -5,7 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/core/group_names.h"
 #include "sim/explore/steps/quiet_scenario.h"
-#include "sim/run/export/brief.h"
+#include "sim/run/export/value_text.h"
 
 namespace ordain::stepwise {
 namespace {
@@ -236,12 +236,10 @@ void ScriptedRun::list_pending(NodeId node, std::vector<std::string>& lines) con
   for (NodeId from(0); from.value < cluster_.size(); ++from.value) {
     for (const SteppedCluster::Message& message : cluster_.link(from, node).in_flight) {
       const GroupNames names(cluster_.groups(), message.channel);
-      std::string json;
-      JsonWriter writer(json, &names);
-      message.payload.write_json(writer);
+      const ValueTree fields = ValueTree::of(message.payload, &names);
       lines.push_back(shortened((state.up ? "deliver " : "drop ") + name(from) + " -> " +
                                     name(node) + ": " + std::string(message.payload.name()) + " " +
-                                    brief(json, kWidth),
+                                    print_fields(fields.root(), kWidth),
                                 kWidth));
     }
   }

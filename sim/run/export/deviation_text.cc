@@ -1,80 +1,33 @@
 #include "sim/run/export/deviation_text.h"
 
-#include <algorithm>
+#include <span>
 
 #include "sim/base/text.h"
-#include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/run_values.h"
+#include "sim/run/export/value_diff.h"
 
 namespace ordain {
 namespace {
 
-class MessageComparison {
- public:
-  void compare(const std::string& path, std::string_view told, std::string_view truth) {
-    if (told == truth) return;
-    const auto both = [&](char c) { return told.starts_with(c) && truth.starts_with(c); };
-    const std::string prefix = path.empty() ? "" : path + ".";
-    if (both('{')) return compare_objects(prefix, json_parts(told), json_parts(truth));
-    if (both('[')) return compare_lists(prefix, json_parts(told), json_parts(truth));
-    found_.push_back({path, std::string(told), std::string(truth)});
-  }
-
-  std::vector<FieldDifference> take() { return std::move(found_); }
-
- private:
-  using Parts = std::vector<std::string_view>;
-
-  static std::string_view member(const Parts& object, std::string_view key) {
-    for (size_t i = 0; i + 1 < object.size(); i += 2) {
-      if (object[i] == key) return object[i + 1];
-    }
-    return "";
-  }
-
-  void compare_objects(const std::string& prefix, const Parts& told, const Parts& truth) {
-    const auto path_of = [&](std::string_view key) {
-      return prefix + std::string(key.substr(1, key.size() - 2));
-    };
-    for (size_t i = 0; i + 1 < told.size(); i += 2)
-      compare(path_of(told[i]), told[i + 1], member(truth, told[i]));
-    for (size_t i = 0; i + 1 < truth.size(); i += 2) {
-      if (member(told, truth[i]).empty()) compare(path_of(truth[i]), "", truth[i + 1]);
-    }
-  }
-
-  void compare_lists(const std::string& prefix, Parts told, Parts truth) {
-    while (!told.empty() && !truth.empty() && told.back() == truth.back()) {
-      told.pop_back();
-      truth.pop_back();
-    }
-    told.resize(std::max(told.size(), truth.size()));
-    truth.resize(told.size());
-    for (size_t i = 0; i < told.size(); ++i) compare(prefix + std::to_string(i), told[i], truth[i]);
-  }
-
-  std::vector<FieldDifference> found_;
-};
-
-// Returns the path of the object if the difference is in its member `name`.
-std::optional<std::string> owner_of_member(const FieldDifference& field, const std::string& name) {
-  if (field.path == name) return "";
-  if (!field.path.ends_with('.' + name)) return std::nullopt;
-  return field.path.substr(0, field.path.rfind('.'));
+// Returns "entries.0.term", as a story's lie names the field.
+std::string lie_path(std::span<const ValueStep> path) {
+  std::vector<std::string> parts;
+  for (const ValueStep& step : path)
+    parts.push_back(step.key ? std::string(step.key.escaped()) : std::to_string(step.index));
+  return join(parts, ".");
 }
 
-std::string difference_phrase(const FieldDifference& field, const Names& names) {
+std::string difference_phrase(const ValueDifference& field, const Names& names) {
   constexpr size_t kLongestValue = 60;
-  const auto value = [&](const std::string& json) -> std::string {
-    if (json.empty()) return "absent";
-    if (json == "null") return "none";
-    if (owner_of_member(field, "key") && parse_u64(json))
-      return with_story_words('k' + json, names.groups());
-    return with_generated_names(brief_value(json, kLongestValue), names.groups());
+  const auto text_of = [&](ValueRef value) -> std::string {
+    if (value.is_none()) return value ? "none" : "absent";
+    if (value.is(ValueFormat::key)) return with_story_words('k' + value.text(), names.groups());
+    return with_generated_names(print_value(value, kLongestValue), names.groups());
   };
-  const std::string name = field.path.empty() ? "value" : field.path;
-  return name + (field.told.empty() ? " is " : "=") + value(field.told) +
-         " (truth: " + value(field.truth) + ")";
+  const std::string name = field.path.empty() ? "value" : lie_path(field.path);
+  return name + (field.after ? "=" : " is ") + text_of(field.after) +
+         " (truth: " + text_of(field.before) + ")";
 }
 
 std::string differences_phrase(const TraceEvent& event, const Names& names) {
@@ -85,11 +38,13 @@ std::string differences_phrase(const TraceEvent& event, const Names& names) {
   if (lie.told.name() != lie.truth.name())
     parts.push_back("it replaces " + std::string(lie.truth.name()));
   std::string forgery;
-  for (const FieldDifference& field : lie_differences(event, names)) {
-    const std::optional<std::string> signed_value = owner_of_member(field, "forged");
-    if (signed_value && field.truth.empty() && forgery.empty()) {
-      forgery =
-          "; the signature" + (signed_value->empty() ? "" : " on " + *signed_value) + " is invalid";
+  const GroupNames inside = names.inside(event.channel);
+  const ValueTree truth = ValueTree::of(lie.truth, &inside),
+                  told = ValueTree::of(lie.told, &inside);
+  for (const ValueDifference& field : diff_values(truth.root(), told.root(), DiffGrain::leaves)) {
+    if (field.after.name() == "forged" && !field.before && forgery.empty()) {  // see signed.h
+      const std::string owner = lie_path(std::span(field.path).first(field.path.size() - 1));
+      forgery = "; the signature" + (owner.empty() ? "" : " on " + owner) + " is invalid";
     } else {
       parts.push_back(difference_phrase(field, names));
     }
@@ -128,15 +83,6 @@ bool is_deviation(const TraceEvent& event, DeviationKind kind) {
   return event.kind == EventKind::byzantine && event.detail == static_cast<uint8_t>(kind);
 }
 
-std::vector<FieldDifference> lie_differences(const TraceEvent& event, const Names& names) {
-  const Deviation* lie = deviation_of(event);
-  if (lie == nullptr || !lie->told || !lie->truth) return {};
-  const GroupNames inside = names.inside(event.channel);
-  MessageComparison comparison;
-  comparison.compare("", to_json(lie->told, &inside), to_json(lie->truth, &inside));
-  return comparison.take();
-}
-
 std::string deviation_sentence(const TraceEvent& event, const Names& names,
                                const std::vector<NodeId>& receivers) {
   const Deviation& deviation = event.payload.as<Deviation>();
@@ -167,10 +113,12 @@ std::string deviation_sentence(const TraceEvent& event, const Names& names,
     case DeviationKind::replays:
       break;
   }
-  for (const FieldDifference& field : lie_differences(event, names)) {
-    if (field.path == "signed_by" && field.told == to_json(node))
-      return node + " signs another node's " + type + " and sends it to " + peers + changes;
-  }
+  const auto is_signer = [&](const Payload& message) {
+    const ValueTree fields = message_tree(message, event.channel, names, JsonUse::data);
+    return fields.root().member("signed_by").text() == node;
+  };
+  if (deviation.truth && is_signer(deviation.told) && !is_signer(deviation.truth))
+    return node + " signs another node's " + type + " and sends it to " + peers + changes;
   return node + " replays an earlier " + type + " to " + peers + changes;
 }
 

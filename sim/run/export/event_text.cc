@@ -8,8 +8,8 @@
 #include "sim/base/utf8.h"
 #include "sim/check/named_call.h"
 #include "sim/core/vector_clock.h"
-#include "sim/run/export/brief.h"
 #include "sim/run/export/event_sentence.h"
+#include "sim/run/export/run_values.h"
 #include "sim/world/liveness_stop.h"
 
 namespace ordain {
@@ -19,16 +19,10 @@ std::string message_name(const TraceEvent& event) {
   return event.payload ? std::string(event.payload.name()) : "message";
 }
 
-std::string payload_as(JsonUse use, const TraceEvent& event, const Names& names, size_t limit) {
-  if (!event.payload) return "";
-  const GroupNames inside = names.inside(event.channel, use);
-  return brief(to_json(event.payload, &inside), limit);
-}
-
 std::string with_payload(std::string text, const TraceEvent& event, const Names& names,
                          JsonUse use) {
   constexpr size_t kLongestFields = 160;
-  const std::string fields = payload_as(use, event, names, kLongestFields);
+  const std::string fields = print_message(event, names, kLongestFields, Digits::exact, use);
   return fields.empty() ? text : text + ": " + fields;
 }
 
@@ -79,22 +73,6 @@ std::string message_text(const TraceEvent& event, const Names& names, JsonUse us
   }
 }
 
-// "elected term=3 voters={n1 n3}".
-std::string fact_text(const TraceEvent& event, const Names& names, JsonUse use) {
-  const Fact& fact = event.fact;
-  if (fact.type == nullptr) return "fact";
-  const GroupNames inside = names.inside(event.channel, use);
-  std::string json = to_json(fact, &inside);
-  // A native fact has no lists, so an empty one is a set.
-  for (size_t at = 0; at < json.size(); ++at) {
-    if (json[at] != '"') continue;
-    at = closing_quote(json, at);
-    if (at < json.size() && json.compare(at, 4, "\":[]") == 0) json.replace(at + 2, 2, "{}");
-  }
-  const std::string fields = brief(json, std::string::npos);
-  return std::string(fact.type->name) + (fields.empty() ? "" : " ") + fields;
-}
-
 }  // namespace
 
 std::string single_line(std::string_view text) {
@@ -139,7 +117,7 @@ std::string words(std::string_view snake_name) {
 }
 
 std::string payload_text(const TraceEvent& event, const Names& names, size_t limit) {
-  return payload_as(JsonUse::long_text, event, names, limit);
+  return print_message(event, names, limit, Digits::exact);
 }
 
 namespace {
@@ -147,7 +125,7 @@ namespace {
 std::string call_text(const Payload& body) {
   constexpr size_t kLongest = 60;
   if (!body) return "";
-  const std::string fields = brief(to_json(body), kLongest);
+  const std::string fields = print_fields(ValueTree::of(body).root(), kLongest);
   return " " + std::string(body.name()) + (fields.empty() ? "" : ": " + fields);
 }
 
@@ -268,7 +246,7 @@ std::string event_text(const TraceEvent& event, const Names& names) {
 std::string matchable_event_text(const TraceEvent& event, const Names& names) {
   if (is_message_event(event.kind))
     return message_text(event, names, JsonUse::text) + fault_name_text(event);
-  if (event.kind == EventKind::fact) return fact_text(event, names, JsonUse::text);
+  if (event.kind == EventKind::fact) return print_fact(event, names, Digits::exact, JsonUse::text);
   return event_text(event, names);
 }
 
@@ -289,7 +267,7 @@ std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
              with_generated_names(single_line(without_colours(event.payload.as<LogLine>().text)),
                                   names.groups());
     case EventKind::fact:
-      return fact_text(event, names, JsonUse::long_text);
+      return print_fact(event, names, Digits::exact);
     case EventKind::operation:
       return std::string(enum_name(event.op.phase)) + " " +
              with_story_words(operation_text(event.op), names.groups());

@@ -6,10 +6,10 @@
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/fault/maintenance.h"
-#include "sim/run/export/brief.h"
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/value_text.h"
 #include "sim/run/undecided_label.h"
 #include "sim/world/liveness_stop.h"
 
@@ -51,10 +51,10 @@ bool is_story_operation(const TraceEvent& event, const Groups& groups) {
 }
 
 // A list, such as a set of servers, reads "n1, n2".
-std::string field_words(std::string_view json) {
-  if (!json.starts_with('[')) return brief(json, std::string::npos);
+std::string field_words(ValueRef field) {
+  if (!field.is(ValueKind::list)) return print_fields(field);
   std::vector<std::string> items;
-  for (const std::string_view item : json_parts(json)) items.push_back(field_words(item));
+  for (const ValueRef item : field.items()) items.push_back(field_words(item));
   return items.empty() ? "none" : join(items, ", ");
 }
 
@@ -136,20 +136,17 @@ void Narrator::describe_fact(const TraceEvent& event, TimelineEntry& entry) cons
 
 std::string detail_predicate(const TraceEvent& event, const Names& names) {
   const GroupNames inside = names.inside(event.channel, JsonUse::short_text);
-  const std::string json = to_json(event.fact, &inside);
-  if (is_label(json)) return single_line(brief(json, std::string::npos));
+  const ValueTree fact = ValueTree::of(event.fact, &inside);
+  if (fact.root().is(ValueKind::label)) return single_line(print_fields(fact.root()));
   return with_story_words(declared_predicate(event.fact, inside), names.groups());
 }
 
 std::string declared_predicate(const Fact& fact, const GroupNames& names,
                                const std::string& peers) {
-  const std::string json = to_json(fact, &names);
-  const std::vector<std::string_view> parts = json_parts(json);
+  const ValueTree fields = ValueTree::of(fact, &names);
   const auto text_of = [&](std::string_view field) {
     if (!peers.empty() && field == fact.type->meaning.peer) return peers;
-    for (size_t i = 0; i + 1 < parts.size(); i += 2) {
-      if (parts[i] == to_json(field)) return field_words(parts[i + 1]);
-    }
+    if (const ValueRef value = fields.root().member(field)) return field_words(value);
     return "{" + std::string(field) + "}";
   };
   std::string out;

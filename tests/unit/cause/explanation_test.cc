@@ -40,16 +40,21 @@ std::string text_of_kind(const std::vector<StepReport>& reports, const std::stri
   return out;
 }
 
+NodeSnapshot snapshot_of_json(const std::string& node, const std::string& state,
+                              const std::string& initial = "{}") {
+  return {node, ValueTree::parse(state), ValueTree::parse(initial)};
+}
+
 TEST(StateExcerpts, ASmallStateIsWholeAndALargeOnePrefersDifferences) {
   const std::string start = R"({"epoch":0,"clock":0,"owner":"none","done":false})";
   const auto server = [&](const std::string& name, const std::string& owner) {
     const std::string self = R"({"me":")" + name + "\",";
-    return NodeSnapshot{name,
-                        self + R"("epoch":0,"clock":7,"owner":)" + owner + R"(,"done":false})",
-                        self + start.substr(1)};
+    return snapshot_of_json(name,
+                            self + R"("epoch":0,"clock":7,"owner":)" + owner + R"(,"done":false})",
+                            self + start.substr(1));
   };
-  const std::vector<NodeSnapshot> nodes{
-      server("n1", "5"), server("n2", "6"), {"c1", R"({"sent":1})", R"({"sent":1})"}};
+  const std::vector<NodeSnapshot> nodes{server("n1", "5"), server("n2", "6"),
+                                        snapshot_of_json("c1", R"({"sent":1})", R"({"sent":1})")};
   using Texts = std::vector<std::string>;
   EXPECT_EQ(state_excerpts(nodes, 100, 10),
             (Texts{"epoch=0 clock=7 owner=5 done=false", "epoch=0 clock=7 owner=6 done=false",
@@ -73,16 +78,15 @@ TEST(ShortNumbers, NameAnEntryByItsKeyAndKeepALongKeyOfTheUser) {
       state_changes(R"({"store":[]})", R"({"store":[[16290000000000000000,{"key":7}]]})", 100);
   ASSERT_EQ(changes.size(), 1U);
   EXPECT_EQ(changes[0].path, "store[k7]");
-  EXPECT_EQ(with_short_keys("k1700000000000"), "k1700000000000");
+  EXPECT_EQ(with_short_numbers("k1700000000000"), "k1700000000000");
 }
 
-TEST(ShortNumbers, KeepWhatASentenceStatesAndWhatAReaderCompares) {
+TEST(ShortNumbers, KeepWhatAReaderCompares) {
   const std::string a = "1700000000000000001", b = "1700000000000000002";
-  EXPECT_EQ(with_short_keys("lock " + a + " took 2.0014s on k1099511627780"),
-            "lock " + a + " took 2.0014s on check4");
-  EXPECT_EQ(key_changes({{"stamp", a, b}}, 100), "stamp: " + a + " -> " + b);
-  const std::vector<NodeSnapshot> nodes{{"n1", "{\"stamp\":" + a + "}", "{}"},
-                                        {"n2", "{\"stamp\":" + b + "}", "{}"}};
+  const std::vector<NodeSnapshot> nodes{snapshot_of_json("n1", "{\"stamp\":" + a + "}"),
+                                        snapshot_of_json("n2", "{\"stamp\":" + b + "}")};
+  EXPECT_EQ(key_changes(shown_changes(nodes[0].state.root(), nodes[1].state.root(), 100), 100),
+            "stamp: " + a + " -> " + b);
   EXPECT_EQ(state_excerpts(nodes, 100, 100),
             (std::vector<std::string>{"stamp=" + a, "stamp=" + b}));
 }

@@ -4,8 +4,7 @@
 
 #include "sim/check/named_call.h"
 #include "sim/explore/counterexample/related_steps.h"
-#include "sim/explore/counterexample/step_fields.h"
-#include "sim/run/export/brief.h"
+#include "sim/run/export/run_values.h"
 
 namespace ordain::report {
 namespace {
@@ -24,17 +23,16 @@ PageSubject subject_of_fact(const Fact& fact, uint16_t group, const Names& names
   if (!subject) return {};
   if (has_numbered_key(*fact.type) && fact.type->subject_words == 1U << fact.type->key_word)
     return subject_of_key(subject->value, names);
-  const GroupNames inside = names.inside(group, JsonUse::long_text);
-  const std::string json = to_json(fact, &inside);
+  const ValueTree fields = fact_tree(fact, group, names, JsonUse::long_text);
   const bool is_one_member = fact.type->meaning.subject.find(' ') == std::string_view::npos;
   PageSubject out;
-  for (const JsonField& field : json_fields(json)) {
+  for (const ValueRef field : fields.root().items()) {
     for (uint32_t i = 0; i < fact.type->fields; ++i) {
-      if (fact.type->field_names[i] != field.key || (fact.type->subject_words >> i & 1U) == 0)
+      if (fact.type->field_names[i] != field.name() || (fact.type->subject_words >> i & 1U) == 0)
         continue;
-      std::string& value = out[std::string(is_one_member ? subject->name : field.key)];
+      std::string& value = out[std::string(is_one_member ? subject->name : field.name())];
       if (!value.empty()) value += '.';  // between the parts of a ballot
-      value += brief(field.value, std::string::npos);
+      value += print_fields(field);
     }
   }
   return out;
@@ -55,7 +53,7 @@ std::vector<PageSubject> subjects_of_event(const TraceEvent& event, const Names&
     if (call->key.is_int()) {
       out.push_back(subject_of_key(static_cast<uint64_t>(call->key.number()), names));
     } else if (!call->key.is_nil()) {
-      out.emplace_back()["key"] = brief(call->key.edn(), std::string::npos);
+      out.emplace_back()["key"] = print_fields(ValueTree::parse(call->key.edn()).root());
     }
   } else if (event.op.body.is<ordain::Transaction>()) {
     for (const TransactionPart& part : event.op.body.as<ordain::Transaction>())

@@ -6,7 +6,6 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
-#include "sim/explore/counterexample/step_fields.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/own_files.h"
@@ -51,8 +50,6 @@ void add_scenario(const Registry& registry, const Scenario& scenario, RunPage& p
   page.settings = changed_settings(registry, scenario);
   if (registry.find(scenario.protocol)->runs_programs) return;
   if (!page.command.empty()) page.explorer_command = page.command + " --html explorer.html";
-  page.headline = with_short_keys(page.headline);
-  page.reason = with_short_keys(page.reason);
 }
 
 RunPage describe_saved_run(const Registry& registry, const api::SavedFailure& saved,

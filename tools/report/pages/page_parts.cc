@@ -5,7 +5,6 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/explore/counterexample/step_fields.h"
 #include "sim/run/export/event_text.h"
 #include "tools/report/html_page.h"
 
@@ -28,19 +27,15 @@ std::string changes_line(const std::vector<FieldChange>& changes, uint64_t omitt
   return join(parts, "; ");
 }
 
-// The numbers of programs may mean anything, so they are `verbatim`.
-std::string step_item(const NumberedStep& step, bool verbatim) {
+std::string step_item(const NumberedStep& step) {
   std::string brief = element("p class=what", html(shortened(step.summary, kLongestStepLine)));
   for (const StepReport& report : step.key_reports) brief += step_line(report.kind, report.text);
   if (step.has_mutant_effect && !step.explains_mutant)
     brief += step_line("mutant", "takes effect here too");
-  const std::string fields = verbatim ? step.fields : with_short_numbers(step.fields);
-  const std::string headline = fields.empty() ? step.text : step.text + ": " + fields;
   const std::string changes = changes_line(step.changes, step.omitted_changes);
-  std::string full = element("p class=what", html(shortened(headline, kLongestStepLine))) +
-                     step_line("late", step.late) + step_line("state", with_short_numbers(changes));
+  std::string full = element("p class=what", html(shortened(step.headline(), kLongestStepLine))) +
+                     step_line("late", step.late) + step_line("state", changes);
   for (const StepReport& report : step.reports) full += step_line(report.kind, report.text);
-  if (!verbatim) full = with_short_keys(std::move(full));
   const std::string rank = step.is_witness                       ? "witness"
                            : step.relevance >= Relevance::recent ? "major"
                            : step.relevance == Relevance::idle   ? "idle"
@@ -62,20 +57,19 @@ std::string all_step_items(const NumberedSteps& steps) {
       out += steps.liveness ? "<li class=gap>Steps like these repeat until the end:</li>\n"
                             : "<li class=gap>The last turn of steps that kept repeating:</li>\n";
     }
-    out += step_item(step, steps.of_programs);
+    out += step_item(step);
     if (step.kind != EventKind::phase) continue;
     std::string brief, full;
     for (const HealedState& state : steps.at_healing) {
       brief += step_line(state.node, state.summary);
-      full += step_line(state.node, with_short_numbers(changes_line(state.changes, 0)));
+      full += step_line(state.node, changes_line(state.changes, 0));
     }
     if (brief.empty()) continue;
     out += element("li class=gap",
                    "The servers' states after healing:" + element("div class=brief", brief) +
                        element("div class=full", full));
   }
-  const std::string ending = steps.of_programs ? steps.ending : with_short_keys(steps.ending);
-  return out + element("li class=\"gap bad\"", html(shortened(ending, kLongestStepLine)));
+  return out + element("li class=\"gap bad\"", html(shortened(steps.ending, kLongestStepLine)));
 }
 
 }  // namespace
@@ -125,7 +119,7 @@ std::string mutant_lines(const NumberedStep& step) {
   for (const StepReport& report : step.reports) {
     if (is_listed(report.kind, {"mutant", "correct"})) out += step_line(report.kind, report.text);
   }
-  return with_short_keys(out);
+  return out;
 }
 
 std::string standstill_lines(const NumberedSteps& steps) {
