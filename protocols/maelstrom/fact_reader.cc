@@ -4,6 +4,7 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "sim/program/declared_fact.h"
 #include "sim/scenario/json_reader.h"
 
 namespace ordain::maelstrom {
@@ -58,8 +59,12 @@ class FactReader::Fields {
   }
 
   uint64_t entry_hash() const {
+    constexpr size_t kShownBytes = 200;
     const Value* entry = tree_.find("entry");
-    return entry == nullptr ? 0 : hash_of(datum_of(*entry)) | 1;
+    if (entry == nullptr) return 0;
+    const uint64_t hash = hash_of(datum_of(*entry)) | 1;
+    hosting::keep_text_of_word(hash, shortened(write_value_inline(*entry), kShownBytes));
+    return hash;
   }
 
   uint64_t word(const hosting::DeclaredField& field) const {
@@ -193,7 +198,6 @@ void FactReader::vote(uint64_t term, NodeId candidate) {
 }
 
 void FactReader::append(const Fields& fields) {
-  constexpr size_t kShownBytes = 200;
   const uint64_t index = fields.number("index", 1);
   Entry entry{fields.number("term"), fields.entry_hash(), {}};
   if (index <= log_.base) return;  // a log file may begin before its snapshot ends
@@ -210,7 +214,7 @@ void FactReader::append(const Fields& fields) {
     term_ = entry.term;
     role_ = "follower";
   }
-  if (entry.hash != 0) entry.text = shortened(write_value_inline(fields["entry"]), kShownBytes);
+  if (entry.hash != 0) entry.text = hosting::text_of_word(entry.hash);
   if (index == log_.last_index() + 1) log_.entries.push_back(std::move(entry));
 }
 

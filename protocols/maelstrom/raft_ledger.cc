@@ -1,8 +1,27 @@
 #include "protocols/maelstrom/raft_ledger.h"
 
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/text.h"
+#include "sim/program/declared_fact.h"
 
 namespace ordain::maelstrom {
+namespace {
+
+// Returns an entry's contents. Of long ones, it keeps the part where they differ from the other's.
+std::string contents_text(uint64_t hash, uint64_t other_hash) {
+  constexpr size_t kRoom = 70, kContext = 16;
+  if (hash == 0) return "no contents";
+  const std::string text = hosting::text_of_word(hash), other = hosting::text_of_word(other_hash);
+  if (text == other) return shortened(text, kRoom / 2) + " #" + hex64(hash).substr(0, 8);
+  size_t common = 0;
+  while (common < std::min(text.size(), other.size()) && text[common] == other[common]) ++common;
+  if (text.size() <= kRoom || common <= 2 * kContext) return shortened(text, kRoom);
+  size_t from = common - kContext;
+  while ((text[from] & 0xC0) == 0x80) ++from;  // the middle of a UTF-8 character
+  return "..." + shortened(text.substr(from), kRoom);
+}
+
+}  // namespace
 
 using std::to_string;
 
@@ -137,7 +156,9 @@ Breach RaftLedger::append(const Appended& entry, NodeId node) {
                   "previous");
   }
   if (copies.hash == entry.entry_hash) return {};
-  return breach(", but " + other + " had other contents at that index and term", "contents");
+  return breach(" with " + contents_text(entry.entry_hash, copies.hash) + ", but " + other +
+                    " had " + contents_text(copies.hash, entry.entry_hash) + " there",
+                "contents");
 }
 
 Breach RaftLedger::truncate(const Truncated& removal, NodeId node) {
@@ -228,7 +249,10 @@ Breach RaftLedger::apply(const Applied& applied, NodeId node) {
   const auto copies = copies_.find({applied.index, commit->second.term});
   if (copies == copies_.end() || copies->second.hash == 0) return {};
   if (copies->second.hash == applied.entry_hash) return {};
-  return breach("state_machine_safety", " with other contents than the committed entry has",
+  return breach("state_machine_safety",
+                " with " + contents_text(applied.entry_hash, copies->second.hash) +
+                    ", but the committed entry has " +
+                    contents_text(copies->second.hash, applied.entry_hash),
                 "entry");
 }
 

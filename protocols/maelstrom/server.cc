@@ -194,6 +194,7 @@ void Server::handle_exit(const ProgramOutput& output, Ctx& ctx) {
 // report a vote before it syncs it. Another thread's message during that sync does not count.
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   const hosting::NodeFiles& files = host_.files();
+  is_busy_ = output.is_busy;
   if (!facts_.has_unreleased()) syncs_before_facts_ = files.syncs_done();
   const auto release_facts = [&] {
     facts_.release(ctx, ctx.config().host.rules.has(quirk::sync_returns_at_once));

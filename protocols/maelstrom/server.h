@@ -51,6 +51,7 @@ class Server {
   void encode(Encoder& out) const;
   void write_json(JsonWriter& out, const Inspection& inspection = {}) const;
   const hosting::Host& host() const { return host_; }
+  bool is_busy() const { return is_busy_; }
   bool is_initialized() const { return initialized_; }
   std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
 
@@ -84,6 +85,7 @@ class Server {
   bool holds_peers_ = true;    // until then, unless the program seems to wait for a peer
   bool has_sent_to_peer_ = false;
   std::vector<Message> held_from_peers_;
+  bool is_busy_ = false;  // as in the program's last output
   std::string partial_line_;
   FactReader facts_;
   uint64_t syncs_before_facts_ = 0;  // that were complete when the oldest unreleased fact was read

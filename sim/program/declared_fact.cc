@@ -29,15 +29,6 @@ Interned& interned() {
 
 std::string hash_label(uint64_t word) { return '#' + hex64(word).substr(8); }
 
-std::string text_of_word(uint64_t word) {
-  Interned& all = interned();
-  const std::lock_guard guard(all.lock);
-  for (const auto* texts : {&all.texts, &all.older_texts}) {
-    if (const auto found = texts->find(word); found != texts->end()) return found->second;
-  }
-  return to_json(hash_label(word));
-}
-
 void write_declared_fact(JsonWriter& out, const Fact& fact) {
   const std::vector<DeclaredField>& fields = static_cast<const DeclaredFact*>(fact.type)->declared;
   out.begin_object();
@@ -79,6 +70,22 @@ DeclaredFact bookkeeping_fact(const std::string& name, const std::vector<Declare
   return out;
 }
 
+void keep_text_of_word(uint64_t word, std::string text) {
+  Interned& all = interned();
+  const std::lock_guard guard(all.lock);
+  if (all.texts.size() == kTextsPerGeneration) all.older_texts = std::exchange(all.texts, {});
+  all.texts.insert_or_assign(word, std::move(text));
+}
+
+std::string text_of_word(uint64_t word) {
+  Interned& all = interned();
+  const std::lock_guard guard(all.lock);
+  for (const auto* texts : {&all.texts, &all.older_texts}) {
+    if (const auto found = texts->find(word); found != texts->end()) return found->second;
+  }
+  return to_json(hash_label(word));
+}
+
 uint64_t json_word(const Value& value, size_t shown_bytes) {
   std::string text = write_value_inline(value);
   if (const auto number = parse_u64(text); number && *number < kHashedBit) return *number;
@@ -89,10 +96,7 @@ uint64_t json_word(const Value& value, size_t shown_bytes) {
     for (size_t at = 0; (at = text.find("\\'", at)) != text.npos;) text.erase(at, 1);
     text = to_json(shortened(text, shown_bytes) + ' ' + hash_label(word));
   }
-  Interned& all = interned();
-  const std::lock_guard guard(all.lock);
-  if (all.texts.size() == kTextsPerGeneration) all.older_texts = std::exchange(all.texts, {});
-  all.texts.try_emplace(word, std::move(text));
+  keep_text_of_word(word, std::move(text));
   return word;
 }
 

@@ -48,4 +48,8 @@ void report_facts(std::vector<Fact> facts, Ctx& ctx, bool behind_writes = false)
 // Writes the value for which a field's word stands.
 void write_word(JsonWriter& out, const DeclaredField& field, uint64_t word);
 
+// A fact holds only a value's hash. These keep the value's JSON for reports.
+void keep_text_of_word(uint64_t word, std::string text);
+std::string text_of_word(uint64_t word);
+
 }  // namespace ordain::hosting

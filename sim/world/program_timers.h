@@ -27,6 +27,12 @@ class ProgramTimers {
   virtual std::optional<std::vector<ProgramTimer>> program_timers(uint32_t slot) const = 0;
   // Returns the words that follow the node's name, or "" if the timer can fire now.
   virtual std::string why_cannot_fire(uint32_t slot, const std::string& timer) const = 0;
+
+  // What one of the world's timers means to the program.
+  enum class Wake : uint8_t { none, time_passed, sync_returned };
+  virtual Wake wake_by(uint8_t timer) const = 0;
+  // A handler of a program may take several steps, as it waits for the disk or at crash points.
+  virtual bool is_in_handler(uint32_t slot) const = 0;
 };
 
 }  // namespace ordain
