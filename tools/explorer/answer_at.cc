@@ -57,10 +57,13 @@ void write_node(const World& world, NodeId node, const Names& names, std::string
   out.field("up", world.is_up(node));
   out.field("paused", world.is_paused(node));
   if (world.is_faulty(node)) out.field("byzantine", true);
+  const ProgramTimers* program = ProgramTimers::of(world.table(node));
+  if (program != nullptr && world.is_up(node) && program->is_in_handler(world.slot(node)))
+    out.field("in_handler", true);
   write_timers(shown_timers(world, node, names, detail), names.node(node), out);
   out.key("state");
   const NodeTable& table = world.table(node);
-  const bool omits = detail == ProgramDetail::omitted && ProgramTimers::of(table) != nullptr;
+  const bool omits = detail == ProgramDetail::omitted && program != nullptr;
   (omits ? table.inner_table(node) : table).write_json(world.slot(node), out);
   if (!world.is_up(node) && world.groups().subject() == TestSubject::protocol) {
     if (const Durable* disk = world.disk_contents(node)) write_disk(*disk, out);

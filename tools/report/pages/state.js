@@ -38,7 +38,7 @@ const isMap = list => !ofPrograms && list.every(item => Array.isArray(item) && i
 /** @type {(value: Json) => boolean} */
 const isKeyedByData = value => Object.keys(value).every(key => /[^a-z_]/i.test(key)) && Object.keys(value).length > 0;
 
-// Abbreviates hashes and names the liveness check's keys, as with_short_numbers() in state_changes.h does.
+// Abbreviates hashes and names the liveness check's keys, as the printer in value_text.h does.
 /** @type {(text: string) => string} */
 const withShortNumbers = text => text.replace(/\d{16,}/g, digits => `#${digits.slice(0, 4)}`)
   .replace(/(?:k|(?<=key=|\[))(\d+)/g, (whole, digits) => {
@@ -215,7 +215,8 @@ function drawTable(box, servers, showsAll) {
   for (const textContent of ['field', ...servers.map(({name, up}) => (up ? name : `${name} (down)`))]) {
     add(head, 'th', {scope: 'col', textContent});
   }
-  for (const field of new Set(rows.map(row => row.field))) {
+  const leading = ofPrograms ? rows.filter(row => row.differs) : [];
+  for (const field of new Set([...leading, ...rows].map(row => row.field))) {
     const items = rows.filter(row => row.field === field);
     const shown = new Set(showsAll || all.length <= SMALL_STATE ? items.slice(-MOST_ROWS) : excerpt(items));
     for (const row of items) if (shown.has(row)) drawRow(body, row, servers.map(({up}) => up), showsAll);
@@ -235,8 +236,10 @@ add(section, 'p', {className: 'key', textContent: '▶ marks what may bear on th
 function draw() {
   const [selectedEvent] = selection.moment;
   const index = samples.findLastIndex(sample => sample.at[0] <= selectedEvent), {at, next} = samples[index];
-  const previous = samples[index - 1]?.next === at[0] ? index - 1 : index;
-  const step = selection.steps.findLast(({to}) => to[0] >= at[0] && to[0] < next);
+  // A program's handler has a further sample after each sync, at the same time.
+  const step = selection.steps.findLast(({to}) => (to[0] >= at[0] || (ofPrograms && to[1] === at[1])) && to[0] < next);
+  const ends = [Math.min(step?.to[0] ?? at[0], at[0]), at[0]];
+  const previous = ends.map(end => samples.findIndex(sample => sample.next === end)).find(i => i >= 0) ?? index;
   caption.textContent = `at ${(Math.floor(at[1] / 1e6) / 1e3).toFixed(3)}s, after ` +
     (step ? `“${step.text.split(':')[0]}”` : `trace event ${next - 1}`) +
     (selectedEvent >= next && index < samples.length - 1 ? '; the page has no state for the selected moment' : '');

@@ -1,5 +1,5 @@
 // A student plays the Raft lab's reference solution, which `ordain serve` builds in the lab's folder.
-import {type ChildProcess, execFileSync, spawn} from 'node:child_process';
+import {type ChildProcess, execFileSync, spawn, spawnSync} from 'node:child_process';
 import {once} from 'node:events';
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -35,12 +35,13 @@ async function press(...names: (string | RegExp)[]) {
 }
 
 // Opens the playground, and returns a function that replaces `raise` in the student's file.
-async function serve({language, file, raise}: typeof kPython): Promise<(statement: string) => void> {
+// With `graded`, it opens the repro that this function returns instead.
+async function serve({language, file, raise}: typeof kPython, graded?: (cwd: string) => string): Promise<(statement: string) => void> {
   const parent = mkdtempSync(join(folder, language)), cwd = join(parent, 'raft');
   execFileSync(kProgram, ['lab', 'new', 'raft', '--lang', language], {cwd: parent});
   const source = readFileSync(join(kRoot, 'tests/labs/raft', language, file), 'utf8');
   writeFileSync(join(cwd, file), source);
-  server = spawn(kProgram, ['serve', '--port', '0'], {
+  server = spawn(kProgram, ['serve', ...graded ? [graded(cwd)] : [], '--port', '0'], {
     cwd, stdio: ['ignore', 'pipe', 'inherit'], env: {...process.env, ORDAIN_PAGE: join(kRoot, 'build/page/site')},
   });
   const [, url, hash] = /(http:[^#]+)(\S+)/.exec(String(await once(server.stdout!, 'data')))!;
@@ -91,4 +92,25 @@ it('keeps the story through a syntax error, a crash and an endless loop, and sho
   await page.keyboard.press('End');
   await expect.poll(() => variable(/^note$/), soon).toContain('"<b>bold</b>"');
   expect(await story()).toEqual(played);
+});
+
+const failing = (test: string, rule: string, correct: RegExp, wrong: string) => (cwd: string) => {
+  const file = join(cwd, kPython.file);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(correct, wrong));
+  expect(spawnSync(kProgram, ['grade', 'lab.json', '--test', test, '--bin', 'node.py'], {cwd}).status).toBe(1);
+  return `feedback/${test}-${rule}.json`;
+};
+
+it('opens at an exceeded limit, which is gone after the fix', async () => {
+  const edit = await serve(kPython, failing('1', 'limits', /("follower", message.src.*\n).*\n/, '$1'));
+  await page.getByRole('region', {name: 'State'}).getByText(/the limit is\s3/).waitFor();
+  edit(kPython.raise);
+  await press('Rerun');
+  await page.getByText('One run proves no fix').waitFor();
+  expect(await page.getByText(/the limit is\s3/).count()).toBe(0);
+});
+
+it('marks what a handler changed before it saved', async () => {
+  await serve(kPython, failing('7', 'log_matching', /entries\[previous - /, 'entries[previous + 1 - '));
+  await page.getByRole('row').filter({has: page.getByRole('rowheader', {name: /^entries/})}).locator('.changed').waitFor();
 });

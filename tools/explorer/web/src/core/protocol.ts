@@ -224,6 +224,7 @@ export interface NodeAt {
   up: boolean;
   paused: boolean;
   byzantine?: boolean;
+  in_handler?: boolean; // a program's handler goes on in a later step
   state: Json; // its described fields; of long lists the end, see lists.ts
   timers: Timer[];
   disk?: {type: string; fields: Json}[]; // of a node that is down: the last durable records of each area

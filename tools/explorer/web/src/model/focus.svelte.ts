@@ -7,6 +7,9 @@ import {useStoryWords} from './key_names';
 import type {Run} from './run';
 
 const kKept = 400; // states remembered
+const kLongestHandler = 32; // steps
+
+const isInHandler = (at: At | null, run: Run, step: number) => at?.nodes.some(n => n.in_handler && n.node === run.nodeOf(step));
 
 export class Focus {
   run = $state.raw<Run | null>(null);
@@ -14,6 +17,7 @@ export class Focus {
   time = $state(0); // ns, at or after that of `step`
   at = $state.raw<At | null>(null); // all nodes after `step`
   before = $state.raw<At | null>(null); // and after the step before it
+  beforeHandler = $state.raw<At | null>(null); // only if the step continues a program's handler
   node = $state<string | null>(null); // chosen
   message = $state<number | null>(null); // chosen: the event of its sending
   link = $state.raw<Link | null>(null); // chosen
@@ -56,7 +60,7 @@ export class Focus {
   present(at: At): void {
     const step = this.run!.lastStep;
     this.measure(at);
-    if (step !== this.step) Object.assign(this, {step, at, before: at});
+    if (step !== this.step) Object.assign(this, {step, at, before: at, beforeHandler: null});
     Object.assign(this, {time: this.end, wanted: null, loop: 0});
   }
   toStep(step: number): Promise<void> {
@@ -99,14 +103,24 @@ export class Focus {
       while (this.wanted) {
         const {step: s, time: t}: {step: number; time: number} = this.wanted, run = this.latest;
         const before = this.states.get(s - 1) ?? (s > 0 ? await this.ask(run, s - 1) : null);
+        const beforeHandler = isInHandler(before, run, s) ? await this.startOfHandler(run, s) : null;
         const at = this.states.get(s) ?? await this.ask(run, s);
         if (mine !== this.loop) return; // another run was entered
         if (this.wanted?.step === s && this.wanted.time === t) this.wanted = null;
-        Object.assign(this, {run: this.latest, step: s, time: t, at, before: before ?? at, next: null});
+        Object.assign(this, {run: this.latest, step: s, time: t, at, before: before ?? at, beforeHandler, next: null});
       }
     } finally {
       if (mine === this.loop) this.loop = 0;
     }
+  }
+  private async startOfHandler(run: Run, step: number): Promise<At | null> {
+    let at: At | null = null;
+    for (let s = step - 1, left = kLongestHandler; s > 0 && left > 0; --s) {
+      if (run.nodeOf(s) !== run.nodeOf(step)) continue;
+      at = this.states.get(s - 1) ?? await this.ask(run, s - 1);
+      left = isInHandler(at, run, step) ? left - 1 : 0;
+    }
+    return at;
   }
   private async ask(run: Run, step: number): Promise<At> {
     const at = await run.source.at(step);

@@ -98,8 +98,6 @@
             <a href={writePlace(other)}>Open the {other.scenario!.startsWith(kReplacedFolder) ? 'earlier' : 'current'} version</a>
           </p>
         {/if}
-        <!-- Only its description tells which of a test's bounds a graded run has missed. -->
-        {#if program && !isPlayground && !opened.violations.length && opened.about}<p class="description">{opened.about}</p>{/if}
         <Recorded {explorer} /><Panel {explorer} />
       </aside>
       {#if !opened.recording}<Story {explorer} {link} options={program?.options} edit={() => (dialog = 'edit')} />{/if}
@@ -136,8 +134,6 @@
   .picture { flex: 1 0 auto; display: flex; flex-direction: column; }
   .side { grid-area: side; display: flex; flex-direction: column; min-height: 0; border-left: 1px solid var(--line); }
   aside { flex: 1; min-height: 0; padding: 8px 14px; overflow: auto; }
-  .description { margin-bottom: 8px; font-size: 13px; line-height: 18px; font-weight: 580; }
-  .description ~ :global(.verdict:not(.warns) summary) { color: var(--ink-2); }
   aside > :global(p[role=note]) { margin-bottom: 8px; padding: 8px 10px; border-radius: 7px; background: var(--sunken); font-size: 12.5px; line-height: 17px; color: var(--ink-2); }
   /* A tall diagram leaves room for two of the clients' rows; the others scroll. */
   @media (min-width: 1001px) { .page:has(:global(.tall)) .stage :global(.clients) { max-height: 53px; } }

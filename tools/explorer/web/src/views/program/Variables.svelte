@@ -1,4 +1,4 @@
-<!-- The timers and variables of a program's servers, side by side. What the shown step changed is marked. -->
+<!-- The timers and variables of a program's servers, side by side. What the shown step's handler has changed is marked. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import {reportedVariables, rowsOf} from './variables';
@@ -10,7 +10,8 @@
   // Of many servers, the page of columns that holds the selected one.
   const first = $derived(Math.floor(Math.max(0, explorer.shown.indexOf(explorer.subject)) / kMostColumns) * kMostColumns);
   const columns = $derived(explorer.shown.slice(first, first + kMostColumns).map(name => {
-    const [node, earlier] = [focus.at!, focus.before!].map(({nodes}) => nodes.find(n => n.node === name)!);
+    const before = (name === focus.run!.nodeOf(focus.step) && focus.beforeHandler) || focus.before!;
+    const [node, earlier] = [focus.at!, before].map(({nodes}) => nodes.find(n => n.node === name)!);
     return {...node, now: reportedVariables(node), before: reportedVariables(earlier)};
   }));
   const timerNames = $derived([...new Set(columns.flatMap(({timers}) => timers.map(({timer}) => timer)))].sort());

@@ -17,3 +17,8 @@ it('counts the members that a library has omitted', () => {
   const now = {list: {'...': '500 more', 500: entry}, set: [entry, '... 70 more']};
   expect(rowsOf([{now, before: now}], []).map(({cells}) => cells[0].text)).toEqual(['501 items', '71 items']);
 });
+
+it('puts the variables in which the servers differ first', () => {
+  const states = [{term: 1, role: 'a', votes: []}, {term: 1, role: 'a', votes: ['n1']}, 'not shown'];
+  expect(rowsOf(states.map(now => ({now, before: now})), []).map(({name}) => name)).toEqual(['votes', 'term', 'role']);
+});

@@ -39,9 +39,12 @@ function shortText(value: Value): string {
 }
 
 // Returns a row for each member of the servers' containers. An unfolded row is followed by those of its own members.
+// The variables in which the servers differ come first.
 export function rowsOf(servers: Values[], unfolded: string[], parents: string[] = []): Row[] {
   const members = servers.map(({now, before}) => ({now: membersOf(now), before: membersOf(before ?? now)}));
-  return [...new Set(members.flatMap(({now}) => [...now.keys()]))].flatMap(name => {
+  const names = [...new Set(members.flatMap(({now}) => [...now.keys()]))], known = members.filter(({now}) => now.size);
+  const differing = parents.length ? [] : names.filter(name => new Set(known.map(({now}) => textOf(now.get(name)))).size > 1);
+  return [...new Set([...differing, ...names])].flatMap(name => {
     const values = members.map(({now, before}) => ({now: now.get(name), before: before.get(name)}));
     const path = JSON.stringify([...parents, name]), folds = values.some(({now}) => isLong(now));
     const cells = values.map(({now, before}, i) => ({
