@@ -10,6 +10,7 @@
 #include "sim/check/sanitizer_violation.h"
 #include "sim/run/faults_so_far.h"
 #include "sim/run/program_policy.h"
+#include "sim/run/run_bound.h"
 
 namespace ordain::cluster {
 namespace {
@@ -61,6 +62,7 @@ RunSpec control_spec(RunSpec spec) {
   spec.disk = {};
   GroupSpec& group = spec.group();
   group.properties.resize(group.properties.size() - group.listeners);
+  remove_bounds(group);
   return spec;
 }
 
@@ -128,6 +130,7 @@ Undecided hang_without_restart(Reruns& reruns, uint64_t seed) {
   restart->share_of_runs = {0, 1};  // the other rules keep their positions, and so their choices
   GroupSpec& group = spec.group();
   group.properties.resize(group.properties.size() - std::exchange(group.listeners, 0));
+  remove_bounds(group);
   const RunResult result = run(spec, seed);
   keep_sanitizer_report(result.violations, "the restart that follows the full disk", reruns);
   Undecided cause = result.undecided_cause;

@@ -11,6 +11,7 @@
 #include "protocols/cluster/setup.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/core/shared_boot.h"
+#include "sim/program/bound_properties.h"
 #include "sim/program/declared_invariant.h"
 
 namespace ordain::cluster {
@@ -201,6 +202,8 @@ Protocol protocol(Layout layout) {
     return how.as_map().edn();
   };
   out.launcher = shared->launcher;
+  hosting::support_bounds(
+      {[](const ClusterPlan& plan) { return plan.config_as<ScenarioConfig>().host.bounds; }}, out);
   return out;
 }
 

@@ -3,6 +3,7 @@
 #include "protocols/maelstrom/driver_rules.h"
 #include "protocols/maelstrom/requests.h"
 #include "sim/base/text.h"
+#include "sim/core/harness_failure.h"
 #include "sim/core/node_undecided.h"
 
 namespace ordain::maelstrom {
@@ -50,7 +51,7 @@ void Driver::on(const ServerCrashed& crash, NodeId /*from*/, Ctx& ctx) {
 void Driver::on_liveness_phase(Ctx& ctx) { notify(typed_body("healed"), ctx); }
 
 void Driver::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
-  if (timer == Timer::give_up) throw NodeUndecided(error_);
+  if (timer == Timer::give_up) throw HarnessFailure(error_);
   run([&] { return host_.on_timer(key, ctx); }, ctx);
 }
 

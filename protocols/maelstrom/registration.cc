@@ -10,12 +10,14 @@
 #include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/server_table.h"
 #include "protocols/maelstrom/service.h"
+#include "protocols/maelstrom/statistics.h"
 #include "protocols/maelstrom/topology.h"
 #include "sim/base/decimal.h"
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/base/strings.h"
 #include "sim/check/verdict/check_isolation.h"
+#include "sim/program/bound_properties.h"
 #include "sim/program/declared_invariant.h"
 #include "sim/program/limits_table.h"
 #include "sim/scenario/common_tolerance.h"
@@ -402,7 +404,21 @@ std::string tell(const FactEvent& event) {
   return restarted ? "has initialized again" : tell_reported(event.fact);
 }
 
+std::shared_ptr<const hosting::Bounds> bounds_of(const ClusterPlan& plan) {
+  return plan.config_as<Config>().host.bounds;
+}
+
+Duration longest_stable_latency(std::string_view workload, const std::vector<OpRecord>& history) {
+  const std::optional<SetStatistics> set = statistics(workload, history).set;
+  return set && !set->stable_latencies.empty() ? set->stable_latencies.back() : Duration{};
+}
+
 }  // namespace
+
+bool is_reported_fact(std::string_view name) {
+  return !is_listed(name, {kFactType<Initialized>.name, kFactType<ClientFinished>.name,
+                           kFactType<FaultCue>.name});
+}
 
 Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   return protocol(std::move(launcher), nullptr);
@@ -472,6 +488,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
     return test_plan(settings_of(plan)).as_map().edn();
   };
   out.launcher = std::move(launcher);
+  hosting::support_bounds({bounds_of, is_reported_fact, longest_stable_latency}, out);
   return out;
 }
 

@@ -16,4 +16,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
 // Registers it without a launcher. Registry::replace() binds a program later.
 void register_protocol(Registry& registry);
 
+// Returns false for the facts that Ordain itself reports in a program's run.
+bool is_reported_fact(std::string_view name);
+
 }  // namespace ordain::maelstrom

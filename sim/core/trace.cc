@@ -1,10 +1,21 @@
 #include "sim/core/trace.h"
 
+#include <algorithm>
+
+#include "sim/core/trace_selector.h"
+
 namespace ordain {
 
 void Trace::keep(Time time, EventKind kind, uint8_t detail, uint16_t channel, NodeId node,
                  NodeId peer, uint64_t a, uint64_t b, const Payload* payload, const Fact* fact,
                  const OpEvent* op) {
+  if (is_tapped_) {
+    tapped_.push_back({count_ - 1, time, kind, detail, channel, node, peer, a, b,
+                       payload != nullptr ? *payload : Payload(), fact != nullptr ? *fact : Fact(),
+                       op != nullptr ? *op : OpEvent()});
+    if (!recording_) return;
+  }
+  if (filter_ != nullptr && !filter_->keeps(kind, node, count_ - 1, time, channel, fact)) return;
   TraceEvent& event = events_.emplace_back();
   event.number = count_ - 1;
   event.time = time;
@@ -21,11 +32,13 @@ void Trace::keep(Time time, EventKind kind, uint8_t detail, uint16_t channel, No
 }
 
 void Trace::annotate(uint64_t number, std::shared_ptr<const FaultNote> note) {
-  if (!recording_ || number >= count_ || count_ - number > events_.size()) return;
-  size_t place = events_.size() - static_cast<size_t>(count_ - number);
+  if (!recording_ || (filter_ == nullptr && count_ - number > events_.size())) return;
+  auto event = std::partition_point(events_.begin(), events_.end(),
+                                    [&](const TraceEvent& kept) { return kept.number < number; });
+  if (event == events_.end()) return;
   // The facts of surviving writes precede their crash.
-  while (place + 1 < events_.size() && events_[place].kind == EventKind::fact) ++place;
-  events_[place].note = std::move(note);
+  while (event + 1 != events_.end() && event->kind == EventKind::fact) ++event;
+  event->note = std::move(note);
 }
 
 void Trace::operation(Time time, NodeId node, const OpEvent& op) {
@@ -35,7 +48,7 @@ void Trace::operation(Time time, NodeId node, const OpEvent& op) {
                                          static_cast<uint64_t>(op.new_value),
                                          uint64_t{op.has_value} | uint64_t{!op.asked} << 1});
   if (op.body) digest_.append(std::array<uint64_t, 1>{op.body.hash()});
-  if (recording_) {
+  if (is_read_) {
     keep(time, EventKind::operation, 0, 0, node, kNoNode, op.number, op.key, nullptr, nullptr, &op);
   }
 }

@@ -76,7 +76,8 @@ struct FaultNote {
   std::shared_ptr<const Trigger> trigger{};  // null unless a fact, message or step set it off
 };
 
-struct FileReport;  // file_report.h
+struct FileReport;    // file_report.h
+class TraceSelector;  // trace_selector.h
 
 struct TraceEvent {
   uint64_t number = 0;
@@ -103,8 +104,12 @@ inline bool is_story_event(const TraceEvent& event) {
 class Trace {
  public:
   // Keep events from now on (or stop keeping them); the digest is the same either way.
-  void set_recording(bool on) { recording_ = on; }
+  void set_recording(bool on) {
+    recording_ = on;
+    is_read_ = on || is_tapped_;
+  }
   bool recording() const { return recording_; }
+  void set_filter(TraceSelector* filter) { filter_ = filter; }  // not owned; null keeps all events
 
   // requires a < 2^32: a message's number on its link. Inline, like fact(): most events are one.
   [[gnu::always_inline]] void message(Time time, EventKind kind, uint8_t detail, uint16_t channel,
@@ -115,12 +120,12 @@ class Trace {
     digest_.append(std::array<uint64_t, 5>{static_cast<uint64_t>(time.ns),
                                            what | (uint64_t{node.value} << 32),
                                            uint64_t{peer.value} | (a << 32), b, payload.hash()});
-    if (recording_) keep(time, kind, detail, channel, node, peer, a, b, &payload);
+    if (is_read_) keep(time, kind, detail, channel, node, peer, a, b, &payload);
   }
   void plain(Time time, EventKind kind, uint8_t detail, NodeId node, uint64_t a, uint64_t b,
              uint16_t channel = 0) {
     digest(time, kind, detail, channel, node, kNoNode, a, b, 0);
-    if (recording_) keep(time, kind, detail, channel, node, kNoNode, a, b);
+    if (is_read_) keep(time, kind, detail, channel, node, kNoNode, a, b);
   }
   [[gnu::always_inline]] void fact(Time time, NodeId node, uint16_t channel, const Fact& fact) {
     ++count_;
@@ -128,13 +133,13 @@ class Trace {
     digest_.append(
         words_of(time, EventKind::fact, 0, channel, node, kNoNode, w[0], w[1], fact.type->tag),
         std::array<uint64_t, 4>{w[2], w[3], w[4], w[5]});
-    if (recording_) keep(time, EventKind::fact, 0, channel, node, kNoNode, 0, 0, nullptr, &fact);
+    if (is_read_) keep(time, EventKind::fact, 0, channel, node, kNoNode, 0, 0, nullptr, &fact);
   }
   void operation(Time time, NodeId node, const OpEvent& op);
   // The line is text for people, so it is not digested.
   void story(Time time, NodeId node, uint16_t channel, uint32_t entry, const Payload& line) {
     digest(time, EventKind::log, 1, channel, node, kNoNode, entry, 0, 0);
-    if (recording_) keep(time, EventKind::log, 1, channel, node, kNoNode, entry, 0, &line);
+    if (is_read_) keep(time, EventKind::log, 1, channel, node, kNoNode, entry, 0, &line);
   }
 
   // Attaches the note to the event with this number, if that event was kept.
@@ -151,6 +156,8 @@ class Trace {
   void forget_events() { events_.clear(); }
 
  private:
+  friend class TraceTap;  // trace_tap.h
+
   static uint64_t kind_word(EventKind kind, uint8_t detail, uint16_t channel) {
     return static_cast<uint64_t>(kind) | (uint64_t{detail} << 8) | (uint64_t{channel} << 16);
   }
@@ -175,8 +182,10 @@ class Trace {
 
   RunningDigest digest_;
   uint64_t count_ = 0;
-  bool recording_ = false;
-  std::vector<TraceEvent> events_;
+  bool recording_ = false, is_tapped_ = false;
+  bool is_read_ = false;  // in either way
+  std::vector<TraceEvent> events_, tapped_;
+  TraceSelector* filter_ = nullptr;
 };
 
 }  // namespace ordain

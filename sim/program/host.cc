@@ -5,7 +5,7 @@
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/program_host.h"
 #include "sim/base/text.h"
-#include "sim/core/node_undecided.h"
+#include "sim/core/harness_failure.h"
 #include "sim/core/sanitizer_error.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/program/cut_write.h"
@@ -29,7 +29,7 @@ void note_blocked_ports(const KernelState& kernel, Ctx& ctx) {
 
 [[noreturn]] void give_up_at(const RunnerLimit& limit, StderrTail& tail, Ctx& ctx) {
   for (std::string& line : tail.take(limit.log, true)) ctx.log(std::move(line));
-  throw NodeUndecided(limit.what() + (tail.lines().empty() ? "" : '\n' + tail.text()));
+  throw HarnessFailure(limit.what() + (tail.lines().empty() ? "" : '\n' + tail.text()));
 }
 
 bool writes_across_pages(const ProgramOutput& output) {
@@ -302,9 +302,9 @@ std::string Host::evidence() const {
 
 NodeError Host::crash(const ProgramOutput& output, const std::string& when) const {
   if (!output.gaps.empty()) {
-    throw NodeUndecided(options_.name + " " + output.why_ended + " after Ordain had refused " +
-                        join(output.gaps, ", ") + evidence() +
-                        "\nThe program may work on Linux, so this proves no bug");
+    throw HarnessFailure(options_.name + " " + output.why_ended + " after Ordain had refused " +
+                         join(output.gaps, ", ") + evidence() +
+                         "\nThe program may work on Linux, so this proves no bug");
   }
   constexpr int kAborted = 6;
   const NodeError plain =

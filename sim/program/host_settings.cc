@@ -1,5 +1,6 @@
 #include "sim/program/host_settings.h"
 
+#include "sim/program/bounds.h"
 #include "sim/scenario/field_table.h"
 
 namespace ordain::hosting {
@@ -16,6 +17,7 @@ const Table<HostSettings>& host_settings_table() {
                                 .field("stalls", &HostSettings::stalls,
                                        "whether threads can stall, and servers see several "
                                        "processors; on if a fault is a `stall`")
+                                .field(bounds_field())
                                 .share();
   return *table;
 }

@@ -1,6 +1,8 @@
 // The scenario's settings for the machines that run programs.
 #pragma once
 
+#include <memory>
+
 #include "sim/base/describe.h"
 #include "sim/base/rule_versions.h"
 #include "sim/disk/power_loss.h"
@@ -14,6 +16,8 @@ namespace ordain::hosting {
 
 using ordain::FileSystem;
 
+struct Bounds;  // bounds.h
+
 struct HostSettings {
   FileSystem file_system = FileSystem::ext4_or_xfs;
   bool crash_points = false;
@@ -22,6 +26,7 @@ struct HostSettings {
   bool checks_assertions = true;  // ClusterPlan's
   bool stalls = false;
   TearUnit tear_unit = TearUnit::sector;
+  std::shared_ptr<const Bounds> bounds{};  // may be null
 };
 
 // Returns the keys, for a protocol's "config".

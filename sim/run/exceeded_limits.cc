@@ -3,6 +3,7 @@
 #include "sim/base/over_budget.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/text.h"
+#include "sim/core/harness_failure.h"
 
 namespace ordain {
 namespace {
@@ -74,8 +75,10 @@ std::optional<Undecided> exceeded_limit(const RunLimits& limits, const World& wo
 
 Undecided exceeded_memory(const std::bad_alloc& error) {
   const bool has_limit = dynamic_cast<const OverBudget*>(&error) != nullptr;
+  const bool of_harness = dynamic_cast<const HarnessFailure::EndOfRun*>(&error) != nullptr;
   return {has_limit ? UndecidedKind::size_limit : UndecidedKind::out_of_memory,
-          "the run was given up: " + reason_of(error)};
+          "the run was given up: " + reason_of(error), "",
+          of_harness ? HarnessFailure::kSignature : ""};
 }
 
 }  // namespace ordain

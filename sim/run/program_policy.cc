@@ -6,6 +6,7 @@
 #include "sim/base/quirks/program_tests.h"
 #include "sim/check/timed_property.h"
 #include "sim/core/shared_boot.h"
+#include "sim/run/run_bound.h"
 
 namespace ordain::detail {
 namespace {
@@ -56,6 +57,7 @@ void ProgramPolicy::on_observations(const PolicyContext& run) {
 }
 
 bool ProgramPolicy::on_time(const PolicyContext& run) {
+  feed_bounds(run.monitor, run.world);
   auto healing = TimedProperty::Healing::as_planned;
   for (uint16_t group = 0; group < run.world.groups().size(); ++group) {
     run.monitor.report().speak_for(run.world.groups(), group);

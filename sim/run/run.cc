@@ -14,6 +14,7 @@
 #include "sim/run/healer.h"
 #include "sim/run/make_world.h"
 #include "sim/run/policy.h"
+#include "sim/run/run_bound.h"
 #include "sim/run/signature.h"
 #include "sim/run/work_watcher.h"
 
@@ -63,6 +64,8 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   world_.observe_steps(options_.steps);
   world_.choices().enable_buggify(spec.buggify);
   world_.trace().set_recording(options_.record_trace);
+  world_.trace().set_filter(options_.filter);
+  open_bounds(monitor_, world_);
   try {
     start_nodes(world_);
     observe();

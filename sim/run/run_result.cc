@@ -7,6 +7,7 @@
 #include "sim/run/faults_so_far.h"
 #include "sim/run/policy.h"
 #include "sim/run/run.h"
+#include "sim/run/run_bound.h"
 #include "sim/story/account.h"
 #include "sim/story/story_progress.h"
 
@@ -80,6 +81,7 @@ RunResult Run::finish() {
     fail_at_end(std::move(*other), world_, out);
   out.virtual_time = world_.now();
   out.events = world_.trace().count();
+  check_bounds(monitor_, world_, limits_, out);
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
   out.damage = world_.damage_counts();

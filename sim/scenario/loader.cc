@@ -7,12 +7,14 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/engine_version.h"
+#include "sim/run/run_bound.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/fault_vocabulary.h"
 #include "sim/scenario/group_list_reader.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/max_down.h"
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
@@ -26,6 +28,7 @@
 #include "sim/scenario/story_reader.h"
 #include "sim/scenario/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -61,7 +64,7 @@ class Loader {
       read_choices();
       read_explore();
     }
-    if (!reading_.clean()) throw InputError(out_.source, reading_.problems());
+    if (!reading_.clean()) throw ScenarioError(out_.source, reading_);
     if (top_.disturbed) make_workload(out_, registry_);
   }
 
@@ -156,8 +159,8 @@ void Loader::find_protocols(const At& root) {
     if (protocol != nullptr || !reading_.clean()) continue;
     const At named{*root.value.find("protocol"), &root, "/protocol"};  // the group inherits it
     reading_.problem(named, "unknown protocol " + describe(named.value),
-                     "one of: " + join(registry_.names(), ", "),
-                     reading_.suggest(group.protocol, registry_.names()));
+                     allowed_protocols(registry_),
+                     reading_.suggest(group.protocol, system_names(registry_)));
   }
 }
 
@@ -216,8 +219,8 @@ void Loader::read_configs() {
     const Protocol* protocol = registry_.find(name);
     if (protocol == nullptr) {
       reading_.problem(at, "unknown protocol " + describe(Value::string(name)),
-                       "one of: " + join(registry_.names(), ", "),
-                       reading_.suggest(name, registry_.names()));
+                       allowed_protocols(registry_),
+                       reading_.suggest(name, system_names(registry_)));
     } else if (protocol->config) {
       protocol->config->parse(at, reading_);
     }
@@ -311,6 +314,11 @@ void Loader::read_properties() {
       group.properties.push_back(property.name);
     }
     for (const PropertyEntry& added : additions_of(group).properties) {
+      if (is_bound(added.name, out_.nodes)) {
+        chosen_.push_back(added.name);  // stating a bound selects it
+        if (out_.groups.size() > 1 && reading_.clean())
+          reading_.problem(top_.groups.at(), R"("bounds" supports only one group)");
+      }
       const bool is_new =
           std::count(group.properties.begin(), group.properties.end(), added.name) == 0;
       if (is_new && is_chosen(added.name)) group.properties.push_back(added.name);

@@ -8,6 +8,7 @@
 #include "sim/core/file_changes.h"
 #include "sim/core/file_report.h"
 #include "sim/core/guest.h"
+#include "sim/core/harness_failure.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/world/byzantine_faults.h"
@@ -110,6 +111,8 @@ void World::fail(NodeId node, const std::exception& error) {
     if (what.is<LogLine>() || what.is<FileReport>() || what.is<PowerLoss>()) output(node, effect);
   }
   effects_.clear();
+  if (dynamic_cast<const HarnessFailure*>(&error) != nullptr)
+    throw HarnessFailure::EndOfRun(error.what());
   if (dynamic_cast<const NodeUndecided*>(&error) != nullptr) throw OverBudget(error.what());
   record_failure(*this, node, error, env_.rules);
   stop(node);

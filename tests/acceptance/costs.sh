@@ -41,6 +41,10 @@ else
 fi
 line 'a lost key against a passing run, and that run against the baseline' \
   tests/acceptance/convergence_costs.py "$ordain" "$baseline"
+line 'a text report costs at most 1.5 times a JSON one' \
+  python3 -B tests/acceptance/report_costs.py "$ordain" "$baseline"
+line 'grading gives the marks of the baseline, for at most 1.1 of its cost' \
+  tests/labs/check.py "$ordain" costs --baseline "$baseline" --lang python --share $((8 * part))
 line 'campaigns, against the baseline' \
   tests/acceptance/campaign_speed.py "$ordain" "$baseline" --runs "$(share 1000)"
 line 'campaigns of generated stories, against the baseline' \

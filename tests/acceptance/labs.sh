@@ -11,7 +11,7 @@ line 'each reference solution gets full marks' labs references --secrets "$(shar
 line 'each solution of another design gets full marks' labs designs
 line 'each skeleton scores 0' labs skeletons
 line 'each reference solution passes its example stories' labs stories --seeds "$(share 100)"
-line 'each typical bug loses points, and its hint names the rule' labs bugs
+line 'each typical bug loses points, with a hint and a repro that needs the bug' labs bugs
 line 'a lazy solution gets at most 40 points, and a small mistake keeps most' labs points
 # A few faulty mutants are known to survive, so a sample cannot show the rate.
 full_line 'at least 95% of the faulty mutants lose points' tests/labs/mutate.py "$ordain"

@@ -11,13 +11,17 @@ import zipfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+sys.path.append(str(Path(__file__).resolve().parents[1] / "acceptance"))
 from gradescope_results import checked_results  # noqa: E402
+from regression import keeps_costs  # noqa: E402
 from submissions import HERE, Submission, bugs_of, listed, run, scratch, secret_file  # noqa: E402
 
 MOST_CPU_SECONDS = 180
 MOST_MEDIAN_STEPS = 30
 LEAST_SHARE_WITH_SUBJECT = 0.8
 MOST_LAZY_POINTS = 40
+MOST_COST = 1.1  # of the baseline's
+BOUNDS = {"progress", "limits"}
 # The test of each lab that `samples` grades.
 SAMPLES = {
     "at-most-once": "the server restarts",
@@ -123,15 +127,32 @@ def check_feedback(submission, bug):
     return named[0]
 
 
+def check_repro(submission, bug, test):
+    """A shrunk run may end before correct code has results, so that may be undecided."""
+    replay = [options.ordain, "replay", submission.folder / test["repro"], "--expect-pass",
+              "--format", "json", *submission.driver()]
+    report = json.loads(run([*replay, *submission.program()], submission.folder, statuses=[1]))
+    assert test["rule"] in [each["property"] for each in report["violations"]], report
+    fixed = Submission(options.ordain, submission.lab, bug["language"]).solve(bug.get("design"))
+    run([*replay, *fixed.program()], fixed.folder, statuses=[0, 4])
+
+
+def planted_bugs():
+    return [(each.lab, bug) for each in submissions() for bug in bugs_of(each.lab)
+            if bug["language"] == each.language
+            and (not options.rule or set(options.rule) & set(listed(bug["rule"])))]
+
+
 def bugs():
     """The shrinker keeps a driver's workload, so such feedback must instead select a subject."""
-    planted = share_of((each.lab, bug) for each in submissions() for bug in bugs_of(each.lab)
-                       if bug["language"] == each.language)
+    planted = share_of(planted_bugs())
     steps, has_subject, missed = [], [], []
     for lab, bug in planted:
         submission = with_bug(lab, bug)
         try:
             test = check_feedback(submission, bug)
+            if test["repro"]:
+                check_repro(submission, bug, test)
         except AssertionError as error:
             missed.append(f"{submission}: {bug['name']}")
             print(f"{missed[-1]}: FAILED: {error}", flush=True)
@@ -142,11 +163,12 @@ def bugs():
                                     submission.folder))
             count = (report.get("counterexample") or {}).get("count", report["events"])
             if not submission.driver():
-                if report["violations"]:  # a run that only lacks progress has no counterexample
+                if test["rule"] not in BOUNDS:  # such a run is at most cut off
                     steps.append(count)
             elif count > MOST_MEDIAN_STEPS and "\ntrace " in test["feedback"]:
                 has_subject.append(", events of " in test["feedback"])
         print(f"{submission}: {bug['name']}: {test['rule']};"
+              f" {'its repro needs the bug' if test['repro'] else 'NO REPRO'};"
               f" {submission.cpu_seconds:.0f} CPU s", flush=True)
     assert planted, "no bug was selected"
     print("steps of the counterexamples without a driver:", *sorted(steps))
@@ -200,6 +222,37 @@ def cpu():
         marks = submission.grade("--secret-file", secret_file(0))
         print(f"{name}: {marks['score']} points in {submission.cpu_seconds:.0f} CPU s", flush=True)
         assert submission.cpu_seconds <= MOST_CPU_SECONDS
+
+
+def cost_of_grading(cases):
+    """Grades each submission with both programs, which must give the same marks."""
+    seconds = {options.ordain: 0, options.baseline: 0}
+    for submission, part in cases:
+        marks = []
+        for program in seconds:
+            submission.ordain = program
+            shutil.rmtree(submission.folder / "feedback", ignore_errors=True)
+            tests = submission.grade("--part", part, "--jobs", "1")["tests"]
+            marks.append([(test["name"], test["score"], test["rule"]) for test in tests])
+            seconds[program] += submission.cpu_seconds
+        assert marks[0] == marks[1], (str(submission), marks)
+    return seconds[options.ordain] / seconds[options.baseline]
+
+
+def costs():
+    """Grades the baseline's labs with feedback: correct code, missed bounds, and other bugs."""
+    def released(lab, bug):
+        return Submission(options.baseline, lab, bug["language"]).solve(bug.get("design"))
+
+    groups = {"progress": [], "limits": [], "other bugs": []}
+    for lab, bug in planted_bugs():
+        groups.get(listed(bug["rule"])[0], groups["other bugs"]).append((lab, bug))
+    cases = {name: [(released(lab, bug).plant(bug), bug["part"]) for lab, bug in share_of(group)]
+             for name, group in groups.items() if group}
+    cases["correct"] = [(released(lab, bug), bug["part"])
+                        for lab, bug in share_of(dict(planted_bugs()).items())]
+    assert all([keeps_costs(lambda: {name: cost_of_grading(cases[name])}, MOST_COST)
+                for name in cases])
 
 
 def packaged(submission):
@@ -261,12 +314,15 @@ def gradescope():
 
 if __name__ == "__main__":
     checks = {each.__name__: each for each in (references, samples, skeletons, bugs, repeats, cpu,
-                                               no_solutions, gradescope, designs, points, stories)}
+                                               no_solutions, gradescope, designs, points, stories,
+                                               costs)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ordain", type=os.path.abspath)
     parser.add_argument("checks", nargs="+", choices=checks)
     parser.add_argument("--lab", action="append", help="only this lab; repeatable")
     parser.add_argument("--lang", help="only this language")
+    parser.add_argument("--rule", action="append", help="only the bugs of this rule; repeatable")
+    parser.add_argument("--baseline", type=os.path.abspath, help="the program for `costs`")
     parser.add_argument("--secrets", type=int, default=3)
     parser.add_argument("--seeds", type=int, default=2, help="of each story")
     parser.add_argument("--share", type=int, default=1, help="try one in so many solutions or bugs")

@@ -7,6 +7,7 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/inputs.h"
+#include "sim/scenario/stated_bounds.h"
 #include "sim/world/driver_node.h"
 #include "tools/api/replay_nearby.h"
 #include "tools/api/replay_steps.h"
@@ -73,6 +74,7 @@ uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_origina
                        ReplayOutcome& out) {
   if (has_recurred(out)) return 0;
   repro.expect = {};
+  if (has_bounds(repro)) repro.tree = without_bounds(std::move(repro.tree));
   const bool is_guessed = !schedules.front().empty();
   Tally tally(repro, is_guessed ? Tally::Kind::guessed : Tally::Kind::single);
   const Tally alone(repro, is_original ? Tally::Kind::single : Tally::Kind::shrunk);
@@ -178,6 +180,7 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   out.same_verdict = has_same_verdict(saved, out.run.result);
   out.missed_faults = warn_of_missed_faults(out.run);
   set_conclusion(out, out.run.conclusion);
+  if (is_bound(saved.property, out.run.scenario.nodes)) return out;  // it fits only this schedule
   Evidence tried = out.conclusion.evidence;
   // Another schedule of a run that crashed or hung its process could end this one.
   if (out.conclusion.passed() && saved.fingerprint && !is_lost(saved)) {

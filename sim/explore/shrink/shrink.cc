@@ -14,6 +14,7 @@
 #include "sim/explore/shrink/milder_faults.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/short_wait.h"
+#include "sim/explore/shrink/shrunk_repro.h"
 #include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/explore/shrink/witnesses.h"
@@ -24,6 +25,7 @@
 #include "sim/scenario/continuation.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/stated_bounds.h"
 #include "sim/story/story.h"
 
 namespace ordain {
@@ -35,15 +37,6 @@ constexpr uint64_t kReplaysForStalls = 40;
 
 std::string what(const Violation& violation) {
   return violation.property + ", fingerprint " + hex64(violation.fingerprint);
-}
-
-Value size_value(const StorySize& size) {
-  return Value::object()
-      .with("steps", count_value(size.steps))
-      .with("events", count_value(size.events))
-      .with("faults", count_value(size.faults))
-      .with("operations", count_value(size.operations))
-      .with("nodes", count_value(size.nodes));
 }
 
 // What is to recur: what was saved, or else what the run itself ends with.
@@ -71,66 +64,6 @@ const Violation* violation_of(const Scenario& failing, const RunResult& found, S
   out.found = found.violations.empty() ? "no property is violated"
                                        : "violates " + what(found.violations.front());
   return nullptr;
-}
-
-// Orders the keys for a reader: the cluster, then every key that is not listed here, then the run.
-Value ordered(Value tree) {
-  Value out = Value::object();
-  const auto take = [&](std::initializer_list<const char*> keys) {
-    for (const char* key : keys) {
-      if (const Value* value = tree.find(key)) {
-        out.erase(key);
-        out.set(key, *value);
-      }
-    }
-  };
-  take({"$schema", "name", "about", "protocol", "nodes", "groups", "hosts", "config", "mutants",
-        "inputs", "network", "disk", "machines", "clocks", "clients"});
-  for (size_t i = 0; i < tree.keys.size(); ++i) out.set(tree.keys[i].name, tree.items[i]);
-  take({"faults", "keep_faults", "events", "properties", "duration", "liveness", "limits", "seed",
-        "overrides", "expect", "repro"});
-  return out;
-}
-
-// What was shrunk before says where it came from, and how large that was.
-const Value* known_origin(const Scenario& failing, const char* key) {
-  return failing.repro() == nullptr ? nullptr : failing.repro()->find(key);
-}
-
-bool has_program_clients(const Scenario& scenario, const Registry& registry) {
-  return registry.find(scenario.groups.front().protocol)->clients_are_programs;
-}
-
-Value shrunk_repro(const Scenario& failing, Value tree, const RunResult& result,
-                   const Registry& registry, const ShrinkOutcome& outcome,
-                   const Explanation& explanation) {
-  const Value* origin = known_origin(failing, "from");
-  const Value from = origin != nullptr
-                         ? *origin
-                         : Value::string(failing.name + ", seed " + std::to_string(failing.seed));
-  const std::string& reason = outcome.violation.reason;
-  const std::string verdict = is_undecided_label(outcome.violation)
-                                  ? "The run is undecided"
-                                  : outcome.violation.property + " is violated";
-  tree.set(
-      "about",
-      Value::string((has_program_clients(failing, registry) ? verdict : reason) + ". Shrunk from " +
-                    from.text + "." +
-                    (outcome.by_steps ? " To force this order of steps, the file's overrides delay "
-                                        "messages and timers; a delay of 3600s means never."
-                                      : "")));
-  const Scenario shrunk = read_scenario(tree, failing.source, registry);
-  Value out = make_repro(shrunk, result, outcome.violation.fingerprint);
-  Value& repro = *out.find("repro");
-  const Value* original = known_origin(failing, "original");
-  repro.set("from", from);
-  repro.set("original", original != nullptr ? *original : size_value(outcome.original));
-  repro.set("shrunk", size_value(outcome.shrunk));
-  repro.set("minimal", Value::boolean(outcome.minimal));
-  repro.set("reason", Value::string(reason.substr(0, reason.find('\n'))));
-  if (outcome.steps.needs) repro.set("needs", Value::string(outcome.steps.needs->text()));
-  repro.set("story", Value::strings(explanation.lines));
-  return ordered(std::move(out));
 }
 
 // A fault that waits for the nth fact needs all the operations before it. The faults of a smaller
@@ -230,6 +163,25 @@ std::optional<StepStage::Result> shrink_native(CoarseStage coarse, StepStage& st
   return best;
 }
 
+// The search's best becomes the shrunk story. The whole one may offer the steps a shorter way.
+std::optional<StepStage::Result> shrink_story(const Scenario& failing, const Wanted& wanted,
+                                              StepStage& stage, shrinking::Search& search,
+                                              ShrinkOutcome& out) {
+  constexpr uint64_t kShortResult = 12;
+  const Value whole = search.best();
+  const auto count_steps = [&](const Value& tree, const Trial& trial) {
+    return stage.count_steps(tree, trial);
+  };
+  const bool is_workload = failing.story->is_workload && !has_continuation(failing.tree);
+  out.minimal = is_workload ? run_workload_passes(search, count_steps) : run_story_passes(search);
+  if (wanted.of_programs) return remove_steps_of_programs(stage, search);
+  if (!stage.applies()) return std::nullopt;
+  std::optional<StepStage::Result> best = stage.shrink(search.best(), search);
+  if (search.improvements() == 0 || (best && best->trial.size.steps <= kShortResult)) return best;
+  std::optional<StepStage::Result> other = stage.shrink(whole, search);
+  return !best || (other && other->trial.size.steps < best->trial.size.steps) ? other : best;
+}
+
 // Returns the result of shrinking by steps, unless the search's best is at least as small.
 std::optional<StepStage::Result> keep_smaller(std::optional<StepStage::Result> stepped,
                                               const StepStage& stage, shrinking::Search& search,
@@ -277,6 +229,8 @@ void describe_best(const Scenario& failing, const Registry& registry, const Orig
   out.mermaid = explanation.mermaid;
   explanation.steps.needs = out.steps.needs;
   out.steps = explanation.steps;
+  if (is_bound(out.violation.property, failing.nodes))
+    out.original.steps = out.shrunk.steps = out.steps.count;
   if (out.steps.needs && out.shrunk.steps == 0) out.shrunk.steps = out.steps.count;
   const RunResult result = search.replay({.record_history = !loss.update.empty()});
   if (loss.decisive_call || has_program_clients(failing, registry))
@@ -360,17 +314,14 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   if (has_programs(failing, registry) && failing.groups.back().plan.story_clients == 0) {
     out.minimal = run_program_passes(failing, registry, wanted, stage, search, loss);
     stepped = remove_steps_of_programs(stage, search);
-  } else if (failing.story && failing.story->is_workload && !has_continuation(failing.tree)) {
-    out.minimal = run_workload_passes(search, [&](const Value& tree, const Trial& trial) {
-      return stage.count_steps(tree, trial);
-    });
-  } else if (failing.story || has_continuation(failing.tree)) {
-    out.minimal = run_story_passes(search);
+  } else if (failing.story) {
+    stepped = shrink_story(failing, wanted, stage, search, out);
   } else if (is_late_storm(failing, registry, search)) {
     out.minimal = run_storm_passes(search);
   } else {
     stepped = shrink_native({failing, registry, wanted, options, search}, stage, search, out);
   }
+  ShrinkOutcome of_entries = out;
   stepped = keep_smaller(std::move(stepped), stage, search, out);
   add_counts(search, out);
   out.steps_replayed = stage.work();
@@ -380,9 +331,27 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
     describe_best(failing, registry, loss, last, out);
   };
   if (!stepped) return finish(search);
+  if (failing.story && known_origin(failing, "original") == nullptr) {
+    keep_smaller(std::nullopt, stage, search, of_entries);
+    describe_best(failing, registry, loss, search, of_entries);
+    out.shrunk_story = std::move(of_entries.scenario);
+  }
   shrinking::Search last(judge_of(registry, wanted), std::move(stepped->tree),
                          std::move(stepped->trial), options);
   finish(last);
+}
+
+// A limit fits its test's schedule. Without a fault that keeps the leader, for example, correct
+// code may exceed it too, so the run only loses what follows the violation.
+void cut_off_at_limit(const Scenario& failing, const Registry& registry, shrinking::Search search,
+                      ShrinkOutcome& out) {
+  const Time time = search.trial().violation.time;
+  if (time < Time{} + failing.duration)
+    search.insist(ending_after(with_bounds_of_prefix(search.best()), time));
+  out.shrunk = search.trial().size;
+  out.in_budget = true;
+  add_counts(search, out);
+  describe_best(failing, registry, {}, search, out);
 }
 
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
@@ -402,8 +371,14 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     out.found = "a smaller run would violate " + violation->property + " with correct code too";
     return out;
   }
+  const bool exceeds_limit = is_bound(violation->property, failing.nodes);
+  if (has_bounds(failing) && !exceeds_limit) {  // correct code may miss them in a smaller run
+    Scenario plain = read_scenario(without_bounds(failing.tree), failing.source, registry);
+    plain.seed = failing.seed;
+    return shrink_drawn(plain, registry, options);
+  }
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
-  const Timing timing = timing_of(spec, !found.core.empty());
+  const Timing timing = exceeds_limit ? Timing::deadline : timing_of(spec, !found.core.empty());
   ExplicitRun start =
       explicit_run(failing, registry, wanted, found, timing == Timing::deadline || wanted.is_late);
   if (start.trial.ending != Ending::same) {
@@ -413,6 +388,11 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   out.recurs = true;
   out.original_digest = found.digest;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
+  if (exceeds_limit) {
+    cut_off_at_limit(failing, registry,
+                     {judge_of(registry, wanted), start.tree, start.trial, options}, out);
+    return out;
+  }
   StepStage stage(failing, registry, wanted, options);
   const Value first = start.tree;
   ShrinkOptions of_passes = options;  // they leave time for the steps

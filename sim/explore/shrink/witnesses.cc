@@ -13,6 +13,7 @@
 #include "sim/platform/run_ahead.h"
 #include "sim/run/export/names.h"
 #include "sim/run/run.h"
+#include "sim/run/run_bound.h"
 #include "sim/run/undecided_label.h"
 
 namespace ordain::shrinking {
@@ -177,7 +178,7 @@ Violation with_witnesses(const RunSpec& spec, uint64_t seed, Violation violation
   if (is_undecided_label(violation)) return violation;
   const std::unique_ptr<Property> property =
       violated_property(spec.groups[violation.group], violation);
-  if (!property) return violation;
+  if (!property || dynamic_cast<const RunBound*>(property.get()) != nullptr) return violation;
   Run run(spec, seed, {.record_trace = true, .stop_at_violation = false});
   WitnessSearch search(*property, violation, run.world().groups());
   Trace& trace = run.world().trace();

@@ -6,6 +6,7 @@
 #include "sim/base/quirks/runner.h"
 #include "sim/core/file_report.h"
 #include "sim/core/output.h"
+#include "sim/core/trace_tap.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/maintenance.h"
 
@@ -27,6 +28,8 @@ void attach_file_report(TraceEvent* event, NodeId node, const FileReport& report
 bool ProgramMachines::take_report(Environment& env, NodeId node, const Payload& report) {
   if (report.is<FileReport>()) {
     attach_file_report(env.trace.latest(), node, report.as<FileReport>());
+    if (auto& tapped = TraceTap::events(env.trace); !tapped.empty())
+      attach_file_report(&tapped.back(), node, report.as<FileReport>());
   } else if (report.is<LoopbackPort>()) {
     for (ProgramMachine& machine : machines_)
       machine.loopback_ports.push_back(report.as<LoopbackPort>());

@@ -7,6 +7,7 @@ case_progress_of_all_runs() { # slow
   graded 0 correct --test visible
   graded 1 refuses --test visible
   says 'in a search of 6 runs, 0 of'
+  holds 'not r["tests"][0]["repro"]' # no single run fails
 }
 
 # A search finds a reply before the save. Its repro fails until the bug is fixed, and a hidden run

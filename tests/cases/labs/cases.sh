@@ -161,9 +161,11 @@ case_progress_and_limits() { # slow
   rules "['progress', 'progress', 'progress', 'needs']"
   holds "r['score'] == 0"
   graded 1 hoard --part c
-  says 'the limit is 100.*Keep no log.*only .grade. checks this rule'
-  exits 0 "$ORDAIN" replay feedback/4-limits.json --bin "$python" node.py hoard
-  says 'fails the test "small" by the rule .limits.: .*the limit is 100.*Keep no log'
+  says 'the limit is 100.*Keep no log'
+  exits 1 "$ORDAIN" replay feedback/4-limits.json --expect-pass --bin "$python" node.py hoard
+  exits 0 "$ORDAIN" replay feedback/4-limits.json --expect-pass --bin "$python" node.py correct
+  exits 1 "$ORDAIN" replay feedback/1-progress.json --expect-pass --bin "$python" node.py idle
+  exits 0 "$ORDAIN" replay feedback/1-progress.json --expect-pass --bin "$python" node.py correct
   sed -i 's/"disk_bytes": 100/"events": 20/' lab.json
   graded 1 correct --part c
   says 'limit of 20 events'

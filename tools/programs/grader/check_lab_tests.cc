@@ -126,7 +126,7 @@ class LabTestChecker : LabChecker {
         !equivalent(path.parent_path(), lab_.file("."), ignored)) {
       return problem(pointer, "expected a cluster file beside lab.json");
     }
-    if (test.limits.stable_latency) {
+    if (test.limits.others.stable_latency) {
       problem(at + "/limits/stable_latency", R"(this applies only with "scenario")");
     }
     if (has(at + "/nemesis", Value::Kind::array)) test.nemesis.emplace_back("none");  // if empty
@@ -207,11 +207,26 @@ class LabTestChecker : LabChecker {
     }
   }
 
-  void check_program_test(const LabTest& test, const std::string& at, const Protocol& protocol) {
+  // The `progress` of a search applies to the sum of its runs, so each run has only `each_run`.
+  Value bounds_of(const LabTest& test, const std::string& at) const {
+    const auto stated = [&](const char* key) {
+      return has(at + key, Value::Kind::object) ? *tree_.at_pointer(at + key) : Value::object();
+    };
+    Value progress = stated("/progress"), limits = stated("/limits");
+    if (test.progress.ok > 0) progress.set("ok", Value::number(std::to_string(test.progress.ok)));
+    if (test.search) progress = Value::object().with("facts", stated("/search/each_run"));
+    limits.erase("events");  // the scenario has its own key
+    Value out = Value::object().with("progress", progress).with("limits", limits);
+    if (test.search) out.set("in_search", Value::boolean(true));
+    return out;
+  }
+
+  void check_program_test(LabTest& test, const std::string& at, const Protocol& protocol) {
     if (!protocol.runs_programs) {
       return problem(at + "/scenario", "the protocol \"" + protocol.name + "\" runs no program", "",
                      "write a scenario with `ordain test --save-scenario`");
     }
+    test.bounds = bounds_of(test, at);
     std::vector<std::string> facts;
     for (const FactType* type : all_facts(protocol, test.scenario.group().plan))
       facts.emplace_back(type->name);
@@ -232,7 +247,7 @@ class LabTestChecker : LabChecker {
     if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
       problem(at + "/progress/ok", "the scenario has no clients, so no operation can succeed");
     }
-    if (lab_.driver && test.limits.messages_per_operation && group.plan.clients == 0) {
+    if (lab_.driver && test.limits.others.messages_per_operation && group.plan.clients == 0) {
       problem(at + "/limits/messages_per_operation", "a driver's requests are not operations", "",
               R"(use "messages")");
     }

@@ -11,7 +11,6 @@
 #include "protocols/maelstrom/registration.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/repeated_runs.h"
-#include "sim/program/host_resources.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
@@ -50,9 +49,9 @@ void end_at(const Violation& violation, NumberedSteps& run) {
   }
 }
 
-// The student's program has neither the runner's timers nor its facts. `timers` has the servers'
-// timers, by event. Of the driver's steps, only those with facts matter.
-void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, NumberedSteps& run) {
+// The student's program lacks the harness's facts. Of the driver's steps, only those with facts
+// matter.
+void hide_internals(NumberedSteps& run) {
   const auto is_internal = [](const StepReport& report) {
     return !maelstrom::is_reported_fact(report.fact);
   };
@@ -62,10 +61,7 @@ void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, Number
     if (!step.key_reports.empty() && std::ranges::all_of(step.key_reports, is_internal)) {
       step.relevance = Relevance::idle;
     }
-    const auto timer = timers.find(step.event);
-    if (timer == timers.end()) continue;
-    if (timer->second == hosting::HostTimer::synced) step.summary = step.node + "'s fsync returns";
-    if (timer->second == hosting::HostTimer::wake) step.summary = step.node + " wakes up";
+    if (step.node == kDriverName) step.summary = step.node + " wakes up";
   }
 }
 
@@ -173,6 +169,10 @@ class Examples::Store final : public api::FailureStore {
     shorter.size = count(size.faults, "fault") + ", " +
                    (size.operations == 0 ? "" : count(size.operations, "operation") + ", ") +
                    count(size.nodes, "node");
+    if (finding_.rule.kind == RuleKind::limits) {  // the whole run shows how far off the code is
+      shorter.reason.clear();
+      shorter.size = "its first " + format_seconds(outcome.violation.time.ns);
+    }
     shorter.may_shrink_further = !outcome.in_budget && size.steps > kShortExample;
     all_.replay(test_, run, finding_, shorter, &outcome.steps);
     if (all_.grading_.control.stopped()) return false;
@@ -230,7 +230,6 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   options.control.stop = grading_.control.stop;
   std::optional<uint64_t> first_crash;
   std::map<uint64_t, std::string> facts;  // their names, by event
-  std::map<uint64_t, hosting::HostTimer> timers;
   const PreparedRun prepared = api::prepare(registry, scenario);
   const bool has_driver = grading_.lab.driver && driver_node(prepared.scenario.nodes).valid();
   std::vector<TraceEvent> events;
@@ -241,10 +240,6 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   options.on_event = [&](const TraceEvent& event) {
     exchange.take(event, prepared.scenario.nodes);
     if (has_driver) keep(event);
-    if (event.kind == EventKind::timer &&
-        (scenario.nodes.is_server(event.node) || event.node == driver_node(scenario.nodes))) {
-      timers.emplace(event.number, static_cast<hosting::HostTimer>(event.detail));
-    }
     if (event.kind == EventKind::fact) facts.emplace(event.number, event.fact.type->name);
     if (event.kind == EventKind::crash && !first_crash) first_crash = event.number;
   };
@@ -264,7 +259,7 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   NumberedSteps steps =
       shrunk != nullptr ? *shrunk : api::counterexample(registry, prepared, shown, options.control);
   end_at(shown, steps);
-  if (test.runs_program()) hide_internals(timers, steps);
+  if (test.runs_program()) hide_internals(steps);
   example.lines = excerpt_of(steps, witness_facts(shown, facts), kExcerptLines);
   example.steps = steps.count;
   if (scenario.protocol == "maelstrom" && shown.subject.node.valid()) {
@@ -281,7 +276,7 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
     api::run(registry, prepared, again);
   }
   if (has_driver || names_subject) narrow_to_subject(prepared, shown, events, example);
-  if (options_.folder.empty()) return;
+  if (options_.folder.empty() || finding.is_of_all_runs) return;
   example.run = run;
   example.numbered = std::move(steps);
 }
@@ -291,6 +286,8 @@ void Examples::save(const LabTest& test, const Finding& finding, Value repro,
   const Registry& registry = grading_.registry_of(test);
   const api::RunOutcome run = *std::exchange(example.run, std::nullopt);
   repro.erase("$schema");
+  if (test.runs_program())  // the shrinker's description would outlive a fix
+    repro.set("about", Value::string("A run of the test " + to_json(test.name) + "."));
   ProgramLauncher* launcher = launcher_of(registry, run.scenario.protocol);
   if (launcher != nullptr) record_processor(repro);
   if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);

@@ -129,8 +129,8 @@ std::string concealed_reason(const Grading& grading, const FeedbackContext& cont
                                     : "These are practice seeds: add --reveal to see it.");
 }
 
-// The first command fails until the submission is fixed. A replay cannot promise that: it ignores
-// progress and limits, and a changed program may take another course in the shrunk run.
+// The first command fails until the submission is fixed. A replay cannot promise that, because a
+// changed program may take another course in the saved run.
 Lines command_lines(const Grading& grading, const FeedbackContext& context, const LabTest& test,
                     const Finding& finding, const Example& example) {
   // A teacher's copy of the lab may have more tests than a student's, and so other numbers.
@@ -149,14 +149,10 @@ Lines command_lines(const Grading& grading, const FeedbackContext& context, cons
     append_labelled(out, "build", {context.build_command});
   }
   // The digest of a program's run depends on its path.
-  const char* mode = !test.runs_program()           ? ""
-                     : finding.only_grader_checks() ? " --lenient"
-                                                    : " --expect-pass";
+  const char* mode = test.runs_program() ? " --expect-pass" : "";
   append_labelled(out, "replay",
                   {command_of("replay") + repro + mode + context.replay_words(test)});
-  if (finding.only_grader_checks()) {
-    append_labelled(out, "note", {"only `grade` checks this rule; a replay just shows the run"});
-  } else if (test.runs_program() && example.may_shrink_further) {
+  if (test.runs_program() && example.may_shrink_further) {
     append_labelled(out, "shorten", {command_of("shrink") + repro + context.replay_words(test)});
   }
   if (!example.page.empty()) {

@@ -62,12 +62,8 @@ struct Finding {
   uint64_t fingerprint = 0;  // of the example's violation; 0 if there is none
   bool worth_shrinking = false;
   SeedTally visible{}, hidden{};
-  std::string caveat{};  // why a pass shows less than the test intends
-
-  // Returns whether the rule is a bound of the test, of which a replay knows nothing.
-  bool only_grader_checks() const {
-    return rule.kind == RuleKind::progress || rule.kind == RuleKind::limits;
-  }
+  std::string caveat{};         // why a pass shows less than the test intends
+  bool is_of_all_runs = false;  // of a search, so that the example itself does not fail
 };
 
 // Requires one of the grader's own rules.
@@ -75,9 +71,6 @@ Finding failure(RuleKind kind, std::string reason);
 inline Finding ungraded(std::string reason) {
   return {TestStatus::not_graded, {}, std::move(reason)};
 }
-
-// Returns false for the facts that Ordain itself reports in a program's run.
-bool is_reported_fact(std::string_view name);
 
 // What all tests of one grading share.
 struct Grading {

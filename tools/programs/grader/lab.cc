@@ -14,13 +14,6 @@
 
 namespace ordain::grader {
 
-std::string hundredths_text(Hundredths amount) {
-  std::string out = std::to_string(amount / 100);
-  if (amount % 100 == 0) return out;
-  out += "." + std::to_string(100 + amount % 100).substr(1);
-  return out.ends_with('0') ? out.substr(0, out.size() - 1) : out;
-}
-
 std::string Lab::file(const std::string& relative) const {
   return (std::filesystem::path(path).parent_path() / relative).string();
 }

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/program/bounds.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain::programs {
@@ -17,9 +18,10 @@ struct TestPlan;
 
 namespace ordain::grader {
 
-// Points and other amounts that may have two decimals.
-using Hundredths = int64_t;
-std::string hundredths_text(Hundredths amount);  // "5", "2.5", "0.33"
+using hosting::FactCounts;
+using hosting::Hundredths;
+using hosting::hundredths_text;
+using hosting::Minimums;
 
 BOOST_DEFINE_ENUM_CLASS(Visibility, visible, hidden, after_due_date, after_published)
 
@@ -29,21 +31,9 @@ struct RuleText {
   std::string hint;
 };
 
-using FactCounts = std::map<std::string, uint64_t>;
-
-struct Minimums {
-  uint64_t ok = 0;
-  Ratio ok_share;
-  FactCounts facts;
-};
-
-struct Maximums {
+struct TestLimits {
   uint64_t events = 500'000;
-  std::optional<uint64_t> messages;  // not counting those from and to clients
-  std::optional<Hundredths> messages_per_operation;
-  std::optional<uint64_t> disk_bytes;  // that one server has synced, at any moment
-  std::optional<Duration> stable_latency;
-  FactCounts facts;
+  hosting::Maximums others;
 };
 
 // A test that fuzzes its scenario. Runs begin until their events add up to the budget.
@@ -88,7 +78,7 @@ struct LabTest {
   Visibility visibility = Visibility::visible;
   std::vector<std::string> needs;
   Minimums progress;
-  Maximums limits;
+  TestLimits limits;
   std::map<std::string, std::string> hints;
   std::optional<ExposeTask> expose;
   std::optional<CatchTask> catches;
@@ -99,6 +89,7 @@ struct LabTest {
   std::string cluster{};  // a cluster file, which `scenario_file` then names too
   std::vector<std::string> nemesis{};
   std::shared_ptr<const programs::TestPlan> cluster_plan{};  // from which `scenario` comes
+  Value bounds{};  // of each run, as its scenario states them
 
   bool runs_program() const { return !expose && !catches; }
   bool has_hidden_runs() const {

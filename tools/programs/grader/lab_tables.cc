@@ -1,13 +1,11 @@
 #include "tools/programs/grader/lab_tables.h"
 
-#include "sim/base/decimal.h"
 #include "sim/scenario/field_table.h"
 
 namespace ordain::grader {
 namespace {
 
 constexpr int64_t kMostSeeds = 10'000;
-constexpr Hundredths kLargestAmount = 100'000'000;
 
 // Returns a field that `read` decodes into a member.
 template <class Struct, class Member, class Read>
@@ -27,19 +25,6 @@ Field declaration_field(const char* key) {
   out.key = key;
   out.read = [](const At&, void*, const Limits&, Reading&) {};
   return out;
-}
-
-void read_hundredths(const At& at, Hundredths& out, Reading& reading) {
-  const std::optional<FixedPoint> amount =
-      at.value.is(Value::Kind::number) ? parse_fixed_point(at.value.text, 2) : std::nullopt;
-  if (!amount || !amount->exact || amount->value < 0 || amount->value > kLargestAmount) {
-    return reading.expected(at, "a number from 0 to 1000000 with at most two decimals");
-  }
-  out = amount->value;
-}
-
-void read_optional_hundredths(const At& at, std::optional<Hundredths>& out, Reading& reading) {
-  read_hundredths(at, out.emplace(), reading);
 }
 
 void read_seeds(const At& at, std::vector<uint64_t>& out, Reading& reading) {
@@ -68,28 +53,12 @@ void read_by_name(const At& at, std::map<std::string, T>& out, Reading& reading)
   }
 }
 
-auto minimums_table() {
-  return Table<Minimums>("progress")
-      .field("ok", &Minimums::ok, "the fewest successful operations in a run")
-      .field("ok_share", &Minimums::ok_share, "the lowest share of successful operations")
-      .field(decoded_field("facts", &Minimums::facts, read_by_name<uint64_t>,
-                           "the fewest reports of each fact"))
-      .share();
-}
-
-auto maximums_table() {
-  return Table<Maximums>("limits")
-      .field("events", &Maximums::events, "the most events in a run")
+auto test_limits_table() {
+  return Table<TestLimits>("limits")
+      .field("events", &TestLimits::events, "the most events in a run")
       .at_least(1)
       .at_most(kMaxEvents)
-      .field("messages", &Maximums::messages, "the most messages between servers")
-      .field(decoded_field("messages_per_operation", &Maximums::messages_per_operation,
-                           read_optional_hundredths, "the same for each invoked operation"))
-      .field(decoded_field("facts", &Maximums::facts, read_by_name<uint64_t>,
-                           "the most reports of each fact"))
-      .field("disk_bytes", &Maximums::disk_bytes, "the most synced bytes on one server")
-      .field("stable_latency", &Maximums::stable_latency,
-             "broadcast, g-set: the longest time for which reads may lack an acknowledged element")
+      .inlined(&TestLimits::others, *hosting::maximums_table())
       .share();
 }
 
@@ -156,7 +125,8 @@ auto lab_test_table() {
       .field("name", &LabTest::name, "a name that no other test has")
       .required()
       .field("part", &LabTest::part, "the part of the lab, for --part")
-      .field(decoded_field("points", &LabTest::points, read_hundredths, "the test's points"))
+      .field(
+          decoded_field("points", &LabTest::points, hosting::read_hundredths, "the test's points"))
       .required()
       .field("scenario", &LabTest::scenario_file, "the scenario in which the program runs")
       .field("cluster", &LabTest::cluster, "the cluster file in which the program runs")
@@ -168,8 +138,8 @@ auto lab_test_table() {
       .maybe_object("search", &LabTest::search, search_table(), "a budget for fuzzing")
       .field("visibility", &LabTest::visibility, "when a student sees the result")
       .field("needs", &LabTest::needs, "earlier tests that must pass")
-      .object("progress", &LabTest::progress, minimums_table(), "minimums for every run")
-      .object("limits", &LabTest::limits, maximums_table(), "maximums for every run")
+      .object("progress", &LabTest::progress, hosting::minimums_table(), "minimums for every run")
+      .object("limits", &LabTest::limits, test_limits_table(), "maximums for every run")
       .field(decoded_field("hints", &LabTest::hints, read_by_name<std::string>,
                            "this test's own hints, by rule"))
       .maybe_object("expose", &LabTest::expose, expose_table(), "a mutant to expose")

@@ -1,11 +1,9 @@
 #include "tools/programs/grader/meter.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "sim/core/node_error.h"
 #include "sim/core/scratch_copy.h"
-#include "sim/program/page_cache.h"
 
 namespace ordain::grader {
 namespace {
@@ -13,43 +11,34 @@ namespace {
 // In steps. A restart cannot share a started process, and a runaway program runs for seconds.
 constexpr uint64_t kWorkOfStart = 20, kWorkOfRestart = 200, kWorkOfRunaway = 20'000;
 
-void measure_output(const ProgramOutput& output, hosting::PageCache& files, ProgramMeter& meter) {
+void measure_output(const ProgramOutput& output, ProgramMeter& meter) {
   if (output.end != ProgramEnd::running && !output.gaps.empty()) meter.stopped = output.end;
   if (output.end > ProgramEnd::killed) {
     meter.stopped = output.end;
     meter.work += kWorkOfRunaway;
   }
-  for (const ProgramOutput::Piece& piece : output.pieces) {
-    files.apply({0, piece.changes});
-    if (piece.changes.empty() || !piece.changes.back().is_sync()) continue;
-    uint64_t bytes = 0;
-    for (const auto& [number, inode] : files.on_disk().inodes) bytes += inode.contents.size;
-    meter.disk_bytes = std::max(meter.disk_bytes, bytes);
-  }
 }
 
 class MeteredProgram final : public Program, public HasScratchCopy {
  public:
-  MeteredProgram(std::unique_ptr<Program> program, hosting::PageCache files,
-                 std::shared_ptr<ProgramMeter> meter)
-      : program_(std::move(program)), files_(std::move(files)), meter_(std::move(meter)) {}
+  MeteredProgram(std::unique_ptr<Program> program, std::shared_ptr<ProgramMeter> meter)
+      : program_(std::move(program)), meter_(std::move(meter)) {}
 
   ProgramOutput step(const ProgramInput& input) override {
     if (meter_->stop && meter_->stop()) throw RunAborted("grading was stopped");
     ++meter_->work;
     ProgramOutput output = program_->step(input);
-    measure_output(output, files_, *meter_);
+    measure_output(output, *meter_);
     return output;
   }
   std::unique_ptr<Program> copy() override {
     std::unique_ptr<Program> other = program_->copy();
-    return other ? std::make_unique<MeteredProgram>(std::move(other), files_, meter_) : nullptr;
+    return other ? std::make_unique<MeteredProgram>(std::move(other), meter_) : nullptr;
   }
   std::unique_ptr<Program> scratch_copy() override { return scratch_copy_of(*program_); }
 
  private:
   std::unique_ptr<Program> program_;
-  hosting::PageCache files_;
   std::shared_ptr<ProgramMeter> meter_;
 };
 
@@ -61,11 +50,9 @@ class MeteredLauncher final : public ProgramLauncher {
   Started start(const ProgramStart& how) override {
     meter_->work += how.wall_offset == 0 ? kWorkOfStart : kWorkOfRestart;
     Started out = launcher_->start(how);
-    hosting::PageCache files({.file_system = FileSystem::only_synced, .rules = how.rules},
-                             how.disk ? *how.disk : FileImage{});
-    measure_output(out.output, files, *meter_);
+    measure_output(out.output, *meter_);
     if (!out.program) return out;
-    out.program = std::make_unique<MeteredProgram>(std::move(out.program), files, meter_);
+    out.program = std::make_unique<MeteredProgram>(std::move(out.program), meter_);
     return out;
   }
   std::string likely_nondeterminism() override { return launcher_->likely_nondeterminism(); }

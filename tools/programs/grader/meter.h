@@ -13,14 +13,8 @@ struct ProgramMeter {
   // The program's steps, with more for a restart. Budgets use it in place of CPU time, since it is
   // the same on every machine.
   uint64_t work = 0;
-  uint64_t disk_bytes = 0;                   // the most that one server has synced
   ProgramEnd stopped = ProgramEnd::running;  // or the limit at which the runner ended a program
   std::function<bool()> stop{};              // if it returns true, a step throws RunAborted
-
-  void begin_run() {
-    disk_bytes = 0;
-    stopped = ProgramEnd::running;
-  }
 };
 
 std::shared_ptr<ProgramLauncher> metered(std::shared_ptr<ProgramLauncher> launcher,

@@ -2,12 +2,17 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/driver.h"
+#include "protocols/maelstrom/registration.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/series.h"
 #include "sim/explore/campaign/watched_run.h"
+#include "sim/program/bound_properties.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/stated_bounds.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/run_rules.h"
 #include "tools/programs/harness_run.h"
@@ -34,7 +39,8 @@ class GradedRuns {
       : grading_(grading),
         test_(test),
         registry_(grading.registry_of(test)),
-        scenario_(with_measured_startup(grading, test, with_event_limit(grading, test))),
+        scenario_(with_bounds(
+            grading, test, with_measured_startup(grading, test, with_event_limit(grading, test)))),
         tally_(tally_for_test(scenario_)) {}
 
   Finding grade() {
@@ -85,24 +91,27 @@ class GradedRuns {
     seeds.planned = seeds.run;
     if (is_decided_) return;
     const Evidence& sum = tally_.outcome().evidence;
-    std::string reason = missing_progress(test_.progress, sum.ok, sum.invoked, all_counts_);
+    const auto missed = achieved_.shortfall(test_.progress);
+    std::string reason = missed ? missed->reason : "";
     if (reason.empty() && sum.passing_runs == 0 && sum.invoked > 0)
       reason = last_.result.undecided_cause.reason;
     if (reason.empty()) return;
     keep(failure(RuleKind::progress, "in a search of " + count(sum.runs, "run") + ", " + reason),
          is_hidden);
+    out_.is_of_all_runs = true;
     seeds.failed = seeds.run;
     is_decided_ = true;
   }
 
-  WatchedRun run_seed(uint64_t seed, RunCounts& counts) {
-    RunWatch watch{.keep_history = test_.limits.stable_latency.has_value(),
-                   .stop = grading_.control.stop};
-    watch.on_event = [&](const TraceEvent& event, const Scenario& sampled) {
-      counts.take(event, sampled.nodes);
-      if (strategy_) all_counts_.take(event, sampled.nodes);
+  WatchedRun run_seed(uint64_t seed) {
+    RunWatch watch{.stop = grading_.control.stop};
+    grading_.meter.stopped = ProgramEnd::running;
+    is_driver_broken_ = false;
+    watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+      is_driver_broken_ |=
+          event.kind == EventKind::fact && event.fact.is<maelstrom::DriverBroken>();
+      if (strategy_) achieved_.take(event);
     };
-    grading_.meter.begin_run();
     if (strategy_) {
       return run_watched({scenario_, registry_, *strategy_, tally_.outcome().runs, seed}, watch);
     }
@@ -114,10 +123,9 @@ class GradedRuns {
 
   SeriesRun grade_seed(uint64_t seed, bool is_hidden) {
     const uint64_t work_before = grading_.meter.work;
-    RunCounts counts;
-    last_ = run_seed(seed, counts);
+    last_ = run_seed(seed);
     has_scripted_fault_ |= std::ranges::any_of(last_.result.struck, is_scripted_fault);
-    const Finding finding = judge_run(grading_, test_, {last_.scenario, last_.result, counts});
+    const Finding finding = finding_of(grading_, test_, last_, is_driver_broken_);
     SeedTally& seeds = is_hidden ? hidden_ : visible_;
     if (strategy_ || finding.status != TestStatus::not_graded) ++seeds.run;
     SeriesRun made{last_.summary};
@@ -128,23 +136,21 @@ class GradedRuns {
     if (out_.status == TestStatus::passed) keep(finding, is_hidden);
     if (finding.status == TestStatus::failed) ++seeds.failed;
     failing_work_ += grading_.meter.work - work_before;
-    is_decided_ = strategy_ || finding.status == TestStatus::not_graded ||
-                  fails_at_start(last_.result) || failing_work_ >= kWorkOfFailingRuns;
+    is_decided_ = strategy_ || finding.status == TestStatus::not_graded || fails_at_start(last_) ||
+                  failing_work_ >= kWorkOfFailingRuns;
     return made;
   }
 
-  // The example gives the last run again, without the strategy.
+  // The example gives the last run again, without the strategy. Only a missed bound needs the
+  // bounds.
   void keep(const Finding& finding, bool is_hidden) {
-    std::string example;
-    if (strategy_) {
-      Value tree = make_campaign_repro(scenario_, registry_, last_.summary);
-      tree.erase("repro");
-      tree.erase("expect");
-      example = write_scenario(tree);
-    } else {
-      example = programs::text_with_seed(scenario_);
+    Value tree = strategy_ ? make_campaign_repro(scenario_, registry_, last_.summary)
+                           : read_json(programs::text_with_seed(scenario_), scenario_.source);
+    for (const char* key : {"repro", "expect"}) {
+      if (strategy_) tree.erase(key);
     }
-    out_ = with_example(grading_, test_, finding, is_hidden, std::move(example));
+    if (!misses_bound(last_)) tree = without_bounds(std::move(tree));
+    out_ = with_example(grading_, test_, finding, is_hidden, write_scenario(tree));
   }
 
   // Applies the rules about a whole campaign. A test's own minimums replace those on progress.
@@ -174,13 +180,14 @@ class GradedRuns {
   const Registry& registry_;
   Scenario scenario_;
   Tally tally_;
-  std::unique_ptr<SearchStrategy> strategy_;  // null unless the test is a search
-  RunCounts all_counts_;                      // of a search
+  std::unique_ptr<SearchStrategy> strategy_;                     // null unless the test is a search
+  hosting::Achievements achieved_{maelstrom::is_reported_fact};  // by all runs of a search
   WatchedRun last_;
   SeedTally visible_, hidden_;
   uint64_t failing_work_ = 0;
   bool has_scripted_fault_ = false;
-  bool is_decided_ = false;  // no further run is needed
+  bool is_driver_broken_ = false;  // in the last run
+  bool is_decided_ = false;        // no further run is needed
   Finding out_;
 };
 

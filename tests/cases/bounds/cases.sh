@@ -1,0 +1,82 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+if "$ORDAIN" test --bin ./missing 2>&1 | grep "programs cannot run here" >&2; then exit 1; fi
+chmod 755 "$TMPDIR" # as root, the grader runs the program as another user
+python=$(PATH=/usr/bin:$PATH command -v python3)
+node=(--bin "$python" node.py)
+solution=$SCENARIOS/../tests/labs/raft/python/raft.py
+
+says() { cat stdout stderr | tr -s ' \n' ' ' | grep -E -- "$1" >/dev/null || fail "no /$1/"; }
+
+# bounded STATUS BOUNDS [MODE]: runs gossip.json, and saves repro.json.
+bounded() {
+  exits "$1" "$ORDAIN" run gossip.json --set "/config/bounds=$2" --save-repro repro.json \
+    --format json "${node[@]}" "${@:3}"
+}
+
+# grade_raft TEST EDIT: grades the Raft lab's solution after this edit by sed.
+grade_raft() {
+  exits 0 "$ORDAIN" lab new raft --lang python
+  cd raft || fail 'there is no lab'
+  sed "$2" "$solution" >raft.py
+  exits 1 "$ORDAIN" grade lab.json --test "$1" --jobs 1 "${node[@]}"
+}
+
+# Each bound agrees with a recount of the trace, and does not change the run.
+case_recount() { # slow cpu=60
+  "$python" oracle.py "$ORDAIN"
+}
+
+# Another violation takes precedence over an earlier excess, and shrinks without the bounds.
+case_other_violation_first() { # slow cpu=60
+  bounded 1 '{"limits": {"messages": 0}, "progress": {"ok": 20}}' crashes
+  holds '[v["property"] for v in r["violations"]] == ["no_crash"]'
+  exits 0 "$ORDAIN" shrink repro.json --out small.json --max-replays 10 "${node[@]}" crashes
+  holds_bounds=$(grep -c bounds small.json || true)
+  [[ $holds_bounds == 0 ]] || fail 'the shrunk run keeps the bounds'
+}
+
+# A missed minimum or ratio is not shrunk. An exceeded count loses the rest of its run.
+case_shrinking() { # slow cpu=30
+  for bounds in '{"progress": {"ok": 99}}' '{"limits": {"messages_per_operation": 0.1}}'; do
+    bounded 1 "$bounds"
+    exits 1 "$ORDAIN" shrink repro.json --out small.json "${node[@]}"
+    says 'with correct code too'
+  done
+  bounded 1 '{"progress": {"ok": 20}, "limits": {"messages": 2}}'
+  event=$(value 'r["violations"][0]["event"]')
+  exits 0 "$ORDAIN" shrink repro.json --out small.json "${node[@]}"
+  exits 0 "$ORDAIN" replay small.json --format json "${node[@]}"
+  holds "r['violations'][0]['event'] == $event > r['events'] - 10"
+}
+
+# A bound on an unknown fact is refused.
+case_unknown_fact() {
+  bounded 2 '{"limits": {"facts": {"storred": 1}}}'
+  says '/config/bounds/limits/facts/storred.*did you mean "stored"'
+}
+
+# The repro of an exceeded limit fails until the code is fixed, and then has no trace of the verdict.
+case_replay_of_a_missed_limit() { # slow cpu=40
+  grade_raft 1 '/"follower", message.src/{n;d}'
+  exits 1 "$ORDAIN" replay feedback/1-limits.json --expect-pass "${node[@]}"
+  says '"elected" 4 times, and the limit is 3'
+  cp "$solution" raft.py
+  exits 0 "$ORDAIN" replay feedback/1-limits.json --expect-pass "${node[@]}"
+  ! grep '"elected"' stdout || fail 'the old verdict remains'
+}
+
+# Feedback and replays use the student's name for a timer, also if its handler waits for the disk.
+case_timer_by_its_name() { # slow cpu=40
+  grade_raft 1 's/"election"/"ballot_alarm"/; s/2 \* count > len/3 * count >= len/'
+  says 'ballot_alarm timer fires'
+  exits 0,1 "$ORDAIN" replay feedback/1-election_safety.json --lenient --set /disk/latency=1ms \
+    --set /duration=1s "${node[@]}"
+  says 'fsync returns after its ballot_alarm timer fired'
+}
+
+# If two logs differ in an entry, the feedback has both commands.
+case_both_entries_in_feedback() { # slow cpu=40
+  grade_raft 7 's/entries\[previous - /entries[previous + 1 - /'
+  [[ $(grep -A 2 '^  what' stdout | grep -oE 'c[0-9]+#[0-9]+' | sort -u | wc -l) == 2 ]]
+}
