@@ -89,7 +89,7 @@ TEST(Compare, RefusesWhatItCannotDo) {
   EXPECT_EQ(ordain({"run", kRaft, "--compare", "raft:{"}).status, 2);
   EXPECT_EQ(ordain({"run", kRaft, "--compare", "raft:7"}).status, 2);
   EXPECT_EQ(ordain({"run", kRaft, "--compare", R"(raft:{"heartbeet":"20ms"})"}).status, 2);
-  EXPECT_EQ(ordain({"run", kRaft, "--compare", "raft", "--verbose"}).status, 2);
+  EXPECT_EQ(ordain({"run", kRaft, "--compare", "raft,raft", "--verbose"}).status, 2);
   EXPECT_EQ(ordain({"run", kRaft, "--set", R"(/configs={"rafd":{}})"}).status, 2);
 }
 

@@ -190,8 +190,15 @@ CompareOutcome compare(const Registry& registry, const Scenario& scenario,
   return compare_in({}, registry, scenario, options);
 }
 
+PreparedRun prepare_compared(const Registry& registry, const Scenario& scenario,
+                             const Variant& variant, uint64_t seed) {
+  require_one_group(scenario, "a comparison");
+  Measurements unused;
+  return prepare_variant(registry, prepare(registry, scenario, seed).scenario, variant, unused);
+}
+
 CompareOutcome compare_in(const RunPlace& place, const Registry& registry, const Scenario& scenario,
-                          const CompareOptions& options) {
+                          const CompareOptions& options, std::vector<Conclusion>* of_variants) {
   require_one_group(scenario, "a comparison");
   CompareOutcome out{{}, empty_columns(options.variants)};
   const size_t columns = out.variants.size();
@@ -223,7 +230,10 @@ CompareOutcome compare_in(const RunPlace& place, const Registry& registry, const
   }
   for (Measurements& column : out.variants) column.sort();
   CampaignOutcome all;
-  for (Tally& tally : tallies) all.scenarios.push_back(tally.finish());
+  for (size_t i = 0; i < columns; ++i) {
+    all.scenarios.emplace_back(tallies[i].finish()).name = out.variants[i].heading;
+    if (of_variants != nullptr) of_variants->push_back(conclude(all.scenarios.back()));
+  }
   all.interrupted = options.control.stopped();
   set_conclusion(out, conclude(all));
   return out;

@@ -31,7 +31,11 @@ std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
 SweepOutcome sweep_in(const RunPlace& place, const Registry& registry, const Scenario& scenario,
                       const SweepOptions& options);
 CompareOutcome compare_in(const RunPlace& place, const Registry& registry, const Scenario& scenario,
-                          const CompareOptions& options);
+                          const CompareOptions& options,
+                          std::vector<Conclusion>* of_variants = nullptr);
+// Returns the run that compare() makes of a variant for this seed.
+PreparedRun prepare_compared(const Registry& registry, const Scenario& scenario,
+                             const Variant& variant, uint64_t seed);
 
 // Returns the number of runs, at most UINT64_MAX. Throws InputError for a reversed range.
 uint64_t count_runs(Seeds seeds, uint64_t runs_per_seed = 1);

@@ -106,6 +106,8 @@ std::string compare_json(const CompareReport& report) {
     }
     out.end_array();
     report.conclusion.write_members(out);
+    const VerdictReason* first = report.conclusion.first_of_a_run();
+    if (first != nullptr && !first->again.empty()) out.field("reproduce", first->again);
     out.field("interrupted", report.interrupted);
     out.field("wall_ms", report.wall_ms);
   });
