@@ -11,6 +11,7 @@
 #include "sim/explore/campaign/tally.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/prepare_groups.h"
 #include "tools/api/continued_campaign.h"
 #include "tools/api/fixed_timing.h"
@@ -42,6 +43,7 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
   GivenInputs given(registry, inputs, decoding);
   Scenarios out;
   std::vector<Problem> problems;
+  std::string guide;
   for (const std::string& path : paths) {
     try {
       out.push_back({given.load_file(path, request), path});
@@ -54,19 +56,16 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
                                             out.back().scenario.tree.find("playground") != nullptr);
       out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
-      if (!is_wanted || !inputs.empty()) continue;
-      std::vector<std::string> unfit;
-      for (CampaignScenario& each :
-           further_scenarios(registry, path, request, out.back().scenario, &unfit)) {
-        each.arguments = out.back().arguments;
-        if (is_wanted(each)) out.push_back(std::move(each));
-      }
-      if (!unfit.empty() &&
-          is_wanted({.scenario = {}, .path = path, .role = ScenarioRole::further_swarm})) {
-        report_warning("these swarms need their own settings, and are left out: " +
-                       join(unfit, ", "));
+      const size_t main = out.size() - 1;
+      if (is_wanted && inputs.empty()) {
+        for (CampaignScenario& each :
+             further_scenarios(registry, path, request, out[main].scenario)) {
+          each.arguments = out[main].arguments;
+          if (is_wanted(each)) out.push_back(std::move(each));
+        }
       }
     } catch (const InputError& error) {
+      if (guide.empty()) guide = guide_of(error);
       for (Problem problem : error.problems()) {
         problem.place = error.source() +
                         (error.source().empty() || problem.place.empty() ? "" : ":") +
@@ -75,7 +74,7 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
       }
     }
   }
-  if (!problems.empty()) throw InputError("", std::move(problems));
+  if (!problems.empty()) throw ScenarioError("", std::move(problems), guide);
   given.check_all_used();
   return out;
 }
@@ -229,7 +228,10 @@ FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string
     return load_campaign(registry, paths, continued, inputs, decoding, is_wanted);
   };
   Scenarios scenarios = read(Decoding::text);
-  return fuzz_scenarios(registry, std::move(scenarios), options,
+  warn_of_omitted_swarms(registry, scenarios, request, !inputs.empty(), scope.further_swarms);
+  FuzzOptions seeded = options;
+  if (scope.has_random_seed && saved.first_seed) seeded.campaign.first_seed = *saved.first_seed;
+  return fuzz_scenarios(registry, std::move(scenarios), seeded,
                         [&] { return read(Decoding::none); });
 }
 

@@ -15,6 +15,7 @@ struct FuzzOutcome;
 struct SystemScope {
   bool further_swarms = false;
   bool mutant_scenario = false;
+  bool has_random_seed = false;  // if so, a saved campaign also keeps its first seed
 };
 
 // `inputs` are the values of --input.

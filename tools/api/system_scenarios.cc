@@ -5,16 +5,22 @@
 #include <set>
 
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/default_ranges.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/setting_names.h"
 #include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/systems.h"
 #include "tools/api/requests.h"
+#include "tools/files/changed_command.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
 #include "tools/files/scenario_candidates.h"
 #include "tools/files/scenario_names.h"
+#include "tools/files/warnings.h"
 
 namespace ordain::api {
 namespace {
@@ -47,12 +53,52 @@ bool may_have_timing_demands(const Scenario& swarm, const Registry& registry) {
   return has_demands(swarm) || std::any_of(samples.begin(), samples.end(), has_demands);
 }
 
+// Reads the files without loading them, which would take longer than a short campaign.
+std::vector<std::string> omitted_swarms(const Registry& registry, const CampaignScenario& main,
+                                        const std::vector<CampaignScenario>& campaign) {
+  if (system_called(registry, main.path) == nullptr) return {};
+  std::vector<std::string> out;
+  for (const std::string& file : find_named_scenario(registry, main.path).files) {
+    const auto has_it = [&](const CampaignScenario& each) { return each.scenario.source == file; };
+    if (std::any_of(campaign.begin(), campaign.end(), has_it)) continue;
+    const Value tree = read_json(read_text_file(file, kMaxFileBytes), file);
+    const Value* protocol = tree.find("protocol");
+    if (tree.at_pointer("/expect/violates") == nullptr &&
+        (protocol == nullptr || protocol->text == protocol_called(registry, main.path)))
+      out.push_back(std::filesystem::path(file).stem().string());
+  }
+  return out;
+}
+
 }  // namespace
+
+void warn_of_omitted_swarms(const Registry& registry, const std::vector<CampaignScenario>& campaign,
+                            const ScenarioRequest& request, bool has_inputs, bool wants_all) {
+  for (const CampaignScenario& main : campaign) {
+    if (main.role != ScenarioRole::main) continue;
+    const std::vector<std::string> names = omitted_swarms(registry, main, campaign);
+    if (names.empty()) continue;
+    const bool is_changed =
+        has_inputs || requested_change(request, main.scenario, registry) != RequestedChange::none;
+    if (wants_all && !is_changed && !main.scenario.group().plan.mutants.empty()) continue;
+    // A saved campaign keeps its swarms, and shards cannot share a random seed.
+    CommandChange all{{{"--seed"}, {"--seeds"}, {"--resume"}, {"--shard"}, {"--report"}},
+                      {"--seed", "random"}};
+    if (is_changed) {
+      all.dropped.insert(all.dropped.end(), {{"--faults"}, {"--nemesis"}, {"--input"}});
+      for (const TreeSetting& setting : request.settings) all.dropped.push_back({setting.option});
+    }
+    report_warning(
+        "these swarms of " + main.path +
+        (is_changed && wants_all ? " need their own settings, and" : "") +
+        " are left out: " + join(names, ", ") +
+        changed_command(is_changed ? "for all swarms, unchanged" : "for all swarms", all));
+  }
+}
 
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main,
-                                                std::vector<std::string>* unfit) {
+                                                const Scenario& main) {
   const std::vector<std::string> files = find_named_scenario(registry, word).files;
   if (!is_listed(main.source, files) || main.expect.verdict != Verdict::pass) return {};
   const RequestedChange change = requested_change(request, main, registry);
@@ -62,26 +108,20 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
     adapted.settings.push_back({"/reach", "[]"});
   std::vector<CampaignScenario> out;
   std::set<uint64_t> marks{scenario_mark(main)};
-  // Returns false if the request does not fit the candidate.
   const auto add = [&](const ScenarioCandidate& candidate, ScenarioRole role) {
     try {
       Scenario one = GivenInputs(registry, {}).load_candidate(candidate, adapted);
-      if (one.protocol != main.protocol || one.expect.verdict != Verdict::pass) return true;
+      if (one.protocol != main.protocol || one.expect.verdict != Verdict::pass) return;
       prepare_groups(one, registry);
-      if (change == RequestedChange::settings && may_have_timing_demands(one, registry))
-        return false;
+      if (change == RequestedChange::settings && may_have_timing_demands(one, registry)) return;
       if (marks.insert(scenario_mark(one)).second)
         out.push_back({.scenario = std::move(one), .path = word, .role = role});
-      return true;
     } catch (const InputError&) {
       if (request.settings.empty() && request.mutants.empty()) throw;
-      return false;
     }
   };
   for (const std::string& file : files) {
-    if (file == main.source || add(swarm_candidate(file), ScenarioRole::further_swarm)) continue;
-    if (unfit != nullptr && change == RequestedChange::settings)
-      unfit->push_back(std::filesystem::path(file).stem().string());
+    if (file != main.source) add(swarm_candidate(file), ScenarioRole::further_swarm);
   }
   if (const auto own = mutant_candidate(registry, word, request, main.protocol))
     add(*own, ScenarioRole::mutant_scenario);

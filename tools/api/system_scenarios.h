@@ -12,11 +12,13 @@ namespace ordain::api {
 // `main` was loaded from `word` with `request`. Returns the system's other swarms that fit the
 // request, and then the requested mutant's own scenario. All have the protocol of `main`, expect a
 // pass, and differ in their tokens. Returns nothing unless the word names a bundled system.
-// If the request changes settings, `unfit` receives the names of the swarms that it rules out.
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
-                                                const Scenario& main,
-                                                std::vector<std::string>* unfit = nullptr);
+                                                const Scenario& main);
+
+// Names the swarms of each system that the campaign lacks, unless only a mutant rules them out.
+void warn_of_omitted_swarms(const Registry& registry, const std::vector<CampaignScenario>& campaign,
+                            const ScenarioRequest& request, bool has_inputs, bool wants_all);
 
 // Loads the scenario for a value of --seed. A token selects among a system's scenarios.
 Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,

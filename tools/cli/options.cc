@@ -84,10 +84,11 @@ CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::strin
   const bool takes_token = verb.get_name() != "fuzz" && verb.get_name() != "live";
   return verb
       .add_option("--seed", seed,
-                  std::string("the random seed, decimal or 0x hexadecimal") +
+                  std::string("the seed, or `random` for a new one; decimal or 0x hexadecimal") +
                       (takes_token ? ", or a failure's seed token" : "") +
                       "; default: " + otherwise)
-      ->transform([](const std::string& text) {
+      ->transform([may_resume = verb.get_name() == "fuzz"](const std::string& text) {
+        if (text == kRandomSeed && !may_resume) return std::to_string(random_seed());
         return is_seed_token(text) ? without_token_blanks(text) : text;
       })
       // An empty word, of an unset variable in a script, must not mean the default.

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/engine_version.h"
@@ -15,7 +16,7 @@ namespace ordain {
 
 ResumeHeader::ResumeHeader(const std::string& text) {
   std::istringstream in(text);
-  std::string mark, seed;
+  std::string mark;
   for (std::string* line : {&mark, &strategy, &seed, &engine}) std::getline(in, *line);
   is_resume_file = mark.starts_with("ordain campaign ") && in.good();
   campaign = strategy + "\n" + seed;
@@ -37,13 +38,15 @@ std::string resume_head(const std::vector<CampaignScenario>& scenarios,
 SavedCampaign saved_campaign(const CampaignOptions& options) {
   if (options.report.empty()) {
     const ResumeHeader header(read_records(options.resume).head);
-    return {header.strategy, header.engine, header.scenarios};
+    return {header.strategy, header.engine, header.scenarios, {}, parse_u64(header.seed)};
   }
   const std::string& report = options.peer_report.empty() ? options.report : options.peer_report;
   const auto header = read_shard_header(report, read_records(report).head);
   if (!header) return {};
-  return {WireReader(header->campaign).text(), header->engine, scenario_texts(*header),
-          header->block_size};
+  WireReader campaign(header->campaign);
+  const std::string strategy = campaign.text();
+  campaign.number();  // the runs
+  return {strategy, header->engine, scenario_texts(*header), header->block_size, campaign.number()};
 }
 
 void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry& registry,

@@ -15,7 +15,7 @@ struct ResumeHeader {
   explicit ResumeHeader(const std::string& text);
 
   bool is_resume_file = false;
-  std::string strategy, engine;
+  std::string strategy, seed, engine;
   std::string campaign;  // what must be equal to resume it
   std::vector<std::string> scenarios;
 };
@@ -27,6 +27,7 @@ struct SavedCampaign {
   std::string strategy, engine;
   std::vector<std::string> scenarios;
   std::optional<BlockSize> block_size{};  // of reports
+  std::optional<uint64_t> first_seed{};
   EngineRules rules() const { return EngineRules::of_engine(engine); }
 };
 

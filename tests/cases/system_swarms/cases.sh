@@ -125,15 +125,46 @@ case_idle_replicated_sites() {
   grep -q 'failed; no client ran an operation' stdout
 }
 
-# A campaign names the swarms that a changed setting rules out, unless it is pinned to one.
+# A campaign names the swarms that a changed setting or a number of runs leaves out.
 case_omitted_swarms_are_named() {
   . ./setup.sh
   swarm swarm_all '"nodes": 3, "duration": "410ms", "faults": [{"at": "1ms", "crash": "n3"}]'
   fuzz 0 --nodes 2
   ran raft=1000
   grep -q 'left out: swarm_all' stderr
-  fuzz 0 --nodes 2 --runs 1 --until-failure
-  [[ $(<stderr) != *'left out'* ]]
+  fuzz 0 --runs 1
+  grep -q 'left out: swarm_all$' stderr
+  grep -q 'fuzz raft .* --runs 1 --seed random$' stderr
+  exits 0 "$ORDAIN" fuzz raft/swarm --runs 1
+  [[ ! -s stderr ]]
+}
+
+# With --seed random, a campaign has all swarms and new seeds, unless it continues a saved one.
+case_random_seed() {
+  . ./setup.sh
+  for saved in '' --resume=saved; do
+    fuzz 0 --seed random --runs 10 ${saved:+"$saved"}
+    ran 'raft=10 raft_all=3'
+    [[ ! -s stderr ]]
+    holds "r['first_seed'] != '${first-1}'"
+    first=$(value 'r["first_seed"]')
+  done
+  fuzz 0 --seed random --runs 20 --resume saved
+  holds "(r['first_seed'], r['resumed_runs']) == ('$first', 13)"
+  for _ in 1 2; do fuzz 0 --seed random --runs 10 --shard 0/1 --report only; done
+  holds "r['resumed_runs'] == 13"
+  fuzz 2 --seed random --runs 10 --shard 0/2 --report reports/
+  grep -q 'same first seed' stderr
+}
+
+# The log of a campaign with new seeds repeats a failure of a further swarm.
+case_random_seed_repeats_a_failure() { # slow cpu=30
+  . ./setup.sh
+  add_crashes
+  exits 1 "$ORDAIN" fuzz raft --seed random --runs 100000 --mutant no_uptodate --until-failure \
+    --no-shrink --jobs 1
+  read -ra again < <(sed -n 's/^from seed  ordain //p' stdout)
+  exits 1 "$ORDAIN" "${again[@]}"
 }
 
 # A run with aimed faults that is given up at a limit ends at the same event when it is repeated.

@@ -1,7 +1,11 @@
 # Set the repository variable ORDAIN_GIT to the URL of Ordain's git repository. ORDAIN_REF may name
 # a tag or commit.
 name: CI
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: '17 3 * * *' # every night
 
 jobs:
   test:
@@ -27,7 +31,7 @@ jobs:
       - name: Test
         run: ctest --test-dir build --output-on-failure
       - name: Fuzz
-        run: build/my_protocol fuzz scenarios/swarm.json --time 2m
+        run: build/my_protocol fuzz scenarios/swarm.json --seed random --time 2m
       - name: Keep the repros
         if: failure()
         uses: actions/upload-artifact@v7
