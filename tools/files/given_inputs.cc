@@ -5,7 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/pinned_settings.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/saved_inputs.h"
 #include "sim/scenario/setting_names.h"
 #include "tools/files/input_reference.h"
@@ -13,6 +13,9 @@
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_candidates.h"
+#include "tools/files/scenario_names.h"
+#include "tools/files/starter_scenario.h"
+#include "tools/files/unmet_settings.h"
 #include "tools/files/warnings.h"
 
 namespace ordain {
@@ -32,18 +35,6 @@ std::shared_ptr<const Input> with_names(Input input, const std::vector<std::stri
 
 bool is_sweep_point(const ScenarioRequest& request) {
   return !request.settings.empty() && request.settings.back().option == "--sweep";
-}
-
-void warn_of_sampled_settings(const Scenario& scenario, const SettingList& settings) {
-  const Value* swarm = (scenario.unexpanded ? *scenario.unexpanded : scenario.tree).find("swarm");
-  if (swarm == nullptr) return;
-  for (const TreeSetting& setting : settings) {
-    Value pinned = *swarm;
-    if (!setting.pointer.starts_with('/') || !pin_setting(pinned, setting.pointer)) continue;
-    report_warning("the swarm replaces " + setting.pointer +
-                   " in some runs; to keep your value, write --set " +
-                   join(pointer_steps(setting.pointer), ".") + "=VALUE");
-  }
 }
 
 }  // namespace
@@ -179,6 +170,14 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
 Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) {
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
+  const auto fits_swarm = [&](const ScenarioRequest& repaired) {
+    try {
+      load_candidate({find_named_scenario(registry_, path).files.front()}, repaired);
+      return true;
+    } catch (const InputError&) {
+      return false;
+    }
+  };
   std::exception_ptr error, error_of_substitute;
   for (const ScenarioCandidate& candidate :
        scenario_candidates(registry_, path, expanded, options_)) {
@@ -186,12 +185,8 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
     try {
       Scenario out = load_candidate(candidate, expanded);
       if (!warning.empty()) report_warning(warning);
-      if (!is_sweep_point(request)) {
-        warn_of_sampled_settings(out, request.settings);
-      } else if (error && !text.empty()) {
-        report_warning(request.settings.back().text() + " does not fit the swarm of " + path +
-                       ", and is measured under the default swarm");
-      }
+      if (candidate.is_plain) warn_of_plain_scenario(path, out, expanded, registry_, fits_swarm);
+      warn_of_unmet_settings(out, request, registry_);
       return out;
     } catch (const InputError&) {
       // A generated scenario has no keys of its own that could obscure the option's error.
@@ -203,7 +198,7 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
 }
 
 Scenario GivenInputs::load_candidate(const ScenarioCandidate& candidate, ScenarioRequest request) {
-  const auto& [file, text, first, warning] = candidate;
+  const auto& [file, text, first, warning, is_plain] = candidate;
   request.settings.insert(request.settings.begin(), first.begin(), first.end());
   return load(text.empty() ? read_text_file(file, kMaxFileBytes) : text, file, request);
 }
@@ -217,7 +212,14 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   resolved.settings = resolve_setting_names(std::move(resolved.settings), tree, registry_);
   Source source(*this, tree, path, kind, resolved.settings);
   std::vector<Problem> warnings;
-  Scenario out = resolve_request(std::move(tree), path, registry_, resolved, &source, &warnings);
+  Scenario out;
+  try {
+    out = resolve_with_advice(tree, path, registry_, resolved, &source, &warnings);
+  } catch (ScenarioError& error) {
+    if (kind == Source::Kind::scenario && !load_errors(tree, registry_, {}, &source).empty())
+      error.guide = scenario_guide(tree, registry_);
+    throw;
+  }
   if (!warnings.empty() && !is_sweep_point(request))
     report_warning(InputError(path, warnings).what());
   return out;

@@ -14,6 +14,7 @@ struct ScenarioCandidate {
   std::string text{};      // of a generated scenario; empty: read the path
   SettingList settings{};  // these come before the command's
   std::string warning{};   // reported if this one is used
+  bool is_plain = false;   // it is generated, because the settings rule out the main swarm
 };
 
 // Returns the scenarios to try for a path or name, in order; the first that loads is meant.
@@ -31,6 +32,11 @@ ScenarioCandidate swarm_candidate(const std::string& file);
 std::optional<ScenarioCandidate> mutant_candidate(const Registry& registry, const std::string& word,
                                                   const ScenarioRequest& request,
                                                   const std::string& protocol);
+
+// Returns whether the protocol's main swarm lists its servers, and would leave further ones idle.
+inline bool lists_ring_members(const std::string& protocol) {
+  return protocol == "ring_store" || protocol == "placement";
+}
 
 // Returns whether a value of --input is a path without an input's name.
 inline bool is_unnamed_input(const std::string& typed) {

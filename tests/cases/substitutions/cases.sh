@@ -1,0 +1,114 @@
+# shellcheck shell=bash
+. "$CASES/prelude.sh"
+
+# follow STATUSES [WORD...] runs the command of the last warning, which must need no further one.
+follow() {
+  local words
+  words=$(sed -n 's/^warning: .*: ordain //p' stderr | tail -n 1)
+  [[ -n $words ]] || fail 'no warning has a command'
+  eval "exits $1 \"\$ORDAIN\" $words ${*:2}"
+  ! grep ': ordain ' stderr || fail 'the printed command gets advice too'
+}
+
+# A size that selects another scenario says so. In the printed command, servers join the ring.
+case_size_selects_a_plain_cluster() { # slow
+  exits 0 "$ORDAIN" run hashing --nodes 7 --seed 1 --format json
+  grep -q -- '--nodes 7, hashing stands for a plain cluster' stderr
+  follow 0
+  holds 'r["probes"]["keys_taken_over"] > 0'
+  exits 0 "$ORDAIN" validate paxos --nodes=3 --print
+  follow 0
+  holds 'r["nodes"] == 3 and r["config"] == {"answer_learned": False}'
+  exits 0 "$ORDAIN" validate raft --set heartbeat=120ms
+  grep -q 'with --set heartbeat=120ms, raft stands for' stderr
+  exits 0 "$ORDAIN" validate paxos --nodes 7
+  [[ ! -s stderr ]]
+}
+
+# A mutant that selects another swarm names it.
+case_mutant_selects_a_swarm() {
+  exits 0 "$ORDAIN" validate raft --mutant rx.lease_no_stickiness --print
+  grep -q "the first one that does is $(value 'r["name"]')$" stderr
+}
+
+# If links, regions or a swarm override --delay, every message has it in the printed command.
+case_overridden_delay() { # slow
+  for scenario in raft/three_regions paxos/restarted_proposer 2pc; do
+    exits 0,1,4 "$ORDAIN" run "$scenario" --seed 1 --delay 7ms --trace t.ndjson --format json
+    delays='{e.get("delay_ns", 0) for e in trace("t.ndjson") if e.get("kind") == "send"} - {0}'
+    holds "$delays != {7000000}"
+    grep -q -- '--delay 7ms may be overridden' stderr
+    follow 0,1,4
+    holds "$delays == {7000000}"
+  done
+}
+
+# A value that another option, the swarm or a server replaces holds in the printed command.
+case_replaced_setting() {
+  echo '{"protocol": "raft", "nodes": 3, "servers": {"n2": {"heartbeat": "9ms"}},
+    "swarm": {"loss": ["1%", "2%"]}}' >own.json
+  exits 0 "$ORDAIN" validate own.json --print --set nodes=4 --nodes 5
+  follow 0
+  holds 'r["nodes"] == 4'
+  exits 0 "$ORDAIN" validate own.json --print --set heartbeat=20ms
+  follow 0
+  holds 'r["servers"]["n2"]["heartbeat"] == "20ms"'
+  exits 0 "$ORDAIN" validate own.json --print --set /network/loss=5%
+  follow 0
+  holds '"loss" not in r["swarm"] and r["network"]["loss"] == "5%"'
+  exits 0 "$ORDAIN" fuzz ping/happy --runs 1 --set seed=9 --format json
+  follow 0
+  holds 'r["first_seed"] == "9"'
+}
+
+# A setting that nothing uses gets a warning, and one that takes effect gets none.
+case_idle_setting() {
+  exits 0 "$ORDAIN" validate mapreduce/crash --set clients=7
+  grep -q 'clients=7 is ignored' stderr
+  echo '{"protocol": "placement", "nodes": 2, "config": {"keys": 10}}' >silent.json
+  exits 0,4 "$ORDAIN" run silent.json --seed 1 --loss 5% --format json
+  grep -q -- '--loss 5% had no effect' stderr
+  exits 0 "$ORDAIN" run ping/happy --nodes 3 --sweep nodes=2,4 --jobs 1
+  grep -q -- '--nodes 3 is ignored with --sweep nodes' stderr
+  exits 0 "$ORDAIN" run ping/happy --nodes 4 --loss 5% --delay 3ms --duration 2s
+  [[ ! -s stderr ]]
+}
+
+# A report that makes the campaign a shard says so, and the printed command has the real status.
+case_report_makes_a_shard() {
+  exits 0 "$ORDAIN" fuzz ping/corrupted --set '/expect={"verdict":"pass"}' --runs 20 --jobs 1 \
+    --report results --junit j.xml --format json
+  grep -q 'exits with 0 even after failures' stderr
+  follow 1 --no-shrink
+  grep -q '<failure' j.xml
+}
+
+# A printed command keeps the value of --env secret.
+case_advice_hides_secrets() {
+  exits 2 "$ORDAIN" fuzz ping --set seed=9 --bin /bin/true --env TOKEN=hidden --env=KEY=hidden
+  grep -q -- '--env TOKEN --env KEY --seed 9' stderr
+}
+
+# Under contention, 3PC still takes one round trip more than 2PC. A fault that spares one is named.
+case_own_hops() {
+  exits 0 "$ORDAIN" run 2pc/coordinator_crash --compare two_phase_commit,three_phase_commit \
+    --delay 10ms --jobs 1 --format json
+  holds '[c["message_delays"]["p50"] for c in r["contenders"]] == [6, 8]'
+  grep -q '(crash) took effect in no run of three_phase_commit' stderr
+}
+
+# A failed comparison's command repeats the variant's run, with its settings.
+case_failed_comparison() { # slow cpu=30
+  compare=("$ORDAIN" run 2pc --jobs 1 --compare 'two_phase_commit,3pc:{"timeout":"190ms"}')
+  exits 1 "${compare[@]}" --seeds 12..14 --format json
+  property=$(value 'r["reasons"][0]["property"]')
+  again=$(value 'r["reproduce"]')
+  eval "exits 1 \"\$ORDAIN\" ${again#ordain } --format json"
+  holds "r['violations'][0]['property'] == '$property'"
+  seed=$(value 'r["seed"]') digest=$(value 'r["digest"]')
+  exits 1 "${compare[@]}" --seed "$seed" --format json
+  holds "r['contenders'][1]['first_digest'] == '$digest'"
+  exits 1 "${compare[@]}" --seed "$seed"
+  grep -q "3pc, seed $seed: $property violated" stdout
+  grep -qF -- "$again" stdout
+}

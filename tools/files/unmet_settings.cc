@@ -1,0 +1,178 @@
+#include "tools/files/unmet_settings.h"
+
+#include <algorithm>
+#include <span>
+
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/scenario/pinned_settings.h"
+#include "sim/scenario/setting_names.h"
+#include "sim/scenario/systems.h"
+#include "tools/files/changed_command.h"
+#include "tools/files/scenario_candidates.h"
+#include "tools/files/warnings.h"
+
+namespace ordain {
+namespace {
+
+bool is_swept(const TreeSetting& setting) { return setting.option == "--sweep"; }
+
+// A sweep's text has no value, so that its points share one warning.
+std::string typed_setting(const TreeSetting& setting) {
+  const std::string text = setting.text();
+  return setting.option + " " +
+         shortened(is_swept(setting) ? text.substr(0, text.find('=')) : text, 60);
+}
+
+bool has_key_within(const Value* tree, const std::string& key) {
+  return tree != nullptr &&
+         (tree->find(key) != nullptr ||
+          std::any_of(tree->items.begin(), tree->items.end(),
+                      [&](const Value& item) { return has_key_within(&item, key); }));
+}
+
+void warn_if_sampled(const Scenario& scenario, const TreeSetting& setting) {
+  const Value* swarm = (scenario.unexpanded ? *scenario.unexpanded : scenario.tree).find("swarm");
+  if (swarm == nullptr) return;
+  if (Value pinned = *swarm; !pin_setting(pinned, setting.pointer)) return;
+  const std::string name = join(pointer_steps(setting.pointer), ".");
+  const CommandChange named{{{setting.option, setting.text()}},
+                            {"--set", name + "=" + setting.value.value_or("")}};
+  report_warning("the swarm replaces " + setting.pointer + " in some runs, unless you write " +
+                 name + "=VALUE" +
+                 (is_swept(setting) ? "" : changed_command("to keep your value", named)));
+}
+
+// A repeated option is meant to override its earlier value, and gets no warning.
+void warn_if_replaced(const TreeSetting& setting, std::span<const TreeSetting> later) {
+  for (const TreeSetting& other : later) {
+    const bool is_around = !is_swept(other) && setting.pointer.starts_with(other.pointer + "/");
+    if (!is_around && (other.pointer != setting.pointer || other.option == setting.option))
+      continue;
+    if (!setting.is_named() && !other.is_named()) continue;  // edits of the file, in their order
+    report_warning(typed_setting(setting) + " is ignored with " + typed_setting(other) +
+                   (is_swept(other)
+                        ? ""
+                        : changed_command("to keep your value", {{{other.option, other.text()}}})));
+  }
+}
+
+// Further losses do not contradict a rate of loss, unless it is 0.
+bool has_link_faults(const Scenario& scenario, const std::string& key) {
+  if (key != "delay" && (key != "loss" || scenario.network.all.loss.num > 0)) return false;
+  const Value* rules = scenario.tree.at_pointer("/swarm/faults");
+  return rules != nullptr &&
+         std::any_of(rules->items.begin(), rules->items.end(),
+                     [&](const Value& rule) { return has_key_within(rule.find("link"), key); });
+}
+
+void warn_if_links_differ(const Scenario& scenario, const TreeSetting& setting,
+                          const std::string& key, bool has_own_faults) {
+  const Value& tree = scenario.tree;
+  const Value* links = tree.at_pointer("/network/links");
+  const bool has_own_links = links != nullptr && links->place.line == 0;  // from an option
+  std::vector<std::string> causes;
+  CommandChange change;
+  if ((!has_own_links && has_key_within(links, key)) ||
+      has_key_within(tree.at_pointer("/swarm/config/~1network~1links"), key)) {
+    causes.emplace_back("the rules in network.links");
+    change.added = {"--set", "network.links=[]"};
+  }
+  if (key == "delay" && !has_own_links && has_key_within(tree.find("regions"), "latency")) {
+    causes.emplace_back("the latencies of the regions");
+    change.added = {"--set", "network.links=[{}]", "--set",
+                    "network.links.0.delay=" + setting.value.value_or("")};
+  }
+  if (!has_own_faults && has_link_faults(scenario, key)) {
+    causes.emplace_back("the swarm's link faults");
+    change.dropped = {{"--faults"}, {"--nemesis"}};
+    change.added.insert(change.added.end(), {"--faults", "none"});
+  }
+  if (causes.empty()) return;
+  report_warning(typed_setting(setting) + " may be overridden on some links by " +
+                 join(causes, " and ") +
+                 (is_swept(setting) ? "" : changed_command("for all links", change)));
+}
+
+void warn_if_servers_differ(const Scenario& scenario, const TreeSetting& setting) {
+  const Value* servers = scenario.tree.find("servers");
+  const std::string key = setting.pointer.substr(std::string_view("/config").size());
+  std::vector<std::string> names;
+  CommandChange change;
+  for (size_t i = 0; servers != nullptr && i < servers->keys.size(); ++i) {
+    const Value* own = servers->items[i].at_pointer(key);
+    if (own == nullptr || own->place.line == 0) continue;
+    names.push_back(servers->keys[i].name);
+    change.added.insert(change.added.end(), {"--set", "/servers" + pointer_step(names.back()) +
+                                                          key + "=" + setting.value.value_or("")});
+  }
+  if (names.empty()) return;
+  report_warning(typed_setting(setting) + " is overridden by \"servers\" for " + join(names, ", ") +
+                 (is_swept(setting) ? "" : changed_command("for all servers", change)));
+}
+
+}  // namespace
+
+void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
+                            const Registry& registry) {
+  const SettingList settings = resolve_setting_names(request.settings, scenario.tree, registry);
+  for (size_t i = 0; i < settings.size(); ++i) {
+    const TreeSetting& setting = settings[i];
+    const std::vector<std::string> steps = pointer_steps(setting.pointer);
+    warn_if_replaced(setting, std::span(settings).subspan(i + 1));
+    if (!setting.is_named()) warn_if_sampled(scenario, setting);
+    if (!setting.is_named() && !is_swept(setting)) continue;  // it only edits the file
+    if (steps.size() == 2 && steps[0] == "network")
+      warn_if_links_differ(scenario, setting, steps[1],
+                           !request.faults.empty() && !is_listed("auto", request.faults));
+    if (steps.size() > 1 && steps[0] == "config") warn_if_servers_differ(scenario, setting);
+    if (setting.is_named() && setting.is_within("clients") && scenario.groups.size() == 1 &&
+        scenario.group().plan.workload.empty())
+      report_warning(typed_setting(setting) + " is ignored, because " + scenario.protocol +
+                     " takes no clients");
+  }
+}
+
+void warn_of_idle_network(const Scenario& scenario, const ScenarioRequest& request,
+                          const Registry& registry) {
+  for (const TreeSetting& setting :
+       resolve_setting_names(request.settings, scenario.tree, registry)) {
+    if (setting.is_within("network"))
+      report_warning(typed_setting(setting) + " had no effect in this run: no message was sent");
+  }
+}
+
+void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
+                            const ScenarioRequest& request, const Registry& registry,
+                            const std::function<bool(const ScenarioRequest&)>& fits_swarm) {
+  const std::string swarm = system_called(registry, word)->swarm;
+  std::vector<std::string> options;
+  CommandChange without;
+  for (const TreeSetting& setting : resolve_setting_names(request.settings, plain.tree, registry)) {
+    if (!setting.is_named()) continue;
+    options.push_back(setting.option + " " + shortened(setting.text(), 60));
+    without.dropped.push_back({setting.option, setting.text()});
+  }
+  std::string text = "with " + join(options, " ") + ", " + word +
+                     " stands for a plain cluster under the default swarm, and not for " + swarm;
+  std::vector<std::string> repairs;
+  if (lists_ring_members(plain.protocol) && plain.tree.at_pointer("/config/changes") == nullptr) {
+    text += "; no server joins or leaves";
+    repairs = {"members=servers",
+               R"(changes=[{"after":"1s","leave":"n2"},{"after":"1s","join":"n2"}])"};
+  }
+  if (is_swept(request.settings.back())) return report_warning(text);
+  for (const bool keeps_ranges : {true, false}) {
+    if (!keeps_ranges) repairs.insert(repairs.end(), {"/swarm/config={}", "reach=[]"});
+    ScenarioRequest repaired = request;
+    repaired.add_settings(repairs);
+    if (!fits_swarm(repaired)) continue;
+    CommandChange change{.scenario = {word, swarm}};
+    for (const std::string& repair : repairs)
+      change.added.insert(change.added.end(), {"--set", repair});
+    return report_warning(text + changed_command("for that swarm", change));
+  }
+  report_warning(text + changed_command("for that swarm, unchanged", without));
+}
+
+}  // namespace ordain
