@@ -22,6 +22,9 @@ class Trace:
     def faults(self):
         """Returns the faults that certainly took effect, and those that may have."""
         certain, possible, holds = set(), set(), {}
+        # The liveness phase cuts off the nodes that it shuts down, such as an operator.
+        shut_down = {e['node'] for e in self.events[len(self.before_healing):]
+                     if e['kind'] == 'crash'}
         for e in self.events:
             kind = e['kind']
             if kind == 'crash' and is_server(e['node']):
@@ -34,7 +37,8 @@ class Trace:
             elif kind == 'partition':
                 possible.add(kind)
             elif kind == 'drop':
-                certain.add(DROPS.get(e['cause']))
+                if e['event'] < len(self.before_healing) or not {e['node'], e['peer']} & shut_down:
+                    certain.add(DROPS.get(e['cause']))
             elif kind == 'disk_fault':
                 certain.add('wipe' if e.get('wiped') else DAMAGE.get(e['fault']))
             elif kind == 'release':
@@ -54,7 +58,7 @@ class Trace:
         return sum(map(is_server, started)) == count
 
     def has_delay(self, delay):
-        return all(e.get('delay_ns', delay) == delay for e in self.sends)
+        return all(e['delay_ns'] in (delay, 0) for e in self.sends)  # a lost message has 0
 
     def has_loss(self, share, is_exact):
         """Allows five standard deviations. A message that another fault stops is not counted."""

@@ -73,8 +73,8 @@ def check_faults(run, option, options, counts):
         added.discard('loss')
     named = re.findall(option + r' also injected ([^:]*):', run.errors)
     named = {SYNONYMS.get(word, word) for word in ', '.join(named).split(', ') if word}
-    if option == '--faults':  # only the disk of a stopped server can be wiped
-        named &= {'crash', 'kill'} if 'wipe' in words else set()
+    if option == '--faults':  # a wiped server must be down, and may be unable to rejoin
+        named &= {'crash', 'kill', 'shutdown'} if 'wipe' in words else set()
     if added - named:
         yield f'it added {sorted(added - named)}'
 
@@ -130,7 +130,8 @@ def check_comparison(program, number):
     words = ['run', scenario, '--seed', str(draw.randrange(1, 10**6)), '--delay', f'{delay}ms']
     if '/' not in scenario:
         words += ['--faults', draw.choice(['none', 'crash', 'loss,duplicate']), '--duration', '2s']
-    words += ['--compare', protocol]
+    # A comparison omits the operations of the liveness check, which the trace does not mark.
+    words += ['--set', 'liveness=false', '--compare', protocol]
     run = Run(program, words)
     stated = Run(program, words + ['--runs', '1'], has_trace=False).report['contenders'][0]
     operations = list(run.trace.operations())
