@@ -108,8 +108,11 @@ std::string duration_label(int64_t ns) {
 }
 
 void JsonWriter::duration(int64_t ns) {
-  if (use_ == JsonUse::data || ns == 0) return integer(ns);
-  label(duration_label(ns));
+  if (use_ == JsonUse::data || ns == 0) {
+    integer(ns);
+  } else {
+    label(duration_label(ns));
+  }
   if (ns != INT64_MIN && ns != INT64_MAX) set_format(ValueFormat::time);  // "never" is a name
 }
 

@@ -23,7 +23,10 @@ constexpr size_t kMostBytes = 400;   // of a value
 // "{term=1 command=7}": as messages are told, but with brackets around an object.
 std::string value_text(ValueRef value) {
   if (value.is(ValueKind::text) || value.is(ValueKind::label)) return value.text();
-  return value.is_none() ? "none" : print_value(value, kMostBytes, Digits::readable);
+  if (value.is_none()) return "none";
+  const size_t braces = value.is(ValueKind::record) ? 1 : 0;  // a record that is cut keeps both
+  const std::string text = print_value(value, kMostBytes + braces, Digits::readable);
+  return text.size() > kMostBytes + braces ? text + std::string(braces, '}') : text;
 }
 
 // Of a list of objects each has a line.

@@ -64,6 +64,9 @@ struct ChangeWording {
   }
 };
 
+// A protocol may give a value that name, such as the ballot before the first.
+bool stands_for_none(ValueRef value) { return value.is_none() || value.escaped() == "none"; }
+
 ShownChange shown_change(const ValueDifference& found, size_t limit) {
   const ChangeWording briefly{limit, Digits::abbreviated};
   const std::vector<ValueStep>& path = found.path;
@@ -83,11 +86,9 @@ ShownChange shown_change(const ValueDifference& found, size_t limit) {
   }
   out.score = score_of_value(found.after, whole.after.size(), depth);
   out.is_hash = found.before.is(ValueFormat::hash) || found.after.is(ValueFormat::hash);
-  out.is_new = found.before.is_none();
-  const std::optional<uint64_t> old = parse_u64(found.before.json());
-  if (old && parse_u64(found.after.json()) == *old + 1) out.counts_to = *old + 1;
+  out.is_new = stands_for_none(found.before);
   if (!path.empty() && path.back().into != ValueStep::Into::member && longest > kShortValue &&
-      (out.is_new || found.after.is_none())) {
+      (out.is_new || stands_for_none(found.after))) {
     out.entry = join({out.places.begin(), out.places.end() - 1}, "") +
                 (out.is_new ? " gains " : " loses ") + briefly.item_name(path.back());
   }
@@ -116,14 +117,13 @@ std::vector<FieldChange> whole_changes(const std::vector<ShownChange>& changes) 
   return out;
 }
 
-// Shallow fields say more than deep ones, names more than counters, and those more than times.
+// Shallow fields say more than deep ones, names more than counters, and those more than times
+// and the long numbers, for which a protocol may have display names.
 int score_of_value(ValueRef value, size_t bytes, size_t depth) {
   constexpr size_t kLongestCounter = 6;
   const int score = -2 * static_cast<int>(depth) - (bytes > kShortValue ? 1 : 0);
-  const bool is_number = value.is(ValueKind::number);
-  if (value.is(ValueFormat::time) || (is_number && value.json().size() > kLongestCounter))
-    return score - 5;
-  return is_number || value.is(ValueFormat::unsigned_number) ? score - 1 : score;
+  if (value.is(ValueKind::number)) return score - (value.json().size() > kLongestCounter ? 5 : 1);
+  return value.is(ValueFormat::time) || value.is(ValueFormat::unsigned_number) ? score - 5 : score;
 }
 
 }  // namespace ordain

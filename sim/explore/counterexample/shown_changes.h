@@ -1,7 +1,6 @@
 // The differences between two states or messages in words, rated by their values.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,8 +18,7 @@ struct ShownChange {
   std::string entry;  // "ballots loses t2" if an entry comes or goes, and is too long to show
   int score = 0;
   bool is_hash = false;
-  bool is_new = false;                // there was no value before
-  std::optional<uint64_t> counts_to;  // the new value of a number that grows by one
+  bool is_new = false;  // there was no value before
 
   // Returns whether it changes a number, a nested field or a long value.
   bool is_bookkeeping() const { return score < 0; }

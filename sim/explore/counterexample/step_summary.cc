@@ -1,5 +1,6 @@
 #include "sim/explore/counterexample/step_summary.h"
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/named_call.h"
 #include "sim/explore/counterexample/step_fields.h"
@@ -23,6 +24,12 @@ TraceEvent record_of_write(const Effect& write) {
   out.channel = write.channel;
   out.payload = write.payload;
   return out;
+}
+
+std::string omitted_facts_text(size_t facts, const TracedStep& step) {
+  if (facts == 0) return "";
+  return " (and " + std::to_string(facts) + (step.omitted_effects > 0 ? " or more" : "") +
+         " similar)";
 }
 
 class StepSummariser {
@@ -79,10 +86,6 @@ class StepSummariser {
     if (step.numbered && names_.groups().is_server(step.trigger.node) && !is_compared &&
         ((!has_meaning && !is_summarised) || restarts || is_volatile || step.explains_mutant)) {
       std::vector<ShownChange> shown = step.changes;
-      std::erase_if(shown, [&](const ShownChange& change) {  // it counts restarts or starts
-        return restarts &&
-               (change.counts_to == step.trigger.a || change.counts_to == step.trigger.a + 1);
-      });
       const bool is_key_step =
           step.explains_mutant || (out.highlighted && kind != EventKind::timer && !step.in_cycle);
       if (has_sentences_ && !restarts && !is_key_step && !is_last)
@@ -110,7 +113,38 @@ class StepSummariser {
   std::string gist_of(const TracedStep& step) const {
     const TraceEvent* event = key_event_in(step, violation_, narrator_);
     if (is_notable(step.trigger) || event == nullptr || event->kind != EventKind::fact) return "";
-    return report_of(*event).text;
+    const std::vector<std::string> all = facts_like(*event, step);
+    std::string whole = join(all, "; ");
+    const size_t lines = event->fact.peer().valid() ? 2 : 1;  // later steps may concern any peer
+    if (whole.size() <= lines * kSummaryWidth) return whole;
+    return report_of(*event).text + omitted_facts_text(all.size() - 1, step);
+  }
+
+  // Returns the different texts of the step's facts of this one's type. A reader who sees only
+  // some of them takes those for all.
+  std::vector<std::string> facts_like(const TraceEvent& fact, const TracedStep& step) const {
+    std::vector<std::string> out;
+    for (const TraceEvent& event : step.effects) {
+      if (event.kind != EventKind::fact || event.fact.type != fact.fact.type ||
+          has_sentence(event) != has_sentence(fact))
+        continue;
+      std::string text = report_of(event).text;
+      if (!is_listed(text, out)) out.push_back(std::move(text));
+    }
+    return out;
+  }
+
+  // Says after the last chosen fact of each type how many of that type are not chosen.
+  void count_omitted_facts(const TracedStep& step, std::map<uint64_t, StepReport>& chosen) const {
+    std::set<const FactType*> counted;
+    for (auto event = step.effects.rbegin(); event != step.effects.rend(); ++event) {
+      if (event->kind != EventKind::fact || !chosen.contains(event->number) ||
+          !counted.insert(event->fact.type).second)
+        continue;
+      std::vector<std::string> others = facts_like(*event, step);
+      for (const auto& [number, report] : chosen) std::erase(others, report.text);
+      chosen[event->number].text += omitted_facts_text(others.size(), step);
+    }
   }
 
   std::string write_text(const Effect& write) const {
@@ -194,6 +228,7 @@ class StepSummariser {
         !detail_predicate(*last, names_).empty()) {
       choose(*last, 2 * kSummaryWidth);
     }
+    count_omitted_facts(step, chosen);
     std::vector<StepReport> out;
     out.reserve(chosen.size());
     for (auto& [event, report] : chosen) out.push_back(std::move(report));

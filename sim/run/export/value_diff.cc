@@ -37,8 +37,8 @@ class ValueComparison {
   using Entries = std::vector<ValueStep>;
 
   static bool is_small(ValueRef value) {
-    constexpr size_t kMostBytes = 40;
-    if (value.json().size() > kMostBytes) return false;
+    constexpr size_t kSmallValueBytes = 40;
+    if (value.json().size() > kSmallValueBytes) return false;
     const std::vector<ValueRef> items = value.items();
     return std::none_of(items.begin(), items.end(), std::mem_fn(&ValueRef::is_nested));
   }

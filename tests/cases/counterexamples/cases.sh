@@ -261,3 +261,9 @@ case_page_of_a_lost_prepare() {
   grep -q 'lost: n1.*Prepare to n2' page.html
   if grep -c network.duplicate page.html; then fail 'that is the default'; fi
 }
+
+# A step that is reduced to its key fact keeps the facts of that type about other servers.
+case_facts_about_two_servers() {
+  exits 0 "$ORDAIN" replay two_timeouts.json
+  grep -qE '^ +8 .*s  n1 times out waiting for n2 in t1; n1 times out waiting for n3' stdout
+}
