@@ -20,6 +20,7 @@ class DeadlockSummary : public Summary {
   void on_fact(const FactEvent& event) override;
   void on_lifecycle(NodeId node, Lifecycle change, Time time) override;
   [[nodiscard]] std::vector<SummaryLine> lines() const override;
+  bool reads_deliveries() const override { return false; }
 
  private:
   // Returns the edges from `from` to `victim` as text, or "" if no path is known.

@@ -18,6 +18,7 @@ class JobSummary : public Summary {
     timeline_.on_lifecycle(node, change, time);
   }
   std::vector<SummaryLine> lines() const override;
+  bool reads_deliveries() const override { return false; }
 
  private:
   // The last two times that a task of a round and kind was done, and which the last one was.

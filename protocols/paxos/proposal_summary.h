@@ -14,6 +14,7 @@ class ProposalSummary : public Summary {
   void on_fact(const FactEvent& /*event*/) override {}
   bool count_operation(const OpEvent& op) override;
   std::vector<SummaryLine> lines() const override;
+  bool reads_deliveries() const override { return false; }
 
  private:
   uint64_t proposals_ = 0, answered_ = 0, lost_ = 0;

@@ -24,6 +24,7 @@ struct SummaryLine {
   bool drawn = false;  // text that is a picture: never wrapped
   // The picture as data. A report with a chart of its own draws these there, and omits the text.
   std::vector<SummaryBar> bars{};
+  std::string_view fact{};  // whose reports the summary tabulates, so that key events omit them
 };
 
 // Hears what happens in a group, in its own numbers for nodes, which its lines have, too.
@@ -38,6 +39,7 @@ class Summary {
   // Receives each invocation and completion. Returns true if lines() accounts for the operation,
   // which the overview's own count then omits.
   virtual bool count_operation(const OpEvent& /*op*/) { return false; }
+  virtual bool reads_deliveries() const { return true; }  // false makes a text report faster
 };
 
 }  // namespace ordain

@@ -46,6 +46,25 @@ void record_steps_of(RunWatch& watch, std::optional<RunRecorder>& recorder) {
   }
 }
 
+// Keeps the events that an overview's recorder needs, and all those of some kinds.
+class OverviewFilter final : public TraceSelector {
+ public:
+  OverviewFilter(std::optional<RunRecorder>& recorder, uint32_t kinds)
+      : recorder_(recorder), kinds_(kinds) {}
+
+  bool keeps(EventKind kind, NodeId node, uint64_t number, Time time, uint16_t channel,
+             const Fact* fact) override {
+    // The nodes start before the recorder exists.
+    const bool is_needed = recorder_ ? recorder_->skim(kind, node, {number, time}, channel, fact)
+                                     : kind != EventKind::send;
+    return is_needed || (kinds_ & kind_bits(kind)) != 0;
+  }
+
+ private:
+  std::optional<RunRecorder>& recorder_;
+  uint32_t kinds_;
+};
+
 // Each of these repeats the run.
 void add_descriptions(const Registry& registry, const PreparedRun& prepared,
                       const RunOptions& options, RunOutcome& out) {
@@ -148,10 +167,15 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
     if (options.keep_record) recorder.emplace(registry, prepared, &world, options.record_messages);
     if (options.on_start) options.on_start(out.names);
   };
-  if (options.on_event || options.keep_record || may_be_in_vain(scenario)) {
+  const bool may_warn = may_be_in_vain(scenario);
+  OverviewFilter filter(
+      recorder, may_warn || options.keep_trace ? kAllKinds : options.overview_kinds.value_or(0));
+  if (options.overview_kinds) watch.filter = &filter;
+  if (options.on_event || options.keep_record || may_warn) {
     watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
-      heeded.take(event);
-      if (recorder) recorder->take(event);
+      if (may_warn) heeded.take(event);
+      if (recorder && options.overview_kinds) recorder->take_outline(event);
+      if (recorder && !options.overview_kinds) recorder->take(event);
       const bool failed = event.kind == EventKind::operation && event.op.phase == OpPhase::failed;
       if (failed && !event.op.asked) ++out.unsent_operations;
       if (options.on_event) options.on_event(event);

@@ -45,7 +45,7 @@ RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& wa
   const bool is_watched = watch.stop || watch.before_step;
   Run run(spec, sampled.seed,
           {is_traced, watch.keep_history, watch.stop_at_violation, steering.guide, nullptr,
-           steering.steps});
+           steering.steps, watch.filter});
   World& world = run.world();
   if (is_traced && steering.guide != nullptr) steering.guide->follow(world.trace());
   if (steering.on_start) steering.on_start(world);

@@ -232,6 +232,7 @@ const KeyEvent* KeyEvents::take(const TraceEvent& event, uint32_t step) {
     const Group& group = names_.groups()[event.channel];
     const NodeId peer = event.fact.peer();
     item.fact = event.fact;
+    item.event.fact = event.fact.type;
     item.group = event.channel;
     item.follows_start = first_reports_[event.node] == step;
     item.is_election = event.fact.type->tag == protocols_[event.channel]->leader.tag;

@@ -1,6 +1,7 @@
 #include "sim/explore/record/role_spans.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ordain {
 namespace {
@@ -39,33 +40,29 @@ RoleSpans::RoleSpans(const Registry& registry, const Scenario& scenario, const R
   for (const NodeId node : groups.servers()) {
     const uint16_t group = groups.of(node);
     const bool has_state = world != nullptr && !spec.groups[group].runs_programs();
-    servers_[node] = {
-        group, has_state && (rules_[group].protocol->role_of || !role_field(*world, node).empty())};
+    const bool in_state =
+        has_state && (rules_[group].protocol->role_of || !role_field(*world, node).empty());
+    servers_.resize(std::max<size_t>(servers_.size(), node.value + 1));
+    servers_[node.value] = {group, in_state, !in_state};
   }
 }
 
 void RoleSpans::take(const TraceEvent& event) {
   const TracePoint now{event.number, event.time};
   if (event.kind == EventKind::phase || is_story_event(event)) {  // their hooks leave no event
-    for (const auto& [node, server] : servers_) {
-      if (server.has_role_in_state) active_.try_emplace(node, now);
-    }
+    for (NodeId node(0); node.value < servers_.size(); ++node.value) touch(node, now);
   }
-  const auto server = servers_.find(event.node);
-  if (server == servers_.end()) return;
-  if (event.kind == EventKind::crash) {
-    active_.erase(event.node);
-    set_role(event.node, "", now);
-  } else if (server->second.has_role_in_state) {
-    if (event.kind == EventKind::start) active_.erase(event.node);
-    active_.try_emplace(event.node, now);
-  } else if (event.kind == EventKind::fact) {
-    take_fact(event);
-  }
+  if (event.node.value >= servers_.size()) return;
+  Server& server = servers_[event.node.value];
+  touch(event.node, now);
+  if (event.kind == EventKind::crash) set_role(event.node, "", now);
+  if (event.kind == EventKind::start && server.active_since) server.active_since = now;
+  if (event.kind == EventKind::fact && server.has_role_in_facts) take_fact(event);
 }
 
 void RoleSpans::end_step(const World& world) {
-  for (const auto& [node, since] : active_) {
+  for (const NodeId node : active_) {
+    const TracePoint since = std::exchange(servers_[node.value].active_since, std::nullopt).value();
     const uint16_t group = world.group(node);
     if (!world.is_up(node)) {
       set_role(node, "", since);
@@ -80,7 +77,7 @@ void RoleSpans::end_step(const World& world) {
 }
 
 void RoleSpans::take_fact(const TraceEvent& event) {
-  Server& server = servers_[event.node];
+  Server& server = servers_[event.node.value];
   GroupRules& rules = rules_[server.group];
   const FactType* type = event.fact.type;
   const TracePoint now{event.number, event.time};
@@ -99,14 +96,14 @@ void RoleSpans::take_fact(const TraceEvent& event) {
 
 // If no fact says when a leader steps down, the election of a later term stands for it.
 void RoleSpans::take_election(const TraceEvent& event) {
-  Server& elected = servers_[event.node];
+  Server& elected = servers_[event.node.value];
   const GroupRules& rules = rules_[elected.group];
   const LeaderFact& fact = rules.leader;
   const uint64_t shard = fact.shard == kNoFactWord ? 0 : event.fact.words[fact.shard];
   const uint64_t term = fact.term == kNoFactWord ? event.number : event.fact.words[fact.term];
   const TracePoint now{event.number, event.time};
   close(elected, now, [&](const OpenSpan& open) { return open.span.shard == shard; });
-  for (auto& [node, other] : servers_) {
+  for (Server& other : servers_) {
     if (rules.reports_step_downs || other.group != elected.group) continue;
     close(other, now, [&](const OpenSpan& open) {
       return open.span.leads && open.span.shard == shard && open.term < term;
@@ -117,7 +114,7 @@ void RoleSpans::take_election(const TraceEvent& event) {
 }
 
 void RoleSpans::set_role(NodeId node, std::string_view name, TracePoint now) {
-  Server& server = servers_[node];
+  Server& server = servers_[node.value];
   if (!server.open.empty() && server.open.front().span.name == name) return;
   close(server, now, [](const OpenSpan&) { return true; });
   if (name.empty()) return;
@@ -142,7 +139,7 @@ void RoleSpans::close(Server& server, TracePoint now,
 }
 
 std::vector<RoleSpan> RoleSpans::finish(TracePoint end) {
-  for (const auto& [node, server] : servers_) set_role(node, "", end);
+  for (NodeId node(0); node.value < servers_.size(); ++node.value) set_role(node, "", end);
   std::sort(closed_.begin(), closed_.end(), [](const RoleSpan& a, const RoleSpan& b) {
     return std::pair(a.from.event, a.node.value) < std::pair(b.from.event, b.node.value);
   });

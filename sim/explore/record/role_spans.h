@@ -2,7 +2,6 @@
 // Protocol::role_of, or else from a field named `role`. Without either, it follows from the facts.
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
@@ -18,12 +17,25 @@ class RoleSpans {
             const Groups& groups, const World* world);  // without a world, it uses only facts
 
   void take(const TraceEvent& event);
+  // Notes that the node's state may change in this step. take() does that too.
+  void touch(NodeId node, TracePoint now) {
+    if (node.value >= servers_.size()) return;
+    Server& server = servers_[node.value];
+    if (!server.has_role_in_state || server.active_since) return;
+    server.active_since = now;
+    active_.push_back(node);
+  }
+  // Returns whether a fact of this type can change a role, so that touch() does not suffice.
+  bool reads(const FactType& type, uint16_t group) const {
+    const LeaderFact& leader = rules_[group].leader;
+    return type.tag == leader.tag || &type == leader.ends || !type.meaning.role.empty();
+  }
   void end_step(const World& world);  // after the step's events
   // A very long run loses its shortest spans.
   std::vector<RoleSpan> finish(TracePoint end);
   // Returns null if the server has no role now.
   const RoleSpan* current(NodeId server) const {
-    const std::vector<OpenSpan>& open = servers_.at(server).open;
+    const std::vector<OpenSpan>& open = servers_.at(server.value).open;
     return open.empty() ? nullptr : &open.front().span;
   }
 
@@ -40,7 +52,9 @@ class RoleSpans {
   struct Server {
     uint16_t group = 0;
     bool has_role_in_state = false;
+    bool has_role_in_facts = false;
     std::vector<OpenSpan> open{};
+    std::optional<TracePoint> active_since{};  // its first event in this step
   };
 
   void take_fact(const TraceEvent& event);
@@ -49,8 +63,8 @@ class RoleSpans {
   void close(Server& server, TracePoint now, const std::function<bool(const OpenSpan&)>& ends);
 
   std::vector<GroupRules> rules_;
-  std::map<NodeId, Server> servers_;
-  std::map<NodeId, TracePoint> active_;  // in this step, with their first events
+  std::vector<Server> servers_;  // by node; a client has no role
+  std::vector<NodeId> active_;   // in this step
   std::vector<RoleSpan> closed_;
 };
 

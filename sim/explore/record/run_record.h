@@ -58,6 +58,7 @@ struct KeyEvent {
   uint32_t rank = kUnranked;
   uint64_t similar = 1;         // how many events of the run have this topic
   std::optional<Time> until{};  // of a fault that lasts and ends; its end has no rank of its own
+  const FactType* fact = nullptr;
 
   static constexpr uint32_t kUnranked = UINT32_MAX;
 };

@@ -6,10 +6,10 @@
 #include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
 #include "sim/core/frame.h"
-#include "sim/explore/counterexample/step_fields.h"
 #include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/run_values.h"
 #include "sim/scenario/teller.h"
 
 namespace ordain {
@@ -26,15 +26,10 @@ std::string head_of_line(const std::string& line) {
 
 std::string recorded_message(const TraceEvent& event, const Names& names) {
   if (!event.payload) return "";
+  const Digits digits =
+      names.groups().subject() == TestSubject::protocol ? Digits::abbreviated : Digits::exact;
   return head_of_line(std::string(event.payload.name()) + " " +
-                      payload_text(event, names, kLongestEntry));
-}
-
-// Only a message is a list of fields, which may be hashes.
-void shorten_entry(RecordEntry& entry) {
-  if (entry.kind == EntryKind::log) return;
-  entry.text = entry.kind == EntryKind::message ? with_short_numbers(entry.text)
-                                                : with_short_keys(entry.text);
+                      print_message(event, names, kLongestEntry, digits));
 }
 
 }  // namespace
@@ -52,11 +47,25 @@ RunRecorder::RunRecorder(const Registry& registry, const PreparedRun& prepared, 
       events_(registry, scenario_, names_) {}
 
 void RunRecorder::add(RecordEntry entry) {
-  if (!phrases_.shows_messages) shorten_entry(entry);
   Entries& stream = entries_[static_cast<size_t>(entry.kind)];
   if (entry.kind != EntryKind::operation && entry.kind != EntryKind::message) ++entry_count_;
   (stream.first.size() < kFirstEntries ? stream.first : stream.latest).push_back(std::move(entry));
   if (stream.latest.size() > kLatestEntries) stream.latest.pop_front();
+}
+
+const KeyEvent* RunRecorder::take_outline(const TraceEvent& event) {
+  faults_.take(event, names_);
+  roles_.take(event);
+  if ((kind_bits(event.kind) & (kTrafficKinds | kind_bits(EventKind::operation))) != 0)
+    return nullptr;
+  if (event.kind == EventKind::phase && event.a == 1) liveness_ = {event.number, event.time};
+  if (event.kind == EventKind::fact && frequent_.is_postponed(event.fact.type, event.number))
+    return nullptr;
+  if (phrases_.shows_messages && event.kind == EventKind::log && !is_story_event(event)) {
+    const Remark remark = event.payload.as<LogLine>().remark;
+    if (remark == Remark::none || remark == Remark::note) return nullptr;  // a program's log
+  }
+  return events_.take(event, step_);
 }
 
 void RunRecorder::take(const TraceEvent& event) {
@@ -64,19 +73,14 @@ void RunRecorder::take(const TraceEvent& event) {
   const bool is_input = event.kind == EventKind::deliver || event.kind == EventKind::timer;
   if (infers_steps_ && (is_input || is_notable(event))) next_step();
   headline_.take(event);
-  faults_.take(event, names_);
-  roles_.take(event);
+  const KeyEvent* described = take_outline(event);
   files_.take(event);
   if (event.kind == EventKind::log) {
     const auto& line = event.payload.as<LogLine>();
     const bool is_effect = line.remark == Remark::data_loss || line.remark == Remark::buggify;
     add({is_effect ? EntryKind::effect : EntryKind::log, event.node, now, now,
          with_generated_names(without_colours(head_of_line(line.text)), names_.groups())});
-    if (phrases_.shows_messages && !is_effect && !is_story_event(event)) return;  // a program's log
-  }
-  const KeyEvent* described = events_.take(event, step_);
-  if (event.kind == EventKind::phase && event.a == 1) liveness_ = now;
-  if (event.kind == EventKind::operation) {
+  } else if (event.kind == EventKind::operation) {
     take_operation(event);
   } else if (event.kind == EventKind::fact && described != nullptr) {
     const std::string& text = described->text;
@@ -198,6 +202,21 @@ RunRecord RunRecorder::finish(const RunResult& result) {
   out.liveness = liveness_;
   out.roles = roles_.finish(out.end);
   finish_faults(out);
+  for (const FrequentFacts::Report& report : frequent_.latest()) {
+    events_.take({report.event,
+                  report.time,
+                  EventKind::fact,
+                  0,
+                  report.group,
+                  report.node,
+                  kNoNode,
+                  0,
+                  0,
+                  {},
+                  report.fact,
+                  {}},
+                 report.step);
+  }
   out.events = events_.ranked(out);
   for (Entries& stream : entries_) {
     for (auto* part : {&stream.first, &stream.latest}) {
@@ -205,7 +224,6 @@ RunRecord RunRecorder::finish(const RunResult& result) {
     }
   }
   for (auto& [id, entry] : open_) {
-    if (!phrases_.shows_messages) shorten_entry(entry);
     out.entries.push_back(std::move(entry));
   }
   std::sort(out.entries.begin(), out.entries.end(),

@@ -5,9 +5,11 @@
 #include <map>
 #include <tuple>
 
+#include "sim/core/trace_selector.h"
 #include "sim/core/vector_clock.h"
 #include "sim/explore/counterexample/headline.h"
 #include "sim/explore/record/file_recorder.h"
+#include "sim/explore/record/frequent_facts.h"
 #include "sim/explore/record/key_events.h"
 #include "sim/explore/record/role_spans.h"
 #include "sim/scenario/prepared_run.h"
@@ -25,6 +27,18 @@ class RunRecorder {
   RunRecorder& operator=(const RunRecorder&) = delete;
 
   void take(const TraceEvent& event);
+  // For an overview, these two replace take(), and the record gets no entries. skim() sees each
+  // event as a TraceSelector does, and returns whether take_outline() needs it.
+  bool skim(EventKind kind, NodeId node, TracePoint at, uint16_t channel, const Fact* fact) {
+    roles_.touch(node, at);
+    if (fact == nullptr) return (kind_bits(kind) & kTrafficKinds) == 0;
+    FrequentFacts::Report* place = frequent_.postpone(fact->type, at.event);
+    if (place == nullptr) return true;
+    *place = {*fact, at.event, at.time, node, step_, channel};
+    return roles_.reads(*fact->type, channel);
+  }
+  // Returns the event with its sentence, or null.
+  const KeyEvent* take_outline(const TraceEvent& event);
   void end_step(const World& world);  // after the events of the start, and of each step
   RunRecord finish(const RunResult& result);
 
@@ -56,6 +70,7 @@ class RunRecorder {
   FaultSpans faults_;
   RoleSpans roles_;
   KeyEvents events_;
+  FrequentFacts frequent_;
   FileRecorder files_{names_};
   Entries entries_[static_cast<size_t>(EntryKind::log) + 1];
   // The open operations and messages, by node, sender and number.

@@ -54,6 +54,10 @@ struct RunOptions {
   bool keep_folders = false;     // fills RunOutcome::folders
   bool keep_record = false;      // fills RunOutcome::record
   bool record_messages = false;  // adds the messages to the record
+  // For Ordain's own overview, and not part of the stable interface. The record then has no
+  // entries, and of the traffic and the facts, `on_event` is sure to get only the kinds with these
+  // bits.
+  std::optional<uint32_t> overview_kinds{};
 };
 
 // The files of the nodes that run programs, by the node's name (sim/core/file_changes.h).
