@@ -44,7 +44,7 @@ class StoryActionReader final : public ActionReader {
     if (const auto to = option("to"); to && action_.performer == Performer::client) {
       entry_.call.to = late_server(*to, entry_.to);
     }
-    if (const auto result = option("expect")) entry_.expected = expectation(*result);
+    if (const auto result = option("expect")) read_expected(*result);
   }
 
   const At& argument() const override { return argument_; }
@@ -197,8 +197,13 @@ class StoryActionReader final : public ActionReader {
     if (const NodeId found = find_server(at.value.text); found.valid()) return found;
     others.insert(others.begin(), source_.parties.begin(), source_.parties.end());
     others.insert(others.begin(), naming_.servers.begin(), naming_.servers.end());
-    const std::string suggestion = reading_.suggest(at.value.text, others);
+    std::string suggestion = reading_.suggest(at.value.text, others);
     if (source_.parties.empty() && naming_.servers.empty()) {
+      if (at.value.text == "n" + std::to_string(first_number() + plan_.servers) &&
+          plan_.servers < source_.protocol->max_servers) {
+        suggestion = R"(write "nodes": )" + std::to_string(plan_.servers + 1) +
+                     ", which also counts the servers that join later";
+      }
       others.insert(others.begin(), "n" + std::to_string(first_number()) + " to n" +
                                         std::to_string(first_number() + plan_.servers - 1));
     }
@@ -230,6 +235,28 @@ class StoryActionReader final : public ActionReader {
       return expected(at, "a list");
     for (size_t i = 0; i < at.value.items.size(); ++i)
       out.named.push_back({"", value(at.element(i))});
+  }
+
+  void read_expected(const At& at) {
+    const bool has_choice = action_.returns == ActionReturns::values && at.value.keys.size() == 1 &&
+                            at.value.keys.front().name == "any";
+    if (!has_choice) {
+      entry_.expected = expectation(at);
+      return;
+    }
+    const auto refuse = [&](const At& given, const std::string& what) {
+      reading_.problem(given, "expected " + what + ", got " + describe(given.value),
+                       R"(for example {"any": [1, 2, null]})");
+    };
+    const At list = at.key(0);
+    if (!list.value.is(Value::Kind::array) || list.value.items.empty())
+      return refuse(list, "a list of at least one value");
+    for (size_t i = 0; i < list.value.items.size(); ++i) {
+      entry_.expects_data = false;
+      (i == 0 ? entry_.expected.emplace() : entry_.alternatives.emplace_back()) =
+          expectation(list.element(i));
+      if (!entry_.expects_data) refuse(list.element(i), "a value and not a status");
+    }
   }
 
   ActionResult expectation(const At& at) {

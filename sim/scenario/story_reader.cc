@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/action_text.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/lie_reader.h"
 #include "sim/scenario/playground.h"
 #include "sim/scenario/program_actions.h"
@@ -89,7 +90,8 @@ class EntryListReader {
     StoryEntry& entry = story_.entries.emplace_back();
     const uint32_t line = at.value.place.line;
     entry.place = line > 0 ? "line " + std::to_string(line) : at.pointer();
-    if (const Value* when = at.value.find("when")) entry.cause = "when " + condition_text(*when);
+    if (const Value* when = at.value.find("when"))
+      entry.cause = "waiting for " + condition_text(*when);
     entry.is_added = story_.first_added.has_value();
     entry.follows = !has_trigger(at.value);
     if (const ActionSpec* action = action_in(at.value, actions_)) {
@@ -116,7 +118,8 @@ class EntryListReader {
       const Value* argument = at.value.find(key);
       if (argument == nullptr) continue;
       entry.kind = kind;
-      entry.text = key + (" " + condition_text(*argument));
+      entry.condition = condition_text(*argument);
+      entry.text = key + (" " + entry.condition);
       if (kind == Kind::wait) {
         check_keys(at, {key});
         return read_length(at, key, entry);
@@ -278,11 +281,9 @@ class EntryListReader {
     known.insert(known.end(), {"at", "when", "after", "name"});
     for (const Key& key : at.value.keys) {
       if (is_listed(key.name, known)) continue;
-      reading_.problem(
-          key.place, at.pointer(),
-          known.front() + " has no key " + describe(Value::string(key.name)),
-          "keys: " + join({known.begin() + 1, known.end()}, ", ") + "; " + known_actions(),
-          reading_.suggest(key.name, known));
+      detail::UnknownKey{key, known}.report(
+          at, known.front() + " has no key " + describe(Value::string(key.name)),
+          "keys: " + join({known.begin() + 1, known.end()}, ", "), reading_);
     }
   }
 
@@ -292,30 +293,13 @@ class EntryListReader {
         continue;
       }
       std::vector<std::string> names = story_table()->keys();
-      names.insert(names.end(), fault_names().begin(), fault_names().end());
+      for (const Field& field : fault_table()->fields()) names.push_back(field.key);
       for (const auto& action : actions_) names.insert(names.begin(), action->name);
-      reading_.problem(key.place, at.pointer(),
-                       "unknown action " + describe(Value::string(key.name)), known_actions(),
-                       suggest_action(key.name, names));
+      detail::UnknownKey{key, names}.report(
+          at, "unknown action " + describe(Value::string(key.name)), known_actions(), reading_);
       return false;
     }
     return true;
-  }
-
-  // The usual words for requests are no misspellings: "read" does not mean "heal".
-  std::string suggest_action(const std::string& word, const std::vector<std::string>& names) const {
-    const auto first_offered = [&](const std::vector<std::string>& meant) -> std::string {
-      const auto found = std::find_first_of(meant.begin(), meant.end(), names.begin(), names.end());
-      return found == meant.end() ? "" : "did you mean \"" + *found + "\"?";
-    };
-    if (is_listed(word, {"read", "get"})) return first_offered({"get", "read"});
-    if (is_listed(word, {"write", "set", "put"})) return first_offered({"put", "write", "propose"});
-    if (is_listed(word, {"delete", "del", "remove"})) {
-      const std::string synonym = first_offered({"delete", "del", "remove"});
-      if (!synonym.empty() || !is_listed("put", names)) return synonym;
-      return R"(to replace a key's value, use "put")";
-    }
-    return reading_.suggest(word, names);
   }
 
   std::string known_actions() const {

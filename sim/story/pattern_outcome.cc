@@ -55,10 +55,13 @@ std::string StoryDirector::nearest_event(uint32_t index) const {
 void StoryDirector::end_pattern(uint32_t index) {
   const StoryEntry& entry = story_.entries[index];
   const StoryProgress::Entry& state = progress_.entries[index];
+  // The entry's own text is part of fingerprints.
+  const std::string wording =
+      entry.kind == StoryEntry::Kind::never ? "expect not to see " + entry.condition : entry.text;
   const bool is_empty = entry.kind == StoryEntry::Kind::never &&
                         !counts(index, {world_.trace().count(), world_.now()});
   if ((!state.pattern.part || is_empty) && (entry.has_state() || !counts_from_cause())) {
-    narrate(index, kNoNode, entry.text + " -> not checked");
+    narrate(index, kNoNode, wording + " -> not checked");
     const std::string reason =
         is_empty ? R"(the entry of its "since" had not begun)" : state.pattern.problem;
     return progress_.note(index, StoryNote::Kind::missed, " was not checked: " + reason);
@@ -68,9 +71,10 @@ void StoryDirector::end_pattern(uint32_t index) {
            (match.time < world_.now() ? " at " + format_seconds(match.time.ns) : "");
   };
   const bool is_met = state.match.has_value() == (entry.kind == StoryEntry::Kind::expect);
-  std::string text = state.match ? "seen " + seen_at(*state.match)
+  const char* seen = entry.pattern.example->trigger.nth > 1 ? "seen, the last " : "seen ";
+  std::string text = state.match ? seen + seen_at(*state.match)
                                  : "not seen within " + format_duration(entry.length);
-  narrate(index, kNoNode, entry.text + " -> " + text + (is_met ? ", as expected" : ""));
+  narrate(index, kNoNode, wording + " -> " + text + (is_met ? ", as expected" : ""));
   text += entry.has_state() ? ": " + actual_states(index) : ", counting from " + window_text(index);
   if (const auto& earlier = state.match_since_cause; earlier && !state.match) {
     std::string ignored = "the match " + seen_at(*earlier) + " does not count, because ";

@@ -40,6 +40,21 @@ std::vector<std::string> member_names(const ActionResult& result) {
   return out;
 }
 
+bool is_result(const StoryEntry& entry, const ActionResult& expected, const ActionResult& result) {
+  if (expected.status != result.status) return false;
+  if (!entry.expects_data) return true;
+  const auto is_met = [&](const std::string& name) {
+    return value_named(expected, name) == value_named(result, name) &&
+           list_named(expected, name) == list_named(result, name);
+  };
+  if (entry.returns == ActionReturns::values && result.values.empty())
+    return expected.values.empty() && expected.named == result.named;
+  const std::vector<std::string> names = member_names(expected);
+  return std::all_of(names.begin(), names.end(), is_met) &&
+         std::is_permutation(expected.values.begin(), expected.values.end(), result.values.begin(),
+                             result.values.end());
+}
+
 }  // namespace
 
 std::string StorySpec::pointer(size_t index) const {
@@ -64,19 +79,23 @@ size_t count_actions(const std::vector<StoryEntry>& entries, const std::string& 
 }
 
 bool meets_expectation(const StoryEntry& entry, const ActionResult& result) {
-  const ActionResult& expected = entry.expected.value();
-  if (expected.status != result.status) return false;
-  if (!entry.expects_data) return true;
-  const auto is_met = [&](const std::string& name) {
-    return value_named(expected, name) == value_named(result, name) &&
-           list_named(expected, name) == list_named(result, name);
-  };
-  if (entry.returns == ActionReturns::values && result.values.empty())
-    return expected.values.empty() && expected.named == result.named;
-  const std::vector<std::string> names = member_names(expected);
-  return std::all_of(names.begin(), names.end(), is_met) &&
-         std::is_permutation(expected.values.begin(), expected.values.end(), result.values.begin(),
-                             result.values.end());
+  const auto is_met = [&](const ActionResult& one) { return is_result(entry, one, result); };
+  return is_met(entry.expected.value()) ||
+         std::any_of(entry.alternatives.begin(), entry.alternatives.end(), is_met);
+}
+
+std::string mismatch_text(const StorySpec& story, const StoryEntry& entry,
+                          const ActionResult& result, const std::string& got) {
+  const ActionResult& wanted = entry.expected.value();
+  std::string out = entry.expects_data ? result_text(story, entry, wanted) : wanted.status;
+  for (const ActionResult& other : entry.alternatives)
+    out += " or " + result_text(story, entry, other);
+  const bool is_one_of_list =
+      entry.alternatives.empty() && wanted.values.size() > 1 && result.values.size() == 1 &&
+      std::count(wanted.values.begin(), wanted.values.end(), result.values.front()) > 0;
+  return "expected " + out + ", but got " + got +
+         (is_one_of_list ? R"(; a list requires all of its values, and {"any": [...]} one of them)"
+                         : "");
 }
 
 std::string result_text(const StorySpec& story, const StoryEntry& entry,

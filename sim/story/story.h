@@ -59,7 +59,8 @@ struct StoryEntry {
   uint32_t repeats = 1;             // it has ended after so many firings
   std::vector<uint32_t> arms{};     // the ids of the rules that count matches once it begins
 
-  std::string cause{};  // the text of its "when"
+  std::string cause{};      // the text of its "when"
+  std::string condition{};  // the text of its pattern
   LatePart<StoryPattern> when{};
   LatePart<FaultRule> fault{};
   LatePart<Intervention> intervention{};
@@ -78,8 +79,9 @@ struct StoryEntry {
   std::string success{};  // the status
   ActionReturns returns = ActionReturns::nothing;
   std::optional<ActionResult> expected{};
-  bool expects_data = false;  // and not only a status
-  bool interrupts = false;    // see ActionSpec
+  std::vector<ActionResult> alternatives{};  // the further results of {"any": [...]}
+  bool expects_data = false;                 // and not only a status
+  bool interrupts = false;                   // see ActionSpec
 
   bool is_added = false;  // by a continuation; `client` then counts all clients
 
@@ -144,6 +146,9 @@ size_t count_actions(const std::vector<StoryEntry>& entries, const std::string& 
 
 // Requires that the entry expects a result.
 bool meets_expectation(const StoryEntry& entry, const ActionResult& result);
+// Returns "expected 1 or 2, but got " and `got`, which describes the result.
+std::string mismatch_text(const StorySpec& story, const StoryEntry& entry,
+                          const ActionResult& result, const std::string& got);
 
 // Returns "ok", "red", "null", "[1, 2]" or "committed with x = 1".
 std::string result_text(const StorySpec& story, const StoryEntry& entry,

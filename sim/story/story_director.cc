@@ -95,8 +95,10 @@ void StoryDirector::fire(StrikeId id, NodeId reporter) {
     }
   } else if (id.strike < entry.repeats || std::none_of(firings.begin(), firings.end(), is_open)) {
     firings.push_back({id, reporter, world_.now() + std::max(entry.length, kStoryTimeout)});
+    const bool are_several = entry.when.example && entry.when.example->trigger.nth > 1;
+    const char* seen = are_several ? " -> seen, the last at " : " -> seen at ";
     if (reporter.valid())
-      narrate(index, kNoNode, entry.cause + " -> seen at " + world_.groups().name(reporter));
+      narrate(index, kNoNode, entry.cause + seen + world_.groups().name(reporter));
   } else if (entry.kind == StoryEntry::Kind::never && !counts_from_cause()) {
     std::find_if(firings.begin(), firings.end(), is_open)->deadline = world_.now() + entry.length;
     world_.set_alarm(world_.now() + entry.length);
@@ -219,6 +221,8 @@ void StoryDirector::end(size_t position) {
   if (entry.kind != StoryEntry::Kind::action) return note_end(ended.index());
   const NodeId node = ended.performer;
   if (world_.is_up(node) && world_.incarnation(node) == ended.incarnation) {
+    if (world_.trace().recording())
+      progress_.hook_calls.push_back({world_.trace().count(), ended.index(), node});
     world_.act(node, nullptr);
   }
   end_action(ended, {kNoResponse});
@@ -252,6 +256,9 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
               (call.to.valid() ? ", sent to " + name(call.to) : ""));
   if (world_.groups().subject() == TestSubject::workload && entry.performer == Performer::client)
     call.subjects = servers_by_promise(world_, node, world_.view(group_).leader);
+  if (const TraceEvent* narrated = world_.trace().latest())
+    progress_.hook_calls.push_back(
+        {narrated->number, index, node, std::make_shared<ActionCall>(call)});
   world_.act(node, &call);  // it may end the firing
   return {};
 }
@@ -327,8 +334,7 @@ void StoryDirector::end_action(const Firing& firing, const ActionResult& result)
   if (is_met) progress_.note(index, StoryNote::Kind::held);
   if (entry.expected && !is_met) {
     const ActionResult& wanted = *entry.expected;
-    text = "expected " + (entry.expects_data ? result_text(story_, entry, wanted) : wanted.status) +
-           ", but got " + text;
+    text = mismatch_text(story_, entry, result, text);
     if (progress_.background.explain(entry, firing.operation, result)) {
       progress_.note(index, StoryNote::Kind::excused,
                      ": " + text + ", after a background client's write");

@@ -99,6 +99,7 @@ class Recording:
             elif kind == 'log':
                 # Results and verdicts follow the arrow, and are discarded here.
                 text, arrow, _ = re.sub(r'^c\d+: ', '', event.pop('text')).partition(' -> ')
+                text = re.sub('^expect not to see', 'never', re.sub('^waiting for', 'when', text))
                 event.update(verb=text.split()[0], ends=bool(arrow),
                              words=words_of(text.split(', sent to')[0]))
                 if event['verb'] in ACTIONS:
