@@ -24,7 +24,9 @@ std::string played_detail(const TraceEvent& event, const OpenedRun& run) {
 
 std::optional<Moment> PlayedMoments::take(const TraceEvent& event, uint32_t step) {
   std::optional<Moment> out = run_.narrator().moment(event, step);
+  if (event.kind == EventKind::start) start_step_ = step;
   if (!out) {
+    if (step == start_step_) return std::nullopt;  // such details only state a node's first state
     std::string text = played_detail(event, run_);
     if (text.empty()) return std::nullopt;
     out = Moment{event.number,    step, event.time, event.node, enum_name(event.kind), "",

@@ -16,6 +16,7 @@ class PlayedMoments {
  private:
   const OpenedRun& run_;
   RepeatedFacts repeats_;
+  uint32_t start_step_ = 0;  // the latest in which a node started
 };
 
 }  // namespace ordain::explorer

@@ -128,6 +128,17 @@ TEST(PlayedFacts, IncludeThoseThatDeclareNeitherProgressNorBookkeeping) {
   EXPECT_EQ(moments.find("applies slot"), std::string::npos) << moments;
 }
 
+TEST(PlayedFacts, OmitTheDetailsOfAStart) {
+  PlayedSession play("raft");
+  std::string moments = write_value_inline(play.at("/moments"));
+  for (const char* entry : {R"({"crash": "n1"})", R"({"restart": "n1"})"}) {
+    EXPECT_EQ(play.act(entry), "");
+    moments += write_value_inline(play.at("/moments"));
+  }
+  EXPECT_NE(moments.find("n1 restarts"), std::string::npos) << moments;
+  EXPECT_EQ(moments.find("uses the configuration"), std::string::npos) << moments;
+}
+
 TEST(PlaygroundSession, ARefusedEntryChangesNothing) {
   PlayedSession play("raft");
   for (const char* entry :
