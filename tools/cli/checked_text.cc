@@ -51,6 +51,14 @@ bool visit_properties(const Scenario& scenario,
   return true;
 }
 
+// A program's run has the properties of all workloads and labs, but the facts of only a few.
+bool may_report_any(const std::vector<const FactType*>& facts, const RunReport& report) {
+  if (report.scenario.nodes.subject() == TestSubject::protocol) return !facts.empty();
+  if (report.record == nullptr) return false;
+  const auto is_wanted = [&](const KeyEvent& event) { return is_listed(event.fact, facts); };
+  return std::any_of(report.record->events.begin(), report.record->events.end(), is_wanted);
+}
+
 // Leaves out the properties that can have no input, such as those of another workload.
 std::vector<std::string> safety_properties(const RunReport& report) {
   const std::vector<std::string> unchecked = unchecked_properties(report);
@@ -59,7 +67,7 @@ std::vector<std::string> safety_properties(const RunReport& report) {
     if (is_listed(entry.name, unchecked)) return;
     if (entry.kind != PropertyKind::always || is_listed(entry.name, out)) return;
     const std::unique_ptr<Property> property = entry.make(plan);
-    if (!property->facts().empty() || property->as_state_invariant() != nullptr ||
+    if (may_report_any(property->facts(), report) || property->as_state_invariant() != nullptr ||
         (property->wants_operations() && report.result.operations.invoked > 0)) {
       out.push_back(entry.name);
     }

@@ -139,9 +139,17 @@ void LaneChart::draw_roles(const std::vector<RoleSpan>& roles) {
 void LaneChart::draw_tasks(const std::vector<SummaryBar>& tasks) {
   has_tasks_ = !tasks.empty();
   if (has_tasks_) symbols_[0].meaning = "idle";
+  std::map<size_t, const SummaryBar*> hidden;  // the first task with each symbol
   for (const SummaryBar& task : tasks) {
-    fill(task.node, task.from, task.to, {task.symbol, task.meaning, Colour::cyan});
+    const LaneSymbol wanted{task.symbol, task.meaning, Colour::cyan};
+    fill(task.node, task.from, task.to, wanted);
+    hidden.emplace(symbol(wanted), &task);
   }
+  // Longer tasks must not cover a whole phase of short ones.
+  for (const auto& [node, lane] : lanes_) {
+    for (const size_t drawn : lane) hidden.erase(drawn);
+  }
+  for (const auto& [index, task] : hidden) fill(task->node, task->from, task->to, symbols_[index]);
 }
 
 // A leader keeps its letter, in lower case, so that a stale one stays visible.

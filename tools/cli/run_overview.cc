@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "protocols/paxos/quorums.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/narrator.h"
+#include "sim/scenario/systems.h"
 #include "tools/cli/lane_chart.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/story.h"
@@ -39,12 +42,13 @@ std::string crash_loop_remark(const KeyEvent& event, const api::RunOutcome& run)
 
 // Returns the lines of each event that is worth printing.
 std::vector<std::string> key_event_rows(const api::RunOutcome& run, size_t most, Time end,
-                                        const Palette& palette) {
+                                        std::string_view tabulated, const Palette& palette) {
   const std::vector<KeyEvent> events = run.record->key_events(most);
   std::vector<std::string> out;
   std::set<NodeId> crashed;
   for (size_t i = 0; i < events.size(); ++i) {
     const KeyEvent& event = events[i];
+    if (event.kind == EventKind::fact && event.topic == tabulated) continue;
     std::string text = event.text;
     if (event.kind == EventKind::phase) text = event.at.time > end ? "" : healing_sentence(run);
     // The end of a story's entry may repeat all that its beginning says.
@@ -69,13 +73,13 @@ std::vector<std::string> key_event_rows(const api::RunOutcome& run, size_t most,
 }
 
 std::string key_events_text(const api::RunOutcome& run, size_t room, Time end,
-                            const Palette& palette) {
+                            std::string_view tabulated, const Palette& palette) {
   const size_t required = run.record->key_events(0).size();
   const size_t fewest = run.scenario.story ? required + kEventsBesideStory : 0;
   size_t most = kMostKeyEvents + (run.scenario.story ? required : 0);
-  std::vector<std::string> rows = key_event_rows(run, most, end, palette);
+  std::vector<std::string> rows = key_event_rows(run, most, end, tabulated, palette);
   const auto overflows = [&] { return line_count(join(rows, "")) > room; };
-  while (most > fewest && overflows()) rows = key_event_rows(run, --most, end, palette);
+  while (most > fewest && overflows()) rows = key_event_rows(run, --most, end, tabulated, palette);
   while (!run.scenario.story && overflows())
     rows.erase(rows.begin() + static_cast<ptrdiff_t>(rows.size() / 2));
   if (rows.empty()) return "";
@@ -83,16 +87,71 @@ std::string key_events_text(const api::RunOutcome& run, size_t room, Time end,
   return wrapped(palette, palette.paint(Colour::dim, heading)) + join(rows, "");
 }
 
+// Describes the quorums of Paxos, unless they are the majorities of all servers.
+std::string quorums_paragraph(const api::RunOutcome& run, const Palette& palette) {
+  if (run.scenario.protocol != "paxos" || run.scenario.groups.size() > 1) return "";
+  const auto setting = [&](const std::string& key) {
+    const Value* value = run.scenario.tree.at_pointer("/config/" + key);
+    return static_cast<uint32_t>(value == nullptr ? 0 : parse_u64(value->text).value_or(0));
+  };
+  std::vector<NodeId> acceptors = run.names.groups().servers();
+  const bool are_all = setting("acceptors") == 0 || setting("acceptors") >= acceptors.size();
+  if (!are_all) acceptors.erase(acceptors.begin(), acceptors.end() - setting("acceptors"));
+  const paxos::Quorums sizes =
+      paxos::quorums_of(static_cast<uint32_t>(acceptors.size()), setting("q1"), setting("q2"));
+  const bool is_flexible = sizes.q1 != sizes.q2 || sizes.q1 != acceptors.size() / 2 + 1;
+  if (are_all && !is_flexible) return "";
+  std::string text =
+      are_all ? "" : "The acceptors are only " + node_list(acceptors, run.names, ", ") + ". ";
+  text += (is_flexible ? "Flexible quorums replace majorities: a" : "A") +
+          (" ballot needs " + count(sizes.q1, "promise")) + ", and then " +
+          count(sizes.q2, "accept") + ".";
+  return wrapped(palette, text, "  ") + "\n";
+}
+
 }  // namespace
 
+std::string late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
+                             const Palette& palette) {
+  if (tasks.empty() || !run.scenario.swarm.empty()) return "";  // a swarm's row of faults says it
+  const Time end = chart_end(*run.record, tasks);
+  bool has_early = false;
+  std::set<NodeId> late;
+  for (const FaultSpan& fault : run.record->faults) {
+    if (fault.kind != FaultSpan::crash || fault.is_liveness_stop) continue;
+    has_early |= fault.from.time <= end;
+    if (fault.from.time > end) late.insert(fault.node);
+  }
+  if (late.empty()) return "";
+  return labelled(palette, "note",
+                  (has_early ? "" : "no crash hit a task: ") +
+                      node_list({late.begin(), late.end()}, run.names, ", ") +
+                      " crashed after the last task, which ended at " + format_seconds(end.ns));
+}
+
+std::string stress_row(const api::RunOutcome& run, const Palette& palette) {
+  const Scenario& scenario = run.scenario;
+  const BundledSystem* system = bundled_system(scenario.protocol);
+  if (system == nullptr || !is_listed(scenario.name, listed_words(system->names)) ||
+      scenario.repro() != nullptr || scenario.story || run.result.swarm.on.empty() ||
+      2 * run.result.operations.ok >= run.result.operations.invoked)
+    return "";
+  return labelled(palette, "note",
+                  "this run is a stress test; --faults none shows the normal case");
+}
+
 std::string overview_text(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
-                          const std::string& rest, const Palette& palette) {
-  size_t room = kScreenLines - std::min(line_count(rest), kScreenLines - kFewestOverviewLines);
+                          std::string_view tabulated, const std::string& rest,
+                          const Palette& palette) {
+  const std::string quorums = quorums_paragraph(run, palette);
+  size_t room =
+      kScreenLines - std::min(line_count(quorums + rest), kScreenLines - kFewestOverviewLines);
   const size_t lanes = std::min(kMostLanes, room - kLinesBesideLanes);
   const std::string chart = lane_chart(*run.record, tasks, run.names, lanes, palette);
   room -= std::min(room, line_count(chart) + 2);  // with the events' heading
-  const std::string events = key_events_text(run, room, chart_end(*run.record, tasks), palette);
-  return chart + (chart.empty() || events.empty() ? "" : "\n") + events;
+  const std::string events =
+      key_events_text(run, room, chart_end(*run.record, tasks), tabulated, palette);
+  return quorums + chart + (chart.empty() || events.empty() ? "" : "\n") + events;
 }
 
 }  // namespace ordain::cli

@@ -13,7 +13,14 @@ namespace ordain::cli {
 
 // Fills what `rest`, the remainder of the report, leaves of a screen of 40 lines. Only a story's
 // own events, or a long output of a job, can make the report longer. Requires the run's record.
+// The key events omit the fact `tabulated`, unless that is empty.
 std::string overview_text(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
-                          const std::string& rest, const Palette& palette);
+                          std::string_view tabulated, const std::string& rest,
+                          const Palette& palette);
+
+// These rows qualify the faults of a run, and are usually empty.
+std::string late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
+                             const Palette& palette);
+std::string stress_row(const api::RunOutcome& run, const Palette& palette);
 
 }  // namespace ordain::cli

@@ -113,20 +113,6 @@ bool is_simulated_protocol(const RunReport& report) {
   return !report.live && report.scenario.nodes.subject() == TestSubject::protocol;
 }
 
-// Returns the sampled settings without which a quorum would look too small.
-std::string quorums_text(const Scenario& scenario) {
-  constexpr std::pair<std::string_view, const char*> kNouns[] = {
-      {"config/acceptors ", " of the servers are acceptors (the last ones)"},
-      {"config/q2 ", " accepts choose a value (flexible quorums)"}};
-  std::vector<std::string> parts;
-  for (const auto& [key, noun] : kNouns) {
-    for (const std::string& drawn : scenario.drawn) {
-      if (drawn.starts_with(key)) parts.push_back(drawn.substr(key.size()) + noun);
-    }
-  }
-  return join(parts, ", ");
-}
-
 // Returns the rows below a run's overview.
 std::string brief_statistics(const RunReport& report, const Palette& palette) {
   const RunResult& result = report.result;
@@ -137,7 +123,6 @@ std::string brief_statistics(const RunReport& report, const Palette& palette) {
   };
   if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty())
     add("output", outputs_text(files));
-  add("quorums", quorums_text(report.scenario));
   const std::string faults = faults_text(result, true);
   const bool outlasts_job = !result.outputs.empty() && !result.struck.empty() && is_sampled;
   const std::string period = " (in " + approximate_duration(result.virtual_time - Time{}) +
@@ -201,6 +186,7 @@ RunReport report_of(const api::RunOutcome& run, const std::string& again,
   RunReport out{run.scenario, run.result, run.names, false, again, run.unsent_operations};
   out.conclusion = run.conclusion;
   out.planted = run.mutants;
+  out.record = run.record.get();
   const NumberedSteps& steps = run.cause ? run.cause->counterexample : run.steps;
   if (!steps.empty()) out.shown = &steps;
   out.shows_other_run = run.cause && run.cause->shrunk;
@@ -303,7 +289,7 @@ std::string report_text(const RunReport& report, const Palette& palette) {
   std::string mutants;
   for (const api::MutantActivity& mutant : report.planted)
     mutants += labelled(palette, "mutant", mutant.text(report.names));
-  if (is_simulated_protocol(report)) {
+  if (report.is_brief || is_simulated_protocol(report)) {
     return report.timeline + (report.is_brief ? "" : "\n") +
            (report.is_brief ? brief_statistics : statistics_text)(report, palette) + mutants +
            "\n" + headline + missing_violation_text(report, palette) +

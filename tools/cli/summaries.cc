@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/builtin.h"
+#include "sim/core/trace_selector.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/paragraph.h"
 
@@ -23,8 +24,9 @@ std::string line_text(const SummaryLine& line, const GroupNames& names, const Pa
   return out;
 }
 
-const char* failure_phrase(const OpEvent& op) {
+const char* failure_phrase(const OpEvent& op, const Groups& groups) {
   if (!op.asked) return "never sent";
+  if (groups.subject() != TestSubject::protocol) return "failed";  // also a read that timed out
   if (op.function == Function::cas) return "failed a cas comparison";
   return op.function == Function::txn ? "aborted" : "rejected";
 }
@@ -38,6 +40,23 @@ Summaries::Summaries(const Scenario& scenario) {
   }
 }
 
+uint32_t Summaries::frequent_kinds() const {
+  uint32_t out = 0;
+  for (const std::unique_ptr<Summary>& summary : by_group_) {
+    if (summary) out |= kind_bits(EventKind::fact);
+    if (summary && summary->reads_deliveries()) out |= kind_bits(EventKind::deliver);
+  }
+  return out;
+}
+
+std::string_view Summaries::tabulated_fact() const {
+  if (by_group_.size() > 1 || by_group_.front() == nullptr) return "";
+  for (const SummaryLine& line : by_group_.front()->lines()) {
+    if (!line.fact.empty()) return line.fact;
+  }
+  return "";
+}
+
 void Summaries::take(const TraceEvent& event, const Groups& groups) {
   if (event.kind == EventKind::fact) {
     if (Summary* summary = by_group_[event.channel].get()) summary->on_fact(fact_of(event, groups));
@@ -48,7 +67,7 @@ void Summaries::take(const TraceEvent& event, const Groups& groups) {
     if (summary != nullptr && summary->count_operation(event.op)) return;
     if (event.op.phase == OpPhase::invoke) ++invoked_;
     if (event.op.phase == OpPhase::ok) ++ok_;
-    if (event.op.phase == OpPhase::failed) ++failures_[failure_phrase(event.op)];
+    if (event.op.phase == OpPhase::failed) ++failures_[failure_phrase(event.op, groups)];
   } else if (event.kind == EventKind::crash || event.kind == EventKind::start) {
     const Lifecycle change = event.kind == EventKind::crash ? Lifecycle::crashed
                              : event.a > 0                  ? Lifecycle::restarted

@@ -25,6 +25,10 @@ class Summaries {
   std::string clients_row(const Palette& palette) const;
 
  private:
+  friend class RunPrinter;
+  uint32_t frequent_kinds() const;          // of the events that take() needs, for a TraceSelector
+  std::string_view tabulated_fact() const;  // "" if there is none
+
   std::vector<std::unique_ptr<Summary>> by_group_;  // null: it has none
   uint64_t invoked_ = 0, ok_ = 0;
   std::map<std::string, uint64_t> failures_;  // by the phrase for their reason

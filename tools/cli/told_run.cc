@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/core/trace_selector.h"
 #include "sim/scenario/teller.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/paragraph.h"
@@ -31,6 +32,8 @@ RunPrinter::RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOpt
     : options_(options),
       prints_(!options.output.quiet && !options.output.json()),
       is_brief_(options.is_brief(scenario)),
+      may_print_timeline_(!is_brief_ ||
+                          (scenario.nodes.subject() != TestSubject::protocol && !scenario.story)),
       palette_(options.output.palette()),
       phrases_(fact_phrases(scenario, bound_registry())),
       header_(header_text(scenario,
@@ -53,6 +56,11 @@ api::RunOptions RunPrinter::run_options() {
   out.keep_history = files_.wants_history();
   out.keep_folders = files_.wants_folders();
   out.keep_record = prints_ && is_brief_;
+  if (out.keep_record) {
+    // Without numbered steps, a liveness failure is described by its traffic.
+    const bool needs_all = files_.wants_events() || may_print_timeline_ || !options_.counterexample;
+    out.overview_kinds = needs_all ? kAllKinds : summaries_.frequent_kinds();
+  }
   out.stop_at_violation = options_.stop_at_violation;
   out.explain = options_.why;
   out.number_steps = options_.counterexample;
@@ -75,8 +83,8 @@ void RunPrinter::take(const TraceEvent& event) {
   if (!prints_ && !options_.verbose) return;
   if (prints_) summaries_.take(event, names_->groups());
   if (!options_.verbose) {
-    if (!is_brief_) story_->take(event);
-    if (!phrases_.hides_packets) standstill_->take(event);
+    if (may_print_timeline_) story_->take(event);
+    if (!phrases_.hides_packets && !options_.counterexample) standstill_->take(event);
     return;
   }
   if (const std::optional<TraceEvent> timer = std::exchange(timer_, std::nullopt)) {
@@ -129,13 +137,18 @@ std::string RunPrinter::overview(const api::RunOutcome& run) const {
   using enum Summaries::Rows;
   std::string summary =
       summaries_.text(*names_, palette_, has_swarm(run.scenario) ? first : without_tasks);
-  if (run.result.violations.empty())  // the report's rows follow it
-    summary = (summary.empty() ? "\n" : summary) + summaries_.clients_row(palette_);
+  const std::vector<SummaryBar> tasks = summaries_.tasks(names_->groups());
+  if (run.result.violations.empty()) {  // the report's rows follow it
+    summary = (summary.empty() ? "\n" : summary) + summaries_.clients_row(palette_) +
+              late_crashes_row(run, tasks, palette_);
+    if (options_.changes.empty()) summary += stress_row(run, palette_);
+  }
   RunReport report = report_of(run, "", "");
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
   const std::string rest = header_ + summary + report_text(report, palette_);
-  return overview_text(run, summaries_.tasks(names_->groups()), rest, palette_) + summary;
+  const std::string_view tabulated = has_swarm(run.scenario) ? "" : summaries_.tabulated_fact();
+  return overview_text(run, tasks, tabulated, rest, palette_) + summary;
 }
 
 std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
@@ -147,7 +160,7 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
     write_to(options_.output.people(), idle + std::exchange(timeline, ""));
   } else if (!run.steps.empty() || (run.cause && !options_.timeline)) {
     timeline.clear();  // the report has the steps instead
-  } else if (prints_ && is_brief_) {
+  } else if (prints_ && is_brief_ && !(may_print_timeline_ && run.violation())) {
     timeline = overview(run) + standstill_rows(*standstill_, run.result, palette_);
   } else if (prints_) {
     timeline = story_->text(run.violation()) + standstill_rows(*standstill_, run.result, palette_) +
@@ -171,6 +184,7 @@ ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t see
   prepared.scenario.seed = seed;
   RunPrinter printer(scenario, seed, options);
   api::RunOptions running = printer.run_options();
+  if (running.overview_kinds) running.overview_kinds = kAllKinds;
   Heeded heeded;
   running.on_event = [&, print = running.on_event](const TraceEvent& event) {
     heeded.take(event);

@@ -31,7 +31,7 @@ struct ToldRunOptions {
   std::string changes = {};     // the options that may contradict the scenario's description
 
   bool is_brief(const Scenario& scenario) const {
-    return !verbose && !timeline && scenario.nodes.subject() == TestSubject::protocol;
+    return !verbose && !timeline && !scenario.nodes.is_cluster_file();
   }
 };
 
@@ -70,6 +70,8 @@ class RunPrinter {
   const ToldRunOptions& options_;
   const bool prints_;
   const bool is_brief_;
+  // Outside a story, only its messages and log lines explain a program's failure.
+  const bool may_print_timeline_;
   const Palette palette_;
   const FactPhrases phrases_;
   std::string header_;

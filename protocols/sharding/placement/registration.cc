@@ -1,6 +1,7 @@
 #include "protocols/sharding/placement/registration.h"
 
 #include "protocols/sharding/placement/maglev.h"
+#include "protocols/sharding/placement/method_table.h"
 #include "protocols/sharding/placement/properties.h"
 #include "protocols/sharding/placement/server.h"
 #include "protocols/sharding/placement/tell.h"
@@ -137,6 +138,7 @@ void register_protocol(Registry& registry) {
   out.check_config = check_config;
   out.demands = demands;
   out.tell = tell;
+  out.summary = make_method_table;
   out.tolerates = Tolerance::everything();
   registry.add(std::move(out));
 }

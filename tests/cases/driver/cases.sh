@@ -111,7 +111,7 @@ case_stories_of_a_lab() { # slow
     echo "{\"events\": [$2]}" >lab/story.json
     exits "$1" "$ORDAIN" run lab/story.json --driver lab/driver.py --bin python3 lab/node.py
   }
-  plays 0 '{"transaction": true}'; says '1 invoked: 1 ok'
+  plays 0 '{"transaction": true}'; says '1 operation: 1 succeeded'
   plays 4 '{"crash": "n0"}, {"transaction": true}'; says 'no operation succeeded'
   plays 0 '{"never": {"fact": "decided"}, "for": "1s"}'
 }

@@ -28,7 +28,7 @@ case_program() { # slow
   if "$ORDAIN" test --bin ./missing 2>&1 | grep 'programs cannot run here' >&2; then exit 1; fi
   counter=(run counter.json
     --bin "$SCENARIOS/../tools/examples/maelstrom/python/durable_counter_no_fsync.py")
-  exits 0 "$ORDAIN" "${counter[@]}" --verify
+  exits 0 "$ORDAIN" "${counter[@]}" --verify --timeline
   grep -q 'the kill lost no write' stdout
   exits 1 "$ORDAIN" "${counter[@]}" \
     --set '/faults/-={"at": "600ms", "crash": "n0", "for": "1ms", "loss_seed": 1}'

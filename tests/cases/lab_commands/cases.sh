@@ -170,3 +170,19 @@ case_lab_story_seeds() { # slow cpu=30
     tr -s '\n ' ' ' <stderr | grep 'the seeds do not vary .*timeouts.*delays'
   done
 }
+
+# A student's story gets the overview of a bundled protocol, and --timeline has its messages.
+case_overview_of_a_program() { # slow cpu=30
+  exits 0 "$ORDAIN" lab new kv-raft --lang python --out store
+  cp "$SCENARIOS"/../tests/labs/{kv-raft/python/node.py,raft/python/raft.py} store
+  cd store || return
+  exits 0 "$ORDAIN" run stories/first.json --seed 1 --bin /usr/bin/python3 node.py
+  (($(wc -l <stdout) <= 40))
+  [[ $(grep -c PASSED stdout) == 1 ]]
+  grep -qE '^ +n.  .*L#' stdout
+  grep -q 'get x -> 1' stdout
+  grep -q '^checked .*linearizability, election safety' stdout
+  if grep atomicity stdout; then fail 'the program reports no transaction'; fi
+  exits 0 "$ORDAIN" run stories/first.json --seed 1 --timeline --bin /usr/bin/python3 node.py
+  grep -q ' receives ' stdout
+}

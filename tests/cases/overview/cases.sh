@@ -109,7 +109,7 @@ case_work_beside_moves() {
 case_options_and_quorums() {
   fits paxos --nemesis none --loss 100% --seed 5
   grep -q 'override this description.*--nemesis none' stdout
-  grep -q '3 of the servers are acceptors' stdout
+  grep -q 'The acceptors are only n3, n4, n5' stdout
   grep -q '3.000s  faults end' stdout
 }
 
@@ -216,4 +216,89 @@ case_restored_partitions_count() {
   story raft '{"cut": ["n1", "n2"]}, {"cut": ["n1", "n3"]}, {"at": "2s", "restore": ["n1", "n2"]}'
   exits 0 "$ORDAIN" run s.json --format json
   holds "r['faults'].get('partition') == 2"
+}
+
+# Quorums other than majorities are explained above the events that use them.
+case_flexible_quorums_come_first() {
+  fits paxos --seed 42
+  sed '/with promises from n5$/q' stdout | tr -s ' \n' ' ' |
+    grep -c 'a ballot needs 1 promise, and then 3 accepts'
+  exits 0 "$ORDAIN" run paxos/happy_path
+  if grep 'ballot needs' stdout; then fail 'these are majorities'; fi
+}
+
+# A system's run in which most operations fail names the option for a calm one.
+case_stress_is_named() {
+  fits 2pc --seed 7
+  grep -q 'stress test; --faults none' stdout
+  exits 0 "$ORDAIN" run 2pc --seed 7 --faults none --format json
+  holds '2 * r["operations"]["ok"] > r["operations"]["invoked"]'
+  fits raft --seed 7
+  if grep 'stress test' stdout; then fail 'nearly all operations succeeded'; fi
+}
+
+# The table of the hashing methods has each count of the trace, and no key event repeats one.
+case_table_of_methods() {
+  fits hashing/methods --trace t.ndjson
+  grep -qE '^methods +ring +bounded +jump +rendezvous +maglev +modulo$' stdout
+  grep -qE '^n11 joins +moved +734 .* 9102$' stdout
+  for row in 'moved:moved:7' 'needlessly:needless:7' 'max load:most:1'; do
+    IFS=: read -r heading field first <<<"$row"
+    traced=$(grep -oP "\"$field\": ?\K\d+" t.ndjson | tail -n "+$first" | xargs)
+    [[ -n $traced && $(grep -oP "$heading\K[ \d]+$" stdout | xargs) == "$traced" ]]
+  done
+  if grep tries stdout; then fail 'the table has this result'; fi
+}
+
+# A small job shows its only map task, and says that the crashes came too late for it.
+case_small_input() {
+  echo 'the cat and the dog' >small.txt
+  exits 0 "$ORDAIN" run mapreduce --input small.txt
+  grep -qE '^ +n[2-5]  \.*m' stdout
+  if grep 'no crash hit' stdout; then fail 'n4 crashes during the job'; fi
+  exits 0 "$ORDAIN" run spark --input small.txt
+  grep -q 'no crash hit a task' stdout
+}
+
+# A trigger and a `never` read as sentences.
+case_patterns_in_words() {
+  exits 0 "$ORDAIN" run 2pc/blocked
+  grep -q 'waiting for 2 reports of "voted" -> seen, the last at n1' stdout
+  grep -q 'expect not to see a report of "decided" -> not seen' stdout
+}
+
+# "any" accepts each of its values and no other, and the failure of a plain list points to it.
+case_one_of_several_results() {
+  expects() {
+    story raft "{\"put\": {\"x\": 1}}, {\"get\": \"x\", \"expect\": $2}"
+    exits "$1" "$ORDAIN" run s.json --save-repro r.json
+    cat stdout stderr | tr -s ' \n' ' ' | grep -cF "$3"
+  }
+  expects 0 '{"any": [1, 2]}' 'as expected'
+  expects 0 '{"any": [null, "red", 1]}' 'as expected'
+  expects 1 '{"any": [2, null]}' 'expected 2 or null, but got 1'
+  exits 0 "$ORDAIN" replay r.json
+  expects 1 '[1, 2]' '{"any": [...]}'
+  expects 2 '{"any": []}' 'at least one value'
+  expects 2 '{"any": [1, "no response"]}' 'not a status'
+}
+
+# The overview is the same whether or not the run keeps all events, as it does for --trace.
+case_overview_without_traffic() { # slow cpu=30
+  for system in raft paxos 2pc 3pc hashing sharding mapreduce spark pbft; do
+    exits 0 "$ORDAIN" run $system --seed 3 --trace t.ndjson
+    mv stdout traced
+    exits 0 "$ORDAIN" run $system --seed 3
+    diff traced stdout
+  done
+}
+
+# The overview of a run with thousands of commits has its last one.
+case_end_of_a_long_run() { # slow cpu=30
+  echo '{"protocol": "raft", "nodes": 3, "seed": 1, "clients": {"count": 3, "operations": 3000}, "duration": "40s"}' >s.json
+  exits 0 "$ORDAIN" run s.json --verbose
+  last=$(tr -s ' \n' ' ' <stdout | grep -oP 'commits entry \K\d+' | tail -n 1)
+  ((last > 1000))
+  fits s.json
+  grep -q "commits entry $last " stdout
 }
