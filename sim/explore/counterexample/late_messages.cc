@@ -13,8 +13,8 @@ std::string MessageJourney::text(const Names& names) const {
   if (delivered_in > 0) parts.push_back("also delivered in step " + std::to_string(delivered_in));
   if (restarted.valid()) parts.push_back("in flight when " + names.node(restarted) + " restarted");
   if (parts.size() == 1 && timed_out.valid()) {
-    parts.push_back("in flight when " + names.node(timed_out) + "'s " +
-                    names.timer(timed_out, timer) + " timer fired");
+    parts.push_back("in flight when " + names.node(timed_out) +
+                    (wake.empty() ? "'s " + names.timer(timed_out, timer) + " timer fired" : wake));
   }
   return parts.size() == 1 ? "" : join(parts, ", ");
 }
@@ -67,6 +67,7 @@ void LateMessages::describe_delivery(const TraceEvent& event, const Sent& sent,
     if (latest.timeout <= sent.event) continue;
     out.timed_out = node;
     out.timer = latest.timer;
+    out.timer_event = latest.timeout;
   }
   const int64_t delay = event.time.ns - sent.time.ns;
   out.slow = is_slow(Duration{delay});

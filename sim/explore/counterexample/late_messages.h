@@ -20,6 +20,8 @@ struct MessageJourney {
   NodeId timed_out;           // an end of the link at which `timer` has fired meanwhile
   uint8_t timer = 0;
   bool slow = false;  // it took several times as long as the earlier messages did on average
+  uint64_t timer_event = 0;
+  std::string wake{};  // for that event, as in TracedStep
 
   bool is_out_of_order() const { return overtaken || restarted.valid() || delivered_in > 0; }
   // In a busy run, timers fire during many ordinary deliveries.

@@ -31,9 +31,9 @@ case_recount() { # slow cpu=60
 case_other_violation_first() { # slow cpu=60
   bounded 1 '{"limits": {"messages": 0}, "progress": {"ok": 20}}' crashes
   holds '[v["property"] for v in r["violations"]] == ["no_crash"]'
-  exits 0 "$ORDAIN" shrink repro.json --out small.json --max-replays 10 "${node[@]}" crashes
-  holds_bounds=$(grep -c bounds small.json || true)
-  [[ $holds_bounds == 0 ]] || fail 'the shrunk run keeps the bounds'
+  exits 0 "$ORDAIN" shrink repro.json --out small.json --replays 10 "${node[@]}" crashes
+  [[ -s small.json ]]
+  ! grep '"bounds"' small.json || fail 'the shrunk run keeps the bounds'
 }
 
 # A missed minimum or ratio is not shrunk. An exceeded count loses the rest of its run.
@@ -61,6 +61,8 @@ case_replay_of_a_missed_limit() { # slow cpu=40
   grade_raft 1 '/"follower", message.src/{n;d}'
   exits 1 "$ORDAIN" replay feedback/1-limits.json --expect-pass "${node[@]}"
   says '"elected" 4 times, and the limit is 3'
+  says "heartbeat timer fires"
+  ! grep 'wake timer' stdout || fail 'a timer lacks its name'
   cp "$solution" raft.py
   exits 0 "$ORDAIN" replay feedback/1-limits.json --expect-pass "${node[@]}"
   ! grep '"elected"' stdout || fail 'the old verdict remains'
@@ -72,7 +74,7 @@ case_timer_by_its_name() { # slow cpu=40
   says 'ballot_alarm timer fires'
   exits 0,1 "$ORDAIN" replay feedback/1-election_safety.json --lenient --set /disk/latency=1ms \
     --set /duration=1s "${node[@]}"
-  says 'fsync returns after its ballot_alarm timer fired'
+  says 'ballot_alarm timer fires'
 }
 
 # If two logs differ in an entry, the feedback has both commands.

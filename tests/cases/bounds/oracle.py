@@ -38,6 +38,8 @@ def bounds_of(events):
     facts = [each for each in events if each.get("fact") == "stored"]
     sizes = [each for each in events if each.get("text", "").startswith("size ")]
     largest = max(sizes, key=lambda each: int(each["text"][5:]))
+    sync = next(each for each in events[largest["event"]:]
+                if each["kind"] == "write" and each["node"] == largest["node"])
     size, absence = int(largest["text"][5:]), longest_absence(operations)
     share, cost = 100 * ok // invoked, math.ceil(Fraction(100 * len(sent), invoked))
     yield "progress", "ok", ok, ok + 1, None
@@ -45,7 +47,7 @@ def bounds_of(events):
     yield "progress", "facts", {"stored": len(facts)}, {"stored": len(facts) + 1}, None
     yield "limits", "messages", len(sent), len(sent) - 1, sent[-1]
     yield "limits", "facts", {"stored": len(facts)}, {"stored": 2}, facts[2]
-    yield "limits", "disk_bytes", size, size - 1, largest
+    yield "limits", "disk_bytes", size, size - 1, sync
     yield "limits", "messages_per_operation", cost / 100, (cost - 1) / 100, None
     yield "limits", "stable_latency", f"{absence}ns", f"{absence - 1}ns", None
 
@@ -63,7 +65,7 @@ def check(*words):
         place = (culprit["node"], culprit["time_ns"]) if culprit else (
             None, plain["virtual_time_ns"])
         violation = report["violations"][0]
-        assert (violation.get("node"), violation["time_ns"]) == place, (key, violation, place)
+        assert (violation["node"], violation["virtual_time_ns"]) == place, (key, violation, place)
     report = run(*words, "--set", "/config/bounds=" + json.dumps(tightest))
     assert report["verdict"] == "pass" and report["digest"] == plain["digest"], report
 

@@ -10,14 +10,16 @@ import subprocess
 import sys
 from pathlib import Path
 
-BOUNDS = {"": {}, "progress": {"progress": {"ok": 99}}, "limits": {"limits": {"disk_bytes": 1}}}
+BYTES = 85  # a little less than an operation writes, so that only the last one exceeds the limit
 
 for seed in range(int(sys.argv[1])):
     rng = random.Random(seed)
     tests, by_rule = [], {}
     for number, operations in enumerate(rng.sample(range(1, 7), 5), 1):
-        rule, is_hidden = rng.choice([*BOUNDS, "progress"]), rng.random() < 0.25
-        tests.append({"name": f"t{number}", "points": 1, "scenario": "echo.json", **BOUNDS[rule],
+        bounds = {"": {}, "progress": {"progress": {"ok": 99}},
+                  "limits": {"limits": {"disk_bytes": BYTES * operations}}}
+        rule, is_hidden = rng.choice([*bounds, "progress"]), rng.random() < 0.25
+        tests.append({"name": f"t{number}", "points": 1, "scenario": "echo.json", **bounds[rule],
                       "set": [f"/clients/operations={operations}"],
                       "visibility": "hidden" if is_hidden else "visible"})
         if rule:

@@ -236,8 +236,9 @@ add(section, 'p', {className: 'key', textContent: '▶ marks what may bear on th
 function draw() {
   const [selectedEvent] = selection.moment;
   const index = samples.findLastIndex(sample => sample.at[0] <= selectedEvent), {at, next} = samples[index];
-  // A program's handler has a further sample after each sync, at the same time.
-  const step = selection.steps.findLast(({to}) => (to[0] >= at[0] || (ofPrograms && to[1] === at[1])) && to[0] < next);
+  // A program's handler may go on after a sync, in a further sample. The last one fails there.
+  const step = selection.steps.findLast(({to}, i, all) => to[0] < next &&
+    (to[0] >= at[0] || (ofPrograms && (to[1] === at[1] || i === all.length - 1))));
   const ends = [Math.min(step?.to[0] ?? at[0], at[0]), at[0]];
   const previous = ends.map(end => samples.findIndex(sample => sample.next === end)).find(i => i >= 0) ?? index;
   caption.textContent = `at ${(Math.floor(at[1] / 1e6) / 1e3).toFixed(3)}s, after ` +
