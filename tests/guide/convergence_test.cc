@@ -247,8 +247,31 @@ TEST(HistoryChecks, WriteSkewViolatesOnlySerializability) {
   ASSERT_EQ(violations.size(), 1U);
   EXPECT_EQ(violations[0].property, "serializable");
   EXPECT_EQ(violations[0].witnesses.size(), 4U);
+  EXPECT_TRUE(violations[0].reason.starts_with("2 transactions of c1, c2 form a dependency cycle"));
+  EXPECT_NE(violations[0].reason.find(", c2: txn [[:r "), std::string::npos)
+      << violations[0].reason;
   EXPECT_EQ(api::explore(registry, skewed).status, api::Status::failed);
   EXPECT_THROW(store("serialisible"), InputError);
+}
+
+TEST(HistoryChecks, AStaleReadHasTheReasonOfTheKvClientsProperty) {
+  Registry registry = builtin_registry();
+  Protocol raft = *registry.find("raft");
+  const std::string story = R"(/events=[{"put": {"x": 1}},
+      {"name": "old", "partition": {"isolate": "leader"}}, {"expect": {"fact": "elected"}},
+      {"put": {"x": 2}, "to": "leader"}, {"get": "x", "to": "old"}])";
+  const auto reason = [&] {
+    registry.replace(raft);
+    const Scenario stale = load(registry, {"/protocol=raft", "/config/reads=read_index", "/seed=1",
+                                           R"(/mutants=["rx.read_no_round"])", story});
+    return api::run(registry, stale).result.violations.at(0).reason;
+  };
+  std::erase_if(raft.properties, [](const auto& one) { return one.name != "linearizable"; });
+  const std::string online = reason();
+  EXPECT_TRUE(online.ends_with(" had completed")) << online;
+  raft.properties.clear();
+  add_history_check(raft, "linearizable");
+  EXPECT_EQ(reason(), online);
 }
 
 TEST(HistoryChecks, ReadsAndWritesCountAsTransactions) {

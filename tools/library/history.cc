@@ -7,6 +7,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/check/recorded.h"
 #include "sim/check/verdict/check_isolation.h"
 #include "sim/check/verdict/check_judgement.h"
@@ -37,6 +38,22 @@ verdict::Judgement judge_within_run(verdict::CheckRequest request) {
     request.max_steps = kSequentialSteps;
   }
   return verdict::judge(request);
+}
+
+// A run has no history file. So the reason is the checker's claim if that states a contradiction,
+// and otherwise quotes the operations whose lines it cites.
+std::string reason_without_file(const verdict::Ruling& ruling, const check::History& history) {
+  constexpr size_t kMostQuoted = 8, kLongestQuote = 200;
+  if (!ruling.claim.contradiction.empty() || ruling.claim.lost > 0) return ruling.claim.text();
+  if (ruling.operations.empty()) return ruling.reason;
+  std::string out = ruling.claim.text();
+  out += (out.empty() ? "" : "\n") + ruling.reason + " `run --history history.edn` writes it.";
+  for (size_t i = 0; i < std::min(ruling.operations.size(), kMostQuoted); ++i) {
+    const uint32_t index = ruling.operations[i];
+    out += "\nline " + std::to_string(history.operations[index].line) + ", " +
+           shortened(history.describe(index), kLongestQuote);
+  }
+  return out;
 }
 
 // Writes the history as `run --history` does and reads it as `check` does, so the verdicts agree.
@@ -91,7 +108,7 @@ class HistoryCheck final : public PropertyOf<HistoryCheck> {
     const bool is_too_short = judged.observed == 0 && judged.completed <= kMostWithoutRead;
     if (judged.answer == verdict::Answer::Unknown && is_too_short) return;
     verdict::Ruling ruling = verdict::cluster_consistency(judged);
-    if (!ruling.operations.empty()) ruling.reason += " `run --history history.edn` writes it.";
+    ruling.reason = reason_without_file(ruling, judged.history);
     recording.report(ruling, name(), report);
   }
 
