@@ -38,7 +38,8 @@ std::vector<Problem> check_changes(const ClusterPlan& plan, std::vector<NodeId> 
   const auto check_size = [&](const std::string& place) {
     if (members.size() >= fewest) return;
     problems.push_back({place, "this leaves " + std::to_string(members.size()) + " on the ring",
-                        std::to_string(fewest) + " or more", ""});
+                        std::to_string(fewest) + " or more",
+                        R"(raise "nodes", which also counts the servers that join later)"});
   };
   for (NodeId node(0); first.empty() && node.value < plan.servers; ++node.value)
     members.push_back(node);

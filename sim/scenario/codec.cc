@@ -32,7 +32,7 @@ std::string duration_advice(const Value& value) {
   const std::string& text = value.text;
   if (value.is(Value::Kind::string) &&
       (text.find("..") != text.npos || text.find('-', 1) != text.npos)) {
-    return R"(a range is a list, such as ["5ms", "20ms"])";
+    return R"(a range is a list, such as ["5ms", "20ms"]; --delay takes 5ms..20ms)";
   }
   if (text.size() > 15 || !parse_duration(text + "ms") || !parse_fixed_point(text, 0)) return "";
   return "did you mean " + quoted(text + "s") + " or " + quoted(text + "ms") + "?";

@@ -192,16 +192,17 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
     return;
   }
   if (text == "coordinator") {
-    return reading.problem(
-        at, "no node is the fixed coordinator",
-        "in a commit protocol, target the node that requests a transaction's votes",
-        with_example("coordinator", at.value));
+    return reading.problem(at, "no node is the fixed coordinator",
+                           R"(name a server, as in a story's {"crash": "n1"}, {"restart": "n1"})",
+                           "or interrupt the first transaction, which then may not commit, " +
+                               with_example("coordinator", at.value));
   }
   std::vector<std::string> known = region_names(reading.nodes());
   known.insert(known.begin(), words.begin(), words.end());
   reading.problem(at, "expected a target, got " + describe(at.value),
                   "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()) +
-                      "; or one of: " + join(words, ", "),
+                      "; or one of: " + join(words, ", ") +
+                      " (the first three need an elected leader)",
                   node_advice(at.value, known, reading));
 }
 

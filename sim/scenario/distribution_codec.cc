@@ -3,6 +3,7 @@
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/field_table.h"
+#include "sim/scenario/key_advice.h"
 
 namespace ordain {
 namespace {
@@ -127,10 +128,9 @@ void Codec<Distribution>::read(const At& at, Distribution& out, const Limits&, R
   if (kind == "exponential") return read_exponential(inner, out, reading);
   if (kind == "bimodal") return read_bimodal(inner, out, reading);
   if (kind == "table") return read_rows(inner, out, reading);
-  reading.problem(at.value.keys[0].place, at.pointer(),
-                  "unknown distribution " + describe(Value::string(kind)),
-                  with_example("distribution", at.value, "one of: " + join(kinds(), ", ")),
-                  reading.suggest(kind, kinds()));
+  detail::UnknownKey{at.value.keys[0], kinds()}.report(
+      at, "unknown distribution " + describe(Value::string(kind)),
+      with_example("distribution", at.value, "one of: " + join(kinds(), ", ")), reading);
 }
 
 Value Codec<Distribution>::write(const Distribution& value) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/fault/comparison.h"
 #include "sim/scenario/field_table.h"
 
 namespace ordain {
@@ -133,6 +134,11 @@ std::string with_example(std::string_view topic, const Value& written, const std
 std::string with_example(const AnyTable& table, const Value& written, const std::string& list) {
   const std::string listed = listed_example(table.name(), written);
   return example_before(listed.empty() ? example_of_defaults(table) : listed, list);
+}
+
+std::string with_comparison(const Value& written, const std::string& list) {
+  const std::string sign = written.text.substr(0, written.text.find_first_not_of("<>!="));
+  return comparison_named(sign) ? "a comparison is an object: {\"" + sign + "\": VALUE}" : list;
 }
 
 }  // namespace ordain

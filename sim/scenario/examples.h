@@ -27,5 +27,7 @@ std::string with_example(std::string_view topic, const Value& written,
                          const std::string& list = "");
 // Does the same for an object. A table without an example gets one from its defaults.
 std::string with_example(const AnyTable& table, const Value& written, const std::string& list = "");
+// Returns the form of a comparison if a text such as ">=1" is `written`, and otherwise `list`.
+std::string with_comparison(const Value& written, const std::string& list);
 
 }  // namespace ordain

@@ -172,14 +172,12 @@ void check_leader(const At& at, const FaultRule& rule, const FaultContext& conte
   const bool awaits = message != nullptr && ((message->from && needs(&*message->from)) ||
                                              (message->to && needs(&*message->to)));
   if (awaits || needs(rule.action.target()) || needs(rule.action.other())) {
-    const bool commits = has_fact_named(context, "votes_requested");
-    reading.problem(
-        at, "this protocol elects no leader, or does not declare its leader fact",
-        with_example(
-            commits ? "coordinator" : "fault", at.value,
-            "other targets: any, majority, minority, crashed, paused, all, reporter, or nodes"),
-        context.runs_programs ? R"(add a pattern for "elected" to the cluster file's "facts")"
-                              : "a custom protocol calls declare_leader() in its registration");
+    reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
+                    R"(name a server, as in a story's {"crash": "n1"}, {"restart": "n1"}; )"
+                    "other targets: any, majority, minority, crashed, paused, all, reporter",
+                    context.runs_programs
+                        ? R"(add a pattern for "elected" to the cluster file's "facts")"
+                        : "a custom protocol calls declare_leader() in its registration");
   }
 }
 

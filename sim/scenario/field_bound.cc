@@ -6,6 +6,7 @@
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/examples.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/scenario/scenario.h"
@@ -149,12 +150,13 @@ class BoundReader {
   }
 
   // "none" is null, unless the field can read it otherwise.
-  Matcher refuse(const std::string& what, std::string allowed = "", std::string suggestion = "") {
+  Matcher refuse(const std::string& what, const std::string& allowed = "",
+                 std::string suggestion = "") {
     if (given_.text == "none" && (format_->is_optional || field_.kind() == FieldKind::server))
       return unordered(exact(kNoNode.value, "null"));
     reading_.problem(at_,
                      std::string(field_.shape.name) + " is " + what + ", not " + describe(given_),
-                     std::move(allowed), std::move(suggestion));
+                     with_comparison(given_, allowed), std::move(suggestion));
     return {};
   }
 

@@ -5,38 +5,13 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/key_advice.h"
 
 namespace ordain {
 namespace {
 
 bool holds(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();
-}
-
-// Two edits turn a short word into an unrelated one: "type" into "wipe", or "drop" into "from".
-std::vector<std::string> plausible_keys(const std::string& word, std::vector<std::string> keys) {
-  if (word.empty() || word.size() > 4) return keys;
-  std::erase_if(keys, [&](const std::string& key) {
-    const bool same_ends =
-        key[0] == word[0] && (key.size() != word.size() || key.ends_with(word.back()) ||
-                              key.starts_with(word.substr(0, word.size() - 1)));
-    return !same_ends && !key.ends_with(word.substr(1)) &&
-           !std::is_permutation(key.begin(), key.end(), word.begin(), word.end());
-  });
-  return keys;
-}
-
-// A long list would hide the example, so it appears only if nothing else leads to the right key.
-std::string keys_advice(const AnyTable& table, const At& at, const std::vector<std::string>& keys,
-                        bool has_suggestion) {
-  constexpr size_t kShortList = 12;
-  if (keys.size() > kShortList) {
-    if (has_suggestion) return "";
-    if (table.name() == "scenario") return "scenarios/REFERENCE.md lists the keys";
-    if (table.name() == "fault") return "see `ordain list faults`";
-    if (at.pointer().ends_with("/config")) return "see `ordain list SYSTEM settings`";
-  }
-  return "keys: " + join(keys, ", ");
 }
 
 }  // namespace
@@ -152,15 +127,13 @@ void AnyTable::check_keys(const At& at, const std::vector<std::string>& others,
   bool is_first = true;  // the example and the keys are shown once for each object
   for (const Key& key : at.value.keys) {
     if (is_known(key)) continue;
-    const std::string similar = reading.suggest(key.name, plausible_keys(key.name, known));
     std::string allowed;
     if (std::exchange(is_first, false)) {
       allowed = known.empty() ? "it has no keys"
-                              : with_example(*this, at.value,
-                                             keys_advice(*this, at, known, !similar.empty()));
+                              : with_example(*this, at.value, "keys: " + join(known, ", "));
     }
-    reading.problem(key.place, at.pointer(), "unknown key " + describe(Value::string(key.name)),
-                    std::move(allowed), similar);
+    detail::UnknownKey{key, known}.report(at, "unknown key " + describe(Value::string(key.name)),
+                                          std::move(allowed), reading);
   }
 }
 

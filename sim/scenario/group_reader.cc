@@ -8,6 +8,7 @@
 #include "sim/scenario/requested_mutants.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/story_reader.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -76,8 +77,8 @@ void GroupReader::read_protocol() {
   const Value* value = at_.value.find("protocol");
   if (protocol_ != nullptr || value == nullptr || !value->is(Value::Kind::string)) return;
   reading_.problem(At{*value, &at_, "/protocol"}, "unknown protocol " + describe(*value),
-                   "one of: " + join(registry_.names(), ", "),
-                   reading_.suggest(text_.protocol, registry_.names()));
+                   allowed_protocols(registry_),
+                   reading_.suggest(text_.protocol, system_names(registry_)));
 }
 
 void GroupReader::read_nodes() {

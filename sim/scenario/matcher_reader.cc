@@ -6,6 +6,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/comparison.h"
+#include "sim/scenario/examples.h"
 #include "sim/scenario/impossible_patterns.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/scenario/server_words.h"
@@ -435,8 +436,8 @@ class MatcherReader {
     }
     std::string allowed = known.empty() ? "" : "one of: " + shortened(join(known, ", "), 400);
     if (type.may_be(Shape::node)) allowed = allowed_nodes(nodes_);
-    reading_.problem(at, "expected " + type.description() + ", got " + describe(at.value), allowed,
-                     reading_.suggest(at.value.text, known));
+    reading_.problem(at, "expected " + type.description() + ", got " + describe(at.value),
+                     with_comparison(at.value, allowed), reading_.suggest(at.value.text, known));
     return {};
   }
 
@@ -455,41 +456,6 @@ class MatcherReader {
 Matcher read_matcher(const At& at, const MatchedPlace& place, const MatcherContext& context,
                      Reading& reading) {
   return matcher_reader::MatcherReader(context, reading).read_field(at, place);
-}
-
-void refuse_field(const At& object, size_t index, const StateType& type,
-                  const std::vector<std::string>& known, const std::string& owner,
-                  Reading& reading) {
-  constexpr size_t kMostHints = 10;
-  const Key& key = object.value.keys[index];
-  const std::string quoted = to_json(shortened(key.name, 40));
-  std::string hint;
-  if (key.name == "same") hint = R"({"state": {FIELD: {"same": true}}} to compare servers)";
-  if (owner.empty()) {
-    return reading.problem(
-        key.place, object.pointer(), "unknown comparison " + quoted,
-        "one of: " + join({kComparisonSigns.begin(), kComparisonSigns.end()}, ", "),
-        hint.empty() ? "" : "write " + hint);
-  }
-  if (key.name.find('.') != std::string::npos)
-    hint = R"(a nested field as {"outer": {"inner": 1}})";
-  if (hint.empty() && reading.count() < kMostHints) hint = nested_spelling(type, key.name);
-  reading.problem(key.place, object.pointer(), owner + " has no field " + quoted,
-                  known.empty() ? "it has no fields" : "one of: " + join(known, ", "),
-                  hint.empty() ? reading.suggest(key.name, known) : "write " + hint);
-}
-
-std::string nested_spelling(const StateType& type, const std::string& name, uint32_t depth) {
-  using Shape = StateShape::Kind;
-  std::string out;
-  if (depth == 0 || type.may_be(Shape::payload)) return out;
-  for (const std::string& field : type.names(Shape::record)) {
-    const std::string inner =
-        field == name ? "..." : nested_spelling(type.field(field), name, depth - 1);
-    const std::string whole = "{" + to_json(field) + ": " + inner + "}";
-    if (!inner.empty() && (out.empty() || whole.size() < out.size())) out = whole;
-  }
-  return out;
 }
 
 }  // namespace ordain

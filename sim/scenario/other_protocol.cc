@@ -4,6 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -124,11 +125,11 @@ class Translation {
 
 OtherProtocol with_protocol(const Scenario& scenario, const std::string& protocol,
                             const Value& config, const Registry& registry) {
-  const Protocol* found = registry.find(protocol);
+  const Protocol* found = registry.find(protocol_called(registry, protocol));
   if (found == nullptr) {
     throw InputError("--compare", Problem{"", "unknown protocol \"" + protocol + "\"",
-                                          "one of: " + join(registry.names(), ", "),
-                                          did_you_mean(protocol, registry.names())});
+                                          allowed_protocols(registry),
+                                          did_you_mean(protocol, system_names(registry))});
   }
   OtherProtocol out;
   Value tree = Translation(scenario, *found, out).run(config);

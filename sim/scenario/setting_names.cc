@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/systems.h"
@@ -69,16 +70,8 @@ std::vector<std::string> outermost_matches(const std::string& name, const Protoc
   return out;
 }
 
-std::string advice_for(const std::string& name, const Protocol* protocol) {
-  std::vector<std::string> known;
-  for (const std::string& full : setting_names(protocol))
-    known.push_back(full.substr(full.rfind('.') + 1));
-  const std::string similar = did_you_mean(name, known);
-  if (!similar.empty() || protocol == nullptr) return similar;
-  return "see `ordain list " + protocol->name + " settings`";
-}
-
-void resolve(TreeSetting& setting, const Protocol* protocol, const Registry& registry) {
+// Returns false if no key has the setting's name.
+bool resolve(TreeSetting& setting, const Protocol* protocol, const Registry& registry) {
   if (setting.typed.empty()) setting.typed = setting.text();
   const auto refuse = [&](const std::string& message, const std::string& advice) {
     throw InputError("", Problem{setting.option + " " + shortened(setting.typed, 80), message, "",
@@ -92,19 +85,38 @@ void resolve(TreeSetting& setting, const Protocol* protocol, const Registry& reg
     return protocol != nullptr && name == first &&
            follow_standard_form(setting, section + pointer_step(name), *protocol, registry);
   };
-  if (follow("")) return;
+  if (follow("")) return true;
   if (scenario_text::top_table()->find(first) != nullptr) {
     setting.pointer = "/" + first + path.substr(first.size() + 1);
-    return;
+    return true;
   }
   const std::vector<std::string> matches = outermost_matches(name, protocol);
   if (matches.size() == 1) {
     setting.pointer = "/" + replace_all(matches.front(), ".", "/");
   } else if (!matches.empty()) {
     refuse("several keys have this name", "write " + join(matches, " or "));
-  } else if (!follow("/config")) {
-    refuse("unknown key " + describe(Value::string(setting.pointer)), advice_for(name, protocol));
   }
+  return !matches.empty() || follow("/config");
+}
+
+// Suggests a name with which the setting adds no error to the tree, or else lists valid ones.
+std::string advice_for(const TreeSetting& unknown, const Value& tree, const Protocol* protocol,
+                       const Registry& registry) {
+  std::vector<std::string> known = setting_names(protocol);
+  for (const std::string& full : setting_names(protocol)) {
+    const std::string last = full.substr(full.rfind('.') + 1);
+    if (outermost_matches(last, protocol).size() == 1) known.push_back(last);
+  }
+  for (const std::string& name : likely_spellings(unknown.pointer, known)) {
+    TreeSetting trial{name, unknown.value};
+    if (resolve(trial, protocol, registry) &&
+        load_errors(tree, registry, {{trial}}) == load_errors(tree, registry, {}))
+      return "did you mean " + to_json(name) + "?";
+  }
+  std::string out = "for example: --set network.loss=5%";
+  if (protocol != nullptr && protocol->config)
+    out += "; the settings of " + protocol->name + ": " + join(protocol->config->keys(), ", ");
+  return out + "; scenarios/REFERENCE.md lists all keys";
 }
 
 }  // namespace
@@ -125,8 +137,12 @@ SettingList resolve_setting_names(SettingList settings, const Value& tree,
                                   const Registry& registry) {
   for (TreeSetting& setting : settings) {
     if (setting.pointer.starts_with('/')) continue;
-    setting_lookup::resolve(setting, setting_lookup::protocol_after(settings, tree, registry),
-                            registry);
+    const Protocol* protocol = setting_lookup::protocol_after(settings, tree, registry);
+    if (setting_lookup::resolve(setting, protocol, registry)) continue;
+    throw InputError("", Problem{setting.option + " " + shortened(setting.typed, 80),
+                                 "unknown key " + describe(Value::string(setting.pointer)), "",
+                                 setting_lookup::advice_for(setting, tree, protocol, registry), 0,
+                                 setting.option});
   }
   return settings;
 }

@@ -356,8 +356,21 @@ const Protocol* resolve_protocol(Value& tree, const Registry& registry) {
   return protocol;
 }
 
+void resolve_inner_protocols(Value& tree, const Registry& registry) {
+  if (Value* groups = tree.find("groups")) {
+    for (Value& group : groups->items) resolve_protocol(group, registry);
+  }
+  if (Value* configs = tree.find("configs")) {
+    for (Key& key : configs->keys) {
+      const std::string name = protocol_called(registry, key.name);
+      if (!name.empty() && !has(*configs, name)) key.name = name;
+    }
+  }
+}
+
 void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambiguities) {
   rename_key(tree, {"system"}, "protocol");
+  resolve_inner_protocols(tree, registry);
   if (member(tree, "servers", Kind::number) != nullptr) rename_key(tree, {"servers"}, "nodes");
   if (const Protocol* protocol = resolve_protocol(tree, registry)) {
     Value* count = member(tree, "clients", Kind::number);

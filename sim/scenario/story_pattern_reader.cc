@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/fault_parts.h"
 #include "sim/scenario/impossible_patterns.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/server_words.h"
 #include "sim/scenario/state_pattern.h"
 #include "sim/scenario/where_reader.h"
@@ -230,9 +231,9 @@ void bind_pattern_nodes(std::vector<Target>& targets, const Binding& binding) {
 StoryPattern read_expected_state(const At& at, const StoryContext& context, Reading& reading) {
   for (const Key& key : at.value.keys) {
     if (key.name == "state" || key.name == "node") continue;
-    reading.problem(key.place, at.pointer(),
-                    "a pattern of states has no key " + describe(Value::string(key.name)),
-                    "keys: state, node", reading.suggest(key.name, {"node"}));
+    detail::UnknownKey{key, {"node"}}.report(
+        at, "a pattern of states has no key " + describe(Value::string(key.name)),
+        R"(keys: state, node; for example: {"state": {FIELD: VALUE}, "node": "n1"})", reading);
   }
   StoryPattern out;
   out.node = read_pattern_nodes(at, "node", true, context.faults, reading);

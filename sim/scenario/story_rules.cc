@@ -65,6 +65,11 @@ class StoryRuleReader {
   FaultRule read_rule(const At& at, uint32_t index) {
     StoryEntry& entry = story_.entries[index];
     Value text = entry.kind == Kind::fault ? fault_of(at) : at.value;
+    if (entry.kind == Kind::fault && text.find("required") != nullptr) {
+      reading_.problem(at, "a fault has no expectation to require", "",
+                       R"(move "required" to an entry with "expect" or "never")");
+      text.erase("required");
+    }
     if (Value* when = text.find("when")) {
       const size_t before = reading_.count();
       entry.when = read_late_pattern({*when, &at, "/when"}, index, read_story_trigger);

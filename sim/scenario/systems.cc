@@ -1,5 +1,7 @@
 #include "sim/scenario/systems.h"
 
+#include <algorithm>
+
 #include "sim/base/text.h"
 
 namespace ordain {
@@ -74,6 +76,18 @@ std::vector<std::string> system_names(const Registry& registry) {
     }
   }
   return out;
+}
+
+std::string allowed_protocols(const Registry& registry) {
+  std::vector<std::string> names;
+  for (const std::string& name : registry.names()) {
+    const Protocol& protocol = *registry.find(name);
+    const BundledSystem* system = bundled_system(protocol);
+    if (!protocol.role_only)
+      names.push_back(system != nullptr ? listed_words(system->names).front() : name);
+  }
+  std::sort(names.begin(), names.end());
+  return "one of: " + join(names, ", ");
 }
 
 std::string main_system_names() {

@@ -73,6 +73,9 @@ std::string protocol_called(const Registry& registry, const std::string& word);
 // Returns the names and aliases of the protocols that can run by themselves.
 std::vector<std::string> system_names(const Registry& registry);
 
+// Returns "one of: ..." with the usual name of each protocol that is not only a role of another.
+std::string allowed_protocols(const Registry& registry);
+
 // Returns the usual names of the eight main systems: "raft, paxos, 2pc, ...".
 std::string main_system_names();
 

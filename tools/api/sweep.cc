@@ -7,6 +7,7 @@
 #include "sim/scenario/other_protocol.h"
 #include "sim/scenario/pinned_settings.h"
 #include "sim/scenario/request.h"
+#include "sim/scenario/systems.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/seeds.h"
 
@@ -58,7 +59,8 @@ void drop_swept_ranges(const Scenario& scenario, const std::vector<SweepKey>& ke
 // Expresses compare()'s translation as settings, so that `run --set` can repeat it.
 void translate_protocol(const Registry& registry, const Scenario& scenario,
                         const std::string& protocol, SweepPoint& point) {
-  if (scenario.groups.size() > 1 || registry.find(protocol) == nullptr) return;
+  if (scenario.groups.size() > 1 || registry.find(protocol_called(registry, protocol)) == nullptr)
+    return;
   const OtherProtocol other = with_protocol(scenario, protocol, {}, registry);
   point.measured.left_out = other.left_out;
   constexpr const char* kKeysWithDefaults[][2] = {

@@ -10,6 +10,9 @@ namespace ordain::cli {
 // A comment follows its command after at least two blanks.
 std::string help_examples(const std::string& subcommand);
 
+// Returns the command of the subcommand's first example that has an option.
+std::string example_with_option(const std::string& subcommand);
+
 // Returns the options that a subcommand's help lists first.
 std::vector<std::string> common_options(const std::string& subcommand);
 

@@ -5,16 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/error.h"
+
 namespace ordain::cli {
 
-// Returns the long options, with their dashes.
-std::vector<std::string> options_of(const CLI::App& verb);
-
-// Returns a sentence that names the subcommands with this option, or "" if there are none.
-std::string owners_of_option(const CLI::App& app, const std::string& option);
-
-// Returns one suggestion for the option at `index` of the arguments, or "".
-std::string option_advice(const CLI::App& app, const CLI::App& verb,
-                          const std::vector<std::string>& arguments, size_t index);
+// Returns a problem for each unknown option. It suggests a replacement that try_command() accepts,
+// or else lists the common options with an example.
+std::vector<Problem> unknown_options(const CLI::App& app, const CLI::App& verb,
+                                     const std::vector<std::string>& arguments);
 
 }  // namespace ordain::cli

@@ -1,13 +1,14 @@
 #include "tools/cli/parse_error.h"
 
+#include <span>
+
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/systems.h"
+#include "sim/scenario/key_advice.h"
 #include "tools/api/catalogue.h"
-#include "tools/api/system_catalogue.h"
+#include "tools/cli/command_trial.h"
 #include "tools/cli/option_advice.h"
-#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
@@ -30,38 +31,40 @@ const CLI::App* verb_named(const CLI::App& app, const std::string& name) {
   return nullptr;
 }
 
-Problem unknown_verb(const CLI::App& app, const std::string& word) {
+// Returns a question with the command that has `start` before the arguments, if it works, or "".
+std::string offer_command(std::vector<std::string> start, std::span<const std::string> arguments) {
+  start.insert(start.end(), arguments.begin(), arguments.end());
+  if (try_command(start)) return "";
+  for (std::string& word : start) {
+    if (!word.starts_with('-')) word = shell_word(word);
+  }
+  return "did you mean `" + command_of("") + join(start, " ") + "`?";
+}
+
+Problem unknown_verb(const CLI::App& app, const std::vector<std::string>& arguments) {
+  const std::string& word = arguments.front();
+  const auto rest = std::span(arguments).subspan(1);
   const std::vector<std::string> verbs = verbs_of(app);
   if (word == "test" || word == "serve" || word == "live" || word == "lab" || word == "grade") {
     return {"", "this build has no subcommand \"" + word + "\"", "", kHowToGetWholeProgram};
   }
-  std::string command;
+  std::string advice;
   if (is_listed(word, api::catalogue_names()) || is_listed(word, {"systems", "bugs"})) {
-    command = command_of("list") + word;
-  } else if (is_listed(word, api::system_sections())) {
-    command = command_of("list") + "raft " + word;
-  } else if (!protocol_called(bound_registry(), word).empty()) {
-    command = command_of("run") + shell_word(word);
-  } else if (word == "story") {
-    command = command_of("new") + "story.json --story";
+    advice = offer_command({"list"}, arguments);
+  } else if (!command_for_scenario(word).empty()) {
+    advice = rest.empty() ? "did you mean `" + command_for_scenario(word) + "`?"
+                          : offer_command({"run"}, arguments);
   } else {
-    command = command_for_scenario(word);
+    advice = offer_command({"--" + word}, {});
   }
-  if (!command.empty())
-    return {"", "unknown subcommand \"" + word + "\"", "", "did you mean `" + command + "`?"};
-  const std::string owners = word == "report" ? owners_of_option(app, "--report") : "";
-  return {"", "unknown subcommand \"" + word + "\"", "one of: " + join(verbs, ", "),
-          owners.empty() ? did_you_mean(word, verbs) : owners};
-}
-
-// Returns the index of the first unknown long option, or the number of arguments.
-size_t unknown_option(const CLI::App& verb, const std::vector<std::string>& arguments) {
-  const std::vector<std::string> known = options_of(verb);
-  for (size_t i = 0; i < arguments.size() && arguments[i] != "--"; ++i) {
-    if (arguments[i].starts_with("--") && !is_listed(NameAndValue(arguments[i]).name, known))
-      return i;
+  for (const std::string& verb : likely_spellings(word, verbs)) {
+    if (advice.empty() && (rest.empty() || !offer_command({verb}, rest).empty()))
+      advice = "did you mean \"" + verb + "\"?";
   }
-  return arguments.size();
+  const std::string message = "unknown subcommand \"" + word + "\"";
+  if (!advice.empty()) return {"", message, "", advice};
+  return {"", message, "one of: " + join(verbs, ", "),
+          "for example: `" + command_of("run") + "raft --seed 7`"};
 }
 
 // Returns the description of the first required positional argument that is missing, or "".
@@ -85,24 +88,18 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const CLI::App* verb = verb_named(app, arguments.front());
   if (verb == nullptr && arguments.front().rfind('-', 0) != 0) {
-    return unknown_verb(app, arguments.front()).text();
+    return unknown_verb(app, arguments).text();
   }
   const CLI::App& at = verb != nullptr ? *verb : app;
-  const size_t index = unknown_option(at, arguments);
-  const std::string option = index < arguments.size() ? NameAndValue(arguments[index]).name : "";
-  if (option == "--seed" && at.get_name() == "replay") {
+  if (is_listed("--seed", arguments) && at.get_name() == "replay") {
     return Problem{"", "`replay` takes a saved run, which has its own seed", "",
                    "to replay a seed, use `" + command_of("run") + "SCENARIO --seed N`"}
         .text();
   }
   const std::string help =
       verb != nullptr ? command_of(verb->get_name()) + "--help" : command_of("") + "--help";
-  if (!option.empty()) {
-    const std::string advice = option_advice(app, at, arguments, index);
-    return Problem{"", "unknown option \"" + option + "\"", advice.empty() ? "see " + help : advice,
-                   at.get_name() == "test" ? "put the program's own options after --" : ""}
-        .text();
-  }
+  if (const std::vector<Problem> unknown = unknown_options(app, at, arguments); !unknown.empty())
+    return InputError("", unknown).what();
   if (dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && at.get_name() == "test" &&
       at.count("--bin") + at.count("--cluster") == 0) {
     for (const std::string& word : at.remaining()) {

@@ -16,18 +16,22 @@
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/base/over_budget.h"
+#include "sim/base/strings.h"
 #include "sim/core/node_error.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/systems.h"
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/parse_error.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/changed_command.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
@@ -89,6 +93,7 @@ int run_verb(int argc, char** argv, std::string_view built_from, const WholeProg
   CLI::App app("Deterministic simulation testing for distributed systems", "ordain");
   int status = 0;
   app.formatter(help_format());  // verbs take it over
+  app.set_help_flag("-h,--help", "print this help; -h prints one screen");
   app.require_subcommand(1);
   app.footer(program_footer());
   std::string version =
@@ -101,14 +106,19 @@ int run_verb(int argc, char** argv, std::string_view built_from, const WholeProg
     write_to(stderr, short_help(app));
     return kBadInput;
   }
-  const std::vector<std::string> words = with_shipped_paths(
-      app, with_program_arguments(app, with_help_as_option(app, {argv + 1, argv + argc})));
+  const std::vector<std::string> typed = with_help_as_option(app, {argv + 1, argv + argc});
+  const std::vector<std::string> words =
+      with_shipped_paths(app, with_program_arguments(app, typed));
+  remember_command(words);
   try {
     app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 reads from the back
   } catch (const CLI::Success& success) {                               // --help, --version
-    return app.exit(success);
+    if (!is_listed("-h", words) || is_listed("--help", words) || is_listed("--version", words))
+      return app.exit(success);
+    write_to(stdout, short_help(app.get_subcommands().empty() ? app : *app.get_subcommands()[0]));
   } catch (const CLI::ParseError& error) {
-    return complain(explain(app, error, words), kBadInput);
+    set_warning_handler([](const std::string&) {});  // of the commands that explain() tries
+    return complain(explain(app, error, typed), kBadInput);
   }
   return status;
 }
@@ -142,7 +152,10 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
     write_to(stderr, "interrupted\n");
     return kInterruptedStatus;
   } catch (const InputError& error) {
-    return complain(error.what(), kBadInput);
+    complain(error.what(), kBadInput);
+    if (const std::string guide = guide_of(error); !guide.empty())
+      write_to(stderr, message_lines(stderr, "", guide));
+    return kBadInput;
   } catch (const std::bad_alloc& error) {
     if (const std::string cause = blame_large_file(); !cause.empty())
       return complain(cause, kBadInput);

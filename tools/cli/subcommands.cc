@@ -48,4 +48,13 @@ void add_subcommands(CLI::App& app, int& status, const WholeProgram* whole) {
   add_manual_verb(app, status);
 }
 
+void add_inert_subcommands(CLI::App& app, int& status, const std::function<void()>& parsed) {
+  add_subcommands(app, status, linked_whole_program);
+  // The callbacks own the options' variables, so they must stay. This ends the parse before them.
+  app.parse_complete_callback([parsed] {
+    parsed();
+    throw CLI::Success();
+  });
+}
+
 }  // namespace ordain::cli

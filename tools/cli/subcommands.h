@@ -44,6 +44,9 @@ const WholeProgram& whole_program();
 
 // Adds each subcommand. The one that runs sets `status`. `whole` is null in the simulator.
 void add_subcommands(CLI::App& app, int& status, const WholeProgram* whole);
+// Adds the same subcommands to another parser, which runs none of them. It calls `parsed` instead,
+// and then throws CLI::Success.
+void add_inert_subcommands(CLI::App& app, int& status, const std::function<void()>& parsed);
 
 // Implements ordain::program(), which tools/cli/simulator and tools/cli/whole each define.
 int run_program(int argc, char** argv, Registration more, std::string_view built_from,

@@ -4,6 +4,7 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/key_advice.h"
 #include "sim/scenario/request.h"
 
 namespace ordain::explorer {
@@ -69,7 +70,7 @@ void write_validated(const std::string& scenario, const Registry& registry, std:
   try {
     const std::string source = "scenario.json";
     const Scenario loaded =
-        resolve_request(read_json(scenario, source), source, registry, {}, nullptr, &problems);
+        resolve_with_advice(read_json(scenario, source), source, registry, {}, nullptr, &problems);
     for (Problem& problem : in_vain(loaded)) problems.push_back(std::move(problem));
   } catch (const InputError& error) {
     problems = error.problems();

@@ -85,10 +85,8 @@ case_guesses() {
   advises 'ordain run story.json' story.json
   advises 'ordain run story.json' test story.json
   advises 'ordain run story.json' check story.json
-  advises '--nemesis none' run raft --no-faults
-  advises 'did you mean "get"' run story.json --set '/events/0={"read": "x"}'
-  advises 'did you mean "put"' run story.json --set '/events/0={"write": {"x": 1}}'
-  advises 'use "put"' run story.json --set '/events/0={"delete": "x"}'
+  advises '--faults none' run raft --no-faults
+  advises 'one of: put, get' run story.json --set '/events/0={"read": "x"}'
   exits 0 "$ORDAIN" new story
   grep -q -- --story stderr
   exits 0 "$ORDAIN" list leader_completeness

@@ -61,11 +61,11 @@ case_wrong_guesses() {
   exits 2 "$ORDAIN" fuzz paxos --mutant mp.gap_stall
   grep -q 'fuzz multi_paxos' stderr
   exits 2 "$ORDAIN" fuzz raft --json
-  grep -q 'json"?' stderr
+  grep -q -e '--format json' stderr
   exits 2 "$ORDAIN" replay x --junit x.xml
   grep -qw fuzz stderr
   exits 2 "$ORDAIN" report
-  grep -q -e --report stderr
+  grep -q 'one of: run' stderr
   exits 2 "$ORDAIN" list labs
   grep -q 'lab list' stderr
   exits 0 "$ORDAIN" list bugs

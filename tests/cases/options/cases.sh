@@ -185,8 +185,8 @@ case_one_right_form() {
   says '--set pre_vote=true' run --pre-vote plain.json
   says '--nodes 7' run plain.json --servers=7
   says '--set shards=8' fuzz sharding --shards 8
-  says 'not of raft' run plain.json --shards 8
-  says '--nemesis partition' run plain.json --partition
+  says 'common options' run plain.json --shards 8
+  says '--faults partition' run plain.json --partition
   says '"crash":"reporter"' run 2pc/coordinator_crash --crash coordinator
   says '{"isolate":"leader"}' run plain.json --partition leader
   exits 0 "$ORDAIN" run plain.json --seed 1 --set "$(grep -o 'faults.*}' stderr)"
@@ -195,7 +195,7 @@ case_one_right_form() {
   says 'list mutants' mutants
   says '{"isolate": "leader"}' run plain.json \
     --set 'faults.-={"at":"1s","type":"partition","target":"leader"}'
-  says REFERENCE.md run plain.json --set /zzzzzz=1
+  says '"duration"' run plain.json --set /duraton=1s
 }
 
 # A job system counts the words of a file, and prints the most frequent ones.

@@ -138,7 +138,7 @@ case_expectation_after_a_violation() {
 
 # Bad input gets its line, what is allowed and status 2.
 case_errors() {
-  ends 2 '"at": "1s", "putt": {"x": 1}'; prints 's.json:2:'; prints 'put, get, cas'
+  ends 2 '"at": "1s", "putt": {"x": 1}'; prints 's.json:2:'; prints 'did you mean "put"'
   ends 2 '"get": "x", "to": "n4"'; prints 'n1 to n3'
   ends 2 '"get": "x", "expects": 1'; prints 'did you mean "expect"'
   for entry in '' '"put": "x"' '"put": {"x": 1.5}' '"put": {"x": 1}, "expect": 1' \

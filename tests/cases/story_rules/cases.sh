@@ -218,7 +218,7 @@ case_misplaced_role() {
   for entry in '"heal": "leader"' '"expect": "leader"' '"crash": "n2", "for": "leader"' \
     '"drop": {"message": "leader", "to": "follower"}'; do
     ends 2 "$entry"; prints '"leader"'
-    if grep -q follower stderr; then fail 'a role in the right place was refused'; fi
+    if grep -q '^error.*follower' stderr; then fail 'a role in the right place was refused'; fi
   done
   exits 2 "$ORDAIN" run s.json --nodes 40; prints '"leader"'
 }

@@ -23,6 +23,8 @@ TEST(Nearest, ForgivesMoreInLongWords) {
 
 TEST(Nearest, FindsNothingForAWordThatIsNoTypo) {
   EXPECT_EQ(nearest("banana", kKeys), std::nullopt);
+  EXPECT_EQ(nearest("checks", {"clocks"}), std::nullopt);
+  EXPECT_EQ(nearest("iterations", {"operations"}), std::nullopt);
   EXPECT_EQ(nearest("x", kKeys), std::nullopt);
   EXPECT_EQ(nearest("", kKeys), std::nullopt);
   EXPECT_EQ(nearest("crash", {}), std::nullopt);

@@ -33,7 +33,8 @@ struct Row {
 
 std::vector<Row> top_level_rows() {
   return {
-      {R"(, "nods": 3)", {"1:", "unknown key \"nods\"", "for example", "did you mean \"nodes\"?"}},
+      {R"(, "nods": 3)", {"1:", "unknown key \"nods\"", "for example", "keys: "}},
+      {R"(, "sed": 3)", {"unknown key \"sed\"; did you mean \"seed\"?"}},
       {R"(, "duration": 5)",
        {"/duration: expected a duration", "the number 5", "units: ns",
         "did you mean \"5s\" or \"5ms\"?"}},

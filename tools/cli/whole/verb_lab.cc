@@ -134,7 +134,7 @@ void add_lab_verb(CLI::App& app, int& status) {
                    "the students' language: python, go or cpp; package also takes any")
       ->option_text("NAME");
   verb->add_option("--out", arguments->out,
-                   "new: the folder, which must be new or empty (default: NAME); package: the "
+                   "new: the folder, which must be new or empty; default: NAME; package: the "
                    "archive (default: autograder.zip)")
       ->option_text("PATH");
   verb->add_option("--secret-file", arguments->secret_file, "package: the course secret")

@@ -1,0 +1,16 @@
+// Tries a command without running it, so that an error suggests only commands that work.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/error.h"
+
+namespace ordain::cli {
+
+// Parses the arguments, checks the form of each value, and loads the scenarios with the options.
+// Returns the first problem, if there is one. It starts no program and writes no file.
+std::optional<Problem> try_command(const std::vector<std::string>& arguments);
+
+}  // namespace ordain::cli
