@@ -61,11 +61,35 @@ class HelpFormat : public CLI::Formatter {
   }
 };
 
+// Each common option gets the first clause of its description, and examples fill the other lines.
+std::string short_subcommand_help(const CLI::App& verb) {
+  constexpr size_t kLines = 23, kColumn = 22;  // the prompt needs the last of 24 lines
+  constexpr size_t kLongestLabel = 12;  // a colon after a label, such as "story", ends no clause
+  const Palette palette(ColourMode::never, stdout);
+  std::string end = "\nCommon options:\n";
+  for (const std::string& name : common_options(verb.get_name())) {
+    const CLI::Option& option = *verb.get_option(name);
+    if (option.get_group().empty()) continue;
+    const std::string& about = option.get_description();
+    std::string head = "  " + name + " " + option.get_option_text() + " ";
+    head.resize(std::max(head.size(), kColumn), ' ');
+    end += hanging(palette, head,
+                   about.substr(0, std::min(about.find(';'), about.find(':', kLongestLabel))),
+                   kColumn);
+  }
+  end += "\n`ordain " + verb.get_name() + " --help` has all options.\n";
+  std::string out = verb.get_description() + "\n\n" + help_examples(verb.get_name());
+  while (line_count(out + end) > kLines && line_count(out) > 4)
+    out.erase(out.rfind('\n', out.size() - 2) + 1);
+  return out + end;
+}
+
 }  // namespace
 
 std::shared_ptr<CLI::FormatterBase> help_format() { return std::make_shared<HelpFormat>(); }
 
 std::string short_help(const CLI::App& app) {
+  if (app.get_parent() != nullptr) return short_subcommand_help(app);
   std::vector<std::string> names;
   for (const CLI::App* verb : app.get_subcommands({})) {
     if (!verb->get_group().empty()) names.push_back(verb->get_name());
@@ -73,7 +97,7 @@ std::string short_help(const CLI::App& app) {
   const Palette palette(ColourMode::never, stderr);
   return HelpFormat().make_description(&app) + wrapped(palette, "Systems: " + main_system_names()) +
          wrapped(palette, "Subcommands: " + join(names, ", ")) + "\nFor more, see `" +
-         command_of("") + "--help` and `" + command_of("help") + "SUBCOMMAND`.\n";
+         command_of("") + "--help` and `" + command_of("") + "SUBCOMMAND -h`.\n";
 }
 
 }  // namespace ordain::cli

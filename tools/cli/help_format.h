@@ -8,7 +8,7 @@ namespace ordain::cli {
 
 std::shared_ptr<CLI::FormatterBase> help_format();
 
-// Returns the one screen that the program prints without arguments.
+// Returns the one screen that -h prints for the program or for a subcommand.
 std::string short_help(const CLI::App& app);
 
 }  // namespace ordain::cli
