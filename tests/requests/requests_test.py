@@ -71,6 +71,8 @@ def check_faults(run, option, options, counts):
     added = (possible if option == '--faults' else certain) - {SYNONYMS.get(w, w) for w in words}
     if options.get('--loss', '0%') != '0%':
         added.discard('loss')
+    if option == '--nemesis' and 'power-loss' in words:
+        added.discard('truncate')  # this option's power loss may tear a write
     named = re.findall(option + r' also injected ([^:]*):', run.errors)
     named = {SYNONYMS.get(word, word) for word in ', '.join(named).split(', ') if word}
     if option == '--faults':  # a wiped server must be down, and may be unable to rejoin
