@@ -185,7 +185,11 @@ add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py 
 # Without the other kills, this node completes more operations.
 add_test(NAME corpus.shrinking COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
   bugs --least-share 1 --faults 1 --flags "--jobs 1" --only "unlink_first bin")
-set_tests_properties(corpus.sample corpus.shrinking PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
+# The operations long before this crash point only shift the disk's latencies.
+add_test(NAME corpus.last_operations COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
+  bugs --least-share 1 --faults 1 --flags "--jobs 1" --only "follower_returns bin")
+set_tests_properties(corpus.sample corpus.shrinking corpus.last_operations
+  PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
 foreach(part maelstrom hosts cluster lab)
   add_test(NAME container.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/container_test.py $<TARGET_FILE:ordain> ${part})

@@ -82,6 +82,20 @@ class RunVariations {
   uint64_t picks_;
 };
 
+// A crash point needs the operations just before it. Earlier ones only decide which latencies these
+// get, so removing any single one can lose the failure although none of them is needed.
+std::vector<Value> with_last_operations(const Search& search) {
+  constexpr ptrdiff_t kMostKept = 8;
+  const Value* listed = search.best().at_pointer("/clients/only");
+  if (listed == nullptr || search.trial().crash_points.empty()) return {};
+  std::vector<Value> out;
+  for (ptrdiff_t kept = 2; kept <= kMostKept && kept < std::ssize(listed->items); ++kept) {
+    const std::vector<Value> last(listed->items.end() - kept, listed->items.end());
+    out.push_back(with_member(search.best(), "clients", "only", Value::array(last)));
+  }
+  return out;
+}
+
 }  // namespace
 
 bool fewer_steps(Search& search, const Value& original, const CountSteps& count_steps) {
@@ -89,6 +103,7 @@ bool fewer_steps(Search& search, const Value& original, const CountSteps& count_
   RunVariations variations(original, search.replays());
   const StorySize before = search.trial().size;
   const uint64_t improvements = search.improvements();
+  search.first_of(with_last_operations(search));
   uint64_t steps = count_steps(search.best(), search.trial());
   for (uint64_t misses = 0; steps > kReadableSteps && misses < kMostMisses && !search.over();) {
     const Value candidate = variations.next(search);
