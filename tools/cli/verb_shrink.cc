@@ -127,12 +127,13 @@ void ShrinkVerb::tell(const api::ShrinkAndSave& done, const std::string& path) c
                                             outcome.steps, palette);
   const StepDetail detail = verbose ? StepDetail::full : StepDetail::brief;
   if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
-  if (const Value* events = outcome.scenario.find("events"); events != nullptr && !output.quiet) {
-    const bool has_more = outcome.scenario.at_pointer("/faults/0") != nullptr ||
-                          outcome.scenario.find("overrides") != nullptr;
+  const Value& story = outcome.shrunk_story ? *outcome.shrunk_story : outcome.scenario;
+  if (story.at_pointer("/events/0") != nullptr && !output.quiet) {
+    const bool has_more =
+        story.at_pointer("/faults/0") != nullptr || story.find("overrides") != nullptr;
     text += has_more ? "The shrunk story, without the other faults and choices in its file:\n"
                      : "The shrunk story:\n";
-    for (const Value& entry : events->items)
+    for (const Value& entry : story.find("events")->items)
       text += wrapped(palette, write_value_inline(entry), "  ");
     text += "\n";
   }

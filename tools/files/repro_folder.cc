@@ -6,6 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
+#include "tools/files/write_repro.h"
 
 namespace ordain {
 
@@ -23,10 +24,7 @@ std::vector<std::string> repros_in(const std::string& folder) {
     const fs::path& file = entry.path();
     if (file.extension() != ".json" || !entry.is_regular_file(error)) continue;
     if (file.stem() == "results" || file.stem() == "scenario") continue;
-    if (file.stem().extension() == ".original" &&
-        fs::exists(path / file.stem().replace_extension(".json"), error)) {
-      continue;
-    }
+    if (accompanies_repro(file.string())) continue;
     // A damaged file is an error: skipping it would let --expect-pass miss a failure.
     const Value tree = read_json(read_text_file(file.string(), kMaxFileBytes), file.string());
     if (tree.at_pointer("/repro/engine") != nullptr) out.push_back(file.string());

@@ -96,6 +96,14 @@ void close_repro(OutputFile& file, const Value& tree, const std::string& source)
 
 }  // namespace
 
+bool accompanies_repro(const std::string& path) {
+  const std::string_view ending =
+      path.ends_with(kOriginalEnding) ? kOriginalEnding : kShrunkStoryEnding;
+  std::error_code none;
+  return path.ends_with(ending) &&
+         fs::exists(path.substr(0, path.size() - ending.size()) + ".json", none);
+}
+
 std::string safe_file_name(const std::string& name) {
   constexpr size_t kLongestName = 64, kHashDigits = 8;
   std::string out;
@@ -134,6 +142,21 @@ void save_repro(OutputFile& file, Value tree, const std::string& source, const R
   const std::string why = write_repro(file, std::move(tree), source, registry);
   if (!why.empty()) throw std::runtime_error(file.path() + " was not saved: " + why);
   close_repro(file, run, source);
+}
+
+std::string save_shrunk_story(const std::string& repro, Value story, const std::string& source,
+                              const Registry& registry) {
+  std::error_code none;
+  if (!fs::is_regular_file(fs::symlink_status(repro, none))) return "";
+  try {
+    OutputFile file("the shrunk story", shrunk_story_of(repro));
+    require_kind("the shrunk story", file.path(), FileKind::repro);
+    save_repro(file, std::move(story), source, registry);
+    return file.path();
+  } catch (const std::runtime_error& error) {
+    report_warning(error.what());
+    return "";
+  }
 }
 
 void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,

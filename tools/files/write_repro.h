@@ -23,6 +23,9 @@ inline std::string shrunk_story_of(const std::string& repro) {
   return std::filesystem::path(repro).replace_extension(kShrunkStoryEnding).string();
 }
 
+// Whether the file is one of those two, and its repro is still there.
+bool accompanies_repro(const std::string& path);
+
 // Turns a name into part of a file name: at most 64 ASCII letters, digits, "_" and inner "-". A
 // name that is longer or not ASCII ends in its hash, so that it stays distinct.
 std::string safe_file_name(const std::string& name);
@@ -34,6 +37,11 @@ std::string write_repro(OutputFile& file, Value tree, const std::string& source,
 
 // The same for who has nothing else to keep: throws std::runtime_error where it does not replay.
 void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry);
+
+// Saves ShrinkOutcome::shrunk_story beside the repro's file, and returns its path. Returns "" if
+// the repro is no regular file, and after a warning if the story cannot be saved.
+std::string save_shrunk_story(const std::string& repro, Value story, const std::string& source,
+                              const Registry& registry);
 
 // Saves the run without replaying it, so that it is safe before a slow replay. Closes the file.
 void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,

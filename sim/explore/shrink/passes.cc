@@ -43,7 +43,7 @@ bool as_many(const StorySize& a, const StorySize& b) {
 // Tries other seeds for a run with fewer events.
 void shorter_schedule(Search& search) {
   constexpr uint64_t kSchedules = 50;
-  if (search.trial().in_liveness) return;
+  if (search.trial().violation.kind == ViolationKind::liveness) return;
   const std::vector<Value> candidates = with_seeds(search.best(), kSchedules);
   while (search.first_of(candidates, search.trial().size.events - 1)) continue;
 }

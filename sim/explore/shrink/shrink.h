@@ -10,6 +10,7 @@
 //
 // A protocol's failure first gets coarse cuts (coarse_stage.h). Where it is sound, the run is then
 // shrunk by its steps (step_stage.h), and the other passes run only if it stays long.
+// A story first loses its needless entries, and is then shrunk by its steps too.
 //
 // No candidate may be harsher than the scenario (envelope.h), so that the result does not fail for
 // a reason that correct code has too.

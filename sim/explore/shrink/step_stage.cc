@@ -4,8 +4,8 @@
 
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/steps/shrink_steps.h"
-#include "sim/scenario/continuation.h"
 #include "sim/scenario/teller.h"
+#include "sim/story/story.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -27,10 +27,10 @@ StepStage::StepStage(const Scenario& original, const Registry& registry, const W
       budget_(step_budget(options)),
       end_(std::chrono::steady_clock::now() + std::chrono::nanoseconds(options.time.ns)) {}
 
-// A goal that is merely late is about time as well.
+// A goal that is merely late is about time as well. A story's expectation rests on its entries.
 bool StepStage::applies() const {
-  return budget_ > 0 && !wanted_.is_late && !wanted_.is_undecided && !original_.story &&
-         !has_continuation(original_.tree) && wanted_.kept_faults.empty() &&
+  return budget_ > 0 && !wanted_.is_late && !wanted_.is_undecided &&
+         wanted_.property != kStoryProperty && wanted_.kept_faults.empty() &&
          stepwise::may_shrink_steps(original_, registry_, wanted_.property);
 }
 

@@ -10,6 +10,7 @@
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/explore/counterexample/late_timers.h"
+#include "sim/story/story.h"
 #include "sim/world/byzantine_nodes.h"
 #include "sim/world/handler_call.h"
 #include "sim/world/unknown_receiver.h"
@@ -22,6 +23,7 @@ SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
     : groups_(std::move(cast.groups)),
       population_(std::move(cast.tables), groups_),
       rules_(spec.rules()),
+      story_(spec.story),
       first_clocks_(size()),
       nodes_(size()),
       links_(size_t{size()} * size()) {
@@ -99,7 +101,7 @@ void SteppedCluster::start(const Step& first, Timetable* timetable) {
   for (NodeId id(0); id.value < size(); ++id.value) {
     Node& node = nodes_[id.value];
     node.damaged = false;
-    node.starts = 0;
+    node.starts = node.action = 0;
     node.timers_set = 0;
     node.timers.clear();
     node.clock = first_clocks_[id.value];
@@ -202,6 +204,7 @@ void SteppedCluster::fire(const Step& step, Time at, size_t place) {
   timers.erase(timers.begin() + static_cast<ptrdiff_t>(place));
   if (timer.works) processors_of(step.node).finish(step.node, static_cast<uint32_t>(timer.nth));
   if (timetable_ != nullptr) timetable_->fires(step.node, timer.nth, at - timer.deadline);
+  if (timetable_ != nullptr && step.is_of_action()) timetable_->actions[step.key].began = at;
   handle(step.node, timer.channel,
          [&](const HandlerCall& call) { call.timer(timer.name, timer.key); });
   handle_own_messages();
@@ -216,6 +219,18 @@ void SteppedCluster::finish_write(const Step& step, Time at) {
   handle(step.node, 0, [&](const HandlerCall&) {
     complete_write(step.node);
     submit_write(step.node);
+  });
+  handle_own_messages();
+}
+
+void SteppedCluster::act(const Step& step, Time at) {
+  begin(step, at);
+  const bool begins = step.kind == Step::Kind::action;
+  nodes_[step.node.value].action = begins ? step.id : 0;
+  if (timetable_ != nullptr && begins) timetable_->actions[step.key].began = at;
+  if (timetable_ != nullptr && !begins) timetable_->actions[step.key].timed_out = at;
+  handle(step.node, population_.group(step.node), [&](const HandlerCall& call) {
+    call.act(begins ? &story_->entries[step.key].call : nullptr);
   });
   handle_own_messages();
 }
@@ -275,6 +290,7 @@ void SteppedCluster::stop(NodeId id) {
   Node& node = nodes_[id.value];
   abandon_pending(id);
   node.up = false;
+  node.action = 0;
   node.stopped = now_;
   node.timers.clear();
   if (!processors_.empty()) {
@@ -330,7 +346,9 @@ void SteppedCluster::release(NodeId id, Effect& effect, const EffectList& list) 
     case EffectKind::operation:
       return seen_.operations.push_back(
           {list.operations[effect.number], groups_[channel].inside(id), now_, events_++, channel});
-
+    case EffectKind::output:
+      if (effect.payload.is<ActionResult>()) nodes_[id.value].action = 0;
+      return;
     default:
       if (is_write(effect.kind)) refuse_missing_disk();
   }

@@ -60,6 +60,7 @@ class SteppedCluster : private Strategy {
     Time write_began;
     uint32_t sender = 0;  // the latest step in which it sent a message
     Time stopped;
+    uint32_t action = 0;  // the step that began its action in progress; 0: it is idle
 
     bool writing() const { return barrier && barrier->disk.writing(); }
   };
@@ -84,6 +85,7 @@ class SteppedCluster : private Strategy {
   void deliver(const Step& step, Time at, size_t place);
   void fire(const Step& step, Time at, size_t place);
   void finish_write(const Step& step, Time at);
+  void act(const Step& step, Time at);
   void inject(const Step& fault, Time at);
   // Loses the link's oldest messages, after the first `kept`.
   void lose(NodeId from, NodeId to, size_t count, size_t kept = 0);
@@ -151,6 +153,7 @@ class SteppedCluster : private Strategy {
   Groups groups_;
   Population population_;
   EngineRules rules_;
+  std::shared_ptr<const StorySpec> story_;
   std::vector<FaultRule> byzantine_rules_;
   DiskConfig disk_;
   std::vector<Clock> first_clocks_;

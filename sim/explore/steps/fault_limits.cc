@@ -13,7 +13,7 @@ FaultLimits::FaultLimits(MaxDown max_down, const SteppedCluster& cluster)
       may_crash_(cluster.size()) {}
 
 void FaultLimits::begin_replay() {
-  latest_fault_ = 0;
+  latest_fault_ = latest_action_ = 0;
   latest_change_.reset();
   clocks_changed_ = false;
   recovered_at_.assign(cluster_.size(), Time{});
@@ -23,6 +23,7 @@ void FaultLimits::begin_replay() {
 void FaultLimits::continue_from(const FaultLimits& larger, const std::vector<NodeId>& old_ids) {
   fixed_ = true;
   clock_error_ = larger.clock_error_;
+  overlaps_ = larger.overlaps_;
   before_crash_ = larger.before_crash_;
   before_restart_ = larger.before_restart_;
   const Groups& old_groups = larger.cluster_.groups();
@@ -69,6 +70,18 @@ bool FaultLimits::admit(Step& fault, Time at) {
     recovered_at_[node.value] =
         recovery_fact(node) != nullptr ? Time::max() : at + max_down_.recovering_for;
   }
+  return true;
+}
+
+bool FaultLimits::admit_action(const Step& action) {
+  if (action.id <= latest_action_) return false;
+  for (NodeId node(0); node.value < cluster_.size(); ++node.value) {
+    const uint32_t other = cluster_.node(node).action;
+    if (other == 0) continue;
+    if (node == action.node || (fixed_ && !overlaps_.contains({other, action.id}))) return false;
+    overlaps_.emplace(other, action.id);
+  }
+  latest_action_ = action.id;
   return true;
 }
 

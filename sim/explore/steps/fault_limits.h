@@ -4,12 +4,14 @@
 // - only nodes that crashed in it may crash, and faults keep their order;
 // - no more servers of a group are down at once, nor down or recovering as max_down counts them;
 // - a crash that came after its fact still needs that fact, reported since the latest restart;
+// - a story's actions keep their order, and two of them overlap only if they did;
 // - no clock is further from its reading without faults;
 // - with synchrony, no restart follows its crash sooner, and no crash follows a crash or a restart
 // sooner.
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "sim/explore/steps/cluster.h"
@@ -31,6 +33,7 @@ class FaultLimits {
   Time earliest(const Step& step) const;
   // Returns whether the fault may strike at `at`, and assumes that it does if so.
   bool admit(Step& fault, Time at);
+  bool admit_action(const Step& action);
   // Returns whether the clocks are within the limit at `at`.
   bool admit_clocks(Time at);
   void see(const FactEvent& event);
@@ -54,8 +57,9 @@ class FaultLimits {
   std::vector<bool> may_crash_;
   Duration clock_error_;
   Duration before_crash_ = kForever, before_restart_ = kForever;  // the shortest waits
+  std::set<std::pair<uint32_t, uint32_t>> overlaps_;  // the steps that began two actions
 
-  uint32_t latest_fault_ = 0;
+  uint32_t latest_fault_ = 0, latest_action_ = 0;
   std::optional<Time> latest_change_;  // a crash or a restart
   bool clocks_changed_ = false;
   std::vector<Time> recovered_at_;         // by node; max: when it reports the recovery fact

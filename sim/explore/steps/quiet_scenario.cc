@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/explore/counterexample/late_timers.h"
+#include "sim/explore/steps/story_actions.h"
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/fault_writer.h"
@@ -11,12 +12,6 @@
 
 namespace ordain::stepwise {
 namespace {
-
-std::vector<FaultRule> every_rule_of(const Scenario& scenario) {
-  std::vector<FaultRule> out = scenario.faults;
-  out.insert(out.end(), scenario.swarm.rules.begin(), scenario.swarm.rules.end());
-  return out;
-}
 
 LinkRules rules_of_config(const LinkConfig& link) {
   const bool detected = !link.corrupt.zero() && link.corruption == Corruption::detected;
@@ -113,6 +108,20 @@ Tolerance tolerance_of(const Protocol& protocol, const ClusterPlan& plan) {
 }
 
 }  // namespace
+
+std::vector<FaultRule> every_rule_of(const Scenario& scenario) {
+  std::vector<FaultRule> out = scenario.faults;
+  out.insert(out.end(), scenario.swarm.rules.begin(), scenario.swarm.rules.end());
+  if (!scenario.story) return out;
+  for (const StoryEntry& entry : scenario.story->entries) {
+    if (!entry.fault.example) continue;
+    if (scenario.story->is_workload && !entry.is_added && !scenario.story->is_tolerated(entry))
+      continue;
+    Target* target = out.emplace_back(*entry.fault.example).action.target();
+    if (target != nullptr && !entry.fault.refs.empty()) *target = {TargetKind::any, {}};
+  }
+  return out;
+}
 
 bool depends_on_timing(const Scenario& scenario, const Registry& registry) {
   return std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const auto& group) {
@@ -226,6 +235,8 @@ Scenario quiet_scenario(const Scenario& failing, const Recording& recording, boo
                           "about", "expect", "repro", "buggify", "keep_faults"}) {
     tree.erase(key);
   }
+  if (failing.story && !recording.steps.empty())
+    list_actions(tree, failing, recording);  // no script
   set_byzantine_servers(tree, recording.byzantine, failing);
   if (Value* regions = tree.find("regions")) {
     for (Value& region : regions->items) region.erase("latency");
@@ -264,6 +275,7 @@ Value timed_scenario(const Scenario& quiet, const Timetable& timetable, const Ru
   set_unless_empty(tree, "faults", std::move(faults));
   set_unless_empty(tree, "overrides",
                    write_overrides(timetable.overrides, SiteNames(make_cast(spec))));
+  if (quiet.story) time_actions(tree, *quiet.story, timetable);
   tree.set("duration", Codec<Duration>::write(timetable.duration));
   return tree;
 }

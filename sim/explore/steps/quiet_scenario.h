@@ -10,6 +10,9 @@
 
 namespace ordain::stepwise {
 
+// Returns the scenario's fault rules, with those of its swarm and its story.
+std::vector<FaultRule> every_rule_of(const Scenario& scenario);
+
 // Whether a protocol of the scenario assumes synchrony, or tolerates no long delays or no pauses.
 bool depends_on_timing(const Scenario& scenario, const Registry& registry);
 

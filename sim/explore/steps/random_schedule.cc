@@ -24,8 +24,8 @@ class ScheduleBuilder {
     out_.assign(model_.begin(), rest);
     uint64_t stalls = 1 + random(2);
     for (auto step = rest; step != model_.end(); ++step) {
-      if (!step->is_fault()) continue;
-      stalls = random(2);
+      if (!step->is_fault() && !step->is_of_action()) continue;
+      if (step->is_fault()) stalls = random(2);
       if (step->kind == Step::Kind::crash) add_until_crash();
       if (step->kind != Step::Kind::crash && coin()) add_punctual(some());
       out_.emplace_back(*step).at = Time{};

@@ -58,6 +58,7 @@ class StepRecorder {
       if (world.is_faulty(node)) out_.byzantine.push_back(node);
     }
     if (out_.count > most_) out_.steps.clear();
+    if (spec_.story && !out_.steps.empty()) number_actions();
     for (Step& step : out_.steps) {
       StepPicks& picks = picks_[step.id];
       std::erase_if(picks, [](const StepPick& pick) { return pick.value == 0; });
@@ -94,9 +95,55 @@ class StepRecorder {
       const std::optional<Step::Kind> kind = step_begun_by(event, &event == events.data());
       out_.count += kind || (&event == events.data() && is_story_event(event)) ? 1 : 0;
       if (out_.count > most_) continue;
+      if (spec_.story) take_hook_call(event);
       kind ? add_step(*kind, event) : take_effect(event);
+      if (spec_.story) take_fired_timer(event);
     }
     if (out_.count <= most_) take_choices();
+  }
+
+  void take_hook_call(const TraceEvent& event) {
+    const std::vector<StoryProgress::HookCall>& calls = run_.world().story()->hook_calls;
+    if (hook_calls_ == calls.size() || calls[hook_calls_].event != event.number) return;
+    const StoryProgress::HookCall& hook = calls[hook_calls_++];
+    add_step(hook.call ? Step::Kind::action : Step::Kind::action_timeout, event);
+    Step& step = out_.steps.back();
+    if (hook.call) {
+      latest_action_[hook.node] = step.id;
+      actions_[hook.entry].emplace(step.id, hook);
+    }
+    step.cause = latest_action_[hook.node];
+  }
+
+  // A timer that a "fire" entry lets expire early is that entry's action.
+  void take_fired_timer(const TraceEvent& event) {
+    if (is_story_event(event)) {
+      const auto& change = run_.world().story()->entries[event.a].intervention.part;
+      if (change && change->kind == Intervention::Kind::fire)
+        fired_[{event.time, change->node, change->timer}] = static_cast<uint32_t>(event.a);
+    }
+    if (event.kind != EventKind::timer || fired_.empty()) return;
+    const std::string timer(run_.world().table(event.node).timer_name(event.detail));
+    const auto entry = fired_.extract({event.time, event.node, timer});
+    if (entry.empty()) return;
+    out_.steps.back().kind = Step::Kind::action;
+    actions_[entry.mapped()][out_.steps.back().id] = {event.number, entry.mapped(), event.node};
+  }
+
+  void number_actions() {
+    for (uint32_t i = 0; i < spec_.story->entries.size(); ++i) {
+      const StoryEntry& entry = spec_.story->entries[i];
+      const bool stands_alone = !entry.subject && entry.subjects.refs.empty();
+      if (entry.kind == StoryEntry::Kind::action && stands_alone && actions_[i].empty())
+        out_.actions.push_back({.entry = i});
+      for (const auto& [step, hook] : actions_[i]) {
+        out_.steps[step].key = out_.actions.size();
+        out_.actions.push_back(hook);
+      }
+    }
+    for (Step& step : out_.steps) {
+      if (step.kind == Step::Kind::action_timeout) step.key = out_.steps[step.cause].key;
+    }
   }
 
   void add_step(Step::Kind kind, const TraceEvent& event) {
@@ -153,8 +200,9 @@ class StepRecorder {
 
   const FactType* trigger_of_latest_fault() const {
     const uint32_t id = run_.world().struck().back().id.rule;
-    for (uint32_t i = 0; i < spec_.faults.size(); ++i) {
-      const FaultRule& rule = spec_.faults[i];
+    const std::vector<FaultRule>& rules = is_story_rule(id) ? spec_.story->rules : spec_.faults;
+    for (uint32_t i = 0; i < rules.size(); ++i) {
+      const FaultRule& rule = rules[i];
       const bool struck = (rule.id == kByPlace ? i : rule.id) == id;
       if (struck && rule.trigger.kind == TriggerKind::fact) return rule.trigger.fact.type;
     }
@@ -210,6 +258,10 @@ class StepRecorder {
   std::vector<Clock> clocks_;
   std::map<std::pair<Link, uint64_t>, Sent> sent_;  // by link and number
   std::map<Link, uint64_t> newest_;                 // the highest number that has arrived
+  size_t hook_calls_ = 0;                           // that have their steps
+  std::map<NodeId, uint32_t> latest_action_;
+  std::map<std::tuple<Time, NodeId, std::string>, uint32_t> fired_;  // the entry of each such timer
+  std::map<uint32_t, std::map<uint32_t, StoryProgress::HookCall>> actions_;  // by entry and step
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "sim/clock/clock_config.h"
 #include "sim/explore/steps/step.h"
 #include "sim/run/run_spec.h"
+#include "sim/story/story_progress.h"
 
 namespace ordain::stepwise {
 
@@ -22,6 +23,9 @@ struct Recording {
   Duration longest_delay, longest_write;
   bool interrupted = false;       // a crash lost messages that its node had sent
   std::vector<NodeId> byzantine;  // replays make them faulty from the start
+  // Each beginning of a story's action, by entry. One that never began is listed without a call,
+  // because the cluster and the numbers of the words may depend on it.
+  std::vector<StoryProgress::HookCall> actions;
 };
 
 // Requires a spec without a swarm, unless `most` is 0 and the steps are only counted.

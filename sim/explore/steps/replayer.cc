@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/explore/steps/story_actions.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/run.h"
 
@@ -41,6 +42,11 @@ void aim_at(Step& step, NodeId from, NodeId to, const SteppedCluster::Message& m
 }  // namespace
 
 RunSpec with_timetable(RunSpec spec, Timetable timetable) {
+  if (!timetable.actions.empty()) {
+    auto story = std::make_shared<StorySpec>(*spec.story);
+    time_actions(*story, timetable);
+    spec.story = std::move(story);
+  }
   spec.faults = std::move(timetable.faults);
   spec.duration = timetable.duration;
   spec.overrides = std::make_shared<const Overrides>(std::move(timetable.overrides));
@@ -86,16 +92,23 @@ bool Replayer::is_about_time(StepList steps) {
   return !still_fails;
 }
 
-void Replayer::continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids) {
+void Replayer::take_rules(const std::vector<LinkRules>& links, const std::vector<bool>& punctual,
+                          const std::vector<NodeId>& old_ids) {
   setting_.links.clear();
   setting_.punctual.clear();
   for (const NodeId from : old_ids) {
-    setting_.punctual.push_back(larger.setting_.punctual.at(from.value));
-    for (const NodeId to : old_ids) setting_.links.push_back(larger.rules(from, to));
+    setting_.punctual.push_back(setting_.synchrony || punctual.at(from.value));
+    for (const NodeId to : old_ids)
+      setting_.links.push_back(links[from.value * punctual.size() + to.value]);
   }
+}
+
+void Replayer::continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids) {
+  take_rules(larger.setting_.links, larger.setting_.punctual, old_ids);
   limits_.continue_from(larger.limits_, old_ids);
   next_id_ = larger.next_id_;
   frees_timers_ = larger.frees_timers_;
+  gap_ = larger.gap_;
 }
 
 bool Replayer::has_wanted(const std::vector<Violation>& violations) const {
@@ -206,11 +219,17 @@ Step Replayer::urgent_step(StepList& steps, size_t from) {
   return out;
 }
 
-// A run that heals would deliver everything that is in flight, so its lossy links are emptied.
+// A run that heals would deliver everything that is in flight, so its lossy links are emptied. The
+// others lose the messages that have met a crash of their receiver.
 void Replayer::close_timetable() {
   for (NodeId from(0); setting_.spec.liveness.on && from.value < cluster_.size(); ++from.value) {
     for (NodeId to(0); to.value < cluster_.size(); ++to.value) {
-      if (rules(from, to).loses) cluster_.lose(from, to, cluster_.link(from, to).in_flight.size());
+      const auto& in_flight = cluster_.link(from, to).in_flight;
+      const auto is_lost = [&](const SteppedCluster::Message& message) {
+        return rules(from, to).loses ||
+               (!setting_.synchrony && message.life < cluster_.node(to).starts);
+      };
+      cluster_.lose(from, to, std::count_if(in_flight.begin(), in_flight.end(), is_lost));
     }
   }
   cluster_.close_timetable(std::max(cluster_.now(), Time{} + milliseconds(1)));
@@ -254,6 +273,7 @@ bool Replayer::take(Step& step, Fallback fallback) {
   if (open && !choose_enabled(step)) return false;
   if (step.kind == Step::Kind::deliver) return deliver(step, fallback);
   if (step.kind == Step::Kind::timer) return fire(step, fallback);
+  if (step.is_of_action()) return act(step);
   if (step.kind == Step::Kind::write && !node.writing()) return false;
   const std::optional<Time> at = moment(step, setting_.synchrony ? limits_.earliest(step) : Time{});
   if (!at || (step.is_fault() && !limits_.admit(step, *at))) return false;
@@ -366,6 +386,40 @@ bool Replayer::deliver(Step& step, Fallback fallback) {
   step.key = in_flight[place].payload.hash();
   if (!link.reorders) cluster_.lose(step.from, step.node, std::exchange(place, 0));
   cluster_.deliver(step, *at, place);
+  return true;
+}
+
+// An edit may have moved the step to a node that its entry does not name.
+bool Replayer::act(const Step& step) {
+  const StorySpec& story = *setting_.spec.story;
+  const StoryEntry& entry = story.entries[step.key];
+  if (entry.intervention.example) return fire_early(step, *entry.intervention.example);
+  const Group& group = groups()[groups().size() - 1];
+  NodeId performer(size() - 1);
+  if (entry.performer == Performer::subject) performer = group.outside(entry.call.subject);
+  if (entry.performer == Performer::client)
+    performer = group.outside(NodeId(story.first_client + entry.client.value_or(0)));
+  const bool begins = step.kind == Step::Kind::action;
+  if (step.node != performer || (!begins && cluster_.node(step.node).action != step.cause))
+    return false;
+  const std::optional<Time> at = moment(step, Time{});
+  if (!at || (begins && !limits_.admit_action(step))) return false;
+  cluster_.act(step, *at);
+  return true;
+}
+
+bool Replayer::fire_early(const Step& step, const Intervention& change) {
+  const std::vector<SteppedCluster::Timer>& timers = cluster_.node(step.node).timers;
+  std::optional<size_t> first;
+  for (size_t i = 0; i < timers.size(); ++i) {
+    if (timers[i].name != step.timer || change.number.value_or(timers[i].key) != timers[i].key)
+      continue;
+    if (!first || timers[i].deadline < timers[*first].deadline) first = i;
+  }
+  if (!first || step.node != change.node) return false;
+  const std::optional<Time> at = moment(step, Time{});
+  if (!at || *at >= timers[*first].deadline || !limits_.admit_action(step)) return false;
+  cluster_.fire(step, *at, *first);
   return true;
 }
 

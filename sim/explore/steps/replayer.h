@@ -11,6 +11,7 @@
 
 #include "sim/explore/steps/fault_limits.h"
 #include "sim/run/monitor.h"
+#include "sim/story/story.h"
 
 namespace ordain::stepwise {
 
@@ -46,7 +47,10 @@ class Replayer {
   // Whether the violation disappears if the properties see the same steps without any delays.
   bool is_about_time(StepList steps);
 
-  // Takes over the rules of a cluster with more nodes. `old_ids` has each node's number there.
+  // Takes over the rules of another cluster. `old_ids` has each node's number there.
+  void take_rules(const std::vector<LinkRules>& links, const std::vector<bool>& punctual,
+                  const std::vector<NodeId>& old_ids);
+  // Also takes over its limits of faults.
   void continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids);
   // Returns an id for a new step.
   uint32_t new_id() { return next_id_++; }
@@ -72,6 +76,8 @@ class Replayer {
   bool choose_due(Step& step);
   bool choose_due_message(Step& step) const;
   bool deliver(Step& step, Fallback fallback);
+  bool act(const Step& step);
+  bool fire_early(const Step& step, const Intervention& change);
   bool fire(Step& step, Fallback fallback);
   std::optional<Time> moment(const Step& step, Time earliest);
   void observe();

@@ -12,6 +12,7 @@
 #include "sim/explore/steps/random_schedule.h"
 #include "sim/explore/steps/smaller_cluster.h"
 #include "sim/explore/steps/smaller_settings.h"
+#include "sim/explore/steps/story_actions.h"
 #include "sim/fault/fault_table.h"
 #include "sim/fault/message_fault.h"
 #include "sim/scenario/prepared_run.h"
@@ -88,17 +89,15 @@ class StepShrinker {
     return stopped_ || work() >= std::min(share, allowance.work);
   }
 
-  std::unique_ptr<Replayer> replayer_for(const Scenario& quiet, std::vector<LinkRules> links,
-                                         std::vector<bool> punctual) const {
+  std::unique_ptr<Replayer> replayer_for(const Scenario& quiet) const {
     const Time horizon = std::min(Time{} + kMaxDuration, recording_.steps.back().at + seconds(2));
     ReplaySetting setting{prepare_run(quiet, registry_).spec,
                           failing_.seed,
-                          std::move(links),
+                          {},
                           horizon,
                           task_.is_wanted,
-                          std::move(punctual),
+                          {},
                           synchrony_};
-    if (synchrony_) setting.punctual.assign(setting.punctual.size(), true);
     setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
     setting.spec.liveness.grace = task_.grace;
     return std::make_unique<Replayer>(std::move(setting));
@@ -116,10 +115,13 @@ class StepShrinker {
     changed_.clear();
     retire(replayer_);
     quiet_ = quiet_scenario(failing_, recording_, heals, registry_);
-    replayer_ =
-        replayer_for(quiet_, link_rules(original_, failing_, recording_, registry_),
-                     punctual_nodes(original_, failing_, prepare_run(failing_, registry_).spec));
-    steps_ = recording_.steps;
+    replayer_ = replayer_for(quiet_);
+    const std::vector<bool> punctual =
+        punctual_nodes(original_, failing_, prepare_run(failing_, registry_).spec);
+    const std::vector<NodeId> nodes = matching_nodes(failing_, punctual.size(), quiet_);
+    if (nodes.size() != replayer_->size()) return false;
+    replayer_->take_rules(link_rules(original_, failing_, recording_, registry_), punctual, nodes);
+    steps_ = steps_among(recording_.steps, nodes, replayer_->groups());
     if (has_free_crashes(original_)) {
       for (Step& step : steps_) step.awaits = nullptr;
     }
@@ -156,6 +158,7 @@ class StepShrinker {
       minimiser(8).tidy();
       out_.in_budget = minimiser(8).remove();  // tidying may have made another step redundant
     }
+    remove_unused_actions();
     if (!replayer_->limits().is_recovery_known(steps_)) return true;
     Timetable timetable = replayer_->timetable(steps_);
     remove_idle_overrides(timetable);
@@ -213,6 +216,7 @@ class StepShrinker {
 
   void use_smaller_scenarios() {
     constexpr uint64_t kFewSchedules = 16, kManySchedules = 160;
+    remove_unused_actions();  // they may name a server
     for (bool gained = true; gained;) {
       const uint64_t last = work() + task_.budget / (is_rough_ ? 16 : 8);
       gained = use_smaller_scenario(0, {7, last}) ||
@@ -241,6 +245,48 @@ class StepShrinker {
         return false;  // the protocol, or another setting, needs what has gone
       }
     });
+  }
+
+  // An unused entry may still be needed, for example to give a later key its number.
+  void remove_unused_actions() {
+    const std::vector<uint64_t> unused = unused_actions(quiet_, steps_, registry_);
+    if (unused.empty() || try_without_actions(unused) || unused.size() == 1) return;
+    for (const uint64_t entry : unused) {
+      if (!is_over({8})) try_without_actions({entry});
+    }
+  }
+
+  bool try_without_actions(const std::vector<uint64_t>& unused) {
+    StepList steps = steps_;
+    Scenario quiet;
+    try {
+      quiet = load_candidate(without_actions(quiet_, unused, steps));
+    } catch (const InputError&) {
+      return false;  // a setting or a mutant needs the action
+    }
+    std::vector<NodeId> kept = matching_nodes(quiet_, replayer_->size(), quiet);
+    if (kept.size() < candidate_->size()) return false;
+    kept.resize(candidate_->size());  // an operator goes with its last action
+    candidate_->continue_from(*replayer_, kept);
+    steps = steps_among(steps, kept, candidate_->groups());
+    if (!candidate_->fails(steps, Fallback::newest) || steps.size() > steps_.size()) return false;
+    accept_candidate(std::move(quiet), std::move(steps));
+    return true;
+  }
+
+  Scenario load_candidate(const Value& tree) {
+    retire(candidate_);
+    out_.work += kWorkOfLoading;
+    Scenario quiet = read_scenario(tree, failing_.source, registry_);
+    candidate_ = replayer_for(quiet);
+    return quiet;
+  }
+
+  void accept_candidate(Scenario quiet, StepList steps) {
+    retire(replayer_);
+    replayer_ = std::move(candidate_);
+    quiet_ = std::move(quiet);
+    steps_ = std::move(steps);
   }
 
   std::vector<NodeId> all_nodes() const {
@@ -276,7 +322,9 @@ class StepShrinker {
       settings = shrinking::group_alone(std::move(settings), name, failing_.nodes);
     }
     for (const char* key : {"faults", "keep_faults", "overrides", "clocks"}) settings.erase(key);
-    for (const char* key : {"nodes", "clients"}) {
+    for (const char* key : {"nodes", "clients", "events", "continuation"}) {
+      if (failing_.story && settings.find(key) == nullptr && key != std::string_view("nodes"))
+        continue;
       const Value* value = smaller.tree.find(key);
       value != nullptr ? static_cast<void>(settings.set(key, *value)) : settings.erase(key);
     }
@@ -300,11 +348,8 @@ class StepShrinker {
 
   bool try_scenario(const SmallerCluster& smaller, uint64_t schedules, Allowance allowance) {
     constexpr uint64_t kMostFailures = 3;
-    retire(candidate_);
-    out_.work += kWorkOfLoading;
-    Scenario quiet = read_scenario(smaller.tree, failing_.source, registry_);
+    Scenario quiet = load_candidate(smaller.tree);
     if (excess_faulty(quiet, {}) > excess_faulty(quiet_, {})) return false;
-    candidate_ = replayer_for(quiet, {}, {});
     const auto tolerates_lies = [](const Replayer& of) {
       return of.groups()[0].tolerated_byzantine > 0;
     };
@@ -333,10 +378,7 @@ class StepShrinker {
       group_ = group_of(kept.front());
       if (quiet.groups.size() < quiet_.groups.size()) changed_.clear();
       if (!smaller.optional_change.empty()) changed_.emplace(smaller.optional_change, quiet_.tree);
-      retire(replayer_);
-      replayer_ = std::move(candidate_);
-      quiet_ = std::move(quiet);
-      steps_ = std::move(steps);
+      accept_candidate(std::move(quiet), std::move(steps));
       return true;
     }
     return false;
@@ -424,7 +466,8 @@ StepResult shrink_steps(const Scenario& original, const Scenario& failing, const
     const FaultRow& row = row_of(rule.action);
     return (row.crashes_node() && !row.cuts_power()) || row.selects == MessageEffect::lie;
   };
-  if (std::any_of(failing.faults.begin(), failing.faults.end(), has_no_step)) return {};
+  const std::vector<FaultRule> rules = every_rule_of(failing);
+  if (std::any_of(rules.begin(), rules.end(), has_no_step)) return {};
   try {
     return StepShrinker(original, failing, registry, task).shrink();
   } catch (const InputError&) {

@@ -55,7 +55,7 @@ void add_fewer_clients(const Scenario& quiet, uint32_t nodes, const StepList& st
   constexpr size_t kMostOrders = 24;
   constexpr uint32_t kMostIdle = 3;
   const uint32_t first = quiet.group().plan.servers, clients = quiet.group().plan.clients;
-  if (quiet.tree.find("clients") == nullptr) return;
+  if (quiet.tree.find("clients") == nullptr || quiet.group().plan.story_clients > 0) return;
   std::vector<NodeId> all = nodes_except(nodes, kNoNode, kNoNode);
   const auto is_active = [&](NodeId client) {  // a punctual timer fires even in an idle client
     return std::any_of(steps.begin(), steps.end(), [&](const Step& step) {

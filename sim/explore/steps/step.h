@@ -57,6 +57,8 @@ struct Step {
     deliver,
     timer,
     write,
+    action,  // of a story; `key` is its entry (story_actions.h)
+    action_timeout,
     crash,
     restart,
     wipe,
@@ -72,7 +74,7 @@ struct Step {
   ClockChange change = ClockChange::jump;
   uint16_t channel = 0;
   uint32_t id = 0;     // survives edits of the list
-  uint32_t cause = 0;  // the id of the step that sent the message or began the write
+  uint32_t cause = 0;  // the id of the step that sent the message or began the write or action
   NodeId node{0};
   NodeId from{};
   Time at{};         // it happens no earlier, which preserves what nodes read from their clocks
@@ -82,6 +84,7 @@ struct Step {
   std::shared_ptr<const StepPicks> picks{};
 
   bool is_fault() const { return kind >= Kind::crash; }
+  bool is_of_action() const { return kind == Kind::action || kind == Kind::action_timeout; }
   bool has_cause() const { return kind == Kind::deliver || kind == Kind::write; }
 };
 

@@ -2,6 +2,8 @@
 // replay has a moment of its own, so the timed run has no ties to break.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <vector>
 
 #include "sim/explore/steps/step.h"
@@ -33,6 +35,12 @@ class Timetable {
   // The latest fault, a crash, loses its target's last messages to `receiver`.
   void is_unsent_to(NodeId receiver);
 
+  struct TimedAction {
+    Time began{};
+    std::optional<Time> timed_out{};
+  };
+
+  std::map<uint64_t, TimedAction> actions;  // by the story's entry
   Overrides overrides;
   std::vector<FaultRule> faults;
   Duration duration;

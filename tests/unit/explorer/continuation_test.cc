@@ -164,8 +164,9 @@ TEST(Continuation, ShrinksLikeAStory) {
       "continuation": {"until": "50ms", "events": [{"at": "1ms", "heal": "all"},
         {"at": "5ms", "fire": "election", "node": "n1"},
         {"at": "5ms", "fire": "election", "node": "n2"}]}})";
-  const Value shrunk =
-      shrink(load_scenario(text, "", builtin_registry()), builtin_registry(), {}).scenario;
+  const ShrinkOutcome outcome =
+      shrink(load_scenario(text, "", builtin_registry()), builtin_registry(), {});
+  const Value shrunk = outcome.shrunk_story.value_or(outcome.scenario);
   EXPECT_EQ(shrunk.at_pointer("/continuation/events")->items.size(), 2U);
 }
 

@@ -89,12 +89,7 @@ std::string entry(const Saved& saved, const std::string& text) {
 
 }  // namespace
 
-bool is_original_of_shrunk(const fs::path& file) {
-  const std::string path = file.string();
-  std::error_code none;
-  return path.ends_with(kOriginalEnding) &&
-         fs::exists(path.substr(0, path.size() - kOriginalEnding.size()) + ".json", none);
-}
+bool is_original_of_shrunk(const fs::path& file) { return accompanies_repro(file.string()); }
 
 std::string Findings::index() const {
   std::string out;

@@ -9,7 +9,7 @@
 
 namespace ordain::explorer {
 
-// Whether the file is the original of a repro, and its shrunk repro is still there.
+// Whether the file is the original or the story of a shrunk repro that is still there.
 bool is_original_of_shrunk(const std::filesystem::path& file);
 
 class Findings {
