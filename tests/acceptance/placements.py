@@ -2,6 +2,7 @@
 """Runs one check of placements.sh, and prints its figures."""
 import argparse
 import json
+import math
 import os
 import statistics
 import subprocess
@@ -17,6 +18,7 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
 # Its proposers can duel for ever. Released seed tokens depend on the file, so it cannot say so.
 WITHOUT_LIVENESS = SCENARIOS / "paxos/red_and_blue.json"
+FUZZED_RUNS = 1000
 TIMED_RUNS = 10_000  # with fewer, the enumeration and the start dominate
 
 
@@ -69,11 +71,14 @@ class Checks:
             passed &= result.status == 0
         return passed
 
+    def mutants_with_story(self) -> list[dict[str, str]]:
+        return [mutant for mutant in self.call("list", "mutants").report
+                if (SCENARIOS / mutant["protocol"] / "short_story.json").exists()]
+
     def mutants(self) -> bool:
         """The sample must find all that the baseline finds. It grows until a fault was needed."""
         old = replace(self, program=self.baseline)
-        mutants = [mutant for mutant in self.call("list", "mutants").report
-                   if (SCENARIOS / mutant["protocol"] / "short_story.json").exists()]
+        mutants = self.mutants_with_story()
         chosen = sample(mutants, self.part)
         results, placed, passed = [], 0, True
         for mutant in sorted(mutants, key=lambda each: each not in chosen):
@@ -92,6 +97,36 @@ class Checks:
               f"{sum(r.status == 4 for r in results)} are undecided; "
               f"{sum(r.cpu for r in results):.1f} CPU s")
         return passed and placed > 0
+
+    def fuzzed_steps(self, mutant: dict[str, str]) -> float | None:
+        result = self.call("fuzz", mutant["protocol"], "--mutant", mutant["name"], "--jobs", 1,
+                           "--runs", FUZZED_RUNS, "--until-failure")
+        return self.steps_of(result.report["failures"][0]["repro"]) if result.status == 1 else None
+
+    def steps_of(self, repro: str) -> float:
+        saved = json.loads((self.folder / repro).read_text())["repro"]
+        return saved["shrunk"]["steps"] if "shrunk" in saved else math.inf
+
+    def lengths(self) -> bool:
+        """Compares the counterexamples of the mutants that both `explore` and `fuzz` find."""
+        old = replace(self, program=self.baseline)
+        rows, is_sound = [], True
+        for mutant in self.mutants_with_story():
+            name, repro = mutant["name"], f"{mutant['name']}.json"
+            if self.call("explore", f"{mutant['protocol']}/short_story", "--faults", 1, "--jobs", 1,
+                         "--mutant", name, "--save-repro", repro).status != 1:
+                continue
+            if self.call("run", repro, "--set", "/mutants=[]").report["violations"]:
+                print(f"{name}: the correct protocol fails the counterexample too")
+                is_sound = False
+            row = (self.steps_of(repro), self.fuzzed_steps(mutant), old.fuzzed_steps(mutant))
+            print(f"{name}: explore {row[0]}, fuzz {row[1]}, the baseline's fuzz {row[2]}")
+            if None not in row:
+                rows.append(row)
+        explored, fuzzed, before = map(statistics.median, zip(*rows))
+        print(f"median steps of {len(rows)} mutants: {explored:g} from explore, {fuzzed:g} from "
+              f"fuzz, and {before:g} from the baseline's fuzz")
+        return is_sound and explored <= 1.5 * fuzzed and fuzzed <= before
 
     def cost(self) -> bool:
         return keeps_costs(self.measure_cost)
@@ -125,7 +160,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=Path)
     parser.add_argument("baseline", type=Path)
-    parser.add_argument("check", choices=["one", "two", "mutants", "cost", "memory"])
+    parser.add_argument("check", choices=["one", "two", "mutants", "lengths", "cost", "memory"])
     parser.add_argument("--part", type=int, default=1, help="try one in so many inputs")
     parser.add_argument("--folder", type=Path, required=True, help="for repros")
     options = parser.parse_args()
