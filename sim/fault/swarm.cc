@@ -89,18 +89,26 @@ bool is_first_fault(const FaultRule& rule) {
   return rule.trigger.message && rule.trigger.times != 0 && !row_of(rule.action).is_permanent;
 }
 
+// If each kind has a rule anyway, many further ones would stop all operations.
+Ratio chance_of_further_rules(const SwarmSpec& spec) {
+  if (!spec.has_every_kind) return spec.chance;
+  const auto kinds = std::count_if(spec.rules.begin(), spec.rules.end(), is_first_fault);
+  return {1, 1 + 3 * static_cast<uint32_t>(kinds)};
+}
+
 // Draws the recurring faults that are on, and a period for each.
 void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRule>& faults,
                 SwarmDraw& out) {
   faults.reserve(faults.size() + spec.rules.size());
+  const Ratio further = chance_of_further_rules(spec);
   std::set<FaultKind> kinds;
-  std::set<uint32_t> taken;  // two faults at one message would hide each other
+  int64_t nth = 0;  // first faults take successive messages, so that none hides another
   for (uint32_t i = 0; i < spec.rules.size(); ++i) {
     if (is_first_fault(spec.rules[i])) {
       FaultRule& first = faults.emplace_back(spec.rules[i]);
       first.id = kFirstSwarmRule + i;
-      first.trigger.nth = static_cast<uint32_t>(drawer.between(100 + i, 1, first.trigger.nth));
-      while (!taken.insert(first.trigger.nth).second) ++first.trigger.nth;
+      nth = nth > 0 ? nth + 1 : drawer.between(100 + i, 1, first.trigger.nth);
+      first.trigger.nth = static_cast<uint32_t>(nth);
       out.on.push_back(std::string(first.action.text().name) + " at an early message");
       continue;
     }
@@ -108,7 +116,7 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
         spec.has_every_kind && kinds.insert(kind_of(spec.rules[i].action)).second;
     const bool is_once =
         row_of(spec.rules[i].action).is_permanent && spec.rules[i].trigger.kind == TriggerKind::at;
-    const Ratio chance = is_once ? spec.rules[i].share_of_runs : spec.chance;
+    const Ratio chance = is_once ? spec.rules[i].share_of_runs : further;
     if (!drawer.on(100 + i, is_needed ? Ratio{1, 1} : chance)) continue;
     FaultRule rule = spec.rules[i];
     if (is_once) rule.share_of_runs = {1, 1};

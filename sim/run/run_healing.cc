@@ -127,7 +127,7 @@ std::vector<NodeId> CoreChooser::choose_core(uint16_t group) {
     found = std::move(drawn);
     break;
   }
-  if ((!needs_[group].shutdowns || (!found && !suffices(sound))) && suffices(all)) found = all;
+  if (!found && !suffices(sound) && suffices(all)) found = all;
   std::vector<NodeId> core = found.value_or(sound);
   widen_to_max_down(group, core);
   std::vector<NodeId> healthy = sound;

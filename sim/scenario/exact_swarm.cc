@@ -14,32 +14,32 @@ namespace {
 struct ExactRule {
   NemesisKind kind;
   const char* action;
-  Range<int64_t> lasts{};   // in milliseconds, as in a RuleRow
-  Range<int64_t> every{};   // 0: it is a first fault
-  bool needs_peer = false;  // the message that triggers it must go to a server
+  Range<int64_t> lasts{};  // in milliseconds, as in a RuleRow
+  Range<int64_t> every{};  // 0: it is a first fault
 };
 
 constexpr Range<int64_t> kFirstFault{50, 600};
 constexpr const char* kStalledDisks =
     R"({"disk": {"target": "all", "stall": "50%", "stall_for": "100ms"}})";
 
+// The first faults come in this order, because the later ones may cut the work short.
 constexpr ExactRule kExactRules[] = {
-    {NemesisKind::partition, R"({"partition": {"isolate": "reporter"}})", kFirstFault, {}, true},
-    {NemesisKind::hold, R"({"hold": {"from": "reporter", "to": "all"}})", kFirstFault, {}, true},
-    {NemesisKind::power_loss, R"({"crash": "reporter"})", kFirstFault},
-    {NemesisKind::process_kill, R"({"kill": "reporter"})", kFirstFault},
-    {NemesisKind::pause, R"({"pause": "reporter"})", kFirstFault},
-    {NemesisKind::slow, R"({"slow": {"target": "reporter", "service_time": "10ms"}})", kFirstFault},
     {NemesisKind::clock, R"({"clock": {"target": "reporter", "jump": ["-2s", "2s"]}})"},
-    {NemesisKind::loss, R"({"drop": {"first": 1}})"},
-    {NemesisKind::duplicate, R"({"duplicate": {"first": 1}})"},
-    {NemesisKind::delay, R"({"delay": {"first": 1, "by": ["50ms", "500ms"]}})"},
-    {NemesisKind::corrupt, R"({"link": {"from": "all", "to": "all", "corrupt": "50%"}})",
-     kFirstFault},
+    {NemesisKind::slow, R"({"slow": {"target": "reporter", "service_time": "10ms"}})", kFirstFault},
+    {NemesisKind::disk, kStalledDisks, kFirstFault},
     {NemesisKind::link,
      R"({"link": {"from": "all", "to": "all", "delay": {"uniform": ["20ms", "200ms"]}}})",
      kFirstFault},
-    {NemesisKind::disk, kStalledDisks, kFirstFault},
+    {NemesisKind::duplicate, R"({"duplicate": {"first": 1}})", kFirstFault},
+    {NemesisKind::delay, R"({"delay": {"first": 1, "by": ["50ms", "500ms"]}})", kFirstFault},
+    {NemesisKind::corrupt, R"({"link": {"from": "all", "to": "all", "corrupt": "50%"}})",
+     kFirstFault},
+    {NemesisKind::hold, R"({"hold": {"from": "reporter", "to": "all"}})", kFirstFault},
+    {NemesisKind::loss, R"({"drop": {"first": 1}})", kFirstFault},
+    {NemesisKind::partition, R"({"partition": {"isolate": "reporter"}})", kFirstFault},
+    {NemesisKind::pause, R"({"pause": "reporter"})", kFirstFault},
+    {NemesisKind::process_kill, R"({"kill": "reporter"})", kFirstFault},
+    {NemesisKind::power_loss, R"({"crash": "reporter"})", kFirstFault},
     // The default swarm has no recurring rule for these.
     {NemesisKind::delay,
      R"({"delay": {"chance": "10%", "by": ["20ms", "1500ms"]}})",
@@ -51,12 +51,13 @@ constexpr ExactRule kExactRules[] = {
 struct ExactRange {
   const char* key;
   NemesisKind kind;
-  const char* range;  // with which nearly every run has the fault; null: the usual one
+  const char* range;  // null: the usual one
 };
 
-// The tolerances that enable these ranges also cover other kinds, or make them too rare.
+// These ranges belong to another kind than their tolerance's, or need other values in every run.
 constexpr ExactRange kExactRanges[] = {{"delay", NemesisKind::link, nullptr},
                                        {"stall", NemesisKind::disk, nullptr},
+                                       {"loss", NemesisKind::loss, R"(["1%", "10%"])"},
                                        {"torn", NemesisKind::truncate, R"(["100%", "100%"])"},
                                        {"bit_rot", NemesisKind::bitflip, R"(["20%", "50%"])"}};
 
@@ -73,11 +74,13 @@ FaultSelection read_only_key(const At& only, Reading& reading) {
 }
 
 // Each run samples one of the first `nth` matches. Other seeds may send less than the measured one.
-Value first_fault_trigger(const ExactRule& row, SendingSteps sends) {
+Value first_fault_trigger(const FaultSelection& named, SendingSteps sends) {
+  const bool needs_peer =
+      sends.to_servers > 0 && named.has_any({NemesisKind::partition, NemesisKind::hold});
   Value out = Value::object().with("sent", Value::string("*")).with("from", Value::string("any"));
-  if (row.needs_peer) out.set("to", Value::string("any"));
-  const int64_t steps = row.needs_peer ? sends.to_servers : sends.all;
-  out.set("nth", Value::number(std::max<int64_t>(steps * 3 / 4, 1)));
+  if (needs_peer) out.set("to", Value::string("any"));
+  const int64_t steps = needs_peer ? sends.to_servers : sends.all;
+  out.set("nth", Value::number(std::max<int64_t>(steps * 3 / 4 - std::ssize(named.all()), 1)));
   return out;
 }
 
@@ -153,7 +156,7 @@ void ExactSwarm::edit_rules(std::vector<Value>& rules, TimeScale scale, const Ti
     if (row.every.high > 0) {
       rule.set("every", times(row.every, milliseconds(1)));
     } else {
-      rule.set("when", first_fault_trigger(row, sends_));
+      rule.set("when", first_fault_trigger(selection_, sends_));
     }
     if (row.lasts.high > 0) rule.set("for", times(row.lasts, std::min(delay_ * 2, kMaxDuration)));
   }

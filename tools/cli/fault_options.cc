@@ -52,11 +52,13 @@ void add_fault_options(CLI::App& verb, ScenarioRequest& request) {
   for (const char* flag : {"--faults", "--nemesis"}) verb.get_option(flag)->delimiter(',');
 }
 
-void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs) {
+void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
+                    bool is_one_of_several) {
   warn_of_intolerance(named, scenario);
   std::vector<std::string> lines = unmet_fault_warnings(named, runs);
   if (std::string added = added_faults_warning(named, scenario, runs); !added.empty())
     lines.push_back(std::move(added));
+  for (std::string& line : lines) line += is_one_of_several ? " (in " + scenario.name + ")" : "";
   if (!lines.empty() && !named.is_exact()) {
     lines.back() += changed_command(
         "to get exactly the named faults",

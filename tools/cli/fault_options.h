@@ -14,6 +14,7 @@ void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOpt
 void add_fault_options(CLI::App& verb, ScenarioRequest& request);
 
 // `scenario` is as it was loaded, before any sampling.
-void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs);
+void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
+                    bool is_one_of_several = false);
 
 }  // namespace ordain::cli

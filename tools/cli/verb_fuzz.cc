@@ -199,7 +199,7 @@ void warn_of_implied_shard(const std::string& report, const CLI::App& verb) {
 void FuzzVerb::warn_of_campaign_faults(const api::FuzzOutcome& outcome) const {
   for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
     warn_of_faults(request.selected_faults(), outcome.scenarios[i].scenario,
-                   outcome.campaign.scenarios[i].evidence);
+                   outcome.campaign.scenarios[i].evidence, outcome.scenarios.size() > 1);
   }
 }
 

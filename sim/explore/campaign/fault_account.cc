@@ -46,8 +46,8 @@ std::string reason_for_lack(NemesisKind kind, const Evidence& runs) {
     return R"("max_down" allowed no further server to stop)";
   if (is({partition, hold, loss, duplicate, corrupt, delay, reset})) return "it met no message";
   if (is({disk, disk_error, disk_full, disk_stuck})) return "it met no write to a disk";
-  if (is({wipe, bitflip, NemesisKind::truncate}))
-    return "no stopped server had such data to lose within /disk/budget";
+  if (kind == NemesisKind::truncate) return "no stopped server had a file or an unfinished append";
+  if (is({wipe, bitflip})) return "no stopped server had such data to lose within /disk/budget";
   if (kind == byzantine) return "the cluster is too small to tolerate one; try byzantine=1";
   return "no server was ready for it before the faults ended";
 }
@@ -91,6 +91,7 @@ std::vector<std::string> kept_by_nemesis(const FaultSelection& named, const Scen
   for (const std::string& word : written_rates(scenario)) std::erase(out, word);
   if (named.has(NemesisKind::delay)) std::erase(out, "link");
   if (named.has(NemesisKind::slow)) out.emplace_back("disk");
+  if (scenario.disk.torn.zero()) out.emplace_back("truncate");
   return out;
 }
 
@@ -167,6 +168,12 @@ std::string added_faults_warning(const FaultSelection& named, const Scenario& sc
     if (stop == NemesisKind::none || is_listed(word_for_kind(stop), added)) continue;
     added.push_back(word_for_kind(stop));
     if (added.size() == 1) reason = fault.word + " needs a restart";
+  }
+  if (named.is_exact() && runs.fault_kinds.contains("shutdown") &&
+      (!added.empty() || named.has(NemesisKind::byzantine))) {
+    reason = (added.empty() ? "" : reason + ", and ") +
+             "the liveness check stops damaged and Byzantine servers";
+    added.emplace_back("shutdown");
   }
   for (const SelectedFault& fault : named.all()) std::erase(added, word_for_kind(fault.row->kind));
   std::erase_if(added, [&](const std::string& word) { return !runs.fault_kinds.contains(word); });

@@ -40,7 +40,8 @@ case_short_story() {
   grep -q 'had no random faults' <(tr -s ' \n' ' ' <stdout)
   exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2
   warns 'pause had no effect.*--set disturbed=true'
-  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2 --set disturbed=true --format json
+  exits 0 "$ORDAIN" run raft/put_crash_get --faults pause --seed 2 --set disturbed=true \
+    --format json
   holds 'r["faults"]["pause"] > 0'
 }
 
@@ -51,14 +52,14 @@ case_reasons() {
   exits 0 "$ORDAIN" run raft --set max_down=0 --faults crash --duration 1s --runs 2 --jobs 1
   warns 'crash had no effect in 2 of 2 runs: "max_down"'
   exits 0 "$ORDAIN" run raft --faults bitflip
-  warns 'also injected crash: bitflip needs'
+  warns 'also injected crash, shutdown: bitflip needs'
 }
 
 # 3PC fails under partitions, with a remark. The printed command and the repro repeat the failure.
 case_textbook_experiment() { # slow cpu=60
   exits 1 "$ORDAIN" fuzz 3pc --faults partition --until-failure --jobs 1 --out found
   warns 'does not claim to tolerate'
-  seed=$(grep -oP -m1 -- '--seed \K\S+' stdout)
+  seed=$(grep -oP -m1 '^seed +\K\S+' stdout)
   exits 1 "$ORDAIN" run 3pc --faults partition --seed "$seed"
   for repro in found/*.json; do exits 0 "$ORDAIN" replay "$repro" --strict; done
 }
