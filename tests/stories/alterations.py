@@ -28,7 +28,12 @@ def state_on_any_server(entry):
     return {}
 
 
-ALTERATIONS = (reversed_link, moved_server, doubled_length, state_on_any_server)
+def first_choice(entry):
+    has_choice = verb_of(entry) in ('get', 'propose') and type(entry.get('expect')) is dict
+    return {'expect': entry['expect']['any'][0]} if has_choice else {}
+
+
+ALTERATIONS = (reversed_link, moved_server, doubled_length, state_on_any_server, first_choice)
 
 
 def altered(story, alteration):

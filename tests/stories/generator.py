@@ -254,7 +254,7 @@ class Generator:
         for step in steps:
             self.entries.append(copy.deepcopy(step.entry))
             if step.verb in ACTIONS and self.chance(0.4):
-                self.entries[-1]['expect'] = self.result(step)
+                self.entries[-1]['expect'] = self.among_others(step, self.result(step))
             if step is steps[-1] or self.chance(0.15):
                 for _ in range(self.pick([1, 1, 2, 3])):
                     self.entries.append(self.named(self.expectation(step)))
@@ -274,6 +274,12 @@ class Generator:
             if not self.is_baseline and entry.keys() & {'expect', 'never'} and self.chance(0.3):
                 entry['required'] = True
         return story
+
+    def among_others(self, step, wanted):
+        place = (self.story['seed'] + len(self.entries)) % 6
+        if self.is_baseline or step.verb not in ('get', 'propose') or wanted == 'no response':
+            return wanted
+        return {'any': [7, 8][:place] + [wanted] + [7, 8][place:]} if place < 3 else wanted
 
     def result(self, step):
         result, is_wrong = step.result, self.chance(0.15)

@@ -171,8 +171,14 @@ class Patterns:
 
     def is_expected(self, step, written):
         """`written` returns the further values that a key may have."""
-        wanted, result = step.entry['expect'], step.result
-        subject = step.entry[step.verb]
+        wanted = step.entry['expect']
+        has_choice = step.verb in ('get', 'propose') and isinstance(wanted, dict)
+        return any(self.is_result(step, one, written)
+                   for one in (wanted['any'] if has_choice else [wanted]))
+
+    @staticmethod
+    def is_result(step, wanted, written):
+        result, subject = step.result, step.entry[step.verb]
         if 'no response' in (wanted, result):
             return wanted == result
         if isinstance(result, list):
