@@ -15,12 +15,11 @@
 
 namespace ordain::commit {
 
-class DeadlockSummary : public Summary {
+class DeadlockSummary : public ordain::detail::BundledSummary {
  public:
   void on_fact(const FactEvent& event) override;
   void on_lifecycle(NodeId node, Lifecycle change, Time time) override;
   [[nodiscard]] std::vector<SummaryLine> lines() const override;
-  bool reads_deliveries() const override { return false; }
 
  private:
   // Returns the edges from `from` to `victim` as text, or "" if no path is known.

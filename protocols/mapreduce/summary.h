@@ -11,14 +11,13 @@
 
 namespace ordain::mapreduce {
 
-class JobSummary : public Summary {
+class JobSummary : public ordain::detail::BundledSummary {
  public:
   void on_fact(const FactEvent& event) override;
   void on_lifecycle(NodeId node, Lifecycle change, Time time) override {
     timeline_.on_lifecycle(node, change, time);
   }
   std::vector<SummaryLine> lines() const override;
-  bool reads_deliveries() const override { return false; }
 
  private:
   // The last two times that a task of a round and kind was done, and which the last one was.

@@ -5,16 +5,15 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/check/summary.h"
+#include "protocols/paxos/quorum_summary.h"
 
 namespace ordain::paxos {
 
-class ProposalSummary : public Summary {
+class ProposalSummary : public QuorumSummary {
  public:
-  void on_fact(const FactEvent& /*event*/) override {}
+  using QuorumSummary::QuorumSummary;
   bool count_operation(const OpEvent& op) override;
   std::vector<SummaryLine> lines() const override;
-  bool reads_deliveries() const override { return false; }
 
  private:
   uint64_t proposals_ = 0, answered_ = 0, lost_ = 0;

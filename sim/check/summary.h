@@ -24,7 +24,6 @@ struct SummaryLine {
   bool drawn = false;  // text that is a picture: never wrapped
   // The picture as data. A report with a chart of its own draws these there, and omits the text.
   std::vector<SummaryBar> bars{};
-  std::string_view fact{};  // whose reports the summary tabulates, so that key events omit them
 };
 
 // Hears what happens in a group, in its own numbers for nodes, which its lines have, too.
@@ -39,7 +38,21 @@ class Summary {
   // Receives each invocation and completion. Returns true if lines() accounts for the operation,
   // which the overview's own count then omits.
   virtual bool count_operation(const OpEvent& /*op*/) { return false; }
-  virtual bool reads_deliveries() const { return true; }  // false makes a text report faster
 };
 
+struct ClusterPlan;
+
+namespace detail {
+
+// A bundled protocol's summary. It ignores deliveries, so that a run need not keep them.
+class BundledSummary : public Summary {
+ public:
+  virtual bool reads_facts() const { return true; }
+  // Returns the fact whose reports lines() tabulates, so that the key events omit them.
+  virtual const FactType* tabulated_fact() const { return nullptr; }
+  // Explains the settings without which the key events would look wrong.
+  virtual std::string preface(const ClusterPlan& /*plan*/) const { return ""; }
+};
+
+}  // namespace detail
 }  // namespace ordain

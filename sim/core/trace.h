@@ -76,8 +76,10 @@ struct FaultNote {
   std::shared_ptr<const Trigger> trigger{};  // null unless a fact, message or step set it off
 };
 
-struct FileReport;    // file_report.h
+struct FileReport;  // file_report.h
+namespace detail {
 class TraceSelector;  // trace_selector.h
+}
 
 struct TraceEvent {
   uint64_t number = 0;
@@ -109,7 +111,6 @@ class Trace {
     is_read_ = on || is_tapped_;
   }
   bool recording() const { return recording_; }
-  void set_filter(TraceSelector* filter) { filter_ = filter; }  // not owned; null keeps all events
 
   // requires a < 2^32: a message's number on its link. Inline, like fact(): most events are one.
   [[gnu::always_inline]] void message(Time time, EventKind kind, uint8_t detail, uint16_t channel,
@@ -156,6 +157,7 @@ class Trace {
   void forget_events() { events_.clear(); }
 
  private:
+  friend class detail::TraceSelector;
   friend class TraceTap;  // trace_tap.h
 
   static uint64_t kind_word(EventKind kind, uint8_t detail, uint16_t channel) {
@@ -185,7 +187,7 @@ class Trace {
   bool recording_ = false, is_tapped_ = false;
   bool is_read_ = false;  // in either way
   std::vector<TraceEvent> events_, tapped_;
-  TraceSelector* filter_ = nullptr;
+  detail::TraceSelector* filter_ = nullptr;
 };
 
 }  // namespace ordain

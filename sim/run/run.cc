@@ -7,6 +7,7 @@
 #include "sim/base/step_hook.h"
 #include "sim/core/disk_misuse.h"
 #include "sim/core/node_error.h"
+#include "sim/core/trace_selector.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/exceeded_limits.h"
 #include "sim/run/faults_so_far.h"
@@ -64,7 +65,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   world_.observe_steps(options_.steps);
   world_.choices().enable_buggify(spec.buggify);
   world_.trace().set_recording(options_.record_trace);
-  world_.trace().set_filter(options_.filter);
+  detail::TraceSelector::attach(options_.filter, world_.trace());
   open_bounds(monitor_, world_);
   try {
     start_nodes(world_);

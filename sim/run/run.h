@@ -47,7 +47,7 @@ struct RunOptions {
   Strategy* strategy = nullptr;                  // answers choices until the run heals; not owned
   std::vector<ChoiceRecord>* choices = nullptr;  // takes down each choice of the world; not owned
   StepObserver* steps = nullptr;                 // not owned
-  TraceSelector* filter = nullptr;               // not owned
+  detail::TraceSelector* filter = nullptr;       // internal
 };
 
 struct RunResult {

@@ -47,7 +47,7 @@ void record_steps_of(RunWatch& watch, std::optional<RunRecorder>& recorder) {
 }
 
 // Keeps the events that an overview's recorder needs, and all those of some kinds.
-class OverviewFilter final : public TraceSelector {
+class OverviewFilter final : public ordain::detail::TraceSelector {
  public:
   OverviewFilter(std::optional<RunRecorder>& recorder, uint32_t kinds)
       : recorder_(recorder), kinds_(kinds) {}
@@ -168,14 +168,14 @@ RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
     if (options.on_start) options.on_start(out.names);
   };
   const bool may_warn = may_be_in_vain(scenario);
-  OverviewFilter filter(
-      recorder, may_warn || options.keep_trace ? kAllKinds : options.overview_kinds.value_or(0));
-  if (options.overview_kinds) watch.filter = &filter;
+  const bool needs_all = may_warn || options.keep_trace || !options.outline;
+  OverviewFilter filter(recorder, needs_all ? kAllKinds : options.outline->kinds);
+  if (options.outline) watch.filter = &filter;
   if (options.on_event || options.keep_record || may_warn) {
     watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
       if (may_warn) heeded.take(event);
-      if (recorder && options.overview_kinds) recorder->take_outline(event);
-      if (recorder && !options.overview_kinds) recorder->take(event);
+      if (recorder && options.outline) recorder->take_outline(event);
+      if (recorder && !options.outline) recorder->take(event);
       const bool failed = event.kind == EventKind::operation && event.op.phase == OpPhase::failed;
       if (failed && !event.op.asked) ++out.unsent_operations;
       if (options.on_event) options.on_event(event);

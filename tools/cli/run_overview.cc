@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "protocols/paxos/quorums.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_sentence.h"
@@ -42,13 +41,13 @@ std::string crash_loop_remark(const KeyEvent& event, const api::RunOutcome& run)
 
 // Returns the lines of each event that is worth printing.
 std::vector<std::string> key_event_rows(const api::RunOutcome& run, size_t most, Time end,
-                                        std::string_view tabulated, const Palette& palette) {
+                                        const FactType* tabulated, const Palette& palette) {
   const std::vector<KeyEvent> events = run.record->key_events(most);
   std::vector<std::string> out;
   std::set<NodeId> crashed;
   for (size_t i = 0; i < events.size(); ++i) {
     const KeyEvent& event = events[i];
-    if (event.kind == EventKind::fact && event.topic == tabulated) continue;
+    if (event.kind == EventKind::fact && event.fact == tabulated) continue;
     std::string text = event.text;
     if (event.kind == EventKind::phase) text = event.at.time > end ? "" : healing_sentence(run);
     // The end of a story's entry may repeat all that its beginning says.
@@ -73,7 +72,7 @@ std::vector<std::string> key_event_rows(const api::RunOutcome& run, size_t most,
 }
 
 std::string key_events_text(const api::RunOutcome& run, size_t room, Time end,
-                            std::string_view tabulated, const Palette& palette) {
+                            const FactType* tabulated, const Palette& palette) {
   const size_t required = run.record->key_events(0).size();
   const size_t fewest = run.scenario.story ? required + kEventsBesideStory : 0;
   size_t most = kMostKeyEvents + (run.scenario.story ? required : 0);
@@ -85,28 +84,6 @@ std::string key_events_text(const api::RunOutcome& run, size_t room, Time end,
   if (rows.empty()) return "";
   const char* heading = "Key events (--timeline shows more, and --verbose all):";
   return wrapped(palette, palette.paint(Colour::dim, heading)) + join(rows, "");
-}
-
-// Describes the quorums of Paxos, unless they are the majorities of all servers.
-std::string quorums_paragraph(const api::RunOutcome& run, const Palette& palette) {
-  if (run.scenario.protocol != "paxos" || run.scenario.groups.size() > 1) return "";
-  const auto setting = [&](const std::string& key) {
-    const Value* value = run.scenario.tree.at_pointer("/config/" + key);
-    return static_cast<uint32_t>(value == nullptr ? 0 : parse_u64(value->text).value_or(0));
-  };
-  std::vector<NodeId> acceptors = run.names.groups().servers();
-  const bool are_all = setting("acceptors") == 0 || setting("acceptors") >= acceptors.size();
-  if (!are_all) acceptors.erase(acceptors.begin(), acceptors.end() - setting("acceptors"));
-  const paxos::Quorums sizes =
-      paxos::quorums_of(static_cast<uint32_t>(acceptors.size()), setting("q1"), setting("q2"));
-  const bool is_flexible = sizes.q1 != sizes.q2 || sizes.q1 != acceptors.size() / 2 + 1;
-  if (are_all && !is_flexible) return "";
-  std::string text =
-      are_all ? "" : "The acceptors are only " + node_list(acceptors, run.names, ", ") + ". ";
-  text += (is_flexible ? "Flexible quorums replace majorities: a" : "A") +
-          (" ballot needs " + count(sizes.q1, "promise")) + ", and then " +
-          count(sizes.q2, "accept") + ".";
-  return wrapped(palette, text, "  ") + "\n";
 }
 
 }  // namespace
@@ -141,17 +118,22 @@ std::string stress_row(const api::RunOutcome& run, const Palette& palette) {
 }
 
 std::string overview_text(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
-                          std::string_view tabulated, const std::string& rest,
+                          const ordain::detail::BundledSummary* summary, const std::string& rest,
                           const Palette& palette) {
-  const std::string quorums = quorums_paragraph(run, palette);
+  // The overview of a swarm's run has no table.
+  const FactType* tabulated =
+      summary == nullptr || has_swarm(run.scenario) ? nullptr : summary->tabulated_fact();
+  std::string preface = summary == nullptr ? "" : summary->preface(run.scenario.group().plan);
+  if (!preface.empty())
+    preface = wrapped(palette, run.names.inside(0).sentence(preface), "  ") + "\n";
   size_t room =
-      kScreenLines - std::min(line_count(quorums + rest), kScreenLines - kFewestOverviewLines);
+      kScreenLines - std::min(line_count(preface + rest), kScreenLines - kFewestOverviewLines);
   const size_t lanes = std::min(kMostLanes, room - kLinesBesideLanes);
   const std::string chart = lane_chart(*run.record, tasks, run.names, lanes, palette);
   room -= std::min(room, line_count(chart) + 2);  // with the events' heading
   const std::string events =
       key_events_text(run, room, chart_end(*run.record, tasks), tabulated, palette);
-  return quorums + chart + (chart.empty() || events.empty() ? "" : "\n") + events;
+  return preface + chart + (chart.empty() || events.empty() ? "" : "\n") + events;
 }
 
 }  // namespace ordain::cli

@@ -13,9 +13,9 @@ namespace ordain::cli {
 
 // Fills what `rest`, the remainder of the report, leaves of a screen of 40 lines. Only a story's
 // own events, or a long output of a job, can make the report longer. Requires the run's record.
-// The key events omit the fact `tabulated`, unless that is empty.
+// `summary` may be null.
 std::string overview_text(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
-                          std::string_view tabulated, const std::string& rest,
+                          const ordain::detail::BundledSummary* summary, const std::string& rest,
                           const Palette& palette);
 
 // These rows qualify the faults of a run, and are usually empty.

@@ -49,7 +49,7 @@ struct RunReport {
   bool is_brief = false;  // `timeline` is the overview (run_overview.h), and few rows follow it
   bool verbose = false;   // the steps have all their details
   std::string closing{};  // the last rows of a failure's report, such as its page
-  const RunRecord* record = nullptr;
+  const RunRecord* record = nullptr;  // internal
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };

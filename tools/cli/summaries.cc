@@ -10,6 +10,8 @@
 namespace ordain::cli {
 namespace {
 
+using ordain::detail::BundledSummary;
+
 std::string line_text(const SummaryLine& line, const GroupNames& names, const Palette& palette) {
   const std::string text = names.sentence(line.text);
   if (!line.drawn) return labelled(palette, line.label, text);
@@ -43,18 +45,16 @@ Summaries::Summaries(const Scenario& scenario) {
 uint32_t Summaries::frequent_kinds() const {
   uint32_t out = 0;
   for (const std::unique_ptr<Summary>& summary : by_group_) {
-    if (summary) out |= kind_bits(EventKind::fact);
-    if (summary && summary->reads_deliveries()) out |= kind_bits(EventKind::deliver);
+    if (summary == nullptr) continue;
+    const auto* known = dynamic_cast<const BundledSummary*>(summary.get());
+    if (known == nullptr) out |= kind_bits(EventKind::deliver);
+    if (known == nullptr || known->reads_facts()) out |= kind_bits(EventKind::fact);
   }
   return out;
 }
 
-std::string_view Summaries::tabulated_fact() const {
-  if (by_group_.size() > 1 || by_group_.front() == nullptr) return "";
-  for (const SummaryLine& line : by_group_.front()->lines()) {
-    if (!line.fact.empty()) return line.fact;
-  }
-  return "";
+const BundledSummary* Summaries::bundled() const {
+  return by_group_.size() > 1 ? nullptr : dynamic_cast<const BundledSummary*>(by_group_[0].get());
 }
 
 void Summaries::take(const TraceEvent& event, const Groups& groups) {

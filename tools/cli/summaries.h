@@ -26,8 +26,9 @@ class Summaries {
 
  private:
   friend class RunPrinter;
-  uint32_t frequent_kinds() const;          // of the events that take() needs, for a TraceSelector
-  std::string_view tabulated_fact() const;  // "" if there is none
+  uint32_t frequent_kinds() const;  // of the events that take() needs, for a TraceSelector
+  // Returns null unless the run has one group, and that has such a summary.
+  const ordain::detail::BundledSummary* bundled() const;
 
   std::vector<std::unique_ptr<Summary>> by_group_;  // null: it has none
   uint64_t invoked_ = 0, ok_ = 0;

@@ -15,6 +15,8 @@
 namespace ordain::cli {
 namespace {
 
+using ordain::detail::Outline;
+
 std::string standstill_rows(const Standstill& standstill, const RunResult& result,
                             const Palette& palette) {
   for (const Violation& violation : result.violations) {
@@ -59,7 +61,8 @@ api::RunOptions RunPrinter::run_options() {
   if (out.keep_record) {
     // Without numbered steps, a liveness failure is described by its traffic.
     const bool needs_all = files_.wants_events() || may_print_timeline_ || !options_.counterexample;
-    out.overview_kinds = needs_all ? kAllKinds : summaries_.frequent_kinds();
+    out.outline =
+        std::make_shared<Outline>(Outline{needs_all ? kAllKinds : summaries_.frequent_kinds()});
   }
   out.stop_at_violation = options_.stop_at_violation;
   out.explain = options_.why;
@@ -147,8 +150,7 @@ std::string RunPrinter::overview(const api::RunOutcome& run) const {
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
   const std::string rest = header_ + summary + report_text(report, palette_);
-  const std::string_view tabulated = has_swarm(run.scenario) ? "" : summaries_.tabulated_fact();
-  return overview_text(run, tasks, tabulated, rest, palette_) + summary;
+  return overview_text(run, tasks, summaries_.bundled(), rest, palette_) + summary;
 }
 
 std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
@@ -184,7 +186,7 @@ ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t see
   prepared.scenario.seed = seed;
   RunPrinter printer(scenario, seed, options);
   api::RunOptions running = printer.run_options();
-  if (running.overview_kinds) running.overview_kinds = kAllKinds;
+  if (running.outline) running.outline = std::make_shared<Outline>();
   Heeded heeded;
   running.on_event = [&, print = running.on_event](const TraceEvent& event) {
     heeded.take(event);

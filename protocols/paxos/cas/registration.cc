@@ -4,6 +4,7 @@
 #include "protocols/paxos/cas/properties.h"
 #include "protocols/paxos/cas/server.h"
 #include "protocols/paxos/cas/truth.h"
+#include "protocols/paxos/quorum_summary.h"
 #include "protocols/paxos/registration.h"
 #include "protocols/paxos/tell.h"
 #include "sim/check/per_key.h"
@@ -131,6 +132,9 @@ void register_protocol(Registry& registry) {
   cas.build = build;
   cas.check_config = check_config;
   cas.tell = tell;
+  cas.summary = [] {
+    return std::make_unique<paxos::QuorumSummary>(paxos::planned_quorums<Config>);
+  };
   cas.tolerates = Tolerance::everything();
   registry.add(std::move(cas));
 }

@@ -104,7 +104,9 @@ void register_protocol(Registry& registry) {
   fast.check_config = check_config;
   fast.tell = paxos::tell;
   fast.state_layouts = {paxos::single_decree_layout()};
-  fast.summary = [] { return std::make_unique<paxos::ProposalSummary>(); };
+  fast.summary = [] {
+    return std::make_unique<paxos::ProposalSummary>(paxos::planned_quorums<Config>);
+  };
   fast.initial = 0;  // until a value is chosen
   fast.tolerates = Tolerance::everything();
   fast.tolerates.short_work = true;

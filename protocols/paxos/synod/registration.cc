@@ -132,7 +132,7 @@ void register_protocol(Registry& registry) {
   paxos.leading_roles = {"proposer"};
   paxos.tell = tell;
   paxos.state_layouts = {single_decree_layout()};
-  paxos.summary = [] { return std::make_unique<ProposalSummary>(); };
+  paxos.summary = [] { return std::make_unique<ProposalSummary>(planned_quorums<Config>); };
   paxos.initial = 0;  // until a value is chosen
   paxos.tolerates = Tolerance::everything();
   paxos.tolerates.short_work = true;

@@ -9,10 +9,11 @@
 namespace ordain::placement {
 namespace {
 
-class MethodTable final : public Summary {
+class MethodTable final : public ordain::detail::BundledSummary {
  public:
   void on_fact(const FactEvent& event) override;
   std::vector<SummaryLine> lines() const override;
+  const FactType* tabulated_fact() const override { return &kFactType<Placed>; }
 
  private:
   static constexpr size_t kMostChanges = 4, kLongestLabel = 10;
@@ -47,7 +48,7 @@ std::vector<SummaryLine> MethodTable::lines() const {
     const Change& change = entry.second;
     if (change.results.empty()) continue;
     if (entry.first > kMostChanges) {
-      out.push_back({"", "--verbose shows the further changes"});
+      out.push_back({"", "--verbose shows the further changes", true});
       break;
     }
     const auto add = [&](const std::string& label, std::string row, const auto& cell) {
@@ -57,7 +58,7 @@ std::vector<SummaryLine> MethodTable::lines() const {
         const size_t width = method == Method::rendezvous ? kColumnWidth + 2 : kColumnWidth;
         row.append(width - std::min(width - 1, text.size()), ' ') += text;
       }
-      out.push_back({label, row, true, {}, kFactType<Placed>.name});
+      out.push_back({label, row, true});
     };
     const auto max_load = [](const Placed& placed) { return std::to_string(placed.most); };
     if (out.empty()) {

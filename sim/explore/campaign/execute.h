@@ -30,7 +30,7 @@ struct RunWatch {
   // If the run is in a campaign's worker, these carry the observations to the campaign's process.
   std::function<std::string()> send{};
   std::function<void(const std::string&)> receive{};
-  TraceSelector* filter = nullptr;  // selects the events for `on_event`
+  detail::TraceSelector* filter = nullptr;  // selects the events for `on_event`
 };
 
 // Lets a strategy influence a run.

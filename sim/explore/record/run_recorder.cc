@@ -203,19 +203,14 @@ RunRecord RunRecorder::finish(const RunResult& result) {
   out.roles = roles_.finish(out.end);
   finish_faults(out);
   for (const FrequentFacts::Report& report : frequent_.latest()) {
-    events_.take({report.event,
-                  report.time,
-                  EventKind::fact,
-                  0,
-                  report.group,
-                  report.node,
-                  kNoNode,
-                  0,
-                  0,
-                  {},
-                  report.fact,
-                  {}},
-                 report.step);
+    TraceEvent event;
+    event.number = report.event;
+    event.time = report.time;
+    event.kind = EventKind::fact;
+    event.channel = report.group;
+    event.node = report.node;
+    event.fact = report.fact;
+    events_.take(event, report.step);
   }
   out.events = events_.ranked(out);
   for (Entries& stream : entries_) {

@@ -23,6 +23,9 @@
 
 namespace ordain {
 struct RunRecord;
+namespace detail {
+struct Outline;
+}
 }  // namespace ordain
 
 namespace ordain::api {
@@ -54,10 +57,7 @@ struct RunOptions {
   bool keep_folders = false;     // fills RunOutcome::folders
   bool keep_record = false;      // fills RunOutcome::record
   bool record_messages = false;  // adds the messages to the record
-  // For Ordain's own overview, and not part of the stable interface. The record then has no
-  // entries, and of the traffic and the facts, `on_event` is sure to get only the kinds with these
-  // bits.
-  std::optional<uint32_t> overview_kinds{};
+  std::shared_ptr<const ordain::detail::Outline> outline{};  // internal
 };
 
 // The files of the nodes that run programs, by the node's name (sim/core/file_changes.h).
