@@ -88,6 +88,11 @@ std::string key_events_text(const api::RunOutcome& run, size_t room, Time end,
 
 }  // namespace
 
+bool needs_timeline(const api::RunOutcome& run) {
+  return run.scenario.nodes.subject() != TestSubject::protocol && !run.scenario.story &&
+         (run.violation() != nullptr || !run.conclusion.passed());
+}
+
 std::string late_crashes_row(const api::RunOutcome& run, const std::vector<SummaryBar>& tasks,
                              const Palette& palette) {
   if (tasks.empty() || !run.scenario.swarm.empty()) return "";  // a swarm's row of faults says it

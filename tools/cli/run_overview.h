@@ -11,6 +11,9 @@
 
 namespace ordain::cli {
 
+// Outside a story, only a timeline's messages and log lines explain why a program has not passed.
+bool needs_timeline(const api::RunOutcome& run);
+
 // Fills what `rest`, the remainder of the report, leaves of a screen of 40 lines. Only a story's
 // own events, or a long output of a job, can make the report longer. Requires the run's record.
 // `summary` may be null.

@@ -133,6 +133,7 @@ std::string brief_statistics(const RunReport& report, const Palette& palette) {
   out += unchecked_row(unchecked_properties(report), palette);
   add("liveness", liveness_text(report));
   add("known", known_failures_text(result.known_failures, "time"));
+  if (!is_simulated_protocol(report)) add("coverage", missed_probes(result.probes));
   add("digest", result.digest.hex() + " (a hash of all " + count(result.events, "event") + ")");
   return out + old_rules_row(report.scenario, palette) + verified_row(report, palette);
 }

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/core/output.h"
 #include "sim/core/trace_selector.h"
+#include "sim/run/export/event_sentence.h"
 #include "sim/scenario/teller.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/paragraph.h"
@@ -87,6 +89,7 @@ void RunPrinter::take(const TraceEvent& event) {
   if (prints_) summaries_.take(event, names_->groups());
   if (!options_.verbose) {
     if (may_print_timeline_) story_->take(event);
+    if (phrases_.shows_messages && event.kind == EventKind::log) note_log_line(event);
     if (!phrases_.hides_packets && !options_.counterexample) standstill_->take(event);
     return;
   }
@@ -104,6 +107,28 @@ void RunPrinter::take(const TraceEvent& event) {
   }
   print_event(event);
   if (!calls.empty()) write_to(options_.output.people(), calls);
+}
+
+void RunPrinter::note_log_line(const TraceEvent& event) {
+  constexpr size_t kMostQuoted = 8;
+  if (is_story_event(event) || event.payload.as<LogLine>().remark != Remark::none) return;
+  if (++log_lines_ > kMostQuoted) last_log_lines_.pop_front();
+  last_log_lines_.push_back(event);
+}
+
+std::string RunPrinter::log_rows(bool quotes) const {
+  constexpr size_t kLongestLine = 240;
+  if (log_lines_ == 0) return "";
+  std::string out = labelled(
+      palette_, "logs",
+      count(log_lines_, "line") + " (--verbose shows all)" + (quotes ? ", ending with:" : ""));
+  if (!quotes) return out;
+  for (const TraceEvent& line : last_log_lines_) {
+    const std::string time = format_seconds(line.time.ns, kLabel - 2) + "  ";
+    out += hanging(palette_, palette_.paint(Colour::dim, time),
+                   shortened(event_sentence(line, *names_), kLongestLine), kLabel);
+  }
+  return out;
 }
 
 // The limit is for the reruns of a counterexample, whose calls no event takes.
@@ -146,6 +171,8 @@ std::string RunPrinter::overview(const api::RunOutcome& run) const {
               late_crashes_row(run, tasks, palette_);
     if (options_.changes.empty()) summary += stress_row(run, palette_);
   }
+  const std::string logs = log_rows(run.violation() != nullptr || !run.conclusion.passed());
+  summary += (summary.empty() && !logs.empty() ? "\n" : "") + logs;
   RunReport report = report_of(run, "", "");
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
@@ -162,7 +189,7 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
     write_to(options_.output.people(), idle + std::exchange(timeline, ""));
   } else if (!run.steps.empty() || (run.cause && !options_.timeline)) {
     timeline.clear();  // the report has the steps instead
-  } else if (prints_ && is_brief_ && !(may_print_timeline_ && run.violation())) {
+  } else if (prints_ && is_brief_ && !needs_timeline(run)) {
     timeline = overview(run) + standstill_rows(*standstill_, run.result, palette_);
   } else if (prints_) {
     timeline = story_->text(run.violation()) + standstill_rows(*standstill_, run.result, palette_) +

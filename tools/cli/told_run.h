@@ -1,6 +1,7 @@
 // One run with its story: what `run` and `replay` have in common.
 #pragma once
 
+#include <deque>
 #include <optional>
 
 #include "sim/explore/counterexample/standstill.h"
@@ -63,6 +64,8 @@ class RunPrinter {
  private:
   void take(const TraceEvent& event);
   std::string overview(const api::RunOutcome& run) const;
+  void note_log_line(const TraceEvent& event);
+  std::string log_rows(bool quotes) const;
   void print_event(const TraceEvent& event);
   void note_file_call(runner::FileCall call);
   std::string take_file_calls(const TraceEvent& event);
@@ -70,7 +73,6 @@ class RunPrinter {
   const ToldRunOptions& options_;
   const bool prints_;
   const bool is_brief_;
-  // Outside a story, only its messages and log lines explain a program's failure.
   const bool may_print_timeline_;
   const Palette palette_;
   const FactPhrases phrases_;
@@ -82,7 +84,8 @@ class RunPrinter {
   std::optional<Story> story_;
   std::optional<Standstill> standstill_;
   std::optional<TraceEvent> timer_;  // of a program; it is printed only if it has an effect
-  uint64_t idle_timers_ = 0;
+  uint64_t idle_timers_ = 0, log_lines_ = 0;
+  std::deque<TraceEvent> last_log_lines_;                            // of programs
   std::map<std::string, std::vector<runner::FileCall>> file_calls_;  // of each node's last step
   std::optional<runner::FileCallWatch> file_watch_;
 };

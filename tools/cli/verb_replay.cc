@@ -11,6 +11,7 @@
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/stated_bounds.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/ignored_options.h"
 #include "tools/cli/json_report.h"
@@ -19,6 +20,7 @@
 #include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
+#include "tools/cli/run_overview.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/told_run.h"
@@ -217,7 +219,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   report.conclusion = outcome.conclusion;
   if (auto again = report_trials(outcome, scenario); !again.empty()) report.replay = again;
   report.timeline = replayed.timeline;
-  report.is_brief = told.is_brief(run.scenario);
+  report.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
   const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
   const bool recurs = expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
@@ -380,8 +382,10 @@ Conclusion ReplayVerb::replay_file() const {
   }
   ToldRunOptions printing = told;
   const bool shows_steps = told.output.json() || !(told.output.quiet || told.timeline);
-  const bool selects_steps = told.is_brief(loaded) && !loaded.story &&
-                             loaded.nodes.subject() == TestSubject::protocol && !told.output.json();
+  const bool selects_steps =
+      told.is_brief(loaded) && !loaded.story &&
+      (loaded.nodes.subject() == TestSubject::protocol || has_bounds(loaded)) &&
+      !told.output.json();
   printing.counterexample = shows_steps && (is_shrunk(loaded) || selects_steps);
   const Replayed replayed = replay(loaded, printing);
   print(replayed, stopwatch.ms());

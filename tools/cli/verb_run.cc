@@ -17,6 +17,7 @@
 #include "tools/cli/output_errors.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_many.h"
+#include "tools/cli/run_overview.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/run_several.h"
 #include "tools/cli/scenario_files.h"
@@ -128,7 +129,7 @@ int RunVerb::one(const PreparedRun& prepared, const Scenario& unsampled) const {
                 variable_command(run, seed, as_run));
   report.verified = verify && !run.divergence;
   report.timeline = timeline;
-  report.is_brief = told.is_brief(loaded);
+  report.is_brief = told.is_brief(loaded) && !needs_timeline(run);
   report.seed_token = printing.seed_token;
   report.verbose = told.verbose;
   report.closing =
