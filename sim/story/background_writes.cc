@@ -61,7 +61,10 @@ bool BackgroundWrites::explain(const StoryEntry& entry, const OpEvent& operation
   if (entry.returns == ActionReturns::values) {
     if (parts.empty() || !keys_.contains(parts.front().key)) return false;
     const uint64_t key = parts.front().key;
-    const bool may_have_replaced_sibling = expected.values.size() > 1;
+    const auto has_siblings = [](const ActionResult& one) { return one.values.size() > 1; };
+    const bool may_have_replaced_sibling =
+        has_siblings(expected) ||
+        std::any_of(entry.alternatives.begin(), entry.alternatives.end(), has_siblings);
     return may_have_replaced_sibling || may_have(key, std::nullopt) ||
            std::any_of(result.values.begin(), result.values.end(),
                        [&](int64_t value) { return may_have(key, value); });
