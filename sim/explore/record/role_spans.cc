@@ -3,19 +3,18 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/value_tree.h"
+
 namespace ordain {
 namespace {
 
 constexpr size_t kMostRoleSpans = 100'000;
 
-// Returns the state's field `role` in lower case, or "" unless it is an enumerator or a string.
-std::string role_field(const World& world, NodeId node) {
-  constexpr std::string_view kOpening = R"({"role":")";
-  std::string text;
-  JsonWriter out(text);
-  world.table(node).write_fields(world.slot(node), {"role"}, out);
-  if (!text.starts_with(kOpening)) return "";
-  text = text.substr(kOpening.size(), text.find('"', kOpening.size()) - kOpening.size());
+// Returns the state's first field in lower case, or "" unless it is a `role` with a name.
+std::string role_in(const ValueTree& state) {
+  const std::vector<ValueRef> fields = state.root().items();
+  if (fields.empty() || fields[0].name() != "role" || !fields[0].is(ValueKind::text)) return "";
+  std::string text(fields[0].escaped());
   const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
   if (text.size() > 1 && text[0] == 'k' && is_capital(text[1])) text.erase(0, 1);
   for (char& c : text) {
@@ -39,12 +38,25 @@ RoleSpans::RoleSpans(const Registry& registry, const Scenario& scenario, const R
   }
   for (const NodeId node : groups.servers()) {
     const uint16_t group = groups.of(node);
+    servers_.resize(std::max<size_t>(servers_.size(), node.value + 1));
     const bool has_state = world != nullptr && !spec.groups[group].runs_programs();
     const bool in_state =
         has_state && (rules_[group].protocol->role_of || !role_field(*world, node).empty());
-    servers_.resize(std::max<size_t>(servers_.size(), node.value + 1));
     servers_[node.value] = {group, in_state, !in_state};
   }
+}
+
+// This follows each step, so it reads the field only if its JSON has changed.
+const std::string& RoleSpans::role_field(const World& world, NodeId node) {
+  Server& server = servers_[node.value];
+  json_.clear();
+  JsonWriter out(json_);
+  world.table(node).write_fields(world.slot(node), fields_, out);
+  if (json_ != server.role_json) {
+    server.role_json = json_;
+    server.role = role_in(ValueTree::parse(json_));
+  }
+  return server.role;
 }
 
 void RoleSpans::take(const TraceEvent& event) {

@@ -55,8 +55,10 @@ class RoleSpans {
     bool has_role_in_facts = false;
     std::vector<OpenSpan> open{};
     std::optional<TracePoint> active_since{};  // its first event in this step
+    std::string role_json{}, role{};           // of the last call of role_field()
   };
 
+  const std::string& role_field(const World& world, NodeId node);
   void take_fact(const TraceEvent& event);
   void take_election(const TraceEvent& event);
   void set_role(NodeId node, std::string_view name, TracePoint now);
@@ -66,6 +68,8 @@ class RoleSpans {
   std::vector<Server> servers_;  // by node; a client has no role
   std::vector<NodeId> active_;   // in this step
   std::vector<RoleSpan> closed_;
+  std::vector<std::string> fields_{"role"};  // these two save allocations
+  std::string json_;
 };
 
 }  // namespace ordain
