@@ -5,6 +5,7 @@
 #include "sim/explore/campaign/execute.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/story/story.h"
+#include "sim/world/program_timers.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -47,19 +48,37 @@ class Walk {
   bool ended_ = false;
 };
 
+struct HandlerSteps {
+  uint64_t first = 0, last = 0, count = 0;
+};
+
+bool is_within_handler(const World& world, NodeId node) {
+  const ProgramTimers* program = ProgramTimers::of(world.table(node));
+  return program != nullptr && world.is_up(node) && program->is_in_handler(world.slot(node));
+}
+
 // Finds the node's last step up to the event that was asked for.
-uint64_t find_step(const PreparedRun& prepared, std::optional<uint64_t> at, const Control& control,
-                   NodeState& out, Conclusion* whole) {
-  uint64_t found = 0, steps = 0;
+HandlerSteps find_step(const PreparedRun& prepared, std::optional<uint64_t> at,
+                       const Control& control, NodeState& out, Conclusion* whole) {
+  constexpr uint64_t kMostHandlerSteps = 32;
+  HandlerSteps found;
+  uint64_t steps = 0;
   const uint64_t last = at.value_or(~uint64_t{0});
-  bool is_beyond = false;
+  bool is_beyond = false, continues = false;
   RunWatch watch;
   watch.stop = [&] { return is_beyond || control.stopped(); };
-  watch.before_step = [&](const World& /*world*/) { ++steps; };
+  watch.before_step = [&](const World& world) {
+    ++steps;
+    continues = is_within_handler(world, out.node);
+  };
   watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
     is_beyond = event.number > last;
     if (is_beyond) return;
-    if (event.node == out.node && is_step(event, prepared.scenario)) found = steps;
+    if (event.node == out.node && is_step(event, prepared.scenario)) {
+      if (!continues || event.kind == EventKind::crash || ++found.count == kMostHandlerSteps)
+        found = {steps};
+      found.last = steps;
+    }
     out.event = event.number;
     out.time = event.time;
   };
@@ -103,11 +122,12 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
 
 NodeState inspect(const PreparedRun& prepared, const std::string& node,
                   std::optional<uint64_t> event, const Control& control, Conclusion* whole,
-                  std::shared_ptr<const FileImage>* folder_before) {
+                  std::shared_ptr<const FileImage>* folder_before, bool spans_handler) {
   NodeState state;
   const Names names(make_cast(prepared.spec));
   state.node = parse_node("--state", node, names.groups());
-  const uint64_t step = find_step(prepared, event, control, state, whole);
+  const HandlerSteps found = find_step(prepared, event, control, state, whole);
+  const uint64_t step = spans_handler && found.first > 0 ? found.first : found.last;
 
   const platform::RunAheadScope scope;
   Walk walk(prepared, control);
@@ -123,12 +143,14 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
     state.before = json_of(walk.run().world(), state.node);
     walk.step();
   }
+  do {
+    for (const TraceEvent& own : walk.events()) {
+      if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
+    }
+  } while (walk.steps() < found.last && walk.step());
   state.now = json_of(world, state.node);
   state.up = world.is_up(state.node);
   state.folder = folder();
-  for (const TraceEvent& own : walk.events()) {
-    if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
-  }
   state.named_now = json_of(walk.run().world(), state.node, JsonUse::text);
   if (!state.up && platform::handler_crashes() != crashes) {  // only a placeholder is left
     state.now = std::exchange(state.before, "");

@@ -64,7 +64,7 @@ void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
   prepared.scenario.seed = seed;
   std::shared_ptr<const FileImage> before;
   const NodeState state = api::inspect(prepared, options.node, selected_event(options, prepared),
-                                       {interrupted}, whole, &before);
+                                       {interrupted}, whole, &before, !output.json());
   const Names names(make_cast(spec));
   if (!options.folder.empty()) {
     if (!state.folder) {

@@ -189,7 +189,7 @@ void StepFolder::add_entries(std::vector<NumberedStep>& steps) const {
     if (next != end) {
       for (; next != end; ++next, ++total) lost += next->lost;
       out[entry].text = out[entry].summary =
-          "(" + count(total, "repeated heartbeat step") + " until " +
+          "(" + count(total, "step") + " of heartbeats or retries until " +
           format_seconds((end - 1)->time.ns) +
           (lost > 0 ? "; " + count(lost, "message") + " lost)" : ")");
     }

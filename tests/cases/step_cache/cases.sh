@@ -39,7 +39,7 @@ case_heartbeats() { # slow
   lost_gossip 1 --out found --format json
   holds "r['shrunk']['steps'] == r['counterexample']['count'] <= 25"
   value "r['counterexample']['steps']" >steps
-  grep -q 'repeated heartbeat steps until' steps
+  grep -q 'steps of heartbeats or retries until' steps
   grep -q 'receives ping from' steps
   holds "any(s.get('message') == 'broadcast' and 'gossip to' in str(s['reports'])
     for s in r['counterexample']['steps'])"
