@@ -44,7 +44,7 @@ std::string listing(const FileImage& image, uint64_t stride = 1) {
   return text;
 }
 
-constexpr HostSettings kExt4{.file_system = FileSystem::ext4}, kXfs{.file_system = FileSystem::xfs};
+const HostSettings kExt4{.file_system = FileSystem::ext4}, kXfs{.file_system = FileSystem::xfs};
 
 Outcomes after_power_loss(const Changes& changes, uint64_t stride = 1,
                           const HostSettings& settings = kXfs) {
