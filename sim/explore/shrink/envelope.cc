@@ -242,6 +242,12 @@ bool Envelope::allows(const Scenario& candidate) const {
 bool Envelope::allows_group(const Scenario& candidate, const ScenarioGroup& group,
                             const ScenarioGroup& before) const {
   if (group.protocol != before.protocol) return false;
+  // Without its last action, a story's clients would run a generated workload.
+  const auto generates = [](const ClusterPlan& plan) {
+    return plan.clients > plan.story_clients && plan.operations > 0;
+  };
+  if (before.plan.story_clients > 0 && generates(group.plan) && !generates(before.plan))
+    return false;
   const uint32_t servers = group.plan.servers;
   const bool must_end_job = job_ && heals_ && candidate.liveness.on;
   if ((fixed_nodes_ || must_end_job) && servers != before.plan.servers) return false;

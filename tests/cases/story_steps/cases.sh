@@ -94,6 +94,14 @@ case_program() { # slow cpu=30
   holds 'r["by_steps"] and "receives gossip" not in r["story"] and "write x = red" in r["story"]'
 }
 
+# A generated workload never replaces the story's actions, although it would fail too.
+case_no_generated_workload() { # slow cpu=30
+  protocol=maelstrom keys='"clients": {"workload": "lin-kv"},' story '"put": {"x": "red"}' \
+    '"get": "x", "to": "n2", "after": "1s"'
+  exits 0 "$ORDAIN" shrink s.json --format json --bin /usr/bin/python3 -- -SB gossip.py
+  holds '"write x = red" in r["story"]'
+}
+
 # The shrunk story never replaces a file of the user's.
 case_story_file_is_taken() { # slow
   keys='"mutants": ["rx.config_on_commit"],' story '"wait": "1s"' '"leave": "follower"'
