@@ -50,6 +50,22 @@ def copies_timers(runs):
         f'/{key}/0/byzantine={{"target": "n1", "behaviours": ["omit", "lie", "replay"]}}')
 
 
+def shrinks_further(runs):
+    """A campaign's counterexamples are no longer, and nothing differs without shrinking.
+
+    No saved result depends on the shrinker, so `fault_semantics` does not bring back the old one.
+    """
+    def steps(observation):
+        return observation.values.get('report/failures/shrunk/steps', [])
+
+    words, was, now = runs.command.words, steps(runs.old), steps(runs.new)
+    if '--shrink-replays' not in words or runs.old.status != runs.new.status:
+        return False
+    at = words.index('--shrink-replays')
+    return (len(was) == len(now) > 0 and all(new <= old for old, new in zip(was, now))
+            and runs.agrees_as([*words[:at], '--no-shrink', *words[at + 2:]]))
+
+
 CHANGES = {
     'a property no longer believes what a restarted node says it has kept': distrusts_recovery,
     "a scenario's bound on clock drift limits the default swarm": bounds_drift,

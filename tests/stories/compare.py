@@ -17,7 +17,7 @@ import tempfile
 import traceback
 
 import commands
-from changes import CHANGES
+from changes import CHANGES, shrinks_further
 from commands import Command
 from observation import Observation, differences
 
@@ -37,7 +37,10 @@ class Comparison:
 
     def agrees_with(self, *settings):
         """Returns whether both programs accept these further settings, and then agree."""
-        words = self.command.words + [word for each in settings for word in ('--set', each)]
+        return self.agrees_as(
+            self.command.words + [word for each in settings for word in ('--set', each)])
+
+    def agrees_as(self, words):
         other = Comparison(self.options, dataclasses.replace(self.command, words=words),
                            self.folder)
         return other.old.status != REFUSED and not other.differences
@@ -45,6 +48,8 @@ class Comparison:
     def intended_change(self):
         if 'old_rules' in self.old.report:
             return None
+        if shrinks_further(self):
+            return 'a failure shrinks further'
         reason = next((reason for reason, explains in CHANGES.items() if explains(self)), None)
         return reason and self.agrees_with(f'/fault_semantics="{self.options.engine}"') and reason
 
