@@ -76,7 +76,7 @@ ExaminedFailure examine_for_why(const Registry& registry, const PreparedRun& fai
     };
   }
   ExaminedFailure out = examine_failure(registry, scenario, plan);
-  if (out.divergence) throw NondeterminismError(out.difference());
+  if (out.divergence) throw NondeterminismError(difference_text(*out.divergence));
   if (out.is_interrupted) throw Interrupted{};
   return out;
 }

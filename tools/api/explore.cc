@@ -18,6 +18,7 @@
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/size_limits.h"
 #include "sim/scenario/teller.h"
+#include "tools/api/explore_for_report.h"
 #include "tools/api/explore_verdict.h"
 #include "tools/api/repro_files.h"
 #include "tools/api/run_steps.h"
@@ -84,16 +85,15 @@ std::string refuted_path_text(GlobalModel& model, const FoundViolation& found, b
          "when they run: use `fuzz` for a protocol that reads its clock" + exclude;
 }
 
-// Takes a path's timed run along failure_path.h. A breadth-first path is a shortest one already.
+// Takes a path's timed run along failure_path.h.
 void examine_timed_run(const Registry& registry, const Scenario& scenario, const Value& tree,
-                       const ExploreOptions& options, Counterexample& out) {
+                       const ExploreOptions& options, bool shrinks, Counterexample& out) {
   std::string path = options.save_as;
   if (path.empty() && options.save_repros) {
     const bool has_folder = scenario.name.find('/') != std::string::npos;
     path = (has_folder ? safe_file_name(scenario.name) : scenario.name) + "-" +
            out.violation.property + ".repro.json";
   }
-  const bool shrinks = scenario.explore.order == SearchOrder::depth_first;
   SavedFailure saved;
   ReproFiles files(registry, {path, scenario.source, false, shrinks}, tree, saved);
   FailurePlan plan{
@@ -101,7 +101,7 @@ void examine_timed_run(const Registry& registry, const Scenario& scenario, const
   if (shrinks) plan.shrinking.emplace().stop = options.control.stop;
   const Scenario found = read_scenario(tree, scenario.source, registry);
   ExaminedFailure examined = examine_failure(registry, found, plan);
-  if (examined.divergence) throw NondeterminismError(examined.difference());
+  if (examined.divergence) throw NondeterminismError(difference_text(*examined.divergence));
   out.timed_run = examined.shrunk_run.value_or(found);
   out.timed_steps = std::move(examined.steps);
   out.repro = saved.repro;
@@ -112,7 +112,7 @@ void examine_timed_run(const Registry& registry, const Scenario& scenario, const
 // Returns nothing, and adds the reason to `refuted`, if a timed run does not confirm the path.
 std::optional<Counterexample> counterexample_of(const Registry& registry, const Scenario& scenario,
                                                 Search& search, const FoundViolation& found,
-                                                const ExploreOptions& options,
+                                                const ExploreOptions& options, bool shrinks,
                                                 std::vector<std::string>& refuted) {
   Counterexample out;
   out.violation = found.violation;
@@ -135,7 +135,7 @@ std::optional<Counterexample> counterexample_of(const Registry& registry, const 
   for (const Violation& violation : timed->result.violations) {
     if (violation.property == found.violation.property) out.violation = violation;
   }
-  examine_timed_run(registry, scenario, timed->tree, options, out);
+  examine_timed_run(registry, scenario, timed->tree, options, shrinks, out);
   return out;
 }
 
@@ -198,8 +198,10 @@ Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result
   return out;
 }
 
-ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
-                       const ExploreOptions& options) {
+namespace {
+
+ExploreOutcome search_model(const Registry& registry, const Scenario& scenario,
+                            const ExploreOptions& options, bool shrinks) {
   const PathClaimScope claims;
   const Scenario bounded = explorable(registry, scenario);
   const RunSpec spec = prepare(registry, bounded).spec;
@@ -236,7 +238,7 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
     std::optional<Counterexample> path;
     try {
       found.violation = violation_on_path(search.model(), found);
-      path = counterexample_of(registry, bounded, search, found, saving, refuted);
+      path = counterexample_of(registry, bounded, search, found, saving, shrinks, refuted);
       if (path && path->timed_run) saving.save_as.clear();
     } catch (const std::exception&) {
       if (!platform::has_blocked_handler()) throw;
@@ -253,6 +255,29 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   if (!refuted.empty()) out.result.undecided = refuted.front();
   set_conclusion(out, conclude_search(bounded, out.result, out.counterexamples));
   return out;
+}
+
+}  // namespace
+
+void require_saved(const std::string& repro, const std::string& trouble) {
+  if (repro.empty() && !trouble.empty())
+    throw InputError("--save-repro", Problem{"", trouble, "", ""});
+}
+
+ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
+                       const ExploreOptions& options) {
+  ExploreOutcome out = search_model(registry, scenario, options, false);
+  for (const Counterexample& each : out.counterexamples) {
+    if (each.timed_run) require_saved(each.repro, each.no_repro);
+  }
+  return out;
+}
+
+// A breadth-first path is a shortest one already.
+ExploreOutcome explore_for_report(const Registry& registry, const Scenario& scenario,
+                                  const ExploreOptions& options) {
+  return search_model(registry, scenario, options,
+                      scenario.explore.order == SearchOrder::depth_first);
 }
 
 }  // namespace ordain::api

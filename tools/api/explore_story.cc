@@ -11,10 +11,12 @@
 #include "sim/explore/variations/story_search.h"
 #include "sim/run/export/event_text.h"
 #include "sim/story/story.h"
+#include "tools/api/explore_for_report.h"
 #include "tools/api/explore_verdict.h"
 #include "tools/api/repro_files.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::api {
@@ -100,8 +102,11 @@ void examine_variation(const Registry& registry, const Scenario& scenario, const
                    .violation = violation,
                    .stop = options.control.stop};
   const TimeLimit time(options.budget.time, milliseconds(out.wall_ms));
+  bool is_late = false;
   if (can_shrink(run))
-    plan.shrinking.emplace().stop = [&] { return time.has_ended(TimeLimit::Work::shrinking); };
+    plan.shrinking.emplace().stop = [&] {
+      return is_late = time.has_ended(TimeLimit::Work::shrinking);
+    };
   if (violation != nullptr && has_crashed_handler(registry, scenario, run, *violation) &&
       !is_safe_to_repeat(registry, found, options.control)) {
     saved.trouble = kCorruptsMemory;
@@ -116,9 +121,13 @@ void examine_variation(const Registry& registry, const Scenario& scenario, const
   failure.repro = saved.repro;
   failure.trouble = saved.trouble;
   failure.shrunk_story = saved.shrunk_story;
+  if (examined.shrunk && is_late && !saved.repro.empty() && saved.trouble.empty()) {
+    failure.trouble = "--time has ended the shrinking; to continue it: " + command_of("shrink") +
+                      shell_word(saved.repro);
+  }
   if (examined.is_interrupted) add_reason(out, interruption());
   if (!examined.divergence) return;
-  failure.trouble = "the failing run does not repeat: " + examined.difference();
+  failure.trouble = "the failing run does not repeat: " + difference_text(*examined.divergence);
   add_reason(out, {VerdictRule::determinism, failure.trouble});
 }
 
@@ -139,8 +148,8 @@ void add_story_failure(const Registry& registry, const variations::VariedStory& 
 
 }  // namespace
 
-ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scenario,
-                                  const ExploreStoryOptions& options) {
+ExploreStoryOutcome explore_story_for_report(const Registry& registry, const Scenario& scenario,
+                                             const ExploreStoryOptions& options) {
   if (options.budget.faults == 0U || options.workers.jobs == 0) {
     throw InputError(options.workers.jobs == 0 ? "--jobs" : "--faults",
                      Problem{"", "0 is too few", "at least 1", ""});
@@ -168,6 +177,16 @@ ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scen
     out.warnings = api::run(registry, story.as_written()).warnings;
   if (found.failure && found.coverage.cut_by != StoryCoverage::End::interrupted)
     add_story_failure(registry, story, *found.failure, options, out);
+  return out;
+}
+
+ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scenario,
+                                  const ExploreStoryOptions& options) {
+  ExploreStoryOutcome out = explore_story_for_report(registry, scenario, options);
+  if (!out.failure) return out;
+  if (options.control.stopped()) throw Interrupted{};
+  if (options.save_repro || !options.save_as.empty())
+    require_saved(out.failure->repro, out.failure->trouble);
   return out;
 }
 

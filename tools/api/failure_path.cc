@@ -12,6 +12,7 @@ namespace {
 
 void verify_found_run(const Registry& registry, const Scenario& failing, const FailurePlan& plan,
                       ExaminedFailure& out) {
+  if (plan.resumes) return;
   const std::string difference = plan.store != nullptr ? plan.store->replay_found() : "";
   if (!plan.verifies) return;
   if (registry.find(failing.protocol)->runs_programs)
@@ -49,7 +50,7 @@ void describe_found_run(const Registry& registry, const Scenario& failing, const
 ExaminedFailure examine_failure(const Registry& registry, const Scenario& failing,
                                 const FailurePlan& plan) {
   ExaminedFailure out;
-  if (plan.store != nullptr) plan.store->save_found();
+  if (plan.store != nullptr && !plan.resumes) plan.store->save_found();
   const RepeatedRuns repeated;
   try {
     for (const auto stage : {verify_found_run, shrink_found_run, describe_found_run}) {

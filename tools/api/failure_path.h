@@ -18,12 +18,11 @@ struct ExaminedFailure {
   // Each of these has ended the work early.
   std::optional<Divergence> divergence{};  // its event is 0 if that is unknown
   bool is_interrupted = false;
-
-  // Requires a divergence.
-  std::string difference() const {
-    return divergence->event == 0 ? divergence->what : divergence->text();
-  }
 };
+
+inline std::string difference_text(const Divergence& divergence) {
+  return divergence.event == 0 ? divergence.what : divergence.text();
+}
 
 // Keeps the files of one failure. A file that cannot be written must not cost the verdict, so a
 // store notes such errors and does not throw them.
@@ -49,6 +48,7 @@ struct FailurePlan {
   const RunSpec* spec = nullptr;         // of that run, if the caller has prepared it
   std::function<bool()> stop{};
   bool may_repeat = true;  // if not, the run is only saved
+  bool resumes = false;    // an earlier call has taken the run as far as its shrinking
 };
 
 // Saves, verifies, shrinks and describes the run of the scenario's seed. A nondeterministic run is

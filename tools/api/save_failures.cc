@@ -111,24 +111,32 @@ class Saver {
 
   void limit_shrinking(Duration time) { share_ = TimeLimit(std::max(time, Duration{1})); }
 
-  // Verifies each run of programs once. Throws Interrupted.
-  std::optional<Divergence> examine(const CampaignScenario& scenario, SavedFailure& saved,
-                                    bool shrinks, ScenarioOutcome& tally) {
+  // Replays the file, and verifies each run of programs once.
+  void verify(const CampaignScenario& scenario, SavedFailure& saved, ScenarioOutcome& tally) {
     const RunSummary& run = saved.failure.first;
     const bool runs_programs = registry_.find(scenario.scenario.protocol)->runs_programs;
-    if (!is_repeatable(run, runs_programs)) return std::nullopt;
-    ReproFiles files = files_at(saved.repro, scenario, saved);
-    FailurePlan plan = plan_for(shrinks);
-    if (!saved.repro.empty()) plan.store = &files;
-    plan.verifies = runs_programs && !run.verified && run.divergence.empty() && !is_lost(run) &&
-                    verified_.emplace(saved.scenario, run.index()).second;
-    const ExaminedFailure out = examine_failure(registry_, found_run(scenario, saved), plan);
-    if (out.is_verified) ++tally.verified;
-    if (out.shrunk) record_shrinking(*out.shrunk, saved);
-    if (out.divergence && (plan.verifies || tally.nondeterministic.empty()))
-      tally.nondeterministic.emplace_back(run.seed(), out.difference());
-    if (out.is_interrupted && !out.divergence) throw Interrupted{};
-    return out.divergence;
+    if (!is_repeatable(run, runs_programs)) return;
+    const bool verifies = runs_programs && !run.verified && run.divergence.empty() &&
+                          !is_lost(run) && verified_.emplace(saved.scenario, run.index()).second;
+    examine(scenario, saved, {.verifies = verifies, .stop = control_.stop}, tally);
+  }
+
+  void shrink(const CampaignScenario& scenario, SavedFailure& saved, ScenarioOutcome& tally) {
+    examine(scenario, saved, shrinking_plan(), tally);
+  }
+
+  bool has_diverged(const SavedFailure& saved) const {
+    return diverged_.contains({saved.scenario, saved.failure.first.index()});
+  }
+  const std::optional<Divergence>& last_divergence() const { return last_divergence_; }
+
+  void add_divergence(const SavedFailure& saved, Divergence divergence, bool is_of_found_run,
+                      ScenarioOutcome& tally) {
+    const RunSummary& run = saved.failure.first;
+    diverged_.emplace(saved.scenario, run.index());
+    if (is_of_found_run || tally.nondeterministic.empty())
+      tally.nondeterministic.emplace_back(run.seed(), difference_text(divergence));
+    last_divergence_ = std::move(divergence);
   }
 
   // Shrinks the variants of a shrunk failure, and returns those that need other faults as failures
@@ -142,8 +150,8 @@ class Saver {
       other.scenario = saved.scenario;
       other.failure = {variant.violation, variant.first, 0, saved.failure.expected, ""};
       const ExaminedFailure outcome =
-          examine_failure(registry_, found_run(scenario, other), plan_for(true));
-      if (outcome.divergence) throw NondeterminismError(outcome.difference());
+          examine_failure(registry_, found_run(scenario, other), shrinking_plan());
+      if (outcome.divergence) throw NondeterminismError(difference_text(*outcome.divergence));
       const FaultNeeds* needs = outcome.steps.needs.get();
       if (needs == nullptr || needs->is_upper_bound || needs->is_like(*own)) continue;
       auto same = std::find_if(out.begin(), out.end(), [&](const SavedFailure& each) {
@@ -151,8 +159,8 @@ class Saver {
       });
       if (same == out.end()) {
         save(scenario, other);
-        if (!other.repro.empty() && files_at(other.repro, scenario, other)
-                                        .save_shrunk(*outcome.shrunk, *outcome.shrunk_run))
+        if (files_at(other.repro, scenario, other)
+                .save_shrunk(*outcome.shrunk, *outcome.shrunk_run))
           record_shrinking(*outcome.shrunk, other);
         other.steps = outcome.steps;
         same = out.insert(out.end(), std::move(other));
@@ -168,9 +176,24 @@ class Saver {
     return control_.stopped() || share_.has_ended(TimeLimit::Work::new_runs);
   }
 
-  FailurePlan plan_for(bool shrinks) const {
-    FailurePlan plan{.stop = control_.stop};
-    if (!shrinks) return plan;
+  // Throws Interrupted.
+  void examine(const CampaignScenario& scenario, SavedFailure& saved, FailurePlan plan,
+               ScenarioOutcome& tally) {
+    try {
+      ReproFiles files = files_at(saved.repro, scenario, saved);
+      if (!saved.repro.empty()) plan.store = &files;
+      const ExaminedFailure out = examine_failure(registry_, found_run(scenario, saved), plan);
+      if (out.is_verified) ++tally.verified;
+      if (out.shrunk) record_shrinking(*out.shrunk, saved);
+      if (out.divergence) add_divergence(saved, *out.divergence, plan.verifies, tally);
+      if (out.is_interrupted) throw Interrupted{};
+    } catch (const InputError& error) {  // such as a run that is too large for a scenario
+      saved.trouble = error.what();
+    }
+  }
+
+  FailurePlan shrinking_plan() const {
+    FailurePlan plan{.stop = control_.stop, .resumes = true};
     ordain::ShrinkOptions& how = plan.shrinking.emplace();
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
@@ -224,7 +247,8 @@ class Saver {
   const Control& control_;
   TimeLimit share_;  // for shrinking the current failure
   std::set<std::string> taken_;
-  std::set<std::pair<size_t, uint64_t>> verified_;  // by scenario and run
+  std::set<std::pair<size_t, uint64_t>> verified_, diverged_;  // by scenario and run
+  std::optional<Divergence> last_divergence_;
 };
 
 }  // namespace
@@ -325,32 +349,31 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
     return out;
   }
   const auto is_to_shrink = [&](const SavedFailure& saved) {
-    return options.shrink && !saved.shrunk && !saved.repro.empty() &&
+    return options.shrink && !options.folder.empty() && !saved.shrunk &&
+           !saver.has_diverged(saved) && !is_unfinished(saved.failure.first) &&
            !saved.failure.prevents_start && can_shrink(saved.failure.first) &&
            !is_part_of_storm(saved, out, outcome.scenarios[saved.scenario]);
   };
   const RepeatedRuns repeated;
   try {
+    for (SavedFailure& saved : out)  // first, because it decides the status, and time may run out
+      saver.verify(scenarios[saved.scenario], saved, outcome.scenarios[saved.scenario]);
     for (auto next = out.begin(); next != out.end(); ++next) {
       const CampaignScenario& scenario = scenarios[next->scenario];
       ScenarioOutcome& tally = outcome.scenarios[next->scenario];
       try {
-        if (!next->shrunk) {  // a variant is shrunk when it is split off
+        if (is_to_shrink(*next)) {
           if (time.is_set())
             saver.limit_shrinking(time.left_for(TimeLimit::Work::shrinking) / (out.end() - next));
-          if (auto found = saver.examine(scenario, *next, is_to_shrink(*next), tally)) {
-            if (divergence != nullptr) *divergence = std::move(found);
-            continue;
-          }
+          saver.shrink(scenario, *next, tally);
           const auto others = saver.split_by_needs(scenario, *next);
           next = out.insert(next + 1, others.begin(), others.end()) - 1;
         }
-        if (options.on_final && !control.stopped()) options.on_final(*next);
+        if (options.on_final && !control.stopped() && !saver.has_diverged(*next))
+          options.on_final(*next);
       } catch (const NondeterminismError& error) {
-        if (tally.nondeterministic.empty())
-          tally.nondeterministic.emplace_back(next->failure.first.seed(), error.what());
-        if (divergence != nullptr) *divergence = {0, kNoNode, Time{}, error.what()};
-      } catch (const InputError& error) {  // such as a run that is too large for a scenario
+        saver.add_divergence(*next, {0, kNoNode, Time{}, error.what()}, false, tally);
+      } catch (const InputError& error) {
         next->trouble = error.what();
       }
     }
@@ -359,6 +382,7 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
     for (SavedFailure& saved : out)
       saved.shrinking_cut_short |= is_to_shrink(saved) && !outcome.interrupted;
   }
+  if (divergence != nullptr) *divergence = saver.last_divergence();
   for (ScenarioOutcome& each : outcome.scenarios)
     std::erase_if(each.failures, [](const DistinctFailure& one) { return !one.is_duplicate; });
   for (const SavedFailure& saved : out)

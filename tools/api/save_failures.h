@@ -31,10 +31,10 @@ class ReproFolder {
 };
 
 // Files are named SCENARIO-PROPERTY-FINGERPRINT.json, with -2, -3, ... added where that name
-// belongs to another run. All failures are saved as they were found before the first is verified.
-// Each then takes the path of failure_path.h; without a folder, it is only verified. Also records
-// each replay command, and each verification of a program, in the outcome. `divergence` gets the
-// details of the last verification that has failed.
+// belongs to another run. The failures take the path of failure_path.h together: all are saved,
+// then verified, and then, unless the options have no folder, shrunk. Also records each replay
+// command, and each verification of a program, in the outcome. `divergence` gets the details of the
+// last verification that has failed.
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
                                         const ReproOptions& options, const Control& control,

@@ -124,13 +124,11 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
   std::string out = saved.trouble.empty() ? "" : labelled(palette, "warning", saved.trouble);
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
-  out += saved.repro.empty() || failure.first.token.empty()
+  // A campaign with new seeds cannot simply be run again, so its log has the whole command.
+  out += report.has_random_seed || saved.repro.empty() || failure.first.token.empty()
              ? seed_line(failure, palette)
              : labelled(palette, "seed",
                         failure.first.token + " (for --seed, if you lack the saved file)");
-  // A campaign with new seeds cannot simply be run again, so its log has the whole command.
-  if (report.options.first_seed != 1 && !saved.repro.empty() && !failure.seed_command.empty())
-    out += seed_line(failure, palette);
   out += continue_lines(saved, palette) + cited_history_line(saved, scenario, palette);
   if (!saved.shrunk_story.empty()) out += labelled_command(palette, "story", saved.shrunk_story);
   if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
@@ -321,7 +319,7 @@ std::string cited_history_line(const SavedFailure& saved, const Scenario& scenar
 }
 
 std::string continue_lines(const SavedFailure& saved, const Palette& palette) {
-  if (!saved.shrinking_cut_short) return "";
+  if (!saved.shrinking_cut_short || saved.repro.empty()) return "";
   const char* budget = shrinking::more_replays(saved.steps.of_programs);
   return labelled(palette, "note", "shrinking stopped early; a smaller run may exist") +
          labelled_command(palette, "continue",

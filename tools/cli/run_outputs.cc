@@ -120,7 +120,7 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
   if (!options.trace.empty()) {
     trace_.emplace(options.trace_option, options.trace);
     trace_format_ = trace_format(options.trace_format, options.trace);
-    if (trace_format_ == TraceFormat::html) page_ = page_template("--trace", scenario);
+    if (trace_format_ == TraceFormat::html) page_ = page_template(options.trace_option, scenario);
     export_.filter = parse_filter(options, scenario.nodes);
     export_.clocks = options.clocks;
   }
@@ -187,7 +187,7 @@ void RunOutputs::write_report(const api::RunOutcome& run, const std::string& com
   const std::string plots =
       report::plots_html(plots_.finish("", "", run.result, run.conclusion), chart_library_);
   const std::string earlier = "<p class=note>These are of the run before shrinking.</p>" + plots;
-  if (saved.shrunk) {
+  if (saved.shrunk && !saved.repro.empty()) {
     return write_failure_page(*report_, api::load(bound_registry(), saved.repro), saved.steps,
                               saved.failure.again, earlier);
   }

@@ -30,10 +30,13 @@ std::string failed_variation_text(const api::StoryFailure& failure, const Palett
   std::string out = failure.violations.empty()
                         ? rows_under("undecided", {where, failure.undecided}, palette)
                         : violated_rows(failure.violations.front(), where, failure.steps, palette);
-  const char* remark = failure.run && is_shrunk(*failure.run) ? "shrunk" : "";
+  const bool shows_other_run = failure.run && is_shrunk(*failure.run);
   if (!failure.steps.empty())
-    out += "\n" + counterexample_text(failure.steps, remark, palette) + "\n";
-  return out + rows_under("placed", failure.faults, palette);
+    out +=
+        "\n" + counterexample_text(failure.steps, shows_other_run ? "shrunk" : "", palette) + "\n";
+  std::vector<std::string> placed = failure.faults;
+  if (shows_other_run && !placed.empty()) placed.back() += " (in the run before shrinking)";
+  return out + rows_under("placed", placed, palette);
 }
 
 std::string search_scope_text(const StoryCoverage& coverage, const Palette& palette) {

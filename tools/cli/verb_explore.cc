@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/explore_for_report.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/options.h"
@@ -125,10 +126,8 @@ void ExploreVerb::write_page(std::optional<OutputFile>& file,
 
 // A missing repro is an error only if the user has named it.
 void ExploreVerb::report_trouble(const std::string& saved, const std::string& trouble) const {
-  if (trouble.empty()) return;
-  if (saved.empty() && !repro.empty())
-    throw InputError("--save-repro", Problem{"", trouble, "", ""});
-  write_lines(stderr, "warning", trouble);
+  if (!repro.empty()) api::require_saved(saved, trouble);
+  if (!trouble.empty()) write_lines(stderr, "warning", trouble);
 }
 
 int ExploreVerb::execute() const {
@@ -149,8 +148,8 @@ int ExploreVerb::check_model(const Scenario& loaded, std::optional<OutputFile>& 
   const Palette palette = output.palette();
   const auto on_start = [this](const Scenario& explored) { print_header(explored); };
   ProgressDisplay display(output.quiet);
-  const api::ExploreOutcome outcome =
-      api::explore(builtin_registry(), loaded, {all, true, repro, on_start, display.control()});
+  const api::ExploreOutcome outcome = api::explore_for_report(
+      builtin_registry(), loaded, {all, true, repro, on_start, display.control()});
   display.finish();
   const ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
                              outcome.wall_ms};
@@ -177,7 +176,8 @@ int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& p
   if (!time.empty()) options.budget.time = read_duration("--time", time);
   options.on_start = [this](const Scenario& explored) { print_header(explored); };
   options.control = display.control();
-  const api::ExploreStoryOutcome outcome = api::explore_story(bound_registry(), loaded, options);
+  const api::ExploreStoryOutcome outcome =
+      api::explore_story_for_report(bound_registry(), loaded, options);
   display.finish();
   const Palette palette = output.palette();
   const std::string summary = loaded.name + ": " + outcome.conclusion.summary;

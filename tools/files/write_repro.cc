@@ -153,10 +153,12 @@ std::string save_shrunk_story(const std::string& repro, Value story, const std::
     require_kind("the shrunk story", file.path(), FileKind::repro);
     save_repro(file, std::move(story), source, registry);
     return file.path();
+  } catch (const InputError& error) {
+    report_warning("the shrunk story is not saved: " + error.problems().front().message);
   } catch (const std::runtime_error& error) {
     report_warning(error.what());
-    return "";
   }
+  return "";
 }
 
 void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,

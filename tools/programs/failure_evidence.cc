@@ -84,11 +84,14 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     saved.last_states = stalled_scripts(prepared, saved.steps);
     for (api::NodeExcerpt& each : last_states(prepared, saved, options.control))
       saved.last_states.push_back(std::move(each));
-    if (options.seeks_stack && saved.failure.violation.property == "no_crash" &&
-        has_any_debugger()) {
-      prepared.spec.group().build = prepared.spec.group().build_cold;
-    }
     api::RunOutcome run{prepared.scenario, {}, Names(make_cast(prepared.spec))};
+    const NodeId failed = saved.steps.violation.node;  // shrinking may have changed it
+    for (const NodeStack& known : options.known_stacks) {
+      if (!saved.shrunk || (failed.valid() && known.node == run.names.node(failed))) stack = known;
+    }
+    const bool seeks_stack = options.seeks_stack && !stack;
+    if (seeks_stack && saved.failure.violation.property == "no_crash" && has_any_debugger())
+      prepared.spec.group().build = prepared.spec.group().build_cold;
     EvidenceRecorder recorder(run.names.groups());
     api::RunOptions how;
     how.control.stop = options.control.stop;
@@ -96,7 +99,7 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     how.on_event = [&](const TraceEvent& event) { recorder.take(event, run.names); };
     how.keep_record = how.record_messages = true;
     const auto simulate = [&] { run = api::run(registry, prepared, how); };
-    if (options.seeks_stack) {
+    if (seeks_stack) {
       stack = with_stack(saved.failure.first.seed(), simulate);
     } else {
       simulate();

@@ -20,6 +20,7 @@ struct EvidenceOptions {
   api::Control control{};
   bool seeks_stack = false;  // a crash then needs new processes instead of stored steps
   std::string software{};    // the programs and their versions, for the page
+  std::vector<NodeStack> known_stacks{};  // of the run as it was found
 };
 
 // Runs the repro once, and sets SavedFailure::evidence, or `trouble` if a file cannot be written.

@@ -22,6 +22,14 @@ case_one_run_is_a_campaign() { # slow cpu=30
   done
 }
 
+# All failures are verified before the first is shrunk, because shrinking may use up the time.
+case_verifies_before_shrinking() { # slow
+  mkdir found
+  exits 3 "${echo_test[@]/%node.py/two_bugs.py}" "$PWD/found" --runs 6 --no-store --out found \
+    --format json
+  holds 'len(r["failures"]) == r["verified"] == 2'
+}
+
 # A passing run is made once, unless --verify repeats it.
 case_passing_run_runs_once() {
   touch mark
@@ -36,7 +44,7 @@ case_search_without_its_repro() { # slow
   exits 1 without_space "${story_bug[@]}"; says 'FAILED: match_truth.*Counterex.*cannot be written'
   exits 1 without_space "${model_bug[@]}"; says 'FAILED: vote_once.*Counterex.*cannot be written'
   exits 1 without_space fuzz raft --mutant rf.revote --until-failure --jobs 1
-  says 'FAILED.*vote_once.*cannot be written'
+  says 'FAILED.*vote_once.*Counterex.*shrunk.*cannot be written'
   exits 2 without_space "${story_bug[@]}" --save-repro r.json; says 'FAILED.*error: --save-repro'
   exits 2 without_space "${model_bug[@]}" --save-repro r.json; says 'FAILED.*error: --save-repro'
   test -z "$(find . -name '*.json*')"
@@ -57,7 +65,7 @@ case_explore_shrinks() { # slow
   exits 1 "$ORDAIN" "${story_bug[@]}" --save-repro r.json --format json
   holds 'r["violations"][0]["shrunk_story"] == "r.story.json"'
   sums=$(md5sum r.*)
-  exits 1 "$ORDAIN" "${story_bug[@]}" --save-repro r.json
+  exits 1 "$ORDAIN" "${story_bug[@]}" --save-repro r.json; says 'placed .*before shrinking'
   [[ $(md5sum r.*) == "$sums" ]]
   for file in r.json r.original.json r.story.json; do exits 0 "$ORDAIN" replay --strict $file; done
   exits 0 "$ORDAIN" shrink r.original.json --jobs 1 --out small.json

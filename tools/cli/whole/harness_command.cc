@@ -184,7 +184,7 @@ int TestCommand::exit_status(api::Status status) {
                                                                         : static_cast<int>(status);
 }
 
-api::TestRuns TestCommand::test_runs() {
+api::TestRuns TestCommand::test_runs(const std::vector<programs::NodeStack>& known_stacks) {
   constexpr size_t kMostStacks = 5;
   api::TestRuns how{options_.runs,   {},      until_failure_,
                     options_.verify, repros_, display_.control()};
@@ -192,11 +192,11 @@ api::TestRuns TestCommand::test_runs() {
     ++saved_failures_;
     if (!output_.quiet && !interrupted()) display_.note(notices_.before_reruns(saved));
   };
-  how.repros.on_final = [this](api::SavedFailure& saved) {
+  how.repros.on_final = [this, known_stacks](api::SavedFailure& saved) {
     // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.
     if (saved_failures_ == 1 && saved.failure.is_undecided() && !saved.shrunk) return;
     const programs::EvidenceOptions evidence{display_.control(), stacks_.size() < kMostStacks,
-                                             software_summary(plan_.cluster)};
+                                             software_summary(plan_.cluster), known_stacks};
     if (auto stack = programs::keep_evidence(bound_registry(), saved, evidence)) {
       stacks_.push_back(std::move(*stack));
     }

@@ -50,7 +50,7 @@ class TestCommand {
   void settle_in_time();
   void isolate_failed_start();
   std::vector<std::string> warnings_of(const programs::TestRun& test) const;
-  api::TestRuns test_runs();
+  api::TestRuns test_runs(const std::vector<programs::NodeStack>& known_stacks = {});
   void warn_of_named_faults(const Evidence& evidence) const;
   void warn_of_patterns(const std::map<std::string, uint64_t>& probes, uint64_t runs) const;
   void set_deadline(const std::string& verdict);

@@ -49,14 +49,16 @@ void TestCommand::add_reruns(programs::TestRun& test) {
   const Registry& registry = bound_registry();
   api::RunOutcome& run = test.run;
   try {
-    if (!options_.is_campaign()) programs::conclude_single_run(registry, test, test_runs());
+    if (!options_.is_campaign())
+      programs::conclude_single_run(registry, test, test_runs(test.stacks));
     if (run.divergence) return;
     if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
       api::begin_stage(display_.control(), "explaining");
+      const bool has_shrunk_repro = test.saved.shrunk && !test.saved.repro.empty();
       const Scenario shown =
-          test.saved.shrunk ? api::load(registry, test.saved.repro) : run.scenario;
+          has_shrunk_repro ? api::load(registry, test.saved.repro) : run.scenario;
       run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
-      if (run.cause && test.saved.shrunk) run.cause->shrunk = true;
+      if (run.cause && has_shrunk_repro) run.cause->shrunk = true;
     }
   } catch (const Interrupted&) {
     if (run.conclusion.passed()) api::add_reason(run, api::interruption());

@@ -34,8 +34,8 @@ struct Counterexample {
   uint32_t steps = 0;
   std::vector<StoryLine> story;
   std::string repro;                    // the file, if it was saved
-  std::string no_repro;                 // why the path has no timed run, or its file is missing
-  std::optional<Scenario> timed_run{};  // that run, shrunk after a depth-first search,
+  std::string no_repro;                 // why the path cannot be replayed as a timed run
+  std::optional<Scenario> timed_run{};  // otherwise that run,
   NumberedSteps timed_steps{};          // and its steps
 };
 
@@ -76,7 +76,7 @@ struct StoryFailure {
   std::string repro{};                // the file, if it was saved; shrunk if possible
   std::optional<Scenario> run{};      // the same repro, unless its run ends the process or hangs
   NumberedSteps steps{};              // of that run, up to its violation
-  std::string trouble{};              // why it was not saved or not shrunk
+  std::string trouble{};              // why it is not fully shrunk, or does not replay
   std::string shrunk_story{};         // the file with the needed entries, if it was shrunk by steps
 };
 
@@ -94,7 +94,7 @@ struct ExploreStoryOutcome {
 
 // Tries every placement of one fault in the run of the scenario's seed, then of two, and so on. The
 // runs are in forked workers. Throws InputError if the scenario is no story, and Interrupted if it
-// is stopped before it can save a failure.
+// is stopped while it describes a failure.
 ExploreStoryOutcome explore_story(const Registry& registry, const Scenario& scenario,
                                   const ExploreStoryOptions& options = {});
 

@@ -61,7 +61,6 @@ void hide_internals(NumberedSteps& run) {
     if (!step.key_reports.empty() && std::ranges::all_of(step.key_reports, is_internal)) {
       step.relevance = Relevance::idle;
     }
-    if (step.node == kDriverName) step.summary = step.node + " wakes up";
   }
 }
 
@@ -100,12 +99,14 @@ void word_for_students(const Grading& grading, const LabTest& test, const Findin
   page.tone = "bad";
   const RuleText rule = text_of_rule(grading, test, finding.rule);
   page.notes = {rule.hint.empty() ? "" : "Hint: " + rule.hint};
-  if (page.violation && (test.runs_program() || finding.rule.kind != RuleKind::limits)) {
+  if (page.violation && !finding.only_grader_checks()) {
     page.reason = reason_for_students(*page.violation);
     return;
   }
   page.headline = page.steps.ending = finding.reason;
   page.labels = {finding.rule.name};
+  if (!finding.only_grader_checks()) return;
+  page.notes.emplace_back("Only `ordain grade` checks this rule, so a replay does not report it.");
 }
 
 // Adds -2, -3, ... if the name belongs to another run, such as that of another submission.
@@ -169,10 +170,6 @@ class Examples::Store final : public api::FailureStore {
     shorter.size = count(size.faults, "fault") + ", " +
                    (size.operations == 0 ? "" : count(size.operations, "operation") + ", ") +
                    count(size.nodes, "node");
-    if (finding_.rule.kind == RuleKind::limits) {  // the whole run shows how far off the code is
-      shorter.reason.clear();
-      shorter.size = "its first " + format_seconds(outcome.violation.time.ns);
-    }
     shorter.may_shrink_further = !outcome.in_budget && size.steps > kShortExample;
     all_.replay(test_, run, finding_, shorter, &outcome.steps);
     if (all_.grading_.control.stopped()) return false;
@@ -216,7 +213,7 @@ void Examples::finish(const LabTest& test, const Finding& finding, bool may_shri
   try {
     const api::ExaminedFailure examined = api::examine_failure(
         registry, load_scenario(finding.example, test.scenario_file, registry), plan);
-    if (examined.divergence) report_warning(examined.difference());
+    if (examined.divergence) report_warning(api::difference_text(*examined.divergence));
   } catch (const RunAborted& error) {
     if (!grading_.control.stopped()) report_warning(error.what());
     store.keep_found();
@@ -276,7 +273,7 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
     api::run(registry, prepared, again);
   }
   if (has_driver || names_subject) narrow_to_subject(prepared, shown, events, example);
-  if (options_.folder.empty() || finding.is_of_all_runs) return;
+  if (options_.folder.empty()) return;
   example.run = run;
   example.numbered = std::move(steps);
 }
