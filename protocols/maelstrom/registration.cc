@@ -408,9 +408,8 @@ std::shared_ptr<const hosting::Bounds> bounds_of(const ClusterPlan& plan) {
   return plan.config_as<Config>().host.bounds;
 }
 
-Duration longest_stable_latency(std::string_view workload, const std::vector<OpRecord>& history) {
-  const std::optional<SetStatistics> set = statistics(workload, history).set;
-  return set && !set->stable_latencies.empty() ? set->stable_latencies.back() : Duration{};
+hosting::StaleRead stalest_read(std::string_view workload, const std::vector<OpRecord>& history) {
+  return statistics(workload, history).set.value_or(SetStatistics{}).stalest;
 }
 
 }  // namespace
@@ -488,7 +487,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
     return test_plan(settings_of(plan)).as_map().edn();
   };
   out.launcher = std::move(launcher);
-  hosting::support_bounds({bounds_of, is_reported_fact, longest_stable_latency}, out);
+  hosting::support_bounds({bounds_of, is_reported_fact, stalest_read}, out);
   return out;
 }
 

@@ -94,10 +94,6 @@ class ServerTable final : public ForwardingTable, public ProgramTimers {
     const std::string others = shortened(write_value_inline(Value::strings(names)), 200);
     return "'s " + timer + " timer is not set" + (names.empty() ? "" : "; it has " + others);
   }
-  Wake wake_by(uint8_t timer) const override {
-    if (Server::Timer{timer} == Server::Timer::wake) return Wake::time_passed;
-    return Server::Timer{timer} == Server::Timer::synced ? Wake::sync_returned : Wake::none;
-  }
   bool is_in_handler(uint32_t slot) const override { return server_at(slot).is_busy(); }
 
   std::unique_ptr<NodeTable> clone() const override { return std::make_unique<ServerTable>(*this); }

@@ -59,7 +59,11 @@ std::map<check::Value, ElementSightings> sightings_of(
   return elements;
 }
 
-SetStatistics set_statistics(const std::vector<check::Operation>& operations) {
+SetStatistics set_statistics(const check::verdict::Recording& recording) {
+  const std::vector<check::Operation> operations = recording.history().operations;
+  const auto completion = [&](OperationPointer op) {
+    return recording.last_record(static_cast<size_t>(op - operations.data()));
+  };
   SetStatistics out;
   std::vector<Duration> latencies;
   for (const auto& [value, element] : sightings_of(operations)) {
@@ -72,6 +76,9 @@ SetStatistics set_statistics(const std::vector<check::Operation>& operations) {
       const int64_t last_missed = element.absent != nullptr ? element.absent->invoke_time : 0;
       latencies.push_back({std::max<int64_t>(last_missed - element.known->complete_time, 0)});
       out.stale += latencies.back().ns > 0 ? 1 : 0;
+      if (latencies.back() <= out.stalest.age) continue;
+      out.stalest = {latencies.back(), shortened(value.edn(), 60), completion(element.known).event,
+                     completion(element.absent)};
     }
   }
   out.stable = latencies.size();
@@ -106,7 +113,7 @@ Statistics statistics(std::string_view workload, const std::vector<OpRecord>& hi
   if (workload != "broadcast" && workload != "g-set") return out;
   check::verdict::Recording recording;
   for (const OpRecord& record : history) recording.add(record);
-  out.set = set_statistics(recording.history().operations);
+  out.set = set_statistics(recording);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/core/operation.h"
+#include "sim/program/stale_read.h"
 
 namespace ordain::maelstrom {
 
@@ -33,6 +34,7 @@ struct SetStatistics {
   // The time from an element's acknowledgement to the last read that lacked it, at each of
   // kPercentiles. Empty if no element is stable.
   std::vector<Duration> stable_latencies{};
+  hosting::StaleRead stalest{};
 };
 
 struct Statistics {

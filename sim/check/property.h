@@ -65,8 +65,6 @@ struct Violation {
   std::string
       diagnosis{};        // the last clause of `reason`, if Property::diagnose_violation() gave one
   GoalSubject subject{};  // liveness: Property::pending_subject(), with the node in the world
-  // False if correct code would fail a smaller run too, as for a minimum number of operations.
-  bool is_shrinkable = true;
 };
 
 enum class UndecidedKind : uint8_t {

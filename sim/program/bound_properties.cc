@@ -28,12 +28,10 @@ std::string reported_text(const std::string& fact, uint64_t times) {
          " " + count(times, "time");
 }
 
-// No single event is to blame, and a smaller run would prove nothing.
+// Places the violation at the end, because no single event is to blame.
 Violation of_whole_run(std::string_view property, std::string reason, const RunResult& result) {
-  Violation out{std::string(property), std::move(reason), result.events - 1, result.virtual_time,
-                kNoNode};
-  out.is_shrinkable = false;
-  return out;
+  return {std::string(property), std::move(reason), result.events - 1, result.virtual_time,
+          kNoNode};
 }
 
 class MakesProgress final : public PropertyOf<MakesProgress, RunBound> {
@@ -153,12 +151,16 @@ class KeepsLimits final : public PropertyOf<KeepsLimits, RunBound> {
     disk_bytes_.check("disk_bytes", "a server's files had " + count(disk_bytes_.value(), "byte"),
                       "", report);
     if (!most_.stable_latency) return;
-    const Duration latency = harness_.stable_latency(workload_, history_);
-    if (latency <= *most_.stable_latency) return;
-    const std::string reason = "a read lacked an element " + format_seconds(latency.ns) +
+    const StaleRead stale = harness_.stalest_read(workload_, history_);
+    if (stale.age <= *most_.stable_latency) return;
+    const std::string reason = run.groups.name(stale.read.client) + "'s read lacked the element " +
+                               stale.element + ", " + format_seconds(stale.age.ns) +
                                " after it was acknowledged, and the limit is " +
                                format_duration(*most_.stable_latency);
-    report.add(of_whole_run(name(), reason, run.result), "stable_latency");
+    Violation violation{kLimitsProperty, reason, stale.read.event, stale.read.time,
+                        stale.read.client};
+    violation.witnesses = {stale.acknowledgement};
+    report.add(std::move(violation), "stable_latency");
   }
 
   void check_ending(const EndedRun& run, Report& report) const override {
@@ -295,7 +297,7 @@ void support_bounds(const BoundsHarness& harness, Protocol& protocol) {
     check_bounded_facts("/bounds/progress/facts", bounds->progress.value_or(Minimums{}).facts,
                         facts, out);
     check_bounded_facts("/bounds/limits/facts", most.facts, facts, out);
-    if (most.stable_latency && harness.stable_latency == nullptr)
+    if (most.stable_latency && harness.stalest_read == nullptr)
       out.push_back({"/bounds/limits/stable_latency", "this needs --bin", "", "remove this key"});
     return out;
   };

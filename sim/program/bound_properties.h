@@ -3,6 +3,7 @@
 
 #include "sim/core/trace.h"
 #include "sim/program/bounds.h"
+#include "sim/program/stale_read.h"
 #include "sim/scenario/protocol.h"
 
 namespace ordain::hosting {
@@ -31,9 +32,9 @@ class Achievements {
 struct BoundsHarness {
   std::shared_ptr<const Bounds> (*bounds_of)(const ClusterPlan& plan) = nullptr;
   IsReported is_reported = [](std::string_view /*fact*/) { return true; };
-  // Returns the longest time for which reads lacked an acknowledged element. It may be null.
-  Duration (*stable_latency)(std::string_view workload,
-                             const std::vector<OpRecord>& history) = nullptr;
+  // Is null if the harness has no workload of sets.
+  StaleRead (*stalest_read)(std::string_view workload,
+                            const std::vector<OpRecord>& history) = nullptr;
 };
 
 // Adds the properties to the scenarios that state bounds. Requires a finished protocol with a

@@ -336,6 +336,8 @@ void Loader::read_property(const At& at) {
   const bool leave_out = name.substr(0, 1) == "-";
   if (leave_out) name.remove_prefix(1);
   if (!known_property(at, name)) return;
+  if (leave_out && is_bound(name, out_.nodes))
+    return reading_.problem(at, "a stated bound always applies", "", R"(remove it from "bounds")");
   chosen_.erase(std::remove(chosen_.begin(), chosen_.end(), name), chosen_.end());
   if (leave_out) return;
   chosen_.emplace_back(name);

@@ -5,6 +5,7 @@
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/strings.h"
 #include "sim/check/healing_adviser.h"
+#include "sim/run/run_bound.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
 #include "sim/scenario/continuation.h"
@@ -148,6 +149,7 @@ std::string why_nothing_is_checked(const Scenario& scenario, const Registry& reg
     for (const PropertyEntry& property :
          all_properties(*registry.find(group.protocol), group.plan)) {
       if (property.kind == PropertyKind::sometimes) continue;
+      if (is_bound(property.name, scenario.nodes)) continue;  // wrong results can keep it
       registered = true;
       const auto& on = group.properties;
       const bool selected = std::find(on.begin(), on.end(), property.name) != on.end();

@@ -6,29 +6,26 @@
 
 namespace ordain {
 
-inline bool has_bounds(const Scenario& scenario) {
-  return scenario.nodes.subject() != TestSubject::protocol &&
-         scenario.tree.at_pointer("/config/bounds") != nullptr;
+// A scenario with bounds has one group, which may have a name.
+inline std::string bounds_pointer(const Value& tree) {
+  const Value* groups = tree.find("groups");
+  return (groups != nullptr ? "/groups/" + groups->keys.front().name : "") + "/config/bounds";
 }
 
-// The next two require has_bounds(). This one also removes what may name a bound.
+inline bool has_bounds(const Scenario& scenario) {
+  return scenario.nodes.subject() != TestSubject::protocol &&
+         scenario.tree.at_pointer(bounds_pointer(scenario.tree)) != nullptr;
+}
+
+// Requires has_bounds(). Also removes the keys that may name a bound.
 inline Value without_bounds(Value tree) {
   const auto names_bound = [](const Value& name) {
     return name.text == kProgressProperty || name.text == kLimitsProperty;
   };
   if (Value* selected = tree.find("properties")) std::erase_if(selected->items, names_bound);
   if (tree.at_pointer("/expect/violates") != nullptr) tree.erase("expect");
-  tree.find("config")->erase("bounds");
-  return tree;
-}
-
-// Keeps the bounds that hold for the beginning of a run if they hold for the whole of it.
-inline Value with_bounds_of_prefix(Value tree) {
-  Value& bounds = *tree.find("config")->find("bounds");
-  bounds.erase("progress");
-  if (Value* limits = bounds.find("limits")) {
-    for (const char* key : {"messages_per_operation", "stable_latency"}) limits->erase(key);
-  }
+  Value* groups = tree.find("groups");
+  (groups != nullptr ? groups->items.front() : tree).find("config")->erase("bounds");
   return tree;
 }
 

@@ -118,7 +118,7 @@ def with_bug(lab, bug):
 
 def check_feedback(submission, bug):
     """Returns the first test that the bug loses by its rule."""
-    marks = submission.grade("--part", bug["part"], "--secret-file", secret_file(0))
+    marks = submission.grade("--part", bug["part"], "--secret-file", secret_file(0), "--reveal")
     named = [test for test in marks["tests"] if test["rule"] in listed(bug["rule"])]
     assert named and marks["score"] < marks["max_score"], [test["rule"] for test in marks["tests"]]
     feedback = named[0]["feedback"]
@@ -129,6 +129,7 @@ def check_feedback(submission, bug):
 
 def check_repro(submission, bug, test):
     """A shrunk run may end before correct code has results, so that may be undecided."""
+    assert test["repro"], test
     replay = [options.ordain, "replay", submission.folder / test["repro"], "--expect-pass",
               "--format", "json", *submission.driver()]
     report = json.loads(run([*replay, *submission.program()], submission.folder, statuses=[1]))
@@ -151,30 +152,26 @@ def bugs():
         submission = with_bug(lab, bug)
         try:
             test = check_feedback(submission, bug)
-            if test["repro"]:
-                check_repro(submission, bug, test)
+            check_repro(submission, bug, test)
         except AssertionError as error:
             missed.append(f"{submission}: {bug['name']}")
             print(f"{missed[-1]}: FAILED: {error}", flush=True)
             continue
-        if test["repro"]:
-            report = json.loads(run([options.ordain, "replay", test["repro"], "--format",
-                                     "json", *submission.driver(), *submission.program()],
-                                    submission.folder))
-            count = (report.get("counterexample") or {}).get("count", report["events"])
-            if not submission.driver():
-                if test["rule"] not in BOUNDS:  # such a run is at most cut off
-                    steps.append(count)
-            elif count > MOST_MEDIAN_STEPS and "\ntrace " in test["feedback"]:
-                has_subject.append(", events of " in test["feedback"])
+        report = json.loads(run([options.ordain, "replay", test["repro"], "--format", "json",
+                                 *submission.driver(), *submission.program()], submission.folder))
+        count = (report.get("counterexample") or {}).get("count", report["events"])
+        if not submission.driver():
+            if test["rule"] not in BOUNDS:  # such a run is not shrunk
+                steps.append(count)
+        elif count > MOST_MEDIAN_STEPS and "\ntrace " in test["feedback"]:
+            has_subject.append(", events of " in test["feedback"])
         print(f"{submission}: {bug['name']}: {test['rule']};"
-              f" {'its repro needs the bug' if test['repro'] else 'NO REPRO'};"
               f" {submission.cpu_seconds:.0f} CPU s", flush=True)
     assert planted, "no bug was selected"
     print("steps of the counterexamples without a driver:", *sorted(steps))
     print(f"{sum(has_subject)} of {len(has_subject)} long traces with a driver have a subject")
     assert not missed, missed
-    print(f"each of {len(planted)} bugs loses points, with a hint on its rule")
+    print(f"each of {len(planted)} bugs loses points, with a hint and a repro that needs the bug")
     assert len(steps) < 10 or statistics.median(steps) <= MOST_MEDIAN_STEPS
     assert len(has_subject) < 10 or statistics.mean(has_subject) >= LEAST_SHARE_WITH_SUBJECT
 

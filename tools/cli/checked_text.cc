@@ -5,6 +5,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/run/run_bound.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
 #include "sim/scenario/systems.h"
@@ -67,7 +68,8 @@ std::vector<std::string> safety_properties(const RunReport& report) {
     if (is_listed(entry.name, unchecked)) return;
     if (entry.kind != PropertyKind::always || is_listed(entry.name, out)) return;
     const std::unique_ptr<Property> property = entry.make(plan);
-    if (may_report_any(property->facts(), report) || property->as_state_invariant() != nullptr ||
+    if (is_bound(entry.name, report.scenario.nodes) || may_report_any(property->facts(), report) ||
+        property->as_state_invariant() != nullptr ||
         (property->wants_operations() && report.result.operations.invoked > 0)) {
       out.push_back(entry.name);
     }
@@ -93,6 +95,7 @@ std::string core_text(const RunReport& report) {
     (std::count(core.begin(), core.end(), node) > 0 ? healed : stopped).push_back(node);
   }
   if (stopped.empty()) return "checked with all servers healed";
+  if (healed.empty()) return "checked with all servers stopped";
   return "checked with " + node_list(healed, report.names, ", ") + " healed and " +
          node_list(stopped, report.names, ", ") + " stopped";
 }

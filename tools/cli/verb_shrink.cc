@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/shrink/budget.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/run_bound.h"
 #include "sim/run/undecided_label.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
@@ -221,7 +222,7 @@ int ShrinkVerb::execute() const {
     }
     const bool is_lost_run = failing.repro() != nullptr && api::needs_worker(failing);
     write_lines(stderr, "error",
-                is_lost_run || !outcome.violation.is_shrinkable
+                is_lost_run || is_bound(outcome.violation.property, failing.nodes)
                     ? outcome.found + ", so it cannot be shrunk"
                     : "the violation does not recur: " + outcome.found);
     return 1;

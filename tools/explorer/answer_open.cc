@@ -9,6 +9,7 @@
 #include "sim/explore/record/run_record.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
+#include "sim/scenario/stated_bounds.h"
 #include "sim/story/story.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/play_offer.h"
@@ -146,7 +147,8 @@ void write_violations(OpenedRun& run, JsonWriter& out) {
 
 // The page finds each step's place in the run by its event.
 void write_counterexample(const OpenedRun& run, JsonWriter& out) {
-  if (!is_shrunk(run.scenario()) || run.result().violations.empty()) return;
+  if (run.result().violations.empty()) return;
+  if (!is_shrunk(run.scenario()) && !has_bounds(run.scenario())) return;
   out.key("counterexample");
   record_steps(run.spec(), run.seed(), *main_violation(run.scenario(), run.result()),
                step_options(run.scenario(), run.registry()))

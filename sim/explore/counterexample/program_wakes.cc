@@ -12,12 +12,11 @@ namespace ordain {
 
 void ProgramWakes::take(const TraceEvent& event, const World& after_step) {
   if (event.kind != EventKind::timer) return;
-  const ProgramTimers* program = ProgramTimers::of(after_step.table(event.node));
-  using Cause = ProgramTimers::Wake;
-  const Cause cause = program != nullptr ? program->wake_by(event.detail) : Cause::none;
-  if (cause == Cause::none) return;
+  const ProgramWake cause = wake_by(after_step.groups(), event.node, event.detail);
+  if (cause == ProgramWake::none) return;
+  if (ProgramTimers::of(after_step.table(event.node)) == nullptr) return;
   wakes_[event.number] = {event.node, after_step.local_time(event.node),
-                          cause == Cause::sync_returned};
+                          cause == ProgramWake::sync_returned};
 }
 
 // Each name costs a copy of a process, so a long run gets them only for its most relevant steps.
@@ -66,16 +65,14 @@ void ProgramWakes::describe(const RunSpec& spec, uint64_t seed, const std::funct
   std::map<uint64_t, std::string> names;
   if (const auto events = events_to_name(steps); !events.empty())
     names = timer_names(Run(spec, seed, {.stop_at_violation = false}), events, stop);
-  const auto words = [&](uint64_t event, bool is_past) -> std::string {
-    if (!wakes_.contains(event)) return "";
-    if (names.contains(event))
-      return "'s " + names[event] + (is_past ? " timer fired" : " timer fires");
-    if (wakes_.at(event).is_sync) return is_past ? "'s fsync returned" : "'s fsync returns";
-    return is_past ? " woke up" : " wakes up";
-  };
   for (TracedStep& step : steps) {
-    step.wake = words(step.trigger.number, false);
-    step.journey.wake = words(step.journey.timer_event, true);
+    if (names.contains(step.trigger.number)) step.program_timer = names[step.trigger.number];
+    const uint64_t timeout = step.journey.timer_event;
+    if (names.contains(timeout)) {
+      step.journey.wake = "'s " + names[timeout] + " timer fired";
+    } else if (wakes_.contains(timeout)) {
+      step.journey.wake = wakes_.at(timeout).is_sync ? "'s fsync returned" : " woke up";
+    }
   }
 }
 

@@ -13,7 +13,7 @@ namespace ordain {
 class ProgramWakes {
  public:
   void take(const TraceEvent& event, const World& after_step);
-  // Sets the `wake` of steps and journeys. It may repeat the run, to ask for the timers.
+  // Names the timers of steps and journeys. It may repeat the run, to ask for the timers.
   void describe(const RunSpec& spec, uint64_t seed, const std::function<bool()>& stop,
                 std::vector<TracedStep>& steps) const;
 

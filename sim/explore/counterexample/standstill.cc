@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/liveness_stop.h"
+#include "sim/world/program_timers.h"
 
 namespace ordain {
 
@@ -15,7 +16,11 @@ void Standstill::take(const TraceEvent& event) {
   if (event.kind == EventKind::start) down_.erase(event.node);
   if (event.kind == EventKind::operation) take_operation(event);
   if (!healed_) return;
-  if (event.kind == EventKind::timer) take_input(event, names_.timer(event.node, event.detail));
+  if (event.kind == EventKind::timer) {
+    const ProgramWake wake = wake_by(names_.groups(), event.node, event.detail);
+    if (wake == ProgramWake::none) take_input(event, names_.timer(event.node, event.detail));
+    if (wake == ProgramWake::time_passed) take_input(event, "program");
+  }
   if (event.kind == EventKind::deliver && event.payload && event.peer != event.node)
     take_input(event, single_line(event.payload.name()));
 }

@@ -66,6 +66,8 @@ class StepSummariser {
     out.summary = headline_of(step, is_last, out);
     out.servers = servers_of_step(step);
     out.gist = gist_of(step);
+    if (!out.gist.empty() && !step.program_timer.empty())
+      out.gist += " (" + step.program_timer + " timer)";
     // A client's step is its operation.
     if (has_meaning && reports[0].kind == "op" && step.numbered && !is_notable(step.trigger)) {
       out.summary = reports[0].text;

@@ -52,7 +52,8 @@ class StepWording {
     if (event.node.valid() && !is_start_) out_.node = names_.node(event.node);
     out_.text = is_start_ ? "the nodes start"
                           : single_line(narrator_.entry(event).value_or(TimelineEntry{}).text);
-    if (!step_.wake.empty()) out_.text = out_.node + step_.wake;
+    if (!step_.program_timer.empty())
+      out_.text = out_.node + "'s " + step_.program_timer + " timer fires";
     if (step_.is_byzantine) mark_byzantine_node();
     out_.text += trigger_phrase(event);
     if (step_.overlaps_stall) out_.text += ", invoked at " + format_seconds(step_.invoked.ns);

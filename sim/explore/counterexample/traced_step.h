@@ -45,7 +45,7 @@ struct TracedStep {
   std::vector<ShownChange> changes;   // of its node's state
   Time invoked;                       // of an operation on real servers
   std::optional<PlantedStep> mutant;  // the first of its calls in which a mutant took effect
-  std::string wake;  // of a program: the words that follow its name (program_wakes.h)
+  std::string program_timer;          // the name that a program has for it (program_wakes.h)
 
   // The selector sets these.
   Relevance relevance = Relevance::routine;

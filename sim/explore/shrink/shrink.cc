@@ -229,8 +229,6 @@ void describe_best(const Scenario& failing, const Registry& registry, const Orig
   out.mermaid = explanation.mermaid;
   explanation.steps.needs = out.steps.needs;
   out.steps = explanation.steps;
-  if (is_bound(out.violation.property, failing.nodes))
-    out.original.steps = out.shrunk.steps = out.steps.count;
   if (out.steps.needs && out.shrunk.steps == 0) out.shrunk.steps = out.steps.count;
   const RunResult result = search.replay({.record_history = !loss.update.empty()});
   if (loss.decisive_call || has_program_clients(failing, registry))
@@ -341,19 +339,6 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   finish(last);
 }
 
-// A limit fits its test's schedule. Without a fault that keeps the leader, for example, correct
-// code may exceed it too, so the run only loses what follows the violation.
-void cut_off_at_limit(const Scenario& failing, const Registry& registry, shrinking::Search search,
-                      ShrinkOutcome& out) {
-  const Time time = search.trial().violation.time;
-  if (time < Time{} + failing.duration)
-    search.insist(ending_after(with_bounds_of_prefix(search.best()), time));
-  out.shrunk = search.trial().size;
-  out.in_budget = true;
-  add_counts(search, out);
-  describe_best(failing, registry, {}, search, out);
-}
-
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
@@ -366,19 +351,19 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
       run(spec, failing.seed, {.record_history = has_programs(failing, registry)}));
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
-  if (!violation->is_shrinkable) {
+  // In a smaller run, correct code may miss a bound, and broken code may keep it.
+  if (is_bound(violation->property, failing.nodes)) {
     out.violation = *violation;
-    out.found = "a smaller run would violate " + violation->property + " with correct code too";
+    out.found = "the violation of " + violation->property + " concerns the whole run";
     return out;
   }
-  const bool exceeds_limit = is_bound(violation->property, failing.nodes);
-  if (has_bounds(failing) && !exceeds_limit) {  // correct code may miss them in a smaller run
+  if (has_bounds(failing)) {
     Scenario plain = read_scenario(without_bounds(failing.tree), failing.source, registry);
     plain.seed = failing.seed;
     return shrink_drawn(plain, registry, options);
   }
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
-  const Timing timing = exceeds_limit ? Timing::deadline : timing_of(spec, !found.core.empty());
+  const Timing timing = timing_of(spec, !found.core.empty());
   ExplicitRun start =
       explicit_run(failing, registry, wanted, found, timing == Timing::deadline || wanted.is_late);
   if (start.trial.ending != Ending::same) {
@@ -388,11 +373,6 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   out.recurs = true;
   out.original_digest = found.digest;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
-  if (exceeds_limit) {
-    cut_off_at_limit(failing, registry,
-                     {judge_of(registry, wanted), start.tree, start.trial, options}, out);
-    return out;
-  }
   StepStage stage(failing, registry, wanted, options);
   const Value first = start.tree;
   ShrinkOptions of_passes = options;  // they leave time for the steps

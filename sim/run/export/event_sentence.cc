@@ -11,6 +11,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/liveness_stop.h"
+#include "sim/world/program_timers.h"
 
 namespace ordain {
 namespace {
@@ -238,6 +239,13 @@ std::string stall_length(const TraceEvent& event) {
                                   : format_duration(length);
 }
 
+std::string timer_predicate(const TraceEvent& event, const Names& names) {
+  const ProgramWake wake = wake_by(names.groups(), event.node, event.detail);
+  if (wake == ProgramWake::time_passed) return " wakes up";
+  if (wake == ProgramWake::sync_returned) return "'s fsync returns";
+  return "'s " + names.timer(event.node, event.detail) + " timer fires";
+}
+
 }  // namespace
 
 bool is_notable(const TraceEvent& event) {
@@ -330,7 +338,7 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
     case EventKind::link:
       return links_sentence(event, names);
     case EventKind::timer:
-      return node + "'s " + names.timer(event.node, event.detail) + " timer fires";
+      return node + timer_predicate(event, names);
     case EventKind::write:
       return node + " writes " + count(event.b, "record") + " to its disk";
     case EventKind::durable:

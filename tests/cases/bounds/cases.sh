@@ -14,6 +14,13 @@ bounded() {
     --format json "${node[@]}" "${@:3}"
 }
 
+# grade_gossip STATUS KEYS [MODE]: grades node.py by one test with these keys.
+grade_gossip() {
+  echo '{"lab": 1, "name": "gossip",
+    "tests": [{"name": "all", "points": 1, "scenario": "gossip.json", '"$2"'}]}' >lab.json
+  exits "$1" "$ORDAIN" grade lab.json --jobs 1 "${node[@]}" "${@:3}"
+}
+
 # grade_raft TEST EDIT: grades the Raft lab's solution after this edit by sed.
 grade_raft() {
   exits 0 "$ORDAIN" lab new raft --lang python
@@ -36,18 +43,45 @@ case_other_violation_first() { # slow cpu=60
   ! grep '"bounds"' small.json || fail 'the shrunk run keeps the bounds'
 }
 
-# A missed minimum or ratio is not shrunk. An exceeded count loses the rest of its run.
+# A missed bound is not shrunk.
 case_shrinking() { # slow cpu=30
-  for bounds in '{"progress": {"ok": 99}}' '{"limits": {"messages_per_operation": 0.1}}'; do
+  for bounds in '{"progress": {"ok": 99}}' '{"limits": {"messages": 2}}'; do
     bounded 1 "$bounds"
     exits 1 "$ORDAIN" shrink repro.json --out small.json "${node[@]}"
-    says 'with correct code too'
+    says 'concerns the whole run'
   done
-  bounded 1 '{"progress": {"ok": 20}, "limits": {"messages": 2}}'
-  event=$(value 'r["violations"][0]["event"]')
-  exits 0 "$ORDAIN" shrink repro.json --out small.json "${node[@]}"
-  exits 0 "$ORDAIN" replay small.json --format json "${node[@]}"
-  holds "r['violations'][0]['event'] == $event > r['events'] - 10"
+}
+
+# The repro still fails if the code exceeds the limit later than the graded code did.
+case_half_a_fix() { # slow cpu=30
+  grade_gossip 1 '"limits": {"messages": 3}'
+  sed -i 's/in peers:/in peers * (len(values) > 6):/' node.py
+  exits 1 "$ORDAIN" replay feedback/1-limits.json --expect-pass "${node[@]}"
+}
+
+# A passing run lists its bounds among its checks.
+case_checked() { # slow
+  exits 0 "$ORDAIN" run gossip.json --set '/config/bounds={"limits": {}}' "${node[@]}"
+  grep '^checked.*limits' stdout
+}
+
+# A lab's scenario may name its only group.
+case_named_group() { # slow cpu=30
+  echo '{"protocol": "maelstrom", "duration": "1s", "groups": {"a": {"nodes": 1, "clients":
+    {"count": 1, "workload": "broadcast"}, "config": {"rate": 30, "facts": {"stored": {}}}}}}' >gossip.json
+  grade_gossip 1 '"progress": {"ok": 99}'
+  exits 1 "$ORDAIN" replay feedback/1-progress.json --expect-pass "${node[@]}"
+  grade_gossip 1 '"progress": {"ok": 99}' crashes
+  [[ -s feedback/1-no_crash.json ]]
+}
+
+# Bounds alone give no points, and "properties" cannot turn them off.
+case_selected_properties() { # slow cpu=30
+  grade_gossip 4 '"set": ["/properties=[]"]'
+  says nothing_to_check
+  sed -i 's/"seed"/"properties": ["-limits"], &/' gossip.json
+  bounded 2 '{"limits": {}}'
+  says 'remove it from "bounds"'
 }
 
 # A bound on an unknown fact is refused.
@@ -59,8 +93,9 @@ case_unknown_fact() {
 # The repro of an exceeded limit fails until the code is fixed, and then has no trace of the verdict.
 case_replay_of_a_missed_limit() { # slow cpu=40
   grade_raft 1 '/"follower", message.src/{n;d}'
+  says 'candidate in term [0-9]+ .election timer'
   exits 1 "$ORDAIN" replay feedback/1-limits.json --expect-pass "${node[@]}"
-  says '"elected" 4 times, and the limit is 3'
+  says '"elected" [0-9]+ times, and the limit is 3'
   says "heartbeat timer fires"
   ! grep 'wake timer' stdout || fail 'a timer lacks its name'
   cp "$solution" raft.py

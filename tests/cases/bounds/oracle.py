@@ -16,7 +16,8 @@ def run(*words):
 
 
 def longest_absence(operations):
-    """Returns the longest time from a value's acknowledgement to a read's call that lacks it."""
+    """Returns the longest time from a value's acknowledgement to a read's call that lacks it,
+    and the completion of that read."""
     called, known, reads = {}, {}, []
     for each in operations:
         if each["phase"] == "invoke":
@@ -24,10 +25,11 @@ def longest_absence(operations):
         elif each["phase"] == "ok":
             value = each["fields"]["value"]
             if each["body"] == "read":
-                reads.append((called[each["node"]], value))
+                reads.append((called[each["node"]], value, each))
             for element in value if each["body"] == "read" else [value]:
                 known.setdefault(element, each["time_ns"])
-    return max(time - known[element] for time, seen in reads for element in known.keys() - seen)
+    return max(((time - known[element], read) for time, seen, read in reads
+                for element in known.keys() - seen), key=lambda pair: pair[0])
 
 
 def bounds_of(events):
@@ -40,7 +42,7 @@ def bounds_of(events):
     largest = max(sizes, key=lambda each: int(each["text"][5:]))
     sync = next(each for each in events[largest["event"]:]
                 if each["kind"] == "write" and each["node"] == largest["node"])
-    size, absence = int(largest["text"][5:]), longest_absence(operations)
+    size, (absence, read) = int(largest["text"][5:]), longest_absence(operations)
     share, cost = 100 * ok // invoked, math.ceil(Fraction(100 * len(sent), invoked))
     yield "progress", "ok", ok, ok + 1, None
     yield "progress", "ok_share", share / 100, (share + 1) / 100, None
@@ -49,7 +51,7 @@ def bounds_of(events):
     yield "limits", "facts", {"stored": len(facts)}, {"stored": 2}, facts[2]
     yield "limits", "disk_bytes", size, size - 1, sync
     yield "limits", "messages_per_operation", cost / 100, (cost - 1) / 100, None
-    yield "limits", "stable_latency", f"{absence}ns", f"{absence - 1}ns", None
+    yield "limits", "stable_latency", f"{absence}ns", f"{absence - 1}ns", read
 
 
 def check(*words):

@@ -7,7 +7,8 @@ case_progress_of_all_runs() { # slow
   graded 0 correct --test visible
   graded 1 refuses --test visible
   says 'in a search of 6 runs, 0 of'
-  holds 'not r["tests"][0]["repro"]' # no single run fails
+  holds 'r["tests"][0]["repro"] and r["tests"][0]["page"]'
+  says 'only .grade. checks this rule'
 }
 
 # A search finds a reply before the save. Its repro fails until the bug is fixed, and a hidden run

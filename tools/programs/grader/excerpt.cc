@@ -54,12 +54,14 @@ std::string trigger_text(const NumberedSteps& steps, size_t index) {
 std::vector<std::string> report_lines(const NumberedStep& step,
                                       const std::vector<std::string>& key_facts) {
   std::vector<std::string> lines, key_lines;
+  // The gist names a program's timer.
+  const bool takes_gist = step.kind == EventKind::timer && !step.is_witness && !step.gist.empty();
   for (const StepReport& report : step.key_reports) {
     if (report.kind == "lost" && lines.empty()) {
       lines.push_back("lost: " + (step.node.empty() ? "" : step.node + "'s ") + report.text);
     }
     if (report.kind != "fact") continue;
-    if (step.is_witness || lines.empty()) lines.push_back(report.text);
+    if (step.is_witness || lines.empty()) lines.push_back(takes_gist ? step.gist : report.text);
     if (std::ranges::count(key_facts, report.fact) > 0) key_lines.push_back(report.text);
   }
   return key_lines.empty() ? lines : key_lines;

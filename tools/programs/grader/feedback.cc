@@ -149,10 +149,14 @@ Lines command_lines(const Grading& grading, const FeedbackContext& context, cons
     append_labelled(out, "build", {context.build_command});
   }
   // The digest of a program's run depends on its path.
-  const char* mode = test.runs_program() ? " --expect-pass" : "";
+  const char* mode = !test.runs_program()           ? ""
+                     : finding.only_grader_checks() ? " --lenient"
+                                                    : " --expect-pass";
   append_labelled(out, "replay",
                   {command_of("replay") + repro + mode + context.replay_words(test)});
-  if (test.runs_program() && example.may_shrink_further) {
+  if (finding.only_grader_checks()) {
+    append_labelled(out, "note", {"only `grade` checks this rule; a replay just shows the run"});
+  } else if (test.runs_program() && example.may_shrink_further) {
     append_labelled(out, "shorten", {command_of("shrink") + repro + context.replay_words(test)});
   }
   if (!example.page.empty()) {

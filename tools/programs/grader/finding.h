@@ -62,8 +62,13 @@ struct Finding {
   uint64_t fingerprint = 0;  // of the example's violation; 0 if there is none
   bool worth_shrinking = false;
   SeedTally visible{}, hidden{};
-  std::string caveat{};         // why a pass shows less than the test intends
-  bool is_of_all_runs = false;  // of a search, so that the example itself does not fail
+  std::string caveat{};  // why a pass shows less than the test intends
+
+  // Returns whether the example has no violation of the rule: the rule is about the sum of a
+  // search, or about the size of an answer.
+  bool only_grader_checks() const {
+    return fingerprint == 0 && (rule.kind == RuleKind::progress || rule.kind == RuleKind::limits);
+  }
 };
 
 // Requires one of the grader's own rules.

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/check/sanitizer_violation.h"
-#include "sim/run/run_bound.h"
+#include "sim/scenario/stated_bounds.h"
 
 namespace ordain::grader {
 namespace {
@@ -52,7 +52,7 @@ Scenario with_event_limit(const Grading& grading, const LabTest& test) {
 
 Scenario with_bounds(const Grading& grading, const LabTest& test, const Scenario& scenario) {
   return read_scenario(scenario.tree, scenario.source, grading.registry_of(test),
-                       {"/config/bounds=" + write_value_inline(test.bounds)});
+                       {bounds_pointer(scenario.tree) + "=" + write_value_inline(test.bounds)});
 }
 
 bool misses_bound(const WatchedRun& run) {
@@ -80,7 +80,7 @@ Finding finding_of(const Grading& grading, const LabTest& test, const WatchedRun
   Finding out{TestStatus::failed, rule_of(violation, test), reason_for_students(violation)};
   out.fingerprint = violation.fingerprint;
   out.worth_shrinking =
-      violation.is_shrinkable && (is_sanitizer_report(violation) || !fails_at_start(run));
+      !misses_bound(run) && (is_sanitizer_report(violation) || !fails_at_start(run));
   return out;
 }
 

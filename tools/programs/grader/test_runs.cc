@@ -98,7 +98,6 @@ class GradedRuns {
     if (reason.empty()) return;
     keep(failure(RuleKind::progress, "in a search of " + count(sum.runs, "run") + ", " + reason),
          is_hidden);
-    out_.is_of_all_runs = true;
     seeds.failed = seeds.run;
     is_decided_ = true;
   }
