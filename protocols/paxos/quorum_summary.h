@@ -4,6 +4,7 @@
 #include "protocols/paxos/quorums.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
+#include "sim/run/export/event_text.h"
 #include "sim/scenario/protocol.h"
 
 namespace ordain::paxos {
