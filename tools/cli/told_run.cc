@@ -188,7 +188,10 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
     const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
     write_to(options_.output.people(), idle + std::exchange(timeline, ""));
   } else if (!run.steps.empty() || (run.cause && !options_.timeline)) {
-    timeline.clear();  // the report has the steps instead
+    // The report has the steps instead. A table of the same run stays, without its blank line.
+    const auto* summary = summaries_.bundled();
+    const bool has_table = summary != nullptr && summary->tabulated_fact() != nullptr && !run.cause;
+    timeline.erase(0, has_table ? 1 : timeline.size());
   } else if (prints_ && is_brief_ && !needs_timeline(run)) {
     timeline = overview(run) + standstill_rows(*standstill_, run.result, palette_);
   } else if (prints_) {

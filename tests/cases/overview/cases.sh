@@ -223,6 +223,11 @@ case_flexible_quorums_come_first() {
   fits paxos --seed 42
   sed '/with promises from n5$/q' stdout | tr -s ' \n' ' ' |
     grep -c 'a ballot needs 1 promise, and then 3 accepts'
+  for protocol in fast_paxos cas_paxos; do
+    echo "{\"protocol\": \"$protocol\", \"nodes\": 5, \"config\": {\"q2\": 2}, \"clients\": 1}" >s.json
+    exits 0 "$ORDAIN" run s.json --seed 1
+    grep -q 'a ballot needs 4 promises' stdout
+  done
   exits 0 "$ORDAIN" run paxos/happy_path
   if grep 'ballot needs' stdout; then fail 'these are majorities'; fi
 }
@@ -248,6 +253,10 @@ case_table_of_methods() {
     [[ -n $traced && $(grep -oP "$heading\K[ \d]+$" stdout | xargs) == "$traced" ]]
   done
   if grep tries stdout; then fail 'the table has this result'; fi
+  exits 0 "$ORDAIN" run ring_store/swarm_placement --seed 4
+  if grep 'further changes' stdout; then fail 'there is no table'; fi
+  exits 1 "$ORDAIN" run hashing/methods --set tokens=1
+  grep -qE '^ +max load +3519 ' stdout
 }
 
 # A small job shows its only map task, and says that the crashes came too late for it.
@@ -301,4 +310,34 @@ case_end_of_a_long_run() { # slow cpu=30
   ((last > 1000))
   fits s.json
   grep -q "commits entry $last " stdout
+}
+
+# The order of the values in "any" does not decide whether a background write excuses a read.
+case_order_of_choices() {
+  for choices in '[7, 8], 9' '9, [7, 8]'; do
+    story ring_store '{"after": "2s", "get": "x"}, {"put": {"x": 1}},
+      {"get": "x", "expect": {"any": ['"$choices"']}}'
+    exits 0 "$ORDAIN" run s.json --set '/clients={"count": 1, "operations": 6, "keys": 1}'
+  done
+}
+
+# A program's overview counts its log lines, quotes them unless the story passes, and names the
+# assertions that were not reached. Its last step is a whole handler, which may wait for the disk.
+case_evidence_of_a_program() { # slow cpu=30
+  exits 0 "$ORDAIN" lab new kv-raft --lang python --out store
+  cp talkative.py store
+  plays() {
+    echo '{"protocol": "maelstrom", "nodes": 1, "clients": {"workload": "lin-kv", "count": 0},
+      "disk": {"latency": "5ms"}, "events": ['"$2"']}' >s.json
+    exits "$1" "$ORDAIN" run s.json --seed 1 "${@:3}" --bin /usr/bin/python3 store/talkative.py
+  }
+  plays 0 '{"put": {"x": 1}}'
+  grep -q '^logs  *1 line' stdout
+  grep -q 'not reached: .*a second write' stdout
+  plays 1 '{"put": {"x": 1}, "expect": "no response"}'
+  grep -q 'n0 logs: .*about to save' stdout
+  plays 4 '{"put": {"x": 1}}, {"crash": "leader"}'
+  grep -q 'n0 logs: .*about to save' stdout
+  plays 0 '{"put": {"x": 1}}' --state n0
+  grep -q 'writes: 0 -> 1' stdout
 }
