@@ -89,18 +89,14 @@ bool is_first_fault(const FaultRule& rule) {
   return rule.trigger.message && rule.trigger.times != 0 && !row_of(rule.action).is_permanent;
 }
 
-// If each kind has a rule anyway, many further ones would stop all operations.
-Ratio chance_of_further_rules(const SwarmSpec& spec) {
-  if (!spec.has_every_kind) return spec.chance;
-  const auto kinds = std::count_if(spec.rules.begin(), spec.rules.end(), is_first_fault);
-  return {1, 1 + 3 * static_cast<uint32_t>(kinds)};
-}
-
 // Draws the recurring faults that are on, and a period for each.
 void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRule>& faults,
                 SwarmDraw& out) {
   faults.reserve(faults.size() + spec.rules.size());
-  const Ratio further = chance_of_further_rules(spec);
+  // If each kind has a rule anyway, frequent or many further faults would stop all operations.
+  const int64_t named = spec.has_every_kind ? std::ranges::count_if(spec.rules, is_first_fault) : 0;
+  const Ratio further =
+      spec.has_every_kind ? Ratio{1, 1 + 3 * static_cast<uint32_t>(named)} : spec.chance;
   std::set<FaultKind> kinds;
   int64_t nth = 0;  // first faults take successive messages, so that none hides another
   for (uint32_t i = 0; i < spec.rules.size(); ++i) {
@@ -129,8 +125,9 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
       faults.push_back(std::move(rule));
       continue;
     }
+    const int64_t stretch = row_of(rule.action).lasts ? std::clamp<int64_t>(named, 1, 4) : 1;
     const Duration period{
-        drawer.between(100 + i, rule.trigger.every_low.ns, rule.trigger.every_high.ns)};
+        drawer.between(100 + i, rule.trigger.every_low.ns, rule.trigger.every_high.ns) * stretch};
     rule.trigger.every_low = period / 2;
     rule.trigger.every_high = period + period / 2;
     out.on.push_back(what + " about every " + format_duration(period));
