@@ -74,6 +74,8 @@ def compare_json(report, trace):
 def compare_faults(text, report, trace, is_brief):
     wanted = trace.faults_near(report['faults'])
     wanted += collections.Counter(delay=report['faults'].get('delay', 0))
+    if wanted['loss']:
+        wanted['loss'] += wanted.pop('drop', 0)
     for kind in REPAIRS + ('lost_write',) * is_brief:
         del wanted[kind]
     counts, details = stated_faults(text)

@@ -113,6 +113,7 @@ std::string faults_text(const RunResult& result, bool is_brief) {
   constexpr size_t kMostKinds = 6;
   std::map<std::string, uint64_t> counts = fault_effects(result);
   const uint64_t data_losses = std::exchange(counts["lost_write"], 0);  // follow from other faults
+  if (counts["loss"] > 0) counts["loss"] += std::exchange(counts["drop"], 0);
   for (const FaultRow& row : fault_rows()) {
     if (row.is_repair()) counts.erase(std::string(row.text.name));
   }

@@ -14,7 +14,7 @@ inline constexpr int kPinnedPoints = 1'000'000;  // of an event that no summary 
 struct RatedEvent {
   KeyEvent event;
   int points = 0;
-  bool is_election = false;
+  bool is_election = false, is_kill = false;
   bool is_aside = false;       // a milestone that is not one of the protocol's key facts
   bool follows_start = false;  // in the step of its node's first fact since it started
   Fact fact{};                 // without a type for any other event

@@ -227,6 +227,7 @@ const KeyEvent* KeyEvents::take(const TraceEvent& event, uint32_t step) {
   if (!entry) return nullptr;
   Item item{key_event_of(std::move(*entry), step)};
   item.points = points_of(event, item.event);
+  item.is_kill = event.kind == EventKind::crash && event.detail != 0;
   if (is_story_event(event)) item.event.story_entry = static_cast<uint16_t>(event.a + 1);
   if (event.kind == EventKind::fact) {
     const Group& group = names_.groups()[event.channel];
@@ -313,10 +314,11 @@ void KeyEvents::merge_crashes(std::vector<Item>& all) const {
       all[k].merged_into = first.at.event;
     }
     if (nodes.size() == 1) continue;
-    first.text = (nodes.size() > kMostNamed ? count(nodes.size(), "node") : join(nodes, ", ")) +
-                 " crash together";
+    const char* verb = all[i].is_kill ? " are killed together" : " crash together";
+    first.text =
+        (nodes.size() > kMostNamed ? count(nodes.size(), "node") : join(nodes, ", ")) + verb;
     if (!are_servers || nodes.size() != cluster) continue;
-    first.text = "all " + count(cluster, "server") + " crash together";
+    first.text = "all " + count(cluster, "server") + verb;
     all[i].points += std::exchange(bonus, 0);
   }
 }
