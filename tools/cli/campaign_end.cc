@@ -79,7 +79,8 @@ int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
 }
 
 int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
-  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  report.has_random_seed = options_.has_random_seed;
   const OutputOptions& output = options_.output;
   const std::string text = output.json()  ? fuzz_json(report)
                            : output.quiet ? fuzz_quiet_text(report, output.palette())

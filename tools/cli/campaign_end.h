@@ -21,6 +21,7 @@ struct EndOptions {
   OutputOptions output;
   bool tests_programs = false;
   std::string page{};  // the HTML report
+  bool has_random_seed = false;
 };
 
 // There is no time limit by default. Throws InputError.

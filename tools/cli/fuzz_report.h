@@ -21,6 +21,7 @@ struct FuzzReport {
   const std::vector<SavedFailure>& failures;
   const CampaignOptions& options;
   Conclusion conclusion = conclude(outcome);
+  bool has_random_seed = false;
 };
 
 // Parts of a failure's report, which a single test prints too.

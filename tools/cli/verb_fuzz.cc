@@ -90,7 +90,7 @@ void FuzzVerb::read_options() {
   if (!campaign.report.empty() && !campaign.resume.empty())
     throw CLI::ExcludesError("--resume", "--report");
   apply_seed_range(seeds, seed, campaign.runs);
-  scope.has_random_seed = seed == kRandomSeed;
+  end.has_random_seed = scope.has_random_seed = seed == kRandomSeed;
   scope.further_swarms = scope.has_random_seed || (seed.empty() && campaign.runs == 0);
   scope.mutant_scenario = scope.further_swarms || campaign.until_failure;
   if (!seed.empty()) campaign.first_seed = scope.has_random_seed ? random_seed() : parse_seed(seed);
