@@ -206,6 +206,10 @@ std::optional<Problem> fault_word_problem(const std::string& word, TestSubject s
       return Problem{"", "expected a number of servers", "a positive number, f, up_to_f or f+1",
                      ""};
     }
+    if (is_exact && row->argument.empty())
+      return Problem{
+          "", "this fault takes no value", "",
+          row->kind == NemesisKind::loss ? "for a fixed rate, use --loss" : "use " + name};
     if (row->argument == "GLOB") {
       const char* problem = file_pattern_problem(*argument);
       return problem == nullptr ? std::nullopt : std::optional(Problem{"", problem, "", ""});

@@ -78,21 +78,21 @@ void warn_of_omitted_swarms(const Registry& registry, const std::vector<Campaign
     if (main.role != ScenarioRole::main) continue;
     const std::vector<std::string> names = omitted_swarms(registry, main, campaign);
     if (names.empty()) continue;
-    const bool is_changed =
-        has_inputs || requested_change(request, main.scenario, registry) != RequestedChange::none;
+    const RequestedChange change =
+        has_inputs ? RequestedChange::scenario : requested_change(request, main.scenario, registry);
+    const bool is_changed = change != RequestedChange::none;
     if (wants_all && !is_changed && !main.scenario.group().plan.mutants.empty()) continue;
-    // A saved campaign keeps its swarms, and shards cannot share a random seed.
-    CommandChange all{{{"--seed"}, {"--seeds"}, {"--resume"}, {"--shard"}, {"--report"}},
-                      {"--seed", "random"}};
-    if (is_changed) {
-      all.dropped.insert(all.dropped.end(), {{"--faults"}, {"--nemesis"}, {"--input"}});
-      for (const TreeSetting& setting : request.settings) all.dropped.push_back({setting.option});
+    const std::string swarms = "these swarms of " + main.path;
+    if (change == RequestedChange::scenario || (is_changed && wants_all)) {
+      report_warning(swarms +
+                     " need their own faults and settings, and are left out: " + join(names, ", "));
+      continue;
     }
-    report_warning(
-        "these swarms of " + main.path +
-        (is_changed && wants_all ? " need their own settings, and" : "") +
-        " are left out: " + join(names, ", ") +
-        changed_command(is_changed ? "for all swarms, unchanged" : "for all swarms", all));
+    // A saved campaign keeps its swarms, and shards cannot share a random seed.
+    const CommandChange all{{{"--seed"}, {"--seeds"}, {"--resume"}, {"--shard"}, {"--report"}},
+                            {"--seed", "random"}};
+    report_warning(swarms + " are left out: " + join(names, ", ") +
+                   changed_command(is_changed ? "for all that fit" : "for all swarms", all));
   }
 }
 

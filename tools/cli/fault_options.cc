@@ -1,15 +1,34 @@
 #include "tools/cli/fault_options.h"
 
+#include <filesystem>
+
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/fault_account.h"
+#include "sim/scenario/default_ranges.h"
 #include "sim/scenario/exact_swarm.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "tools/cli/program_options.h"
 #include "tools/files/changed_command.h"
+#include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
+
+// Unlike --faults none, --nemesis none also removes the faults of the file.
+bool lost_written_faults(const FaultSelection& named, const Scenario& scenario) {
+  std::error_code ignored;
+  if (!named.has_only({NemesisKind::none}) || !scenario.faults.empty() ||
+      scenario.nodes.subject() != TestSubject::protocol ||
+      !std::filesystem::is_regular_file(scenario.source, ignored))
+    return false;
+  const Value file = read_json(read_text_file(scenario.source, kMaxFileBytes), scenario.source);
+  return file.find("faults") != nullptr;
+}
+
+}  // namespace
 
 void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario) {
   if (!named.is_exact() || scenario.nodes.subject() != TestSubject::protocol ||
@@ -17,14 +36,19 @@ void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario) 
     return;
   std::vector<Scenario> samples = sample_ranges(scenario, bound_registry());
   samples.push_back(scenario);
+  std::vector<std::string> words;
   for (const SelectedFault& fault : named.all()) {
-    if (default_swarm::tolerates_named_fault(samples, *fault.row, bound_registry())) continue;
-    report_warning("--faults " + fault.word + ": " + scenario.protocol +
-                   " does not claim to tolerate this fault here, so a violation need not be a bug");
+    if (!default_swarm::tolerates_named_fault(samples, *fault.row, bound_registry()))
+      words.push_back(fault.word);
+  }
+  const std::string consequence = ", so a violation need not be a bug";
+  if (!words.empty()) {
+    report_warning(scenario.protocol + " does not claim to tolerate " + join(words, ", ") +
+                   " here" + consequence);
+  } else if (default_swarm::has_timing_demands(scenario, bound_registry())) {
+    report_warning(scenario.name + " has deadlines that may fit only its own faults" + consequence);
   }
 }
-
-}  // namespace
 
 void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOption& given,
                        const std::string& choices) {
@@ -52,6 +76,22 @@ void add_fault_options(CLI::App& verb, ScenarioRequest& request) {
   for (const char* flag : {"--faults", "--nemesis"}) verb.get_option(flag)->delimiter(',');
 }
 
+void require_commas_in_faults(const std::vector<std::string>& words) {
+  for (size_t i = 0; i + 2 < words.size() && words[i] != "--"; ++i) {
+    if (words[i] != "--faults" || (i > 0 && words[i - 1] == "--arg")) continue;
+    const std::string &list = words[i + 1], &next = words[i + 2];
+    std::error_code ignored;
+    const bool is_fault = is_listed(next, fault_words(TestSubject::protocol)) ||
+                          is_listed(next, fault_words(TestSubject::cluster));
+    if (!is_fault || std::filesystem::exists(next, ignored) ||
+        bound_registry().find(next) != nullptr)
+      continue;
+    throw InputError("--faults",
+                     Problem{"", "a space ends the list of faults", "",
+                             "write --faults " + list + (list.ends_with(',') ? "" : ",") + next});
+  }
+}
+
 void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
                     bool is_one_of_several) {
   warn_of_intolerance(named, scenario);
@@ -60,9 +100,10 @@ void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const
     lines.push_back(std::move(added));
   for (std::string& line : lines) line += is_one_of_several ? " (in " + scenario.name + ")" : "";
   if (!lines.empty() && !named.is_exact()) {
-    lines.back() += changed_command(
-        "to get exactly the named faults",
-        {.dropped = {{"--nemesis"}}, .added = {"--faults", join(named.exact_words(), ",")}});
+    CommandChange exact{{{"--nemesis"}}, {"--faults", join(named.exact_words(), ",")}};
+    if (lost_written_faults(named, scenario))
+      exact.added.insert(exact.added.end(), {"--set", "faults=[]"});
+    lines.back() += changed_command("for exactly the named faults", exact);
   }
   for (const std::string& line : lines) report_warning(line);
 }

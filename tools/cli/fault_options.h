@@ -13,6 +13,12 @@ void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOpt
                        const std::string& choices);
 void add_fault_options(CLI::App& verb, ScenarioRequest& request);
 
+// Throws InputError for `--faults crash pause`, whose last word would be a file or an argument.
+void require_commas_in_faults(const std::vector<std::string>& words);
+
+// Warns if a correct protocol may fail under the named faults. warn_of_faults() does so too.
+void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario);
+
 // `scenario` is as it was loaded, before any sampling.
 void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
                     bool is_one_of_several = false);

@@ -22,6 +22,7 @@
 #include "sim/platform/run_ahead.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/systems.h"
+#include "tools/cli/help_examples.h"
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
 #include "tools/cli/paragraph.h"
@@ -59,8 +60,8 @@ std::string program_footer() {
   return out + "The same scenario and seed give the same run.";
 }
 
-int complain(const std::string& message, int status) {
-  write_lines(stderr, "error", message);
+int complain(const std::string& message, int status, const std::string& guide = "") {
+  write_to(stderr, with_guide(message_lines(stderr, "error: ", message), guide));
   return status;
 }
 
@@ -118,7 +119,9 @@ int run_verb(int argc, char** argv, std::string_view built_from, const WholeProg
     write_to(stdout, short_help(app.get_subcommands().empty() ? app : *app.get_subcommands()[0]));
   } catch (const CLI::ParseError& error) {
     set_warning_handler([](const std::string&) {});  // of the commands that explain() tries
-    return complain(explain(app, error, typed), kBadInput);
+    const std::string text = explain(app, error, typed);
+    const size_t gap = text.find("\n\n");
+    return complain(text.substr(0, gap), kBadInput, gap == text.npos ? "" : text.substr(gap + 2));
   }
   return status;
 }
@@ -137,7 +140,10 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
   set_warning_handler([seen = std::set<std::string>()](const std::string& text) mutable {
     static std::mutex mutex;
     const std::lock_guard lock(mutex);
-    if (seen.insert(text).second) write_lines(stderr, "warning", text);
+    if (!seen.insert(text).second) return;
+    const size_t end = text.find(kCommandLine);
+    write_lines(stderr, "warning", text.substr(0, end));
+    if (end != std::string::npos) write_to(stderr, text.substr(end + 1) + "\n");
   });
   set_only_bundled_protocols(more == nullptr);
   std::optional<platform::CrashProtection> protection;
@@ -152,10 +158,7 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
     write_to(stderr, "interrupted\n");
     return kInterruptedStatus;
   } catch (const InputError& error) {
-    complain(error.what(), kBadInput);
-    if (const std::string guide = guide_of(error); !guide.empty())
-      write_to(stderr, message_lines(stderr, "", guide));
-    return kBadInput;
+    return complain(error.what(), kBadInput, guide_of(error));
   } catch (const std::bad_alloc& error) {
     if (const std::string cause = blame_large_file(); !cause.empty())
       return complain(cause, kBadInput);

@@ -4,6 +4,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "tools/cli/fault_options.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
@@ -119,6 +120,7 @@ void refuse_program_option(CLI::App& verb, const std::string& reason) {
 
 std::vector<std::string> with_program_arguments(const CLI::App& app,
                                                 const std::vector<std::string>& words) {
+  require_commas_in_faults(words);
   if (std::none_of(words.begin(), words.end(), is_bin_option)) return words;
   const auto verbs =
       app.get_subcommands([&](const CLI::App* verb) { return verb->get_name() == words.front(); });

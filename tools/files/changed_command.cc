@@ -34,14 +34,13 @@ std::string changed_command(const std::string& purpose, const CommandChange& cha
     } else if (name == "--arg") {  // its value may look like an option
       out.push_back("--arg " + shell_quoted(value));
     } else if (std::none_of(change.dropped.begin(), change.dropped.end(), is_this)) {
-      if (word != "--")
-        out.push_back(shell_quoted(word == change.scenario.first ? change.scenario.second : word));
+      if (word != "--") out.push_back(shell_quoted(word));
       continue;
     }
     if (is_split) ++i;
   }
   for (const std::string& word : change.added) out.push_back(shell_quoted(word));
-  return "\n" + purpose + ": " + command_of("") + join(out, " ");
+  return kCommandLine + purpose + ": " + command_of("") + join(out, " ");
 }
 
 }  // namespace ordain

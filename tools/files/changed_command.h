@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace ordain {
@@ -14,14 +13,15 @@ struct CommandChange {
   };
   std::vector<Option> dropped{};
   std::vector<std::string> added{};
-  std::pair<std::string, std::string> scenario{};  // the typed word, and its replacement
 };
 
 // `words` begin with the subcommand, and have a tested program's arguments as values of --arg.
 void remember_command(std::vector<std::string> words);
 
-// Returns a further line for a warning: "\nPURPOSE: ordain run ...". The library has no command,
-// and gets "".
+// Begins a warning's last line, which is printed as it is, so that its command can be copied.
+inline constexpr const char* kCommandLine = "\n  ";
+
+// Returns that line: "PURPOSE: ordain run ...". The library has no command, and gets "".
 std::string changed_command(const std::string& purpose, const CommandChange& change);
 
 }  // namespace ordain

@@ -13,8 +13,8 @@
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_candidates.h"
+#include "tools/files/scenario_guide.h"
 #include "tools/files/scenario_names.h"
-#include "tools/files/starter_scenario.h"
 #include "tools/files/unmet_settings.h"
 #include "tools/files/warnings.h"
 
@@ -170,13 +170,15 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
 Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) {
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
-  const auto fits_swarm = [&](const ScenarioRequest& repaired) {
-    try {
-      load_candidate({find_named_scenario(registry_, path).files.front()}, repaired);
-      return true;
-    } catch (const InputError&) {
-      return false;
-    }
+  const auto trial_of = [this](const ScenarioCandidate& candidate) {
+    return [this, candidate](const ScenarioRequest& changed) {
+      try {
+        load_candidate(candidate, changed);
+        return true;
+      } catch (const InputError&) {
+        return false;
+      }
+    };
   };
   std::exception_ptr error, error_of_substitute;
   for (const ScenarioCandidate& candidate :
@@ -185,7 +187,11 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
     try {
       Scenario out = load_candidate(candidate, expanded);
       if (!warning.empty()) report_warning(warning);
-      if (candidate.is_plain) warn_of_plain_scenario(path, out, expanded, registry_, fits_swarm);
+      if (candidate.is_plain) {
+        const std::string swarm = find_named_scenario(registry_, path).files.front();
+        warn_of_plain_scenario(path, out, expanded, registry_,
+                               trial_of({swarm, "", {{"/reach", "[]"}}}), trial_of(candidate));
+      }
       warn_of_unmet_settings(out, request, registry_);
       return out;
     } catch (const InputError&) {
@@ -216,7 +222,8 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   try {
     out = resolve_with_advice(tree, path, registry_, resolved, &source, &warnings);
   } catch (ScenarioError& error) {
-    if (kind == Source::Kind::scenario && !load_errors(tree, registry_, {}, &source).empty())
+    if (kind == Source::Kind::scenario &&
+        (request.settings.empty() || !load_errors(tree, registry_, {}, &source).empty()))
       error.guide = scenario_guide(tree, registry_);
     throw;
   }

@@ -7,7 +7,6 @@
 #include "sim/base/text.h"
 #include "sim/scenario/pinned_settings.h"
 #include "sim/scenario/setting_names.h"
-#include "sim/scenario/systems.h"
 #include "tools/files/changed_command.h"
 #include "tools/files/scenario_candidates.h"
 #include "tools/files/warnings.h"
@@ -66,32 +65,55 @@ bool has_link_faults(const Scenario& scenario, const std::string& key) {
                      [&](const Value& rule) { return has_key_within(rule.find("link"), key); });
 }
 
-void warn_if_links_differ(const Scenario& scenario, const TreeSetting& setting,
-                          const std::string& key, bool has_own_faults) {
+// All settings of the network share one warning, and one command.
+void warn_if_links_differ(const Scenario& scenario, const SettingList& settings,
+                          bool has_own_faults) {
   const Value& tree = scenario.tree;
   const Value* links = tree.at_pointer("/network/links");
   const bool has_own_links = links != nullptr && links->place.line == 0;  // from an option
-  std::vector<std::string> causes;
+  std::vector<std::string> options, causes;
+  bool by_rules = false, by_swarm = false;
+  std::optional<std::string> delay;  // if the regions override it
+  for (const TreeSetting& setting : settings) {
+    const std::string key = pointer_steps(setting.pointer).back();
+    const bool is_sampled = has_key_within(tree.at_pointer("/swarm/config/~1network~1links"), key);
+    const bool rules =
+        (!has_own_links && has_key_within(links, key)) || (has_own_faults && is_sampled);
+    const bool swarm = !has_own_faults && (is_sampled || has_link_faults(scenario, key));
+    const bool regions =
+        key == "delay" && !has_own_links && has_key_within(tree.find("regions"), "latency");
+    if (rules || swarm || regions) options.push_back(typed_setting(setting));
+    if (regions) delay = setting.value;
+    by_rules |= rules;
+    by_swarm |= swarm;
+  }
   CommandChange change;
-  if ((!has_own_links && has_key_within(links, key)) ||
-      has_key_within(tree.at_pointer("/swarm/config/~1network~1links"), key)) {
+  if (by_rules) {
     causes.emplace_back("the rules in network.links");
     change.added = {"--set", "network.links=[]"};
   }
-  if (key == "delay" && !has_own_links && has_key_within(tree.find("regions"), "latency")) {
+  if (delay) {
     causes.emplace_back("the latencies of the regions");
-    change.added = {"--set", "network.links=[{}]", "--set",
-                    "network.links.0.delay=" + setting.value.value_or("")};
+    change.added = {"--set", "network.links=[{}]", "--set", "network.links.0.delay=" + *delay};
   }
-  if (!has_own_faults && has_link_faults(scenario, key)) {
-    causes.emplace_back("the swarm's link faults");
+  if (by_swarm) {
+    causes.emplace_back("random faults");
     change.dropped = {{"--faults"}, {"--nemesis"}};
     change.added.insert(change.added.end(), {"--faults", "none"});
   }
   if (causes.empty()) return;
-  report_warning(typed_setting(setting) + " may be overridden on some links by " +
-                 join(causes, " and ") +
-                 (is_swept(setting) ? "" : changed_command("for all links", change)));
+  report_warning(
+      join(options, " and ") + " may be overridden on some links by " + join(causes, " and ") +
+      (std::ranges::any_of(settings, is_swept) ? "" : changed_command("to prevent that", change)));
+}
+
+void warn_if_ring_is_listed(const Scenario& scenario, const TreeSetting& size) {
+  const Value* members = scenario.tree.at_pointer("/config/members");
+  if (!lists_ring_members(scenario.protocol) || members == nullptr ||
+      !members->is(Value::Kind::array) || members->place.line == 0)
+    return;
+  report_warning(typed_setting(size) +
+                 R"( does not change the ring, because the scenario lists its "members")");
 }
 
 void warn_if_servers_differ(const Scenario& scenario, const TreeSetting& setting) {
@@ -116,21 +138,23 @@ void warn_if_servers_differ(const Scenario& scenario, const TreeSetting& setting
 void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
                             const Registry& registry) {
   const SettingList settings = resolve_setting_names(request.settings, scenario.tree, registry);
+  SettingList of_network;
   for (size_t i = 0; i < settings.size(); ++i) {
     const TreeSetting& setting = settings[i];
     const std::vector<std::string> steps = pointer_steps(setting.pointer);
     warn_if_replaced(setting, std::span(settings).subspan(i + 1));
     if (!setting.is_named()) warn_if_sampled(scenario, setting);
     if (!setting.is_named() && !is_swept(setting)) continue;  // it only edits the file
-    if (steps.size() == 2 && steps[0] == "network")
-      warn_if_links_differ(scenario, setting, steps[1],
-                           !request.faults.empty() && !is_listed("auto", request.faults));
+    if (steps.size() == 2 && steps[0] == "network") of_network.push_back(setting);
+    if (setting.is_within("nodes")) warn_if_ring_is_listed(scenario, setting);
     if (steps.size() > 1 && steps[0] == "config") warn_if_servers_differ(scenario, setting);
     if (setting.is_named() && setting.is_within("clients") && scenario.groups.size() == 1 &&
         scenario.group().plan.workload.empty())
       report_warning(typed_setting(setting) + " is ignored, because " + scenario.protocol +
                      " takes no clients");
   }
+  warn_if_links_differ(scenario, of_network,
+                       !request.faults.empty() && !is_listed("auto", request.faults));
 }
 
 void warn_of_idle_network(const Scenario& scenario, const ScenarioRequest& request,
@@ -144,35 +168,31 @@ void warn_of_idle_network(const Scenario& scenario, const ScenarioRequest& reque
 
 void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
                             const ScenarioRequest& request, const Registry& registry,
-                            const std::function<bool(const ScenarioRequest&)>& fits_swarm) {
-  const std::string swarm = system_called(registry, word)->swarm;
-  std::vector<std::string> options;
+                            const RequestTrial& fits_swarm, const RequestTrial& fits_plain) {
+  const bool is_ring = lists_ring_members(plain.protocol);
+  std::vector<std::string> unfit;
   CommandChange without;
+  ScenarioRequest fitting = request;
+  fitting.settings.clear();
   for (const TreeSetting& setting : resolve_setting_names(request.settings, plain.tree, registry)) {
-    if (!setting.is_named()) continue;
-    options.push_back(setting.option + " " + shortened(setting.text(), 60));
+    fitting.settings.push_back(setting);
+    if (!(is_ring && setting.is_within("nodes")) && fits_swarm(fitting)) continue;
+    fitting.settings.pop_back();
+    unfit.push_back(setting.option + " " + shortened(setting.text(), 60));
     without.dropped.push_back({setting.option, setting.text()});
   }
-  std::string text = "with " + join(options, " ") + ", " + word +
-                     " stands for a plain cluster under the default swarm, and not for " + swarm;
-  std::vector<std::string> repairs;
-  if (lists_ring_members(plain.protocol) && plain.tree.at_pointer("/config/changes") == nullptr) {
-    text += "; no server joins or leaves";
-    repairs = {"members=servers",
-               R"(changes=[{"after":"1s","leave":"n2"},{"after":"1s","join":"n2"}])"};
-  }
-  if (is_swept(request.settings.back())) return report_warning(text);
-  for (const bool keeps_ranges : {true, false}) {
-    if (!keeps_ranges) repairs.insert(repairs.end(), {"/swarm/config={}", "reach=[]"});
-    ScenarioRequest repaired = request;
-    repaired.add_settings(repairs);
-    if (!fits_swarm(repaired)) continue;
-    CommandChange change{.scenario = {word, swarm}};
-    for (const std::string& repair : repairs)
-      change.added.insert(change.added.end(), {"--set", repair});
-    return report_warning(text + changed_command("for that swarm", change));
-  }
-  report_warning(text + changed_command("for that swarm, unchanged", without));
+  const bool has_joins = is_ring && plain.tree.at_pointer("/config/changes") != nullptr;
+  const std::string text = "the usual scenario of " + word + " does not fit " + join(unfit, " ") +
+                           ", so Ordain uses a cluster with default settings" +
+                           (is_ring && !has_joins ? ", in which no server joins or leaves" : "");
+  if (has_joins || is_swept(request.settings.back())) return report_warning(text);
+  const std::string joins = R"(changes=[{"after":"1s","leave":"n2"},{"after":"1s","join":"n2"}])";
+  ScenarioRequest with_joins = request;
+  with_joins.add_settings({joins});
+  report_warning(text +
+                 (is_ring && fits_plain(with_joins)
+                      ? changed_command("to let one leave and join", {.added = {"--set", joins}})
+                      : changed_command("for the usual scenario", without)));
 }
 
 }  // namespace ordain

@@ -8,6 +8,9 @@
 
 namespace ordain {
 
+// Returns whether a scenario loads with the request.
+using RequestTrial = std::function<bool(const ScenarioRequest&)>;
+
 // `scenario` was loaded with `request`.
 void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
                             const Registry& registry);
@@ -16,9 +19,8 @@ void warn_of_idle_network(const Scenario& scenario, const ScenarioRequest& reque
                           const Registry& registry);
 
 // The settings have replaced the main swarm of the system `word` by the generated `plain`.
-// `fits_swarm` returns whether that swarm loads with a request.
 void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
                             const ScenarioRequest& request, const Registry& registry,
-                            const std::function<bool(const ScenarioRequest&)>& fits_swarm);
+                            const RequestTrial& fits_swarm, const RequestTrial& fits_plain);
 
 }  // namespace ordain

@@ -47,13 +47,16 @@ std::string reason_for_lack(NemesisKind kind, const Evidence& runs) {
   if (is({partition, hold, loss, duplicate, corrupt, delay, reset})) return "it met no message";
   if (is({disk, disk_error, disk_full, disk_stuck})) return "it met no write to a disk";
   if (kind == NemesisKind::truncate) return "no stopped server had a file or an unfinished append";
+  if (kind == wipe && in_all(kSingleServer))
+    return "by default, only a minority of the servers may lose data, and there is only one";
   if (is({wipe, bitflip})) return "no stopped server had such data to lose within /disk/budget";
   if (kind == byzantine) return "the cluster is too small to tolerate one; try byzantine=1";
   return "no server was ready for it before the faults ended";
 }
 
 std::string unmet_reason(const FaultSelection& named, NemesisKind kind, const Evidence& runs) {
-  return (named.is_exact() ? "" : "the seed did not sample it, or ") + reason_for_lack(kind, runs) +
+  const bool is_certain = named.is_exact() && !named.has(NemesisKind::automatic);
+  return (is_certain ? "" : "the seed did not sample it, or ") + reason_for_lack(kind, runs) +
          (runs.fault_kinds.contains(kViolated) ? ", or a violation ended the run first" : "");
 }
 
@@ -161,16 +164,18 @@ std::string added_faults_warning(const FaultSelection& named, const Scenario& sc
                                  const Evidence& runs) {
   if (named.all().empty() || named.has(NemesisKind::automatic)) return "";
   std::vector<std::string> added;
-  std::string reason = "it keeps the runs of earlier releases";
+  std::string reason = "unlike --faults, it does not rule out other faults";
   if (!named.is_exact()) added = fault_account::kept_by_nemesis(named, scenario);
   for (const SelectedFault& fault : named.all()) {
     const NemesisKind stop = needed_stop(fault.row->kind, scenario.nodes.subject());
-    if (stop == NemesisKind::none || is_listed(word_for_kind(stop), added)) continue;
+    if (stop == NemesisKind::none || named.has(stop) || is_listed(word_for_kind(stop), added))
+      continue;
     added.push_back(word_for_kind(stop));
     if (added.size() == 1) reason = fault.word + " needs a restart";
   }
   if (named.is_exact() && runs.fault_kinds.contains("shutdown") &&
-      (!added.empty() || named.has(NemesisKind::byzantine))) {
+      named.has_any({NemesisKind::wipe, NemesisKind::bitflip, NemesisKind::truncate,
+                     NemesisKind::disk_full, NemesisKind::byzantine})) {
     reason = (added.empty() ? "" : reason + ", and ") +
              "the liveness check stops damaged and Byzantine servers";
     added.emplace_back("shutdown");

@@ -64,6 +64,32 @@ case_textbook_experiment() { # slow cpu=60
   for repro in found/*.json; do exits 0 "$ORDAIN" replay "$repro" --strict; done
 }
 
+# One remark names all faults that the protocol does not tolerate. Deadlines get one too.
+case_remarks() {
+  exits 0,1 "$ORDAIN" run 3pc --faults loss,crash,pause --duration 1s --format json
+  warns 'does not claim to tolerate loss, pause here'
+  exits 0,1 "$ORDAIN" run raft/swarm_availability --faults crash --duration 1s --format json
+  warns 'has deadlines'
+}
+
+# A report has the option's words, and names no rule that the user did not write.
+case_words_of_reports() {
+  exits 0 "$ORDAIN" run ping/happy --faults drop --loss 20% --seed 1
+  grep -qE '^faults +[0-9]+ lost messages$' stdout
+  exits 0 "$ORDAIN" run raft --faults none --duration 2s \
+    --set 'faults=[{"at": "1s", "kill": "all", "for": "500ms"}]'
+  grep -q 'servers are killed together' stdout
+  exits 0 "$ORDAIN" fuzz raft/swarm --faults crash,pause --duration 2s --runs 4 --format json
+  holds 'not r["scenarios"][0]["faults_without_effect"]'
+}
+
+# Several kinds together leave a story's operations room to succeed.
+case_room_for_progress() {
+  exits 0 "$ORDAIN" fuzz raft/put_crash_get --faults crash,partition,loss --runs 40 --jobs 1 \
+    --format json
+  holds 'r["scenarios"][0]["operations"]["ok"] >= 64' # four fifths
+}
+
 # A saved run keeps its faults and its servers.
 case_saved_run() {
   exits 0 "$ORDAIN" run raft --faults crash,delay,loss --save-repro saved.json
@@ -76,6 +102,10 @@ case_words() {
   warns 'use partition'
   exits 2 "$ORDAIN" run raft --faults crahs
   warns 'did you mean "crash"'
+  exits 2 "$ORDAIN" test -w echo --bin /bin/true --faults partition pause
+  warns 'write --faults partition,pause'
+  exits 2 "$ORDAIN" run raft --faults loss=10%
+  warns 'use --loss'
   exits 2 "$ORDAIN" run raft --faults none,crash
   exits 2 "$ORDAIN" run raft --faults crash --nemesis pause
   exits 2 "$ORDAIN" run raft --nemesis crash
