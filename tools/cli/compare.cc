@@ -56,6 +56,45 @@ void warn_of_spared_variants(const Scenario& scenario, const std::vector<Contend
   }
 }
 
+// The scenario's faults were chosen for its own protocol.
+void warn_of_intolerant_variants(const Comparison& comparison,
+                                 const std::vector<Conclusion>& conclusions) {
+  for (size_t i = 0; i < conclusions.size(); ++i) {
+    if (conclusions[i].status() != api::Status::failed) continue;
+    const Scenario variant = api::prepare_compared(bound_registry(), comparison.scenario,
+                                                   comparison.contenders[i], comparison.first)
+                                 .scenario;
+    if (variant.protocol == comparison.scenario.protocol) continue;
+    std::vector<std::string> words = fault_words(TestSubject::protocol);
+    std::erase_if(words, [&](const std::string& word) {
+      return !conclusions[i].evidence.fault_kinds.contains(word);
+    });
+    warn_of_intolerance({words, TestSubject::protocol, {}, FaultOption::faults}, variant);
+  }
+}
+
+// A swarm's faults may wait for facts that only its own protocol has.
+void require_common_faults(const Comparison& comparison) {
+  const Scenario& scenario = comparison.scenario;
+  const auto fits_all = [&](const std::vector<std::string>& faults) {
+    try {
+      const Scenario tried = faults.empty() ? scenario
+                                            : resolve_request(scenario.tree, scenario.source,
+                                                              bound_registry(), {.faults = faults});
+      for (const ContenderName& variant : comparison.contenders)
+        api::prepare_compared(bound_registry(), tried, variant, comparison.first);
+      return true;
+    } catch (const InputError&) {
+      return false;
+    }
+  };
+  if (scenario.swarm.empty() || fits_all({}) || !fits_all({"crash"})) return;
+  throw InputError(
+      "--compare",
+      Problem{"", "the random faults of " + scenario.name + " do not fit every variant", "",
+              "choose others, as with --faults crash"});
+}
+
 }  // namespace
 
 std::vector<std::string> split_at_commas(const std::string& text) {
@@ -86,6 +125,7 @@ std::vector<ContenderName> parse_contenders(const std::vector<std::string>& word
 }
 
 int compare(const Comparison& comparison) {
+  require_common_faults(comparison);
   const Stopwatch stopwatch;
   ProgressDisplay display(comparison.output.quiet);
   std::vector<Conclusion> of_variants;
@@ -98,6 +138,7 @@ int compare(const Comparison& comparison) {
                       &of_variants);
   display.finish();
   warn_of_spared_variants(comparison.scenario, outcome.variants, of_variants);
+  warn_of_intolerant_variants(comparison, of_variants);
   warn_of_faults(comparison.request.selected_faults(), comparison.scenario,
                  outcome.conclusion.evidence);
   const Conclusion failures = failures_of_variants(comparison, outcome.variants, of_variants);

@@ -63,11 +63,18 @@ std::string left_out_text(const std::string& name, const Contender& contender) {
 }
 
 std::vector<std::string> compare_notes(const CompareReport& report) {
-  std::vector<std::string> out;
+  std::vector<std::string> out, waited;
   for (const Contender& c : report.contenders) {
     if (!c.config.empty()) out.push_back(c.heading + " is " + c.protocol + " with " + c.config);
     if (!c.left_out.empty()) out.push_back(left_out_text(c.heading, c));
+    const size_t all = c.measures.latencies_ns.size(), counted = c.measures.message_delays.size();
+    if (counted < all)
+      waited.push_back(std::to_string(all - counted) + " of " + std::to_string(all) + " in " +
+                       c.heading);
   }
+  if (!waited.empty())
+    out.push_back("Round trips omit the operations that waited for a timer or another operation: " +
+                  join(waited, ", ") + ".");
   return out;
 }
 

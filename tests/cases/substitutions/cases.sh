@@ -4,7 +4,7 @@
 # follow STATUSES [WORD...] runs the command of the last warning, which must need no further one.
 follow() {
   local words
-  words=$(sed -n 's/^warning: .*: ordain //p' stderr | tail -n 1)
+  words=$(sed -n 's/^  .*: ordain //p' stderr | tail -n 1)
   [[ -n $words ]] || fail 'no warning has a command'
   eval "exits $1 \"\$ORDAIN\" $words ${*:2}"
   ! grep ': ordain ' stderr || fail 'the printed command gets advice too'
@@ -13,14 +13,15 @@ follow() {
 # A size that selects another scenario says so. In the printed command, servers join the ring.
 case_size_selects_a_plain_cluster() { # slow
   exits 0 "$ORDAIN" run hashing --nodes 7 --seed 1 --format json
-  grep -q -- '--nodes 7, hashing stands for a plain cluster' stderr
+  grep -q -- 'hashing does not fit --nodes 7, .* no server joins' stderr
   follow 0
   holds 'r["probes"]["keys_taken_over"] > 0'
-  exits 0 "$ORDAIN" validate paxos --nodes=3 --print
+  exits 0 "$ORDAIN" validate paxos --nodes=3 --loss 25% --print
+  grep -q 'does not fit --nodes 3, so' stderr
   follow 0
-  holds 'r["nodes"] == 3 and r["config"] == {"answer_learned": False}'
+  holds 'r["network"]["loss"] == "25%" and r["config"] == {"answer_learned": False}'
   exits 0 "$ORDAIN" validate raft --set heartbeat=120ms
-  grep -q 'with --set heartbeat=120ms, raft stands for' stderr
+  grep -q 'raft does not fit --set heartbeat=120ms' stderr
   exits 0 "$ORDAIN" validate paxos --nodes 7
   [[ ! -s stderr ]]
 }
@@ -41,6 +42,20 @@ case_overridden_delay() { # slow
     follow 0,1,4
     holds "$delays == {7000000}"
   done
+}
+
+# The network's options share one warning, whose command needs no other.
+case_one_warning_for_links() {
+  exits 0 "$ORDAIN" validate 2pc --delay 10ms --loss 5%
+  [[ $(grep -c ^warning stderr) == 1 ]]
+  follow 0
+}
+
+# The command that replaces --nemesis none does not bring back the file's crash.
+case_none_stays_none() {
+  exits 0 "$ORDAIN" run raft/leader_crash --nemesis none --format json
+  follow 0
+  holds 'not r["faults"].get("crash")'
 }
 
 # A value that another option, the swarm or a server replaces holds in the printed command.
@@ -65,6 +80,8 @@ case_replaced_setting() {
 case_idle_setting() {
   exits 0 "$ORDAIN" validate mapreduce/crash --set clients=7
   grep -q 'clients=7 is ignored' stderr
+  exits 0 "$ORDAIN" validate hashing/methods --nodes 20
+  grep -q -- '--nodes 20 does not change the ring' stderr
   echo '{"protocol": "placement", "nodes": 2, "config": {"keys": 10}}' >silent.json
   exits 0,4 "$ORDAIN" run silent.json --seed 1 --loss 5% --format json
   grep -q -- '--loss 5% had no effect' stderr
@@ -97,6 +114,14 @@ case_own_hops() {
   grep -q '(crash) took effect in no run of three_phase_commit' stderr
 }
 
+# If a swarm's faults rule a variant out, the error names faults that fit.
+case_faults_of_one_variant() {
+  compare=("$ORDAIN" run raft --compare 'raft,multi_paxos' --duration 2s --jobs 1)
+  exits 2 "${compare[@]}"
+  grep -q -- '--faults crash$' stderr
+  exits 0 "${compare[@]}" --faults crash
+}
+
 # A failed comparison's command repeats the variant's run, with its settings.
 case_failed_comparison() { # slow cpu=30
   compare=("$ORDAIN" run 2pc --jobs 1 --compare 'two_phase_commit,3pc:{"timeout":"190ms"}')
@@ -111,4 +136,5 @@ case_failed_comparison() { # slow cpu=30
   exits 1 "${compare[@]}" --seed "$seed"
   grep -q "3pc, seed $seed: $property violated" stdout
   grep -qF -- "$again" stdout
+  grep -q 'three_phase_commit does not claim to tolerate' stderr
 }
