@@ -4,7 +4,8 @@ import math
 
 SYNONYMS = {'drop': 'loss', 'power-loss': 'crash', 'process-kill': 'kill'}
 DROPS = {'loss': 'loss', 'partition': 'partition', 'checksum': 'corrupt'}
-DAMAGE = {'bit_rot': 'bitflip', 'torn_write': 'truncate'}
+DAMAGE = {'bit_rot': 'bitflip', 'torn_write': 'truncate', 'stall': 'disk', 'changed': 'disk',
+          'lying_fsync': 'lying_fsync'}
 
 
 def is_server(node):
@@ -22,9 +23,9 @@ class Trace:
     def faults(self):
         """Returns the faults that certainly took effect, and those that may have."""
         certain, possible, holds = set(), set(), {}
-        # The liveness phase cuts off the nodes that it shuts down, such as an operator.
-        shut_down = {e['node'] for e in self.events[len(self.before_healing):]
-                     if e['kind'] == 'crash'}
+        # The liveness phase cuts off the nodes that it stops or leaves down, such as an operator.
+        last = {e['node']: e['kind'] for e in self.events if e['kind'] in ('crash', 'start')}
+        shut_down = {node for node, kind in last.items() if kind == 'crash'}
         for e in self.events:
             kind = e['kind']
             if kind == 'crash' and is_server(e['node']):
@@ -36,9 +37,13 @@ class Trace:
                 (certain if 'strike' in e else possible).add(kind)
             elif kind == 'partition':
                 possible.add(kind)
+            elif kind == 'link' and not e.get('selects'):
+                certain.add('link')
             elif kind == 'drop':
                 if e['event'] < len(self.before_healing) or not {e['node'], e['peer']} & shut_down:
                     certain.add(DROPS.get(e['cause']))
+                elif any(map(is_server, {e['node'], e['peer']} & shut_down)):
+                    certain.add('shutdown')
             elif kind == 'disk_fault':
                 certain.add('wipe' if e.get('wiped') else DAMAGE.get(e['fault']))
             elif kind == 'release':

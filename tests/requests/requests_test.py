@@ -20,7 +20,7 @@ from observed import SYNONYMS, Trace
 SYSTEMS = ['raft', 'paxos', '2pc', '3pc', 'hashing', 'sharding', 'mapreduce', 'spark']
 SHARED_WORDS = ['partition', 'pause', 'clock', 'loss', 'duplicate', 'slow', 'corrupt', 'power-loss',
                 'process-kill']
-WORDS = SHARED_WORDS + ['crash', 'kill', 'drop', 'delay', 'hold', 'wipe']
+WORDS = SHARED_WORDS + ['crash', 'kill', 'drop', 'delay', 'hold', 'wipe', 'link', 'disk', 'bitflip']
 COMPARED = [('raft/leader_crash', 'raft'), ('raft/leader_crash', 'multi_paxos'),
             ('2pc/coordinator_crash', '2pc'), ('2pc/coordinator_crash', '3pc'),
             ('2pc', '2pc'), ('2pc', '3pc'), ('raft', 'raft'), ('hashing', 'hashing')]
@@ -42,7 +42,9 @@ class Run:
                 self.trace = Trace(json.loads(b'[' + b','.join(lines) + b']'))
 
     def warns(self, beginning):
-        return any(warning.startswith(beginning) for warning in self.warnings)
+        """Several options may share a warning: "--loss 5% and --delay 7ms may be ..."."""
+        pattern = r'(--\S+ \S+ and )*' + re.escape(beginning)
+        return any(re.match(pattern, warning) for warning in self.warnings)
 
 
 def generate(number):
@@ -71,12 +73,14 @@ def check_faults(run, option, options, counts):
     added = (possible if option == '--faults' else certain) - {SYNONYMS.get(w, w) for w in words}
     if options.get('--loss', '0%') != '0%':
         added.discard('loss')
+    if 'corrupt' in words:
+        added.discard('link')  # a link fault raises the rate
     if option == '--nemesis' and 'power-loss' in words:
         added.discard('truncate')  # this option's power loss may tear a write
     named = re.findall(option + r' also injected ([^:]*):', run.errors)
     named = {SYNONYMS.get(word, word) for word in ', '.join(named).split(', ') if word}
-    if option == '--faults':  # a wiped server must be down, and may be unable to rejoin
-        named &= {'crash', 'kill', 'shutdown'} if 'wipe' in words else set()
+    if option == '--faults':  # a damaged server must be down, and may be unable to rejoin
+        named &= {'crash', 'kill', 'shutdown'} if {'wipe', 'bitflip'} & set(words) else set()
     if added - named:
         yield f'it added {sorted(added - named)}'
 
@@ -86,7 +90,7 @@ def check_settings(run, options, counts):
     words = options.get('--faults', options.get('--nemesis', 'auto')).split(',')
     checks = {
         '--nodes': trace.has_servers,
-        '--delay': lambda value: trace.has_delay(int(value[:-2]) * MS),
+        '--delay': lambda value: 'link' in words or trace.has_delay(int(value[:-2]) * MS),
         '--loss': lambda value: bool({'loss', 'drop'} & set(words)) and value == '0%' or
         trace.has_loss(int(value[:-1]) / 100,
                        value == '0%' or not {'loss', 'drop', 'auto'} & set(words)),
@@ -143,6 +147,10 @@ def check_comparison(program, number):
               'message_delays': percentiles(hops for _, hops in counted)}
     problems = [f'{key} is {stated[key]}, but the trace has {value}'
                 for key, value in wanted.items() if stated[key] != value]
+    table = subprocess.run([program, *words], capture_output=True, text=True, check=False).stdout
+    omitted = re.search(r'another operation: (\d+) of', ' '.join(table.split()))
+    if (int(omitted[1]) if omitted else 0) != len(operations) - len(counted):
+        problems.append(f'it does not say that {len(operations) - len(counted)} have no hops')
     if run.trace.has_delay(delay * MS):
         problems += [f'{hops} hops cannot take {latency} ns'
                      for latency, hops in counted if hops * delay * MS > latency][:1]
