@@ -83,7 +83,8 @@ void warn_of_omitted_swarms(const Registry& registry, const std::vector<Campaign
     const bool is_changed = change != RequestedChange::none;
     if (wants_all && !is_changed && !main.scenario.group().plan.mutants.empty()) continue;
     const std::string swarms = "these swarms of " + main.path;
-    if (change == RequestedChange::scenario || (is_changed && wants_all)) {
+    const bool is_generated = main.scenario.source == main.path;
+    if (change == RequestedChange::scenario || is_generated || (is_changed && wants_all)) {
       report_warning(swarms +
                      " need their own faults and settings, and are left out: " + join(names, ", "));
       continue;

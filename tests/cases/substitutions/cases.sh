@@ -16,6 +16,8 @@ case_size_selects_a_plain_cluster() { # slow
   grep -q -- 'hashing does not fit --nodes 7, .* no server joins' stderr
   follow 0
   holds 'r["probes"]["keys_taken_over"] > 0'
+  exits 0 "$ORDAIN" fuzz hashing --nodes 7 --runs 4 --jobs 1
+  grep -q 'need their own faults and settings' stderr # so --seed random would add no swarm
   exits 0 "$ORDAIN" validate paxos --nodes=3 --loss 25% --print
   grep -q 'does not fit --nodes 3, so' stderr
   follow 0
