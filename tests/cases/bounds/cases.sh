@@ -112,6 +112,15 @@ case_timer_by_its_name() { # slow cpu=40
   says 'ballot_alarm timer fires'
 }
 
+# The summary of a stuck run does not name the runner's own timer.
+case_timer_of_a_stuck_run() { # slow cpu=30
+  exits 0 "$ORDAIN" lab new raft --lang python
+  sed -i '1a import select' node.py
+  echo '    while not select.select([0], [], [], 0.5)[0]: pass' >>node.py
+  exits 1 "$ORDAIN" run raft/scenarios/first_election.json "${node[@]}"
+  says 'only the program timer of n0'
+}
+
 # If two logs differ in an entry, the feedback has both commands.
 case_both_entries_in_feedback() { # slow cpu=40
   grade_raft 7 's/entries\[previous - /entries[previous + 1 - /'
