@@ -95,34 +95,49 @@ std::string join(const std::vector<std::string>& parts, std::string_view separat
   return out;
 }
 
+namespace {
+
+size_t edit_distance(std::string_view word, std::string_view other) {
+  const size_t rows = word.size(), columns = other.size();
+  std::vector<std::vector<size_t>> d(rows + 1, std::vector<size_t>(columns + 1));
+  for (size_t i = 0; i <= rows; ++i) d[i][0] = i;
+  for (size_t j = 0; j <= columns; ++j) d[0][j] = j;
+  for (size_t i = 1; i <= rows; ++i) {
+    for (size_t j = 1; j <= columns; ++j) {
+      const size_t change = word[i - 1] == other[j - 1] ? 0 : 1;
+      d[i][j] = std::min({d[i - 1][j] + 1, d[i][j - 1] + 1, d[i - 1][j - 1] + change});
+      if (i > 1 && j > 1 && word[i - 1] == other[j - 2] && word[i - 2] == other[j - 1]) {
+        d[i][j] = std::min(d[i][j], d[i - 2][j - 2] + 1);
+      }
+    }
+  }
+  return d[rows][columns];
+}
+
+// Two edits already make another word, such as "clocks" of "checks", unless both begin alike.
+bool may_be_typo(std::string word, std::string meant) {
+  for (std::string* text : {&word, &meant}) {
+    for (char& c : *text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  }
+  const size_t distance = edit_distance(word, meant);
+  return distance <= (meant.starts_with(word.substr(0, 3)) ? 1 + word.size() / 6 : 1) &&
+         distance < std::max(word.size(), meant.size());
+}
+
+}  // namespace
+
 std::optional<std::string> nearest(std::string_view word, const std::vector<std::string>& known) {
   // Bounded: a hostile 4 MB key must not cost a quadratic table.
   if (word.empty() || word.size() > 64) return std::nullopt;
   std::optional<std::string> best;
   size_t best_distance = SIZE_MAX;
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
   for (const std::string& candidate : known) {
     if (candidate.ends_with("." + std::string(word))) return candidate;  // "fig8" for "rf.fig8"
-    const size_t rows = word.size(), columns = candidate.size();
-    std::vector<std::vector<size_t>> d(rows + 1, std::vector<size_t>(columns + 1));
-    for (size_t i = 0; i <= rows; ++i) d[i][0] = i;
-    for (size_t j = 0; j <= columns; ++j) d[0][j] = j;
-    for (size_t i = 1; i <= rows; ++i) {
-      for (size_t j = 1; j <= columns; ++j) {
-        const size_t change = lower(word[i - 1]) == lower(candidate[j - 1]) ? 0 : 1;
-        d[i][j] = std::min({d[i - 1][j] + 1, d[i][j - 1] + 1, d[i - 1][j - 1] + change});
-        if (i > 1 && j > 1 && word[i - 1] == candidate[j - 2] && word[i - 2] == candidate[j - 1]) {
-          d[i][j] = std::min(d[i][j], d[i - 2][j - 2] + 1);
-        }
-      }
-    }
-    const size_t distance = d[rows][columns];
-    // Two edits already make another word, such as "clocks" of "checks", unless both begin alike.
-    const bool begins_alike = candidate.starts_with(word.substr(0, 3));
-    if (distance > (begins_alike ? 1 + rows / 6 : 1)) continue;
+    if (!may_be_typo(std::string(word), candidate)) continue;
+    const size_t distance = edit_distance(word, candidate);
     // Letters get lost more often than they change: "sed" is rather "seed" than "set".
-    const bool as_near = distance == best_distance && best && columns > best->size();
-    if ((distance < best_distance && distance < std::max(rows, columns)) || as_near) {
+    const bool as_near = distance == best_distance && best && candidate.size() > best->size();
+    if (distance < best_distance || as_near) {
       best_distance = distance;
       best = candidate;
     }

@@ -21,6 +21,11 @@ TEST(Nearest, ForgivesMoreInLongWords) {
   EXPECT_EQ(nearest("parttions", kKeys), "partition");
 }
 
+TEST(Nearest, ForgivesCaseButPrefersTheClosestWord) {
+  EXPECT_EQ(nearest("CRASH", {"crash"}), "crash");
+  EXPECT_EQ(nearest("crsh", {"CRASH", "crash"}), "crash");
+}
+
 TEST(Nearest, FindsNothingForAWordThatIsNoTypo) {
   EXPECT_EQ(nearest("banana", kKeys), std::nullopt);
   EXPECT_EQ(nearest("checks", {"clocks"}), std::nullopt);
