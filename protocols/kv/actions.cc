@@ -27,10 +27,15 @@ StoryOperation read_cas_entry(ActionReader& in) {
   const At& at = in.argument();
   if (at.value.keys.size() != 1 || !at.value.items[0].is(Value::Kind::array) ||
       at.value.items[0].items.size() != 2) {
-    in.expected(at, "one key with its old and new value");
+    in.expected(at, "one key with its old and new value (not null)");
     return {};
   }
   const At pair = at.key(0);
+  if (pair.value.items[0].is(Value::Kind::null)) {
+    in.reading().problem(pair, "cas cannot create a key", "",
+                         R"(write its first value with "put")");
+    return {};
+  }
   StoryOperation out{Function::cas, in.member_key(at, 0), in.value(pair.element(0)),
                      in.value(pair.element(1))};
   out.parts.add({PartKind::compare, true, out.key, out.value});

@@ -194,7 +194,8 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
   if (text == "coordinator") {
     return reading.problem(at, "no node is the fixed coordinator",
                            R"(name a server, as in a story's {"crash": "n1"}, {"restart": "n1"})",
-                           "or interrupt the first transaction, which then may not commit, " +
+                           R"(a transaction's "to" chooses it; or interrupt a transaction with )"
+                           "an entry directly after it, " +
                                with_example("coordinator", at.value));
   }
   std::vector<std::string> known = region_names(reading.nodes());

@@ -68,7 +68,6 @@ constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
     {"partition", "", "/faults/0/partition", R"({"isolate": ["n1", "n2"]})"},
     {"when", "message sent received to", "/faults/0/when",
      R"({"sent": "RequestVote", "to": "n2"})"},
-    {"when", "", "/faults/0/when", R"({"fact": "recovered", "node": "n1"})"},
     {"ends", "", "/faults/0/hold", R"({"from": "n1", "to": "n2"})"},
     {"hold", "", "/faults/0/hold", R"({"message": "RequestVote", "from": "n1", "to": "n2"})"},
     {"drop", "", "/faults/0/drop", R"({"message": "RequestVote", "to": "n3", "first": 2})"},
@@ -101,7 +100,7 @@ std::string listed_example(std::string_view topic, const Value& written) {
       return std::string(example.text);
     }
   }
-  return "";
+  return topic == "when" ? R"({"fact": NAME, "node": "n1"})" : "";  // no fact suits all protocols
 }
 
 // Leaves out defaults that only stand for "not set", which the table would refuse.

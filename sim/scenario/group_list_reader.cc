@@ -45,11 +45,14 @@ std::vector<const Value*> GroupListReader::read(const At& root) {
   } else {
     const At groups = top_.groups.at();
     if (!groups.value.is(Value::Kind::object) || groups.value.keys.empty()) {
-      reading_.expected(groups, "an object with at least one group");
-    } else {
-      for (size_t i = 0; i < groups.value.items.size(); ++i) {
-        read_alike_groups(groups.key(i), groups.value.keys[i].name);
-      }
+      reading_.problem(groups,
+                       "expected an object with at least one group, got " + describe(groups.value),
+                       R"(a group is a cluster with its own "protocol" and "nodes")",
+                       R"(for single servers, use "nodes" instead)");
+      return configs_;
+    }
+    for (size_t i = 0; i < groups.value.items.size(); ++i) {
+      read_alike_groups(groups.key(i), groups.value.keys[i].name);
     }
     read_whole(root);
   }

@@ -1,6 +1,8 @@
 #include "sim/scenario/key_advice.h"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -27,6 +29,35 @@ void rename_in_setting(TreeSetting& setting, const std::string& from, const std:
   setting.pointer.pop_back();
   if (setting.value) setting.value = replace_all(*setting.value, to_json(from), to_json(to));
 }
+
+size_t count_values(const Value& tree) {
+  size_t out = 1;
+  for (const Value& item : tree.items) out += count_values(item);
+  return out;
+}
+
+// Reads a job's files once for all trials.
+class TrialInputs : public InputSource {
+ public:
+  explicit TrialInputs(InputSource* files) : files_(files) {}
+  std::shared_ptr<const Input> given(const std::string& name) override {
+    if (!given_.contains(name)) given_.emplace(name, files_->given(name));
+    return given_.at(name);
+  }
+  Input find(const std::string& pattern, Problem& problem) override {
+    if (!found_.contains(pattern)) {
+      Input input = files_->find(pattern, problem);
+      found_.try_emplace(pattern, std::move(input), problem);
+    }
+    problem = found_.at(pattern).second;
+    return found_.at(pattern).first;
+  }
+
+ private:
+  InputSource* files_;
+  Inputs given_;
+  std::map<std::string, std::pair<Input, Problem>> found_;
+};
 
 // The input as the user wrote it, before it was brought into the standard form.
 struct WrittenInput {
@@ -83,16 +114,20 @@ struct WrittenInput {
 };
 
 std::vector<Problem> with_verified_advice(const ScenarioError& error, const WrittenInput& input) {
-  constexpr size_t kMostTried = 10, kShortList = 16;
+  constexpr size_t kMostTried = 10, kValuesTried = 10'000, kShortList = 16;
+  // Each trial loads the whole file, so a large one gets advice for fewer keys.
+  const size_t most = std::clamp<size_t>(kValuesTried / count_values(input.tree), 1, kMostTried);
   std::vector<Problem> problems = error.problems();
   size_t tried = 0;
+  std::string
+      list;  // a long one would hide advice, so it waits for a key of its object without any
   for (const detail::UnknownKey& unknown : error.unknown_keys) {
     for (Problem& problem : problems) {
       if (problem.place != unknown.place || problem.message != unknown.message) continue;
-      problem.suggestion = tried++ < kMostTried ? input.advice_for(unknown) : "";
-      if (!problem.suggestion.empty() && error.unknown_keys.size() == 1 &&
-          unknown.known.size() > kShortList)
-        problem.allowed.clear();  // a long list would hide the advice
+      problem.suggestion = tried++ < most ? input.advice_for(unknown) : "";
+      if (!problem.allowed.empty()) list = std::exchange(problem.allowed, "");
+      if (problem.suggestion.empty() || unknown.known.size() <= kShortList)
+        problem.allowed = std::exchange(list, "");
     }
   }
   return problems;
@@ -152,8 +187,10 @@ Scenario resolve_with_advice(const Value& tree, const std::string& source, const
     return resolve_request(tree, source, registry, request, files, warnings);
   } catch (const ScenarioError& error) {
     if (error.unknown_keys.empty()) throw;
-    throw ScenarioError(error.source(),
-                        key_advice::with_verified_advice(error, {tree, registry, request, files}));
+    key_advice::TrialInputs inputs(files);
+    const key_advice::WrittenInput input{tree, registry, request,
+                                         files != nullptr ? &inputs : nullptr};
+    throw ScenarioError(error.source(), key_advice::with_verified_advice(error, input));
   }
 }
 

@@ -30,7 +30,7 @@ struct ScenarioError : InputError {
         unknown_keys(detail::UnknownKey::all_of(reading)) {}
 
   std::vector<detail::UnknownKey> unknown_keys;
-  std::string guide;  // whole lines with valid input, to print once below the problems
+  std::string guide;  // whole lines with valid input, to print once with the problems
 };
 
 // Returns the guide of a ScenarioError, and "" for another error.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 
 namespace ordain {
 namespace {
@@ -19,8 +20,10 @@ std::string allowed_nodes(const Groups& nodes) {
     const std::string first = (group.name.empty() ? "" : group.name + '.') + kind;
     if (count == 0) return;
     const uint32_t low = kind == 'n' && group.naming.from_zero ? 0 : 1, high = low + count - 1;
-    out.push_back(first + std::to_string(low) +
-                  (count == 1 ? "" : " to " + first + std::to_string(high)));
+    // The loader assumes the largest number if "nodes" is missing.
+    const std::string rest =
+        count == kMaxNodes ? " and so on" : " to " + first + std::to_string(high);
+    out.push_back(first + std::to_string(low) + (count == 1 ? "" : rest));
   };
   for (const Group& group : nodes) {
     const auto& hosts = group.naming.servers;

@@ -36,12 +36,12 @@ std::string full_mutant_name(const std::string& word, const Scenario& scenario,
                      Problem{"", missing, "it belongs to " + other.name,
                              "try `ordain fuzz " + other.name + " --mutant " + word + "`"});
   }
-  throw InputError("--mutant", Problem{"", missing,
-                                       known.empty() ? "it has none"
-                                       : known.size() > kMostListedMutants
-                                           ? "see `ordain list mutants " + scenario.protocol + "`"
-                                           : "one of: " + join(known, ", "),
-                                       did_you_mean(short_mutant_name(word), known)});
+  Problem problem{"", missing, "", did_you_mean(short_mutant_name(word), known)};
+  if (problem.suggestion.empty() || known.size() <= kMostListedMutants)
+    problem.allowed = known.empty() ? "it has none" : "one of: " + join(known, ", ");
+  if (problem.suggestion.empty() && !known.empty())
+    problem.suggestion = "`ordain list mutants " + scenario.protocol + "` describes them";
+  throw InputError("--mutant", problem);
 }
 
 // Returns the object that has the group's settings. An entry with a count numbers its groups.

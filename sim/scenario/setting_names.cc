@@ -116,6 +116,7 @@ std::string advice_for(const TreeSetting& unknown, const Value& tree, const Prot
   std::string out = "for example: --set network.loss=5%";
   if (protocol != nullptr && protocol->config)
     out += "; the settings of " + protocol->name + ": " + join(protocol->config->keys(), ", ");
+  if (protocol != nullptr) out += "; `ordain list " + usual_name(*protocol) + "` has its scenarios";
   return out + "; scenarios/REFERENCE.md lists all keys";
 }
 

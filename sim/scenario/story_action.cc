@@ -204,8 +204,9 @@ class StoryActionReader final : public ActionReader {
         suggestion = R"(write "nodes": )" + std::to_string(plan_.servers + 1) +
                      ", which also counts the servers that join later";
       }
-      others.insert(others.begin(), "n" + std::to_string(first_number()) + " to n" +
-                                        std::to_string(first_number() + plan_.servers - 1));
+      Group servers{"", 0, plan_.servers, 0, Group::kEverybody};
+      servers.naming = naming_;
+      others.insert(others.begin(), allowed_nodes(Groups({servers})));
     }
     reading_.problem(at, "expected a server, got " + describe(at.value),
                      "one of: " + join(others, ", "), suggestion);
@@ -285,7 +286,9 @@ class StoryActionReader final : public ActionReader {
         }
       }
     } else {
-      const char* more = action_.returns == ActionReturns::named ? R"(, or {"KEY": VALUE})" : "";
+      const std::string more = action_.returns == ActionReturns::named
+                                   ? R"(, or {"KEY": VALUE}; for example )" + action_.example
+                                   : "";
       reading_.problem(at, action_.name + " cannot end with " + describe(given),
                        "one of: \"" + join(statuses, "\", \"") + "\"" + more,
                        reading_.suggest(given.text, statuses));

@@ -78,13 +78,16 @@ std::vector<std::string> system_names(const Registry& registry) {
   return out;
 }
 
+std::string usual_name(const Protocol& protocol) {
+  const BundledSystem* system = bundled_system(protocol);
+  return system != nullptr ? listed_words(system->names).front() : protocol.name;
+}
+
 std::string allowed_protocols(const Registry& registry) {
   std::vector<std::string> names;
   for (const std::string& name : registry.names()) {
     const Protocol& protocol = *registry.find(name);
-    const BundledSystem* system = bundled_system(protocol);
-    if (!protocol.role_only)
-      names.push_back(system != nullptr ? listed_words(system->names).front() : name);
+    if (!protocol.role_only) names.push_back(usual_name(protocol));
   }
   std::sort(names.begin(), names.end());
   return "one of: " + join(names, ", ");

@@ -73,6 +73,8 @@ std::string protocol_called(const Registry& registry, const std::string& word);
 // Returns the names and aliases of the protocols that can run by themselves.
 std::vector<std::string> system_names(const Registry& registry);
 
+std::string usual_name(const Protocol& protocol);  // "2pc" for two_phase_commit
+
 // Returns "one of: ..." with the usual name of each protocol that is not only a role of another.
 std::string allowed_protocols(const Registry& registry);
 

@@ -8,6 +8,8 @@
 #include "sim/scenario/named_faults.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/setting_names.h"
+#include "tools/api/run_steps.h"
+#include "tools/api/save_failures.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/fault_options.h"
 #include "tools/cli/numeric_options.h"
@@ -18,6 +20,7 @@
 #include "tools/cli/shared_options.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
+#include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain::cli {
@@ -31,6 +34,20 @@ void check_form(const CLI::Option& option, const std::string& value) {
   if (form == "TIME" || form == "DURATION") read_duration(name, value);
   if (form == "A..B" || form == "FIRST..LAST") parse_span(name, value);
   if (name == "--seed" && value != "random" && !is_seed_token(value)) parse_seed(value);
+  if (name != "--strategy") return;
+  CampaignOptions campaign;
+  campaign.strategy = value;
+  api::require_valid(campaign);
+}
+
+// Reading a pipe might block, and would use up the user's data.
+void drop_streams(ScenarioOptions& given) {
+  std::erase_if(given.inputs, [](const std::string& input) {
+    return is_stream(input) || is_stream(input.substr(input.find('=') + 1));
+  });
+  std::erase_if(given.request.settings, [](const TreeSetting& setting) {
+    return setting.value && setting.value->starts_with('@') && is_stream(setting.value->substr(1));
+  });
 }
 
 // `test` makes its scenario from the program, so the smallest one of a workload stands in.
@@ -74,19 +91,32 @@ void check_values(const CLI::App& verb) {
       }
     }
   }
-  const bool is_changed = !reversed.empty() || !given.request.settings.empty();
+  const CLI::Option* state = verb.get_option_no_throw("--state");
+  const bool names_node = state != nullptr && state->count() > 0 && !names_program(verb);
+  const bool is_changed = !reversed.empty() || !given.request.settings.empty() || names_node;
   changes.parse(reversed);
+  drop_streams(given);
   for (const std::string& path : paths) {
     std::error_code error;
-    const auto status = std::filesystem::status(shipped_file(path), error);
-    // A file's own errors are not the command's, and reading a pipe might block.
-    if (!exists(status) || (is_changed && !is_other(status)))
-      load_scenario_file(path, given.request, given.inputs);
+    const std::string file = shipped_file(path);
+    if (is_stream(path)) continue;
+    // A file's own errors are not the command's, and a folder or a lesson is no scenario.
+    if (std::filesystem::exists(file, error) && (!is_changed || command_for_scenario(file).empty()))
+      continue;
+    const Scenario loaded = load_scenario_file(path, given.request, given.inputs);
+    if (names_node) api::parse_node("--state", state->results().back(), loaded.nodes);
   }
 }
 
 }  // namespace
 }  // namespace command_trial
+
+bool names_program(const CLI::App& verb) {
+  const auto is_given = [&](const char* name) {
+    return verb.get_option_no_throw(name) != nullptr && verb.count(name) > 0;
+  };
+  return is_given("--bin") || is_given("--cluster");
+}
 
 std::optional<Problem> try_command(const std::vector<std::string>& arguments) {
   CLI::App app;
@@ -102,7 +132,10 @@ std::optional<Problem> try_command(const std::vector<std::string>& arguments) {
   } catch (const CLI::ParseError& error) {
     if (error.get_exit_code() != 0) return Problem{"", error.what(), "", ""};
   } catch (const InputError& error) {
-    return error.problems().front();
+    Problem problem = error.problems().front();
+    if (problem.option.empty() && !error.source().empty())
+      problem.place = error.source() + (problem.place.empty() ? "" : ": " + problem.place);
+    return problem;
   }
   return std::nullopt;
 }

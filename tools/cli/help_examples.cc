@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "sim/scenario/systems.h"
+#include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
 namespace {
@@ -30,12 +31,12 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain run 2pc --faults crash,partition      only these faults
   ordain run raft/put_crash_get --nodes 5      a bundled story, changed
   ordain run story.json --seeds 1..100         your own story, with many seeds
+  ordain run raft/leader_crash --compare raft,multi_paxos
   ordain run rdd/crash mapreduce/lost_worker   several scenarios, a line each
   ordain run mutants/raft/fig8 --why           the steps that explain a failure
   ordain run raft --state n3 --at 2s           a node's state at a time
   ordain run raft --report run.html            plots of latency and throughput
   ordain run raft/leader_crash --sweep /network/loss=1%,5%,20%
-  ordain run raft/leader_crash --compare raft,multi_paxos
 )"},
     {"fuzz", "--runs --time --seed --faults --mutant --until-failure --set --jobs --out --report",
      R"(
@@ -154,13 +155,20 @@ std::string help_examples(const std::string& subcommand) {
   return "";
 }
 
-std::string example_with_option(const std::string& subcommand) {
+std::string example_with(const std::string& subcommand, const std::string& text) {
   std::istringstream lines(help_examples(subcommand));
   for (std::string line; std::getline(lines >> std::ws, line);) {
     line = line.substr(0, line.find("  "));
-    if (line.starts_with("ordain " + subcommand) && line.find(" -") != line.npos) return line;
+    if (line.starts_with("ordain " + subcommand) && (line + ' ').find(text) != line.npos)
+      return line;
   }
-  return "ordain " + subcommand + " -h";
+  return "";
+}
+
+std::string with_guide(const std::string& errors, const std::string& guide) {
+  if (guide.empty()) return errors;
+  const std::string lines = message_lines(stderr, "", guide);
+  return is_terminal(stderr) ? lines + "\n" + errors : errors + "\n" + lines;
 }
 
 std::vector<std::string> common_options(const std::string& subcommand) {

@@ -10,8 +10,11 @@ namespace ordain::cli {
 // A comment follows its command after at least two blanks.
 std::string help_examples(const std::string& subcommand);
 
-// Returns the command of the subcommand's first example that has an option.
-std::string example_with_option(const std::string& subcommand);
+// Returns the command of the subcommand's first example that contains the text, or "".
+std::string example_with(const std::string& subcommand, const std::string& text);
+
+// Adds valid input to the lines of an error. On a terminal the error comes last, to stay in view.
+std::string with_guide(const std::string& errors, const std::string& guide);
 
 // Returns the options that a subcommand's help lists first.
 std::vector<std::string> common_options(const std::string& subcommand);

@@ -63,7 +63,7 @@ class HelpFormat : public CLI::Formatter {
 
 // Each common option gets the first clause of its description, and examples fill the other lines.
 std::string short_subcommand_help(const CLI::App& verb) {
-  constexpr size_t kLines = 23, kColumn = 22;  // the prompt needs the last of 24 lines
+  constexpr size_t kLines = 23, kColumn = 24;  // the prompt needs the last of 24 lines
   constexpr size_t kLongestLabel = 12;  // a colon after a label, such as "story", ends no clause
   const Palette palette(ColourMode::never, stdout);
   std::string end = "\nCommon options:\n";
@@ -71,7 +71,9 @@ std::string short_subcommand_help(const CLI::App& verb) {
     const CLI::Option& option = *verb.get_option(name);
     if (option.get_group().empty()) continue;
     const std::string& about = option.get_description();
-    std::string head = "  " + name + " " + option.get_option_text() + " ";
+    std::string head = "  ";
+    for (const std::string& letter : option.get_snames()) head += "-" + letter + ", ";
+    head += name + " " + option.get_option_text() + " ";
     head.resize(std::max(head.size(), kColumn), ' ');
     end += hanging(palette, head,
                    about.substr(0, std::min(about.find(';'), about.find(':', kLongestLabel))),

@@ -2,16 +2,20 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "sim/base/strings.h"
 #include "sim/scenario/key_advice.h"
+#include "sim/scenario/named_faults.h"
 #include "sim/scenario/setting_names.h"
 #include "tools/cli/command_trial.h"
+#include "tools/cli/compare.h"
 #include "tools/cli/help_examples.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/cli/shipped_paths.h"
+#include "tools/files/scenario_guide.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -23,7 +27,7 @@ using Words = std::vector<std::string>;
 struct UnknownOption {
   std::string typed;
   std::optional<std::string> value;
-  size_t index = 0;  // where it stood among the other arguments
+  size_t index = 0;  // of its part of the command
 
   std::string name() const { return typed.substr(typed.starts_with("--") ? 2 : 1); }
   std::string key() const { return replace_all(name(), "-", "_"); }
@@ -39,7 +43,9 @@ bool is_option(const std::string& word) {
 
 std::string fault_setting(const std::string& key, const std::string& target) {
   const bool at_vote = target == "coordinator";
-  const std::string node = write_value_inline(Value::string(at_vote ? "reporter" : target));
+  const std::string node = write_value_inline(target.find(',') != target.npos
+                                                  ? Value::strings(split_at_commas(target))
+                                                  : Value::string(at_vote ? "reporter" : target));
   std::string action = '"' + key + "\":" + node;
   if (key == "isolate" || (key == "partition" && !is_listed(target, {"ring", "random"})))
     action = R"("partition":{"isolate":)" + node + "}";
@@ -47,7 +53,16 @@ std::string fault_setting(const std::string& key, const std::string& target) {
          action + "}";
 }
 
-// A command without its unknown options, in which their replacements are tried one at a time.
+// Other sections control the run or the checks, and their keys are misleading as options: --until
+// is not meant for /continuation/until.
+bool describes_cluster(const std::string& pointer) {
+  const size_t end = pointer.find('/', 1);
+  return end == pointer.npos ||
+         is_listed(pointer.substr(0, end), {"/config", "/clients", "/network", "/disk", "/clocks"});
+}
+
+// A command without its unknown options. Each replacement that works stays in it, so that all
+// advice also works together.
 class Adviser {
  public:
   Adviser(const CLI::App& verb, const Words& arguments) : verb_(verb) {
@@ -56,9 +71,9 @@ class Adviser {
       const std::string& word = arguments[i];
       has_ended |= word == "--";
       if (has_ended || !is_unknown(word)) {
-        rest_.push_back(word);
+        parts_.push_back({word});
         if (awaits_value(verb, word) != nullptr && i + 1 < arguments.size()) {
-          rest_.push_back(arguments[++i]);
+          parts_.back().push_back(arguments[++i]);
         } else if (i > 0) {
           take_scenario(word);
         }
@@ -68,15 +83,42 @@ class Adviser {
       const std::string next = i + 1 < arguments.size() ? arguments[i + 1] : "--";
       if (!option.value && next != "--" && !is_option(next) && !take_scenario(next))
         option.value = arguments[++i];
-      unknown_.push_back({option.name, option.value, rest_.size()});
+      unknown_.push_back({option.name, option.value, parts_.size()});
+      parts_.emplace_back();
     }
   }
 
   const std::vector<UnknownOption>& unknown() const { return unknown_; }
 
-  std::string advice(const UnknownOption& option) const {
+  const std::optional<Value>& scenario() const { return scenario_; }
+
+  // Returns the errors of the known arguments, and removes their options, which fail every trial.
+  std::vector<Problem> take_other_errors() {
+    constexpr size_t kMostParts = 20;
+    std::vector<Problem> out;
+    if (names_program(verb_) || parts_.size() > kMostParts) return out;
+    std::optional<Problem> problem = try_parts();
+    for (size_t i = parts_.size(); problem && i-- > 0;) {
+      if (parts_[i].empty() || !is_option(parts_[i].front())) continue;
+      Words removed = std::exchange(parts_[i], {});
+      std::optional<Problem> next = try_parts();
+      // Only the parser's errors have no place. A new one means that another option needs this one.
+      if (next &&
+          (next->text() == problem->text() || (next->place.empty() && !problem->place.empty()))) {
+        parts_[i] = std::move(removed);
+        continue;
+      }
+      out.push_back(*problem);
+      problem = std::move(next);
+      i = parts_.size();
+    }
+    if (problem && !problem->place.empty()) out.push_back(*problem);
+    return out;
+  }
+
+  std::string advice(const UnknownOption& option) {
     for (const Words& words : rewritings(option)) {
-      if (problem_with(option, words)) continue;
+      if (try_replacement(option, words)) continue;
       return "write " + words[0] + " " + shell_word(words[1]);
     }
     Words names;
@@ -85,16 +127,16 @@ class Adviser {
     for (const std::string& name : likely_spellings(option.name(), names)) {
       Words words{"--" + name};
       if (option.value) words.push_back(*option.value);
-      if (!problem_with(option, words)) return "did you mean \"--" + name + "\"?";
+      if (!try_replacement(option, words)) return "did you mean \"--" + name + "\"?";
     }
     return "";
   }
 
   // Returns why the option is not valid as the scenario's key of the same name, or "".
-  std::string misfit(const UnknownOption& option) const {
+  std::string misfit(const UnknownOption& option) {
     const Words words = as_setting(option.key(), option);
     const auto problem =
-        words.empty() || !option.value ? std::nullopt : problem_with(option, words);
+        words.empty() || !option.value ? std::nullopt : try_replacement(option, words);
     if (!problem || problem->option != words[0]) return "";
     return "as " + problem->text();
   }
@@ -118,11 +160,18 @@ class Adviser {
     return true;
   }
 
-  std::optional<Problem> problem_with(const UnknownOption& option, const Words& words) const {
-    Words command = rest_;
-    command.insert(command.begin() + static_cast<ptrdiff_t>(option.index), words.begin(),
-                   words.end());
+  std::optional<Problem> try_parts() const {
+    Words command;
+    for (const Words& part : parts_) command.insert(command.end(), part.begin(), part.end());
     return try_command(command);
+  }
+
+  // Keeps the words in the option's place, or returns their problem.
+  std::optional<Problem> try_replacement(const UnknownOption& option, const Words& words) {
+    parts_[option.index] = words;
+    std::optional<Problem> problem = try_parts();
+    if (problem) parts_[option.index].clear();
+    return problem;
   }
 
   // Returns the option that sets the scenario's key, or nothing if there is no such key.
@@ -135,6 +184,7 @@ class Adviser {
     try {
       const TreeSetting setting = resolve_setting_names(
           {{key, value}}, scenario_.value_or(Value::object()), bound_registry())[0];
+      if (!describes_cluster(setting.pointer)) return {};
       for (const KeyOption& each : kKeyOptions) {
         if (setting.pointer == each.pointer && scenario_)
           return {each.option, setting.value.value_or("")};
@@ -152,6 +202,7 @@ class Adviser {
       out.push_back({"--faults", option.name() == "no-faults" ? "none" : option.name()});
       out.push_back({"--format", option.name()});
     } else if (scenario_ && accepts(verb_, "--nemesis")) {
+      out.push_back({"--faults", option.name() + "=" + *option.value});
       out.push_back({"--set", fault_setting(option.key(), *option.value)});
     }
     std::erase(out, Words{});
@@ -159,7 +210,7 @@ class Adviser {
   }
 
   const CLI::App& verb_;
-  Words rest_;
+  std::vector<Words> parts_;  // an option with its value, or one other argument
   std::vector<UnknownOption> unknown_;
   std::optional<Value> scenario_;
 };
@@ -172,39 +223,59 @@ std::string owners_of(const CLI::App& app, const std::string& option) {
   return owners.empty() ? "" : "it is an option only of " + join(owners, ", ");
 }
 
-Problem valid_options(const CLI::App& verb) {
-  Words forms;
-  for (const std::string& name : common_options(verb.get_name())) {
+std::string valid_options(const CLI::App& verb, const std::optional<Value>& scenario) {
+  const Words common = common_options(verb.get_name());
+  if (common.empty()) return help_examples("ordain") + "A command begins with a subcommand.";
+  Words forms, others;
+  for (const std::string& name : common) {
     const std::string& value = verb.get_option(name)->get_option_text();
     forms.push_back(name);
     if (!value.empty() && value != " ") forms.back() += " " + value;
   }
-  if (forms.empty()) return {"", "a command begins with a subcommand", "", "see `ordain -h`"};
-  return {"", "common options: " + join(forms, ", "),
-          "for example: `" + example_with_option(verb.get_name()) + "`",
-          "`" + command_of(verb.get_name()) + "--help` lists all" +
-              (verb.get_name() == "test" ? "; put the program's own options after --" : "")};
+  for (const CLI::Option* each : verb.get_options()) {
+    if (each->nonpositional() && !each->get_group().empty() &&
+        !is_listed(each->get_name(), common) &&
+        !is_listed(each->get_name(), {"--help", "--nemesis"}))
+      others.push_back(each->get_name());
+  }
+  std::string out = "Common options: " + join(forms, ", ") + "\n";
+  if (!others.empty()) out += "Other options: " + join(others, ", ") + "\n";
+  if (verb.get_name() == "test") out += "Put the program's own options after --\n";
+  if (scenario && !names_program(verb)) {
+    if (accepts(verb, "--nemesis"))
+      out += "Kinds for --faults: " + join(fault_words(TestSubject{}), ", ") + "\n";
+    out += system_guide(*scenario, bound_registry());
+  }
+  return out + "For example: `" + example_with(verb.get_name(), "") + "`; `" +
+         command_of(verb.get_name()) + "--help` has more.";
 }
 
 }  // namespace
 }  // namespace option_lookup
 
-std::vector<Problem> unknown_options(const CLI::App& app, const CLI::App& verb,
-                                     const std::vector<std::string>& arguments) {
+OptionErrors unknown_options(const CLI::App& app, const CLI::App& verb,
+                             const std::vector<std::string>& arguments) {
   constexpr size_t kMostListed = 10;
-  const option_lookup::Adviser adviser(verb, arguments);
-  std::vector<Problem> out;
-  bool needs_list = false;
+  option_lookup::Adviser adviser(verb, arguments);
+  OptionErrors out;
+  // An option may need the misspelled one, so the first trials have the whole command.
   for (const option_lookup::UnknownOption& option : adviser.unknown()) {
-    if (out.size() == kMostListed) break;
-    out.push_back({"", "unknown option \"" + option.typed + "\"", "", adviser.advice(option)});
-    if (!out.back().suggestion.empty()) continue;
-    needs_list = true;
-    out.back().allowed = adviser.misfit(option);
-    if (out.back().allowed.empty())
-      out.back().allowed = option_lookup::owners_of(app, option.typed);
+    if (out.problems.size() == kMostListed) break;
+    out.problems.push_back(
+        {"", "unknown option \"" + option.typed + "\"", "", adviser.advice(option)});
   }
-  if (needs_list) out.push_back(option_lookup::valid_options(verb));
+  if (out.problems.empty()) return out;
+  const std::vector<Problem> others = adviser.take_other_errors();
+  for (size_t i = 0; i < out.problems.size(); ++i) {
+    Problem& problem = out.problems[i];
+    const option_lookup::UnknownOption& option = adviser.unknown()[i];
+    if (problem.suggestion.empty()) problem.suggestion = adviser.advice(option);
+    if (!problem.suggestion.empty()) continue;
+    problem.allowed = adviser.misfit(option);
+    if (problem.allowed.empty()) problem.allowed = option_lookup::owners_of(app, option.typed);
+    if (out.guide.empty()) out.guide = option_lookup::valid_options(verb, adviser.scenario());
+  }
+  out.problems.insert(out.problems.end(), others.begin(), others.end());
   return out;
 }
 

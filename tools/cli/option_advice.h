@@ -9,9 +9,14 @@
 
 namespace ordain::cli {
 
-// Returns a problem for each unknown option. It suggests a replacement that try_command() accepts,
-// or else lists the common options with an example.
-std::vector<Problem> unknown_options(const CLI::App& app, const CLI::App& verb,
-                                     const std::vector<std::string>& arguments);
+struct OptionErrors {
+  std::vector<Problem> problems;
+  std::string guide;  // what is valid, if an option got no suggestion
+};
+
+// Returns a problem for each unknown option, with a replacement that try_command() accepts. If
+// there is such an option, the errors of the other arguments follow.
+OptionErrors unknown_options(const CLI::App& app, const CLI::App& verb,
+                             const std::vector<std::string>& arguments);
 
 }  // namespace ordain::cli

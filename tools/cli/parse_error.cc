@@ -1,15 +1,20 @@
 #include "tools/cli/parse_error.h"
 
+#include <filesystem>
 #include <span>
 
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/key_advice.h"
+#include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
 #include "tools/cli/command_trial.h"
+#include "tools/cli/help_examples.h"
 #include "tools/cli/option_advice.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
 
@@ -41,12 +46,18 @@ std::string offer_command(std::vector<std::string> start, std::span<const std::s
   return "did you mean `" + command_of("") + join(start, " ") + "`?";
 }
 
-Problem unknown_verb(const CLI::App& app, const std::vector<std::string>& arguments) {
+std::string with_examples(const Problem& problem, const std::string& subcommand) {
+  const std::string lines = help_examples(subcommand);
+  return problem.text() + (lines.empty() ? "" : "\n\n" + lines.substr(0, lines.size() - 1));
+}
+
+std::string unknown_verb(const CLI::App& app, const std::vector<std::string>& arguments) {
   const std::string& word = arguments.front();
   const auto rest = std::span(arguments).subspan(1);
   const std::vector<std::string> verbs = verbs_of(app);
   if (word == "test" || word == "serve" || word == "live" || word == "lab" || word == "grade") {
-    return {"", "this build has no subcommand \"" + word + "\"", "", kHowToGetWholeProgram};
+    return Problem{"", "this build has no subcommand \"" + word + "\"", "", kHowToGetWholeProgram}
+        .text();
   }
   std::string advice;
   if (is_listed(word, api::catalogue_names()) || is_listed(word, {"systems", "bugs"})) {
@@ -62,9 +73,12 @@ Problem unknown_verb(const CLI::App& app, const std::vector<std::string>& argume
       advice = "did you mean \"" + verb + "\"?";
   }
   const std::string message = "unknown subcommand \"" + word + "\"";
-  if (!advice.empty()) return {"", message, "", advice};
-  return {"", message, "one of: " + join(verbs, ", "),
-          "for example: `" + command_of("run") + "raft --seed 7`"};
+  if (!advice.empty()) return Problem{"", message, "", advice}.text();
+  for (const std::string& verb : verbs) {
+    const std::string example = example_with(verb, " --" + word + " ");
+    if (advice.empty() && !example.empty()) advice = "it is an option, as in `" + example + "`";
+  }
+  return with_examples({"", message, "one of: " + join(verbs, ", "), advice}, "ordain");
 }
 
 // Returns the description of the first required positional argument that is missing, or "".
@@ -88,18 +102,21 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const CLI::App* verb = verb_named(app, arguments.front());
   if (verb == nullptr && arguments.front().rfind('-', 0) != 0) {
-    return unknown_verb(app, arguments).text();
+    return unknown_verb(app, arguments);
   }
   const CLI::App& at = verb != nullptr ? *verb : app;
-  if (is_listed("--seed", arguments) && at.get_name() == "replay") {
+  if (at.get_name() == "replay" &&
+      (is_listed("--seed", arguments) ||
+       (arguments.size() > 1 && system_called(bound_registry(), arguments[1]) != nullptr &&
+        !std::filesystem::exists(arguments[1])))) {
     return Problem{"", "`replay` takes a saved run, which has its own seed", "",
                    "to replay a seed, use `" + command_of("run") + "SCENARIO --seed N`"}
         .text();
   }
   const std::string help =
       verb != nullptr ? command_of(verb->get_name()) + "--help" : command_of("") + "--help";
-  if (const std::vector<Problem> unknown = unknown_options(app, at, arguments); !unknown.empty())
-    return InputError("", unknown).what();
+  if (const auto [problems, guide] = unknown_options(app, at, arguments); !problems.empty())
+    return InputError("", problems).what() + (guide.empty() ? "" : "\n\n" + guide);
   if (dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && at.get_name() == "test" &&
       at.count("--bin") + at.count("--cluster") == 0) {
     for (const std::string& word : at.remaining()) {
@@ -113,8 +130,17 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
                    "name a Maelstrom node with --bin FILE, or real servers with --cluster FILE"}
         .text();
   }
+  if (const CLI::Option* last = awaits_value(at, arguments.back());
+      last != nullptr && last->count() == 0) {
+    return Problem{"", arguments.back() + " needs a value: " + last->get_option_text(),
+                   last->get_description(), ""}
+        .text();
+  }
   const std::string wanted = error.get_name() == "RequiredError" ? missing_argument(at) : "";
-  return Problem{"", error.what(), wanted, "see " + help}.text();
+  const Problem problem{"", error.what(), wanted, "see " + help};
+  const bool has_wrong_form = is_listed(error.get_name(), {"RequiredError", "RequiresError"}) ||
+                              dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr;
+  return has_wrong_form ? with_examples(problem, at.get_name()) : problem.text();
 }
 
 }  // namespace ordain::cli

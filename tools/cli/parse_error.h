@@ -8,7 +8,8 @@
 
 namespace ordain::cli {
 
-// `arguments` are those after the program's name.
+// `arguments` are those after the program's name. Valid input may follow the errors, after an empty
+// line.
 std::string explain(const CLI::App& app, const CLI::ParseError& error,
                     const std::vector<std::string>& arguments);
 

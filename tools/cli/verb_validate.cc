@@ -13,6 +13,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "tools/cli/fault_options.h"
+#include "tools/cli/help_examples.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -108,10 +109,8 @@ int validate(const ValidateOptions& options) {
       }
     } catch (const InputError& error) {
       status = 2;
-      write_to(stderr, message_lines(stderr, "", error.what()));
-      if (const std::string guide = guide_of(error);
-          !guide.empty() && !options.output.quiet && !json)
-        write_to(stderr, message_lines(stderr, "", guide));
+      write_to(stderr, with_guide(message_lines(stderr, "", error.what()),
+                                  options.output.quiet || json ? "" : guide_of(error)));
       for (const Problem& problem : error.problems()) problems.items.push_back(to_value(problem));
     }
     report.items.push_back(Value::object()

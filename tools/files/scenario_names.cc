@@ -73,10 +73,22 @@ std::string similar_name(const Registry& registry, const std::string& word) {
   if (fs::exists(word + ".json", error)) return word + ".json";
   std::vector<std::string> known = system_names(registry);
   for (const std::string& name : bundled_scenario_names()) {
-    if (name.ends_with("/" + word) || word == "scenarios/" + name) return name;
+    if (word == "scenarios/" + name) return name;
     known.push_back(name);
   }
   return nearest(with_protocol_folder(registry, word), known).value_or("");
+}
+
+// A name without its folder may be one of several systems' scenarios, so none is suggested.
+std::string valid_names(const Registry& registry, const std::string& word) {
+  const std::string folder = word.substr(0, word.find('/'));
+  std::vector<std::string> names = scenarios_of_protocol(protocol_called(registry, folder));
+  if (!names.empty()) return folder + "/ has " + join(names, ", ");
+  for (const std::string& name : bundled_scenario_names()) {
+    if (nearest(word, {name.substr(name.rfind('/') + 1)})) names.push_back(name);
+  }
+  if (!names.empty()) return "a system and its scenario are one word: " + join(names, ", ");
+  return "the systems are " + main_system_names() + "; for example: `ordain run raft --seed 7`";
 }
 
 }  // namespace
@@ -119,7 +131,7 @@ void refuse_unknown_name(const Registry& registry, const std::string& word) {
   if (!may_be_scenario_name(word) || fs::exists(word, error)) return;
   const std::string similar = similar_name(registry, word);
   throw InputError(word, Problem{"", "there is no such file, system or bundled scenario",
-                                 similar.empty() ? "the systems are " + main_system_names() : "",
+                                 similar.empty() ? valid_names(registry, word) : "",
                                  similar.empty() ? "" : "did you mean \"" + similar + "\"?"});
 }
 
@@ -127,6 +139,14 @@ std::vector<std::string> bundled_scenario_names() {
   const std::string folder = bundled_folder();
   std::vector<std::string> out = scenario_files_in(folder);
   for (std::string& file : out) file = file.substr(0, file.rfind('.')).substr(folder.size() + 1);
+  return out;
+}
+
+std::vector<std::string> scenarios_of_protocol(const std::string& protocol) {
+  std::vector<std::string> out;
+  for (const std::string& name : bundled_scenario_names()) {
+    if (name.starts_with(protocol + "/")) out.push_back(name.substr(protocol.size() + 1));
+  }
   return out;
 }
 

@@ -38,5 +38,7 @@ void refuse_unknown_name(const Registry& registry, const std::string& word);
 
 // Returns the short names of all bundled scenarios, sorted.
 std::vector<std::string> bundled_scenario_names();
+// Returns those in the protocol's folder, without that folder.
+std::vector<std::string> scenarios_of_protocol(const std::string& protocol);
 
 }  // namespace ordain

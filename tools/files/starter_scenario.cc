@@ -2,12 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/actions.h"
-#include "sim/scenario/examples.h"
-#include "sim/scenario/systems.h"
-#include "tools/files/typed_command.h"
 
 namespace ordain {
 namespace {
@@ -57,44 +53,6 @@ std::string starter_story(const Protocol& protocol) {
   out += "  \"nodes\": " + std::to_string(starter_servers(protocol)) + ",\n";
   out += "  \"events\": [\n    " + join(starter_entries(protocol, actions), ",\n    ") + "\n  ]\n";
   return out + "}\n";
-}
-
-std::string scenario_guide(const Value& tree, const Registry& registry) {
-  const Value* name = tree.find(tree.find("protocol") != nullptr ? "protocol" : "system");
-  const Protocol* protocol =
-      name != nullptr ? registry.find(protocol_called(registry, name->text)) : nullptr;
-  if (protocol == nullptr || protocol->runs_programs || protocol->role_only) return "";
-  std::string out = starter_story(*protocol);
-  if (out.empty()) return out;
-  out = "\nA valid story for " + name->text + ":\n" + out + "Other entries:\n";
-  const ActionList actions = all_actions(*protocol);
-  const std::vector<std::string> shown = starter_entries(*protocol, actions);
-  for (const auto& action : actions) {
-    if (!is_listed(action->example, shown)) out += "  " + action->example + "\n";
-  }
-  out += R"(  {"crash": "n2", "for": "1s"}
-  {"partition": {"isolate": "n2"}, "for": "1s"}
-  {"link": {"loss": "10%", "delay": "50ms"}, "for": "1s"}
-  {"wait": "1s"}
-)";
-  if (std::any_of(actions.begin(), actions.end(),
-                  [](const auto& each) { return each->name == "join"; }))
-    out += "A server that joins counts in \"nodes\", so raise that number for it.\n";
-  if (!protocol->facts.empty()) {
-    std::vector<std::string> facts;
-    for (const FactType* fact : protocol->facts) facts.emplace_back(fact->name);
-    out += R"(Facts for {"expect": {"fact": NAME}}: )" + join(facts, ", ") + "\n";
-  }
-  for (const FactType* fact : protocol->facts) {
-    if (fact->tag != protocol->leader.tag) continue;
-    out += R"(The "leader" has reported )" + to_json(fact->name) +
-           "; any other server is a \"follower\".\n";
-  }
-  if (protocol->config)
-    out += R"(Settings go into "config", )" +
-           with_example(*protocol->config, {}, "keys: " + join(protocol->config->keys(), ", ")) +
-           "\n";
-  return out + "`" + command_of("list") + shell_word(name->text) + "` has more.";
 }
 
 }  // namespace ordain

@@ -14,8 +14,4 @@ Value starter_scenario(const Protocol& protocol);
 // Returns "" if the protocol has no action.
 std::string starter_story(const Protocol& protocol);
 
-// Returns what the author of a refused file needs to repair it: a valid story for its protocol,
-// further entries, and the protocol's names. Returns "" if there is no such story.
-std::string scenario_guide(const Value& tree, const Registry& registry);
-
 }  // namespace ordain

@@ -26,7 +26,7 @@ case_misspelled_keys() { # slow
 # Another word, or a value that does not fit, gets the valid options and no guess.
 case_no_guessed_option() {
   only_lists '--runs N' fuzz ping/happy --iterations 50
-  only_lists 'for example' run ping/happy --step
+  only_lists 'For example' run ping/happy --step
   only_lists '--seed N' run ping/happy --sed banana
   only_lists '--nodes N' run ping/happy -n 3
   only_lists heartbeat run raft/put_crash_get --set hartbeat=true
@@ -40,6 +40,82 @@ case_no_guessed_option() {
   test ! -e store
   advises '--set vnodes=8' run hashing --vnodes 8
   advises 'ordain run ping/happy --seed 7' ping/happy --seed 7
+}
+
+# A command's other errors appear at once and hide no advice. All advice works together.
+case_several_mistakes() {
+  advises '--format json' fuzz ping/happy --seeds 1-50 --json --loss 10
+  grep -q 'not a range' stderr
+  grep -q -- '--loss 10' stderr
+  advises 'not a seed' run ping/happy --at 2 --seed x --state n1 --zzz
+  test "$(grep -c ^error stderr)" = 2
+  advises '"raft"' run rafft --sed 1
+  advises '"--state"' run ping/happy --stat n1 --at 2
+  ! grep requires stderr || fail 'the advice removes this error'
+  advises '"--seed"' run ping/happy --sed 1 --seedds 1..2
+  ! grep '"--seeds"' stderr || fail 'the suggestions exclude each other'
+  advises '"--seed"' fuzz . --nodes 3 --sed 1
+}
+
+# A wish that no option meets gets the place where it can be stated.
+case_where_to_go() {
+  only_lists page_rank run spark --job pagerank
+  only_lists 'join, leave) go into a story' run hashing --add-node n6
+  only_lists --duration run raft --until 2s
+  only_lists --strategy fuzz ping/happy --stratgy banana
+  only_lists --state run ping/happy --stat banana
+  only_lists rdd/word_count run spark word_count
+  only_lists page_rank run spark/banana
+  only_lists no_uptodate fuzz raft --mutant banana
+  advises 'needs a value: KIND' run raft --faults
+  advises '--compare raft,' compare 2pc 3pc
+  advises 'run SCENARIO --seed' replay raft 7
+  advises '--story --protocol' new story raft
+  advises '"isolate":["n1", "n2"]' run raft --partition n1,n2
+  advises '--faults byzantine=1' run pbft --byzantine 1
+}
+
+# A trial reads no pipe, even one that the command names.
+case_trials_leave_pipes() {
+  for words in - 'mapreduce --input -' 'raft --set properties=@-'; do
+    read -ra arguments <<<"$words"
+    echo kept | {
+      "$ORDAIN" run "${arguments[@]}" --sed 1 2>stderr || true
+      cat >left
+    }
+    grep -q kept left
+    grep -qF '"--seed"' stderr
+  done
+}
+
+# Each trial loads the whole file, so a large file gets advice for only one key.
+case_trials_of_a_large_file() {
+  story raft "$(printf '{"wait": "1ms"}, %.0s' {1..3000})"'{"wait": "1s"}' '"sed": 1, "abot": "x"'
+  advises 'unknown key "abot"' validate s.json
+  test "$(grep -c 'did you mean' stderr)" = 1
+}
+
+# On a terminal, the valid story must not scroll the error away.
+case_error_stays_in_view() {
+  story raft '{"putt": {"x": 1}}'
+  python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' "$ORDAIN" run s.json </dev/null >screen
+  grep -q 'A valid story' screen
+  tail -2 screen | grep -q putt
+}
+
+# An error names no server, key or fact that the file cannot have.
+case_nothing_invented() {
+  echo '{"protocol": "sharding", "events": [{"leave": "g1"}, {"crash": "g2"}]}' >s.json
+  advises 'n1 is the controller' run s.json
+  ! grep n10000 stderr || fail 'there is no such server'
+  echo '{"protocol": "sharding", "groups": 2, "shards": 4}' >s.json
+  advises 'use "nodes"' run s.json
+  ! grep '^error.*config' stderr || fail 'the file has no config'
+  story spark '{"expect": "done"}'
+  advises 'directly after' run s.json
+  ! grep recovered stderr || fail 'there is no such fact'
+  story raft '{"cas": {"x": [null, 1]}}'
+  advises 'with "put"' run s.json
 }
 
 # A key gets advice only if that removes its error, also beside other errors.
@@ -78,7 +154,7 @@ case_examples_are_valid() { # slow
   for system in raft paxos 2pc 3pc hashing sharding mapreduce spark pbft; do
     story $system '{"banana": 1}'
     exits 2 "$ORDAIN" run s.json
-    sed -n '/^{/,/^}/p' stderr >shown.json
+    sed -n '/^{/,/^]*}/p' stderr >shown.json
     grep '^  {' stderr >entries
     exits 0 "$ORDAIN" run shown.json --seed 1
     while read -r entry; do
