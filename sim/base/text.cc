@@ -120,7 +120,8 @@ bool may_be_typo(std::string word, std::string meant) {
     for (char& c : *text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
   const size_t distance = edit_distance(word, meant);
-  return distance <= (meant.starts_with(word.substr(0, 3)) ? 1 + word.size() / 6 : 1) &&
+  const bool begins_alike = meant.starts_with(word.substr(0, word.size() < 8 ? 3 : 2));
+  return distance <= (begins_alike ? 1 + (word.size() + 1) / 6 : 1) &&
          distance < std::max(word.size(), meant.size());
 }
 

@@ -71,15 +71,17 @@ std::string with_protocol_folder(const Registry& registry, const std::string& wo
 std::string similar_name(const Registry& registry, const std::string& word) {
   std::error_code error;
   if (fs::exists(word + ".json", error)) return word + ".json";
-  std::vector<std::string> known = system_names(registry);
+  std::vector<std::string> known = system_names(registry), in_folders;
   for (const std::string& name : bundled_scenario_names()) {
     if (word == "scenarios/" + name) return name;
     known.push_back(name);
+    if (name.ends_with("/" + word)) in_folders.push_back(name);
   }
+  if (in_folders.size() == 1) return in_folders.front();
   return nearest(with_protocol_folder(registry, word), known).value_or("");
 }
 
-// A name without its folder may be one of several systems' scenarios, so none is suggested.
+// A name without its folder may be one of several systems' scenarios, so all are listed.
 std::string valid_names(const Registry& registry, const std::string& word) {
   const std::string folder = word.substr(0, word.find('/'));
   std::vector<std::string> names = scenarios_of_protocol(protocol_called(registry, folder));

@@ -18,6 +18,7 @@ TEST(Nearest, FindsOneChangedMissingExtraOrSwappedLetter) {
 TEST(Nearest, ForgivesMoreInLongWords) {
   EXPECT_EQ(nearest("partitoin", kKeys), "partition");
   EXPECT_EQ(nearest("patitions", kKeys), "partition");
+  EXPECT_EQ(nearest("stail", {"stale"}), "stale");
   EXPECT_EQ(nearest("parttions", kKeys), "partition");
 }
 
