@@ -3,8 +3,11 @@
 #include <set>
 
 #include "protocols/paxos/properties/all.h"
+#include "protocols/paxos/quorum_summary.h"
 #include "protocols/paxos/vote.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/text.h"
+#include "sim/check/by_node.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
@@ -85,6 +88,21 @@ void register_protocols(Registry& registry) {
   synod::register_protocol(registry);
   fast_paxos::register_protocol(registry);
   cas_paxos::register_protocol(registry);
+}
+
+std::string QuorumSummary::preface(const ClusterPlan& plan) const {
+  const Quorums sizes = quorums_(plan);
+  const bool are_all = sizes.acceptors == plan.servers;
+  const bool is_flexible = sizes.q1 != sizes.q2 || sizes.q1 != majority_of(sizes.acceptors);
+  if (are_all && !is_flexible) return "";
+  std::vector<std::string> acceptors;
+  for (uint32_t i = plan.servers - sizes.acceptors; i < plan.servers; ++i)
+    acceptors.push_back(ordain::name_of(NodeId(i)));
+  return (are_all ? "" : "The acceptors are only " + join(acceptors, ", ") + ". ") +
+         (is_flexible ? "Flexible quorums replace majorities: a" : "A") + " ballot needs " +
+         std::to_string(sizes.q1) + (sizes.q1 == 1 ? " promise" : " promises") + ", and then " +
+         std::to_string(sizes.q2) + (sizes.q2 == 1 ? " accept" : " accepts") +
+         (sizes.fast > 0 ? ", or " + std::to_string(sizes.fast) + " if it is fast." : ".");
 }
 
 }  // namespace ordain::paxos
