@@ -138,10 +138,10 @@ class StepSummariser {
 
   // Says after the last chosen fact of each type how many of that type are not chosen.
   void count_omitted_facts(const TracedStep& step, std::map<uint64_t, StepReport>& chosen) const {
-    std::set<const FactType*> counted;
+    std::set<uint64_t> counted;
     for (auto event = step.effects.rbegin(); event != step.effects.rend(); ++event) {
       if (event->kind != EventKind::fact || !chosen.contains(event->number) ||
-          !counted.insert(event->fact.type).second)
+          !counted.insert(event->fact.type->tag).second)
         continue;
       std::vector<std::string> others = facts_like(*event, step);
       for (const auto& [number, report] : chosen) std::erase(others, report.text);
