@@ -190,9 +190,12 @@ std::optional<Time> Play::next_moment() {
   Run ahead = run_.timeline().head();
   PlayedMoments moments = moments_;
   Trace& trace = ahead.world().trace();
-  const auto is_shown = [&](const TraceEvent& event) { return moments.take(event, 0).has_value(); };
+  uint32_t step = run_.timeline().steps() + 1;
+  const auto is_shown = [&](const TraceEvent& event) {
+    return moments.take(event, step).has_value();
+  };
   ahead.set_end(now() + kLongestWait);
-  for (trace.forget_events(); ahead.step_before_end(); trace.forget_events()) {
+  for (trace.forget_events(); ahead.step_before_end(); trace.forget_events(), ++step) {
     // A scenario may end within an instant, and advance() needs a later time.
     if (ahead.phase() == Run::Phase::ended ||
         std::any_of(trace.events().begin(), trace.events().end(), is_shown))
