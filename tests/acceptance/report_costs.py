@@ -15,6 +15,8 @@ MOST_FOR_TEXT = 1.5
 CLIENTS = {"count": 3, "operations": 1000000}
 SCENARIOS = [{"protocol": "raft", "nodes": 5, "clients": CLIENTS, "duration": "2000s"},
              {"protocol": "raft", "nodes": 101, "clients": CLIENTS, "duration": "100s"},
+             {"protocol": "multi_paxos", "nodes": 5, "clients": CLIENTS, "duration": "2000s"},
+             {"protocol": "two_phase_commit", "nodes": 5, "clients": CLIENTS, "duration": "2000s"},
              {"protocol": "ping", "nodes": 1000, "duration": "3s"}]
 
 

@@ -209,6 +209,12 @@ std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) 
   return "reconfiguration " + std::to_string(next);
 }
 
+// This costs less than the default, which searches the state's fields.
+std::string_view role_of_server(const NodeTable& table, uint32_t slot) {
+  const auto* server = state_as<Server>(table, slot);
+  return server == nullptr ? "" : enum_name(server->role);
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -252,6 +258,7 @@ void register_protocol(Registry& registry) {
   multi.check_config = check_config;
   multi.leading_roles = {"leader"};
   multi.tell = tell;
+  multi.role_of = role_of_server;
   multi.state_layouts = {server_layout()};
   multi.declare_leader(&Elected::ballot);
   multi.tolerates = Tolerance::everything();
