@@ -4,8 +4,8 @@
 #include <set>
 
 #include "sim/base/text.h"
+#include "sim/core/declared_numbers.h"
 #include "sim/fault/action.h"
-#include "sim/run/export/run_values.h"
 #include "sim/scenario/protocol.h"
 #include "sim/story/story.h"
 #include "sim/world/driver_node.h"

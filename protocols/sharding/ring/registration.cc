@@ -14,7 +14,7 @@
 #include "protocols/sharding/ring/state_layout.h"
 #include "protocols/sharding/ring/tell.h"
 #include "sim/base/quirks/simulator.h"
-#include "sim/run/export/run_values.h"
+#include "sim/core/declared_numbers.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/mutants.h"

@@ -3,17 +3,12 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
+#include "sim/core/declared_numbers.h"
 #include "sim/run/export/names.h"
 #include "sim/run/export/value_text.h"
 
 namespace ordain {
-
-// The names in Protocol::field_meanings.
-struct DeclaredNumbers {
-  std::vector<std::string> keys, hashes;
-};
 
 ValueTree message_tree(const Payload& message, uint16_t group, const Names& names, JsonUse use);
 ValueTree fact_tree(const Fact& fact, uint16_t group, const Names& names, JsonUse use);
