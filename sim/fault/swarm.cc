@@ -94,7 +94,8 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
                 SwarmDraw& out) {
   faults.reserve(faults.size() + spec.rules.size());
   // If each kind has a rule anyway, frequent or many further faults would stop all operations.
-  const int64_t named = spec.has_every_kind ? std::ranges::count_if(spec.rules, is_first_fault) : 0;
+  const int64_t named =
+      spec.has_every_kind ? std::count_if(spec.rules.begin(), spec.rules.end(), is_first_fault) : 0;
   const Ratio further =
       spec.has_every_kind ? Ratio{1, 1 + 3 * static_cast<uint32_t>(named)} : spec.chance;
   std::set<FaultKind> kinds;

@@ -102,9 +102,11 @@ void warn_if_links_differ(const Scenario& scenario, const SettingList& settings,
     change.added.insert(change.added.end(), {"--faults", "none"});
   }
   if (causes.empty()) return;
-  report_warning(
-      join(options, " and ") + " may be overridden on some links by " + join(causes, " and ") +
-      (std::ranges::any_of(settings, is_swept) ? "" : changed_command("to prevent that", change)));
+  report_warning(join(options, " and ") + " may be overridden on some links by " +
+                 join(causes, " and ") +
+                 (std::any_of(settings.begin(), settings.end(), is_swept)
+                      ? ""
+                      : changed_command("to prevent that", change)));
 }
 
 void warn_if_ring_is_listed(const Scenario& scenario, const TreeSetting& size) {

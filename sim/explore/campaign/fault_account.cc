@@ -133,7 +133,8 @@ std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
   }
   const auto is_server = [&](NodeId node) { return sampled.nodes.is_server(node); };
   const auto servers = std::ssize(sampled.nodes.servers());
-  note("shutdown", !result.core.empty() && std::ranges::count_if(result.core, is_server) < servers);
+  note("shutdown", !result.core.empty() &&
+                       std::count_if(result.core.begin(), result.core.end(), is_server) < servers);
   note(kSingleServer, servers == 1);
   note(kLimited, !result.limited_rules.empty());
   note(kViolated, !result.violations.empty());

@@ -47,6 +47,10 @@ TEST(Request, OverridesLimitTheDefaultSwarmOnlyUnderOldRules) {
             nullptr);
 }
 
+ScenarioRequest nemesis(std::initializer_list<std::string> words) {
+  return {.faults = words, .fault_option = FaultOption::nemesis};
+}
+
 TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
   const auto actions = [](const Scenario& scenario) {
     std::set<std::string_view> out;
@@ -54,10 +58,11 @@ TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
     return out;
   };
   using Names = std::set<std::string_view>;
-  const Scenario kills = requested("", {.faults = {"process-kill"}});
+  const Scenario kills = requested("", nemesis({"process-kill"}));
   EXPECT_EQ(actions(kills), Names{"kill"});
-  EXPECT_EQ(actions(requested("", {.faults = {"kill"}})), Names{"crash"});
-  EXPECT_EQ(actions(requested("", {.faults = {"process-kill", "power-loss"}})),
+  EXPECT_EQ(actions(requested("", {.faults = {"kill"}})), Names{"kill"});
+  EXPECT_EQ(actions(requested("", nemesis({"kill"}))), Names{"crash"});
+  EXPECT_EQ(actions(requested("", nemesis({"process-kill", "power-loss"}))),
             (Names{"crash", "kill"}));
   Value old = *kills.unexpanded;
   EXPECT_TRUE(restore_old_selection(old, EngineRules::of_engine("0.10")));
@@ -85,7 +90,7 @@ TEST(Request, AnAmbiguousFaultGetsAWarningUnlessOldRulesApply) {
     const std::string keys = std::string(R"(, "faults": [{)") + fault + "}]";
     EXPECT_EQ(warnings(keys, {}), 1U) << fault;
     EXPECT_EQ(warnings(keys, {parse_settings({"/fault_semantics=0.10"})}), 0U) << fault;
-    EXPECT_EQ(warnings(keys, {.faults = {"none"}}), 0U) << fault;
+    EXPECT_EQ(warnings(keys, nemesis({"none"})), 0U) << fault;
   }
   EXPECT_EQ(warnings(R"(, "faults": [{"when": "elected", "to": "n1", "drop": "*"}])", {}), 0U);
 }
