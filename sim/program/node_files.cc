@@ -102,12 +102,13 @@ std::vector<std::string> evicted_files(const std::vector<FileChange>& changes,
 
 }  // namespace
 
-NodeFiles::NodeFiles(HostSettings settings, const FileImage* initial)
+NodeFiles::NodeFiles(const HostSettings& settings, const FileImage* initial)
     : settings_(settings),
       state_{PageCache(settings, initial != nullptr ? without_times(*initial) : FileImage{}),
              initial != nullptr} {}
 
-NodeFiles NodeFiles::recover(const Durable& disk, HostSettings settings, const FileImage* initial) {
+NodeFiles NodeFiles::recover(const Durable& disk, const HostSettings& settings,
+                             const FileImage* initial) {
   NodeFiles out(settings, initial);
   out.loss_seed_ = disk.loss_seed();
   if (const auto* whole = disk.find<Checkpoint>(HostArea::files)) out.state_ = *whole;

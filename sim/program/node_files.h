@@ -24,8 +24,8 @@ class NodeFiles {
  public:
   NodeFiles() = default;
   // For a node's first start. The files `initial` are durable, and precede the log.
-  explicit NodeFiles(HostSettings settings, const FileImage* initial = nullptr);
-  static NodeFiles recover(const Durable& disk, HostSettings settings = {},
+  explicit NodeFiles(const HostSettings& settings, const FileImage* initial = nullptr);
+  static NodeFiles recover(const Durable& disk, const HostSettings& settings = {},
                            const FileImage* initial = nullptr);
   // Records, before start(), that the last program was not killed but has exited.
   void note_exit() { restart_ = Restart::after_exit; }
