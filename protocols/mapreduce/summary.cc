@@ -80,9 +80,11 @@ std::string JobSummary::tasks() const {
 
 std::string JobSummary::counters() const {
   if (counted_.records == 0) return "";
-  std::string out = std::to_string(counted_.records) + " records, " +
-                    std::to_string(counted_.keys) + " keys, " + std::to_string(counted_.lines) +
-                    " lines of output";
+  const auto amount = [](uint64_t n, const char* noun) {
+    return std::to_string(n) + " " + noun + (n == 1 ? "" : "s");
+  };
+  std::string out = amount(counted_.records, "record") + ", " + amount(counted_.keys, "key") +
+                    ", " + amount(counted_.lines, "line") + " of output";
   if (counted_.skipped > 0) out += "; bad records skipped: " + std::to_string(counted_.skipped);
   return out;
 }

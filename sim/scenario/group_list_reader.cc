@@ -48,7 +48,7 @@ std::vector<const Value*> GroupListReader::read(const At& root) {
       reading_.problem(groups,
                        "expected an object with at least one group, got " + describe(groups.value),
                        R"(a group is a cluster with its own "protocol" and "nodes")",
-                       R"(for single servers, use "nodes" instead)");
+                       R"(for single servers, use "nodes" instead, and count any controller too)");
       return configs_;
     }
     for (size_t i = 0; i < groups.value.items.size(); ++i) {

@@ -110,6 +110,13 @@ class TreeBuilder : public nlohmann::json_sax<nlohmann::json> {
     const size_t at = position == 0 ? 0 : position - 1;
     fail(from_start.locate(at), "not JSON: " + message);
     explain_syntax_error(text_, at, *problem_);
+    const char next = open_.empty() && values_ > 0 && at < text_.size() ? text_[at] : ' ';
+    if (next == '{' || next == '[') {
+      problem_->message = "not JSON: there are several values, as in a trace or a history";
+      problem_->suggestion = "a scenario or a repro is one object, and --save-repro writes a repro";
+    } else if (next == '"') {
+      problem_->suggestion = "the outermost value ends before it";
+    }
     return false;
   }
 

@@ -222,7 +222,8 @@ std::optional<Problem> fault_word_problem(const std::string& word, TestSubject s
   std::vector<std::string> known =
       is_exact ? fault_words(subject) : nemesis_rows::nemesis_words_of(subject);
   known.insert(known.end(), defined.begin(), defined.end());
-  return Problem{"", "unknown fault \"" + word + "\"", "one of: " + join(known, ", "),
+  return Problem{"", "unknown fault \"" + word + "\"",
+                 "one of: " + join(known, ", ") + "; auto samples a mix of faults for each run",
                  did_you_mean(!is_exact && word.starts_with("crash") ? "power-loss" : word, known)};
 }
 

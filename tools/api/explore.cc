@@ -228,8 +228,9 @@ ExploreOutcome search_model(const Registry& registry, const Scenario& scenario,
   if (has_ended && out.result.undecided.empty() && out.result.input &&
       out.result.input->awaits_job && out.result.violations.empty()) {
     out.result.undecided =
-        "the job ended on no path, so its result was not checked; raise the bounds, such as "
-        "--timeouts, or set /expect/blocked=true";
+        "the job ended on no path, so its result was not checked; raise the bounds, such as " +
+        std::string(out.result.cut == CutBy::depth ? "--depth" : "--timeouts") +
+        ", or set /expect/blocked=true";
   }
   out.result.unchecked = unchecked_properties(registry, bounded);
   std::vector<std::string> refuted;

@@ -15,7 +15,8 @@ uint64_t read_plain_seed(const std::string& text) {
                                        "`shrink` without options for several runs"});
   }
   throw InputError("--seed", Problem{"", "\"" + text + "\" is not a seed",
-                                     "expected a 64-bit number, decimal or 0x hexadecimal", ""});
+                                     "expected a 64-bit number, decimal or 0x hexadecimal",
+                                     "--seed random selects a new one"});
 }
 
 SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,

@@ -14,11 +14,15 @@ struct IdleOptions {
   const char* options;
   bool with;  // they are ignored with any of `others`, or else without all of them
   const char* others;
+  const char* remark = "";
 };
 
 constexpr IdleOptions kIdleOptions[] = {
-    {"", "--trace-format --trace-window --trace-nodes --trace-types --trace-clocks", false,
-     "--trace"},
+    {"", "--trace-format --trace-clocks", false, "--trace"},
+    {"", "--trace-nodes --trace-types", false, "--trace",
+     "; it limits only that file, so add --trace run.ndjson"},
+    {"", "--trace-window", false, "--trace",
+     "; it takes event numbers from the first column of --verbose, such as 100..200"},
     {"", "--shrink-time --shrink-replays", true, "--no-shrink"},
     {"", "--verify --why --verbose --timeline --lenient", true, "--state"},
     {"", "--timeline", true, "--quiet"},
@@ -69,8 +73,9 @@ void warn_of_idle_options(const CLI::App& verb) {
     if (!row.subcommand.empty() && (row.subcommand != verb.get_name() || is_csv)) continue;
     if (given_options(verb, row.others).empty() == row.with) continue;
     const std::string others = row.others;
-    warn_if_given(verb, row.options,
-                  (row.with ? "with " : "without ") + others.substr(0, others.find(' ')));
+    warn_if_given(
+        verb, row.options,
+        (row.with ? "with " : "without ") + others.substr(0, others.find(' ')) + row.remark);
   }
 }
 

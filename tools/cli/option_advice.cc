@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "sim/base/strings.h"
+#include "sim/fault/fault_table.h"
+#include "sim/scenario/examples.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/named_faults.h"
 #include "sim/scenario/setting_names.h"
@@ -27,7 +29,8 @@ using Words = std::vector<std::string>;
 struct UnknownOption {
   std::string typed;
   std::optional<std::string> value;
-  size_t index = 0;  // of its part of the command
+  size_t index = 0;    // of its part of the command
+  std::string time{};  // of a fault, from an --at that was meant for it
 
   std::string name() const { return typed.substr(typed.starts_with("--") ? 2 : 1); }
   std::string key() const { return replace_all(name(), "-", "_"); }
@@ -41,7 +44,18 @@ bool is_option(const std::string& word) {
   return word.starts_with('-') && word.find_first_not_of("-0123456789.") <= 2;
 }
 
-std::string fault_setting(const std::string& key, const std::string& target) {
+std::string timed_setting(const std::string& time, const std::string& action) {
+  return R"(faults.-={"at":)" + write_value_inline(Value::string(time)) + "," + action + "}";
+}
+
+// A repair comes after the fault that it ends.
+std::string usual_time(const std::string& key) {
+  const FaultRow* row = find_fault_row(key);
+  return row != nullptr && row->is_repair() ? "2s" : "1s";
+}
+
+std::string fault_setting(const std::string& key, const std::string& target,
+                          const std::string& time) {
   const bool at_vote = target == "coordinator";
   const std::string node = write_value_inline(target.find(',') != target.npos
                                                   ? Value::strings(split_at_commas(target))
@@ -49,8 +63,8 @@ std::string fault_setting(const std::string& key, const std::string& target) {
   std::string action = '"' + key + "\":" + node;
   if (key == "isolate" || (key == "partition" && !is_listed(target, {"ring", "random"})))
     action = R"("partition":{"isolate":)" + node + "}";
-  return (at_vote ? R"(faults.-={"when":{"fact":"votes_requested"},)" : R"(faults.-={"at":"1s",)") +
-         action + "}";
+  if (at_vote) return R"(faults.-={"when":{"fact":"votes_requested"},)" + action + "}";
+  return timed_setting(time.empty() ? usual_time(key) : time, action);
 }
 
 // Other sections control the run or the checks, and their keys are misleading as options: --until
@@ -86,6 +100,7 @@ class Adviser {
       unknown_.push_back({option.name, option.value, parts_.size()});
       parts_.emplace_back();
     }
+    if (takes_faults() && accepts(verb, "--state") && verb.count("--state") == 0) take_times();
   }
 
   const std::vector<UnknownOption>& unknown() const { return unknown_; }
@@ -141,7 +156,45 @@ class Adviser {
     return "as " + problem->text();
   }
 
+  // Returns a timed entry of the fault that the option is named after, or "".
+  std::string fault_example(const UnknownOption& option) {
+    const std::string key = option.key();
+    if (!takes_faults() || find_fault_row(key) == nullptr) return "";
+    Words values;
+    for (const ScenarioExample& each : scenario_examples()) {
+      if (each.pointer == "/faults/0/" + key) values.emplace_back(each.text);
+    }
+    values.insert(values.end(), {R"("n1")", R"("all")", R"({"from": "n1"})"});
+    for (const std::string& time : {option.time, usual_time(key)}) {
+      for (const std::string& value : values) {
+        const std::string setting = timed_setting(time, '"' + key + "\":" + value);
+        if (!time.empty() && !try_replacement(option, {"--set", setting}))
+          return "a timed fault is a setting, such as --set " + shell_word(setting);
+      }
+    }
+    return "";
+  }
+
  private:
+  bool takes_faults() const { return scenario_ && accepts(verb_, "--nemesis"); }
+
+  // Gives each --at to the fault before it, or else to the first one.
+  void take_times() {
+    for (size_t i = 0; i < parts_.size(); ++i) {
+      if (parts_[i].empty()) continue;
+      const NameAndValue at(join(parts_[i], "="));
+      if (at.name != "--at" || !at.value) continue;
+      UnknownOption* fault = nullptr;
+      for (UnknownOption& each : unknown_) {
+        const bool is_fault = find_fault_row(each.key()) != nullptr || each.key() == "isolate";
+        if (is_fault && each.time.empty() && (fault == nullptr || each.index < i)) fault = &each;
+      }
+      if (fault == nullptr) return;
+      fault->time = *at.value;
+      parts_[i].clear();
+    }
+  }
+
   // A short option may have its value attached, as in -j2.
   bool is_unknown(const std::string& word) const {
     return is_option(word) &&
@@ -197,13 +250,15 @@ class Adviser {
 
   // Returns the other options in which the option's name could stand, each with its value.
   std::vector<Words> rewritings(const UnknownOption& option) const {
+    const Words fault{"--set", fault_setting(option.key(), option.value.value_or(""), option.time)};
+    if (!option.time.empty()) return {fault};
     std::vector<Words> out{as_setting(option.key(), option)};
     if (!option.value) {
       out.push_back({"--faults", option.name() == "no-faults" ? "none" : option.name()});
       out.push_back({"--format", option.name()});
-    } else if (scenario_ && accepts(verb_, "--nemesis")) {
+    } else if (takes_faults()) {
       out.push_back({"--faults", option.name() + "=" + *option.value});
-      out.push_back({"--set", fault_setting(option.key(), *option.value)});
+      out.push_back(fault);
     }
     std::erase(out, Words{});
     return out;
@@ -269,9 +324,11 @@ OptionErrors unknown_options(const CLI::App& app, const CLI::App& verb,
   for (size_t i = 0; i < out.problems.size(); ++i) {
     Problem& problem = out.problems[i];
     const option_lookup::UnknownOption& option = adviser.unknown()[i];
+    if (!option.time.empty()) problem.message += "; remove --at too, which does not time a fault";
     if (problem.suggestion.empty()) problem.suggestion = adviser.advice(option);
     if (!problem.suggestion.empty()) continue;
-    problem.allowed = adviser.misfit(option);
+    problem.allowed = adviser.fault_example(option);
+    if (problem.allowed.empty()) problem.allowed = adviser.misfit(option);
     if (problem.allowed.empty()) problem.allowed = option_lookup::owners_of(app, option.typed);
     if (out.guide.empty()) out.guide = option_lookup::valid_options(verb, adviser.scenario());
   }

@@ -61,7 +61,10 @@ std::pair<uint64_t, uint64_t> parse_span(const std::string& option, const std::s
       dots == text.npos ? std::nullopt : parse_count(std::string_view(text).substr(dots + 2));
   if (!first || !last || *first > *last) {
     throw InputError(
-        option, Problem{"", "\"" + text + "\" is not a range", "FIRST..LAST, such as 1..1000", ""});
+        option,
+        Problem{"", "\"" + text + "\" is not a range", "FIRST..LAST, such as 1..1000",
+                option == "--trace-window" ? "use event numbers from the first column of --verbose"
+                                           : ""});
   }
   return {*first, *last};
 }

@@ -46,9 +46,11 @@ constexpr SystemExample kSystemExamples[] = {
     {"put": {"x": 1}},
     {"join": "n4"},
     {"leave": "n1"},
-    {"crash": "n2"},
+    {"put": {"y": 2}},
+    {"when": {"fact": "held", "where": {"key": "y"}}, "crash": "reporter"},
     {"get": "x", "expect": 1})",
      R"(A server that joins counts in "nodes", and three others must form the first ring. )"
+     R"(A key's owners report "held" when they store it, and a run's key events name them. )"
      "The scenario hashing/methods counts the keys that move."},
     {"sharded_store", R"(
     {"put": {"x": 1}},
@@ -69,7 +71,8 @@ constexpr SystemExample kSystemExamples[] = {
     {"when": {"fact": "task_ended"}, "crash": "n2"},
     {"submit": "w.map(one).reduce_by_key(sum).collect()", "expect": {"a": 2}})j",
      "n1 is the driver, and the others are executors. A statement has no lambdas or arithmetic, "
-     "but only the functions that `ordain list spark settings program` names."}};
+     "but only the functions that `ordain list spark settings program` names. "
+     R"("expect" takes no list, so count the elements with map(one).reduce_by_key(sum).)"}};
 
 constexpr const char* kCommonEntries = R"(  {"crash": "n2", "for": "1s"}
   {"partition": {"isolate": ["n1", "n2"]}}
@@ -86,13 +89,34 @@ const Protocol* guided_protocol(const Value& tree, const Registry& registry) {
   return protocol == nullptr || protocol->runs_programs || protocol->role_only ? nullptr : protocol;
 }
 
-std::string example_story(const Protocol& protocol) {
+const SystemExample* example_of(const Protocol& protocol) {
   for (const SystemExample& each : kSystemExamples) {
-    if (!is_listed(protocol.name, listed_words(each.protocols))) continue;
-    return R"({"protocol": )" + to_json(usual_name(protocol)) + R"(, "nodes": 4, "events": [)" +
-           each.entries + "\n]}\n" + each.rules + "\n";
+    if (is_listed(protocol.name, listed_words(each.protocols))) return &each;
   }
-  return starter_story(protocol);
+  return nullptr;
+}
+
+std::string example_story(const Protocol& protocol) {
+  const SystemExample* example = example_of(protocol);
+  if (example == nullptr) return starter_story(protocol);
+  return R"({"protocol": )" + to_json(usual_name(protocol)) + R"(, "nodes": 4, "events": [)" +
+         example->entries + "\n]}\n" + example->rules + "\n";
+}
+
+std::string bundled_lines(const Protocol& protocol) {
+  const std::vector<std::string> names = scenarios_of_protocol(protocol.name);
+  if (names.empty()) return "";
+  const std::string path = usual_name(protocol) + "/NAME";
+  return "Scenarios, as in `" + command_of("run") + path + "`: " + join(names, ", ") +
+         "\nTo edit one, copy it: `" + command_of("validate") + path + " --print > copy.json`\n";
+}
+
+std::string workload_line(const Value& tree, const Protocol& protocol) {
+  for (const char* key : {"events", "clients", "swarm", "groups"}) {
+    if (tree.find(key) != nullptr) return "";
+  }
+  if (protocol.workloads.empty()) return "";
+  return "A run without operations may be undecided: add \"events\", or \"clients\": 2.\n";
 }
 
 std::string fact_lines(const Protocol& protocol) {
@@ -106,6 +130,7 @@ std::string fact_lines(const Protocol& protocol) {
              "; any other server is a \"follower\".\n";
   }
   return "A fault with \"when\" goes directly after the action that it interrupts.\n"
+         "To expect a fact from earlier in the story, add \"since\": \"start\" to the entry.\n"
          R"("when", "expect" and "never" take {"fact": NAME}: )" +
          join(names, ", ") + "\n" + leader;
 }
@@ -117,7 +142,8 @@ std::string scenario_guide(const Value& tree, const Registry& registry) {
   const Protocol* protocol = guide_text::guided_protocol(tree, registry);
   if (protocol == nullptr || all_actions(*protocol).empty()) return "";
   const std::string name = usual_name(*protocol), story = guide_text::example_story(*protocol);
-  std::string out = "A valid story for " + name + ":\n" + story + "Other entries:\n";
+  std::string out = guide_text::workload_line(tree, *protocol) + "A valid story for " + name +
+                    ":\n" + story + "Other entries:\n";
   for (const auto& action : all_actions(*protocol)) {
     if (story.find("{" + to_json(action->name)) == std::string::npos)
       out += "  " + action->example + "\n";
@@ -125,6 +151,7 @@ std::string scenario_guide(const Value& tree, const Registry& registry) {
   out += guide_text::kCommonEntries + guide_text::fact_lines(*protocol);
   if (protocol->config)
     out += R"(Settings go into "config": )" + join(protocol->config->keys(), ", ") + "\n";
+  out += guide_text::bundled_lines(*protocol);
   return out + "`" + command_of("list") + shell_word(name) + "` has more.";
 }
 
@@ -134,13 +161,14 @@ std::string system_guide(const Value& tree, const Registry& registry) {
   const std::string name = usual_name(*protocol);
   std::string out;
   if (protocol->config) out += "Keys for --set: " + join(protocol->config->keys(), ", ") + "\n";
-  if (const std::vector<std::string> names = scenarios_of_protocol(protocol->name); !names.empty())
-    out += "Scenarios, as in `" + command_of("run") + name + "/NAME`: " + join(names, ", ") + "\n";
+  out += guide_text::bundled_lines(*protocol);
   if (all_actions(*protocol).empty()) return out;
   std::vector<std::string> actions;
   for (const auto& action : all_actions(*protocol)) actions.push_back(action->name);
-  return out + "Timed faults and actions (" + join(actions, ", ") + ") go into a story: `" +
+  out += "Timed faults and actions (" + join(actions, ", ") + ") go into a story: `" +
          command_of("new") + "story.json --story --protocol " + shell_word(name) + "`\n";
+  const guide_text::SystemExample* example = guide_text::example_of(*protocol);
+  return example != nullptr ? out + example->rules + "\n" : out;
 }
 
 }  // namespace ordain

@@ -78,8 +78,8 @@ std::string idle_cluster(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (in.may_be_blocked || sum.ok > 0 || sum.watched_runs == 0) return "";
   if (sum.explored_operations) {
-    return "no operation succeeded on any path; raise the bounds, such as --timeouts, or set "
-           "/expect/blocked=true";
+    return "no operation succeeded on any path; raise --depth if it cut the paths, or else other "
+           "bounds, such as --timeouts, or set /expect/blocked=true";
   }
   if (sum.invoked > 0) return "";  // `progress` decides
   const bool is_silent = sum.runs_with_messages == 0;

@@ -203,3 +203,81 @@ case_short_help() {
     (($("$ORDAIN" ${verb:+"$verb"} --help | wc -l) > $(wc -l <stdout)))
   done
 }
+
+# Runs a scenario with each setting that the last error shows.
+follow_settings() {
+  mapfile -t settings < <(grep -oP "^error.* --set '\K[^']*" stderr)
+  exits 0 "$ORDAIN" run "$1" "${settings[@]/#/--set=}" --duration 4s --seed 1 --timeline
+}
+
+# An option that is named after a fault shows a timed entry, which takes the time of --at.
+case_timed_fault_options() {
+  advises 'remove --at' run 3pc --partition n1,n2/n3,n4 --at 1s
+  grep -qF '"at":"1s","partition":{"groups"' stderr
+  ! grep requires stderr || fail '--state is a false lead'
+  only_lists 'a timed fault' run raft/happy_path --crash leader@2s --restart 3s
+  follow_settings raft/happy_path
+  grep -q '1.000s  n1 crashes' stdout
+  grep -q '2.000s  n1 restarts' stdout
+  advises 'remove --at' run raft/happy_path --crash n2 --at 500ms --restart n2 --at=3s
+  follow_settings raft/happy_path
+  grep -q '0.500s  n2 crashes' stdout
+  grep -q '3.000s  n2 restarts' stdout
+  advises 'requires --state' run raft --banana --at 1s
+}
+
+# A trace is not mistaken for a broken repro, and its filters say what they take.
+case_trace_advice() {
+  exits 0 "$ORDAIN" run ping/happy --verbose --trace-nodes n1 --trace-window 1s..2s
+  grep -q 'add --trace run.ndjson' stderr
+  grep -q 'event numbers' stderr
+  advises 'event numbers' run ping/happy --trace run.ndjson --trace-window 1s..2s
+  exits 0 "$ORDAIN" run ping/happy --trace run.ndjson --trace-window 1..20 --save-repro r.json
+  advises --save-repro replay run.ndjson
+  exits 0 "$ORDAIN" replay r.json
+  echo '{"protocol": "raft"} "nodes": 3}' >s.json
+  advises 'ends before it' run s.json
+}
+
+# A search that its depth leaves undecided names that bound.
+case_shallow_search() {
+  for system in 2pc mapreduce; do
+    "$ORDAIN" explore $system --depth 2 >stdout || true
+    grep -A2 ^UNDECIDED stdout | grep -q -- --depth
+  done
+}
+
+# A refused file learns of missing clients, bundled scenarios and the rules of expectations.
+case_guide_of_a_file() {
+  echo '{"protocol": "paxos", "duration": "5s"}' >s.json
+  advises 'or "clients": 2' run s.json
+  echo '{"protocol": "paxos", "duration": "5s", "nodes": 3, "clients": 2}' >s.json
+  exits 0 "$ORDAIN" run s.json --seed 1
+  story spark '{"submit": "pagerank"}'
+  advises 'validate spark/NAME --print' run s.json
+  grep -q page_rank stderr
+  grep -q 'takes no list' stderr
+  ! grep undecided stderr || fail 'a story needs no clients'
+  "$ORDAIN" validate spark/page_rank --print >copy.json
+  exits 0 "$ORDAIN" run copy.json
+  story hashing '{"crash": {"owner": "x"}}'
+  advises '"crash": "reporter"' run s.json
+  story raft '{"expect": {"fact": "banana"}}'
+  advises '"since": "start"' run s.json
+  story raft '{"put": {"x": 1}}, {"get": "x"}, {"expect": {"fact": "elected"}, "since": "start"}'
+  exits 0 "$ORDAIN" run s.json --seed 1
+}
+
+# An error explains the special values and servers that a list of names would not.
+case_special_values() {
+  advises 'auto samples' run raft --faults all
+  advises '--seed random' run raft --seed rand
+  advises 'n1 is the controller' run sharding --groups 3
+}
+
+# A job's counters use the singular for one.
+case_singular_counters() {
+  story mapreduce '{"submit": "word_count", "text": ["a"]}'
+  exits 0 "$ORDAIN" run s.json --seed 1 --timeline
+  grep -q '1 record, 1 key, 1 line of' stdout
+}
