@@ -1,8 +1,8 @@
 # ordain_core.wasm: the layers up to tools/explorer. A browser has no processes and no files, so two
 # layers have only what a single run needs, and three are not linked.
 set(sim_explore_paths cause counterexample record strategy campaign/activity.cc
-  campaign/conclude.cc campaign/execute.cc campaign/guided_run.cc campaign/seed_token.cc
-  campaign/series.cc campaign/summarize.cc campaign/tally.cc)
+  campaign/conclude.cc campaign/execute.cc campaign/fault_account.cc campaign/guided_run.cc
+  campaign/seed_token.cc campaign/series.cc campaign/summarize.cc campaign/tally.cc)
 list(TRANSFORM sim_explore_paths PREPEND sim/explore/)
 set(tools_api_paths history.cc inspect.cc run.cc seeds.cc text_delta.cc)
 list(TRANSFORM tools_api_paths PREPEND tools/api/)
