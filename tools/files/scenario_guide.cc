@@ -31,7 +31,8 @@ constexpr SystemExample kSystemExamples[] = {
     {"propose": "red", "to": "n1"},
     {"when": {"fact": "accepted", "nth": 3}, "crash": "n1"},
     {"propose": "blue", "to": "n2", "expect": "red"})",
-     R"(It chooses one value. The protocol "multi_paxos" has put, get and a leader.)"},
+     R"(It chooses one value. The protocol "multi_paxos" has a leader, and )"
+     R"({"put": {"x": 1}}, {"get": "x"} and {"cas": {"x": [1, 2]}}.)"},
     {"two_phase_commit three_phase_commit", R"(
     {"vote_no": "n2"},
     {"transaction": {"write": {"x": 1, "y": 1}}, "expect": "aborted"},
@@ -48,7 +49,8 @@ constexpr SystemExample kSystemExamples[] = {
     {"leave": "n1"},
     {"put": {"y": 2}},
     {"when": {"fact": "held", "where": {"key": "y"}}, "crash": "reporter"},
-    {"get": "x", "expect": 1})",
+    {"wait": "2s"},
+    {"get": "y", "expect": 2})",
      R"(A server that joins counts in "nodes", and three others must form the first ring. )"
      R"(A key's owners report "held" when they store it, and a run's key events name them. )"
      "The scenario hashing/methods counts the keys that move."},
@@ -60,6 +62,7 @@ constexpr SystemExample kSystemExamples[] = {
     {"get": "x", "expect": 1})",
      "n1 is the controller, and cannot get a shard, join or leave. Each other server stands for "
      R"(one group, so its keys are unavailable while it is down. )"
+     R"(A request in that time may get no response, so add a "wait" after a crash. )"
      R"(A server that joins counts in "nodes".)"},
     {"mapreduce", R"(
     {"submit": "word_count", "text": ["a b", "a"], "expect": {"a": 2}},
@@ -130,6 +133,7 @@ std::string fact_lines(const Protocol& protocol) {
              "; any other server is a \"follower\".\n";
   }
   return "A fault with \"when\" goes directly after the action that it interrupts.\n"
+         "Later entries do not wait for that action; add a \"wait\" if they need its result.\n"
          "To expect a fact from earlier in the story, add \"since\": \"start\" to the entry.\n"
          R"("when", "expect" and "never" take {"fact": NAME}: )" +
          join(names, ", ") + "\n" + leader;
