@@ -22,7 +22,7 @@ case_is_spared() { # slow
   drives 0 run store/crash.json --verify --set /network/loss=100% --set /duration=1000s \
     --set '/faults/-={"at": "1ms", "crash": "driver"}' --format json
   holds 'r["virtual_time_ns"] < 3e9 and r["faults"] == {"crash": 1}'
-  drives 0 run store/crash.json; says 'driver logs: n1'
+  drives 0 run store/crash.json --timeline; says 'driver logs: n1'
 }
 
 # A student cannot forge, read or replace the driver.
