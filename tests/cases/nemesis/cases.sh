@@ -5,7 +5,7 @@
 case_documented() {
   echo '{"servers": {"db": {"command": ["true"]}}, "clients": {"command": ["true"]}}' >idle.json
   "$ORDAIN" test --cluster idle.json --faults '?' 2>error || true
-  tr -d ' \n' <error | sed 's/.*oneof://' | tr , '\n' | sort >accepted
+  tr -d ' \n' <error | sed 's/.*oneof://; s/;.*//' | tr , '\n' | sort >accepted
   sed -n '/^## Faults/,/^## /p' "$SCENARIOS/../tools/docs/runner.md" | cut -sd'|' -f2 >cells
   grep -o '`[a-z][a-z_-]*`' cells | tr -d '`' | sort | diff - accepted
 }
