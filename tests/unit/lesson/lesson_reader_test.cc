@@ -66,6 +66,35 @@ TEST(LessonReader, AnswersStandApart) {
   EXPECT_EQ(read.parts[1].answer->text, "In the middle.");
 }
 
+TEST(LessonReader, PicturesLastUntilTheNextShowBlockOrRun) {
+  using enum LessonView;
+  const Lesson read = read_lesson(lesson(R"(
+## Names two
+```json show
+["messages", "diagram"]
+```
+## Keeps them
+## Has another run
+```json run
+{"scenario": "a.json", "expect": {}, "view": "clients"}
+```
+## Names one before its run
+```json show
+["vector"]
+```
+```json run
+{"scenario": "a.json", "expect": {}}
+```
+)"),
+                                  "x.md");
+  std::vector<std::vector<LessonView>> shown;
+  shown.reserve(read.parts.size());
+  for (const LessonPart& part : read.parts) shown.push_back(part.show);
+  const std::vector<std::vector<LessonView>> expected = {
+      {cluster, state}, {messages, cluster}, {messages, cluster}, {cluster, clients}, {vector}};
+  EXPECT_EQ(shown, expected);
+}
+
 struct Row {
   std::string text;
   std::vector<std::string> parts;  // of what is said
@@ -90,6 +119,11 @@ std::vector<Row> rows() {
       {lesson("```json spot\n{\"moment\": {\"event\": \"drop\"}, \"why\": \"so\"}\n```\n"),
        {"this question has no answer", "# Answers", "## First"}},
       {lesson("```json predict\n{\"options\": []}\n```\n"), {"at least two options"}},
+      {lesson("```json show\n[]\n```\n"), {"20:1", "one or two pictures"}},
+      {lesson("```json show\n[\"mesages\"]\n```\n"), {"did you mean \"messages\"?"}},
+      {lesson("```json show\n[\"lamport\", \"vector\"]\n```\n"), {"the same picture"}},
+      {lesson("```json show\n[\"state\"]\n```\n```json show\n[\"state\"]\n```\n"),
+       {"only one `show` block"}},
       {lesson("# Answers\n## Frist\n"), {"no part is called", "did you mean \"First\"?"}},
   };
 }

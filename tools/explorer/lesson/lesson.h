@@ -12,8 +12,9 @@
 
 namespace ordain::explorer {
 
-// The picture of a run that is shown first where not all of them fit.
-BOOST_DEFINE_ENUM_CLASS(LessonView, diagram, state, timeline, clients, lamport, vector)
+// The pictures of a run. `diagram` is another word for `cluster`.
+BOOST_DEFINE_ENUM_CLASS(LessonView, cluster, state, messages, timeline, clients, lamport, vector,
+                        diagram)
 
 struct LessonRun {
   Place place;
@@ -75,6 +76,7 @@ struct LessonPart {
   size_t run = 0;                // that it speaks of
   Value at;                      // the landmark; null: where the part before has ended
   std::vector<Condition> holds;  // what the text says of the run so far
+  std::vector<LessonView> show;  // one or two pictures, never `diagram`
   std::optional<LessonQuestion> question;
   std::optional<LessonAnswer> answer;
 };

@@ -99,6 +99,10 @@ void write_part(const LessonStage& stage, size_t i, JsonWriter& out) {
   out.field("title", part.title);
   out.field("text", part.text);
   out.field("run", part.run);
+  out.key("show");
+  out.begin_array();
+  for (const LessonView view : part.show) out.string(enum_name(view));
+  out.end_array();
   write_place("begin", stage.part(i).begin, out);
   write_place("end", stage.part(i).end, out);
   if (part.question) write_question(*part.question, stage.run(part.run).scenario(), out);

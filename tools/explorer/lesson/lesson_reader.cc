@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "sim/base/error.h"
 #include "tools/explorer/lesson/lesson.h"
 #include "tools/explorer/lesson/lesson_tables.h"
@@ -7,6 +9,13 @@ namespace ordain::explorer {
 namespace {
 
 constexpr std::string_view kAnswers = "Answers";
+constexpr size_t kMostPictures = 2;
+
+// Returns the pictures of a run's parts before their first `show` block.
+std::vector<LessonView> first_pictures(const LessonRun& run) {
+  const bool names_cluster = run.view == LessonView::cluster || run.view == LessonView::diagram;
+  return {LessonView::cluster, names_cluster ? LessonView::state : run.view};
+}
 
 class Reader {
  public:
@@ -71,6 +80,33 @@ class Reader {
     if (out_.runs.empty()) {
       reading_.problem(section.place, "## " + section.title, "the first part needs a run",
                        "a block ```json run");
+    } else if (part.show.empty()) {
+      const LessonPart* previous = out_.parts.size() > 1 ? &part - 1 : nullptr;
+      const bool has_same_run = previous != nullptr && previous->run == part.run;
+      part.show = has_same_run ? previous->show : first_pictures(out_.runs.back());
+    }
+  }
+
+  void read_pictures(const LiveBlock& block, LessonPart& part) {
+    if (!part.show.empty()) {
+      return reading_.problem(block.place, "json show", "a part may have only one `show` block");
+    }
+    const size_t problems = reading_.problems().size();
+    Codec<std::vector<LessonView>>::read({block.value}, part.show, {}, reading_);
+    if (reading_.problems().size() > problems) return;
+    std::replace(part.show.begin(), part.show.end(), LessonView::diagram, LessonView::cluster);
+    const auto is_diagram = [](LessonView view) {
+      return view == LessonView::messages || view == LessonView::lamport ||
+             view == LessonView::vector;
+    };
+    if (part.show.empty() || part.show.size() > kMostPictures) {
+      reading_.problem(block.place, "json show", "a part shows one or two pictures",
+                       R"(a list such as ["cluster", "state"])");
+    } else if (part.show.size() == kMostPictures &&
+               (part.show[0] == part.show[1] ||
+                (is_diagram(part.show[0]) && is_diagram(part.show[1])))) {
+      reading_.problem(block.place, "json show", "both words name the same picture",
+                       R"(a list such as ["cluster", "messages"])");
     }
   }
 
@@ -83,6 +119,8 @@ class Reader {
         reading_.problem(block.place, "json " + block.word, "a part may have only one moment");
       }
       part.at = block.value;
+    } else if (block.word == "show") {
+      read_pictures(block, part);
     } else if (block.word == "holds") {
       if (!codec::is_list(at, reading_)) return;
       for (size_t i = 0; i < block.value.items.size(); ++i) {

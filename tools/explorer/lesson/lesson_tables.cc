@@ -25,7 +25,7 @@ std::shared_ptr<const Table<LessonRun>> lesson_run_table() {
           .field("set", &LessonRun::settings, "changes, as `ordain run --set` takes them")
           .field("expect", &LessonRun::expect, "the expected result, as in a scenario")
           .required()
-          .field("view", &LessonRun::view, "the picture that is shown first")
+          .field("view", &LessonRun::view, "the picture beside the cluster, until a `show` block")
           .share();
   return table;
 }
@@ -147,7 +147,7 @@ std::shared_ptr<const Table<LessonQuestion>> question_table(std::string_view wor
 }
 
 std::vector<std::string> part_words() {
-  return {"run", "at", "holds", "predict", "break", "fix", "spot", "challenge"};
+  return {"run", "at", "show", "holds", "predict", "break", "fix", "spot", "challenge"};
 }
 
 }  // namespace ordain::explorer
