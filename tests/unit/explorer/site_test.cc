@@ -88,6 +88,16 @@ TEST_F(SiteTest, ServesScenariosAsUtf8AndNamesOtherEncodings) {
   EXPECT_EQ(get("/scenarios/latin.json").status, 422);
 }
 
+TEST_F(SiteTest, ServesTheCourseThatWritePublishes) {
+  EXPECT_EQ(get("/course.html").status, 404) << "the one-file page is not built";
+  folder_.file("page/run.html", "<head></head>");
+  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("course.html"));
+  const Reply served = get("/course.html");
+  EXPECT_EQ(served.body, test::read_text(folder_.path("course.html")));
+  EXPECT_NE(served.body.find("ping/a.json"), std::string::npos);
+  EXPECT_EQ(served.body.find("link.json"), std::string::npos) << "it leads out of the folder";
+}
+
 TEST_F(SiteTest, ListsWhatCampaignsFoundTheNewestFirst) {
   EXPECT_EQ(get("/findings/index.json").body, "[]\n") << "nothing was ever found";
   fs::create_directory(folder_.path("findings"));

@@ -20,6 +20,11 @@ Course read_course(Shelf& shelf);
 // copy has no other way to reveal a lesson.
 void list_lessons(Course& course);
 
+// The explorer and its core as one file, in the page's folder.
+inline constexpr const char* kEmptyPage = "run.html";
+// The course as one file, beside a published or served page.
+inline constexpr const char* kCoursePage = "course.html";
+
 // Throws InputError if a lesson uses a scenario that is not part of the course.
 void check_complete(const Course& course);
 

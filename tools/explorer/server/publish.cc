@@ -15,7 +15,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kModule = "ordain_core.bin";
-constexpr const char* kEmptyPage = "run.html";  // the explorer and its core as one file
 
 // A browser does not load modules from disk, but it runs a classic script. The script has a file
 // of its own, because a web host may forbid inline scripts.
@@ -72,7 +71,7 @@ void write_folder(const fs::path& page, const Course& course, const fs::path& ta
   for (const auto& [file, text] : course.files) files[fs::path("scenarios") / file] = text;
   files["scenarios/index.json"] = course.index;
   if (files.contains(kEmptyPage)) {
-    files["course.html"] = course_page(files[kEmptyPage], course);
+    files[kCoursePage] = course_page(files[kEmptyPage], course);
     files["from_disk.js"] = kFromDiskScript;
     files["index.html"] = with_in_head(files["index.html"], kFromDiskElement);
   }

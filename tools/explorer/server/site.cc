@@ -7,6 +7,7 @@
 #include "sim/base/utf8.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/failure.h"
+#include "tools/explorer/server/course.h"
 
 namespace ordain::explorer {
 namespace {
@@ -103,6 +104,8 @@ Reply Site::read(const std::string& path, const Request& request) {
     if (!guard_.is_owner(request)) return owner_only("see saved failures");
     const std::string file = path.substr(kFindings.size());
     text = file == "index.json" ? findings_.index() : findings_.read(file);
+  } else if (path == kCoursePage) {
+    text = offline_course();
   } else if (!path.starts_with(kScenarios)) {
     text = page_.read(path);
   } else {
@@ -120,6 +123,15 @@ Reply Site::read(const std::string& path, const Request& request) {
   out.status = 304;
   out.body.clear();
   return out;
+}
+
+// A browser cannot simulate custom protocols or programs, so their servers have no such file.
+std::optional<std::string> Site::offline_course() {
+  std::optional<std::string> page = cores_ ? std::nullopt : page_.read(kEmptyPage);
+  if (!page) return std::nullopt;
+  Course course = read_course(shelf_);
+  list_lessons(course);
+  return course_page(std::move(*page), course);
 }
 
 // A scenario may have mistakes, as whoever edits it has not finished; what is no JSON at all would

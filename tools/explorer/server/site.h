@@ -2,6 +2,7 @@
 // page. It knows no sockets.
 //
 //   GET    /...              the page, as ./dev page builds it
+//   GET    /course.html      the page and the folder as one file, as `serve --write` writes it
 //   GET    /scenarios/...    index.json lists them; each is its text, with its version
 //   PUT    /scenarios/...    saves one, unless it has changed since the version that was edited
 //   GET    /folder.json      the path of that folder, for commands; null for the bundled scenarios
@@ -46,6 +47,7 @@ class Site {
 
  private:
   Reply read(const std::string& path, const Request& request);
+  std::optional<std::string> offline_course();
   Reply save(const std::string& path, const Request& request);
   Reply work(const std::string& path, const Request& request);
   Reply simulate(const std::string& path, const Request& request);

@@ -1,6 +1,7 @@
 <!-- The first page: the systems, the lessons and saved failures. The catalogue of scenarios is one click
      further, unless the folder has no playgrounds. A page that was sent with a run inside shows that run. -->
 <script lang="ts">
+  import {isServed} from '../core/served_core';
   import {kSystems, playgroundFile} from '../model/play/systems';
   import {lessonsOf} from '../model/shelf';
   import Header from '../ui/Header.svelte';
@@ -33,7 +34,12 @@
         <p>Choose a scenario to step through its run and inject faults.</p>
       {:else}
         <h1>Distributed systems, step by step</h1>
-        <p>Send requests to a simulated cluster, crash its servers and cut its links. You can undo everything.</p>
+        <div class="intro">
+          <p>Send requests to a simulated cluster, crash its servers and cut its links. You can undo everything.</p>
+          {#if !library.isOneFile && !isServed()}
+            <a class="act" href="course.html" download title="All playgrounds and lessons in one file, which needs only a browser">Download the course</a>
+          {/if}
+        </div>
         {#if systems.length}<Systems {systems} {lessons} />{/if}
       {/if}
       <Playgrounds {library} except={catalogue ? [] : systems.map(({system}) => system)} />
@@ -49,6 +55,9 @@
   nav a { text-decoration: none; }
   main { max-width: 1160px; margin: auto; padding: 28px var(--gap); }
   .narrow { max-width: 720px; }
+  .intro { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: 0 16px; margin-bottom: 16px; }
+  .intro p { margin-bottom: 8px; }
+  .intro a { display: inline-flex; align-items: center; text-decoration: none; }
   section { margin-bottom: 28px; }
   h1 { font-size: 25px; line-height: 32px; font-weight: 580; letter-spacing: -0.016em; text-wrap: balance; }
   h2 { font-size: 19px; line-height: 26px; color: var(--ink); }
