@@ -66,6 +66,14 @@ endif()
 file(WRITE "${scratch}/copyright" "${copyright}")
 file(INSTALL "${scratch}/copyright" DESTINATION "${documents}")
 
+# The playgrounds and lessons as one file, which a teacher hands out.
+if(EXISTS "${source}/build/page/site/run.html")
+  execute_process(COMMAND "${CMAKE_COMMAND}" -E env "ORDAIN_PAGE=${source}/build/page/site"
+    "${program}" serve "${source}/scenarios" --write "${scratch}/course.html"
+    OUTPUT_QUIET COMMAND_ERROR_IS_FATAL ANY)
+  file(INSTALL "${scratch}/course.html" DESTINATION "${data}")
+endif()
+
 # In the source tree the program names its documents by relative paths, as the man pages must.
 foreach(verb "" ${verbs})
   string(JOIN "-" page ordain ${verb})
