@@ -8,6 +8,7 @@ export const kSystems = [
   {system: 'sharded_store', title: 'Sharding', lesson: 'sharding', idea: 'Shards move while clients write.'},
   {system: 'mapreduce', title: 'MapReduce', lesson: 'stragglers', idea: 'A job survives slow and crashed workers.'},
   {system: 'rdd', title: 'Spark RDDs', lesson: 'lineage', idea: 'Lost partitions are recomputed.'},
+  {system: 'pbft', title: 'PBFT', lesson: 'byzantine', idea: 'Four servers survive one that lies.'},
 ];
 
 export const playgroundFile = (system: string) => `playgrounds/${system}.json`;

@@ -46,5 +46,7 @@ export const kPictures: {[lesson: string]: string} = {
     bar(48, 24, 22, tone(2), 14) + line('M32 31H44M40 27l4 4l-4 4', ink),
   multi_paxos: [0, 1, 2, 3].map(i => (i === 2 ? frame(41, 17, 11, tone(2), 10, '3 2.2') : bar(8 + i * 16, 16, 13, tone(i < 2 ? 1 : 2), 12))).join(''),
   membership: [0, 1, 2, 3, 4].map(i => ring(10 + i * 14, 22, 4.3, tone(i < 3 ? 1 : 2))).join('') + pill(2, tone(1)),
+  byzantine: line('M20 22L56 7', tone(1)) + line('M20 22H56', tone(1)) + line('M20 22L56 37', red) + dot(14, 22, 7, red) +
+    [7, 22, 37].map(y => ring(62, y, 5, tone(1))).join(''),
   any: ring(22, 22, 7, tone(1)) + ring(54, 22, 7, tone(1)) + line('M31 22H45', soft),
 };
