@@ -1,7 +1,8 @@
 // Cores for a page: each is a worker with one open run (protocol.ts, `Core`).
 import {decode} from './base85';
 import {parseAnswer} from './core_error';
-import type {Answer, Columns, Core, Question} from './protocol';
+import type {Columns} from './protocol';
+import type {Answer, Core, Question} from './questions';
 import {RecordedCore, recordingInPage} from './recorded_core';
 import {isServed, ServedCore} from './served_core';
 import {unlzma} from './unlzma';

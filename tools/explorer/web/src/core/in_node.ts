@@ -5,7 +5,7 @@ import {loadRun, type Run} from '../model/run';
 import {simulate} from '../model/source';
 import {CoreModule} from './core';
 import {parseAnswer} from './core_error';
-import type {Core} from './protocol';
+import type {Core} from './questions';
 
 const kRoot = fileURLToPath(new URL('../../../../..', import.meta.url));
 const kCore = process.env.ORDAIN_CORE ?? `${kRoot}/build/wasm/ordain_core.wasm`;

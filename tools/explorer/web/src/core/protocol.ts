@@ -7,7 +7,6 @@
 //   event  one line of the trace; a step has some: what it was, what it sent, reported, wrote
 // Times are nanoseconds of virtual time. Seeds and other 64-bit words are text: a number would lose
 // digits.
-import type {PlayAnswers, PlayRequest} from './play_protocol';
 
 export type Json = null | boolean | number | string | Json[] | {[key: string]: Json};
 
@@ -411,32 +410,3 @@ export interface Grade {
 }
 
 export type Failed = {error: string; place?: string; allowed?: string; suggestion?: string};
-export type Question =
-  | Open | AskStory | AskEvents | AskAt | AskChanges | AskHistory | AskCatalogue | AskValidate | AskSchema
-  | AskSearch | AskWhy | AskOutline | AskLesson | AskGrade | PlayRequest;
-
-// ---- what answers which question; a question that cannot be answered throws `Failed` ----
-export interface Answers extends PlayAnswers {
-  open: Opened;
-  story: Story;
-  events: Events;
-  at: At;
-  changes: Changes;
-  history: History;
-  catalogue: Catalogue;
-  validate: Validated;
-  schema: Json;
-  search: Searched;
-  why: Why;
-  outline: Outline;
-  lesson: Lesson;
-  grade: Grade;
-}
-export type Answer<Q extends Question> = Answers[Q['do']];
-
-// One worker with one open run. Questions are answered in the order in which they are asked.
-export interface Core {
-  ask<Q extends Question>(question: Q): Promise<Answer<Q>>;
-  columns(first: number, last: number): Promise<Columns>; // both included
-  close(): void; // also ends a run that would never end
-}

@@ -3,10 +3,8 @@
 import {columnsOf} from './columns';
 import {CoreError} from './core_error';
 import type {PlayAnswers} from './play_protocol';
-import type {
-  Answer, At, Catalogue, Change, Changes, Columns, Core, Cut, History, Json, Moment, Opened, Question, Reach, Statement, Story,
-  TraceEvent,
-} from './protocol';
+import type {At, Catalogue, Change, Changes, Columns, Cut, History, Json, Moment, Opened, Reach, Statement, Story, TraceEvent} from './protocol';
+import type {Answer, Core, Question} from './questions';
 import {countUpTo, type Delta, RecordedStates} from './recorded_states';
 
 export interface Recorded {

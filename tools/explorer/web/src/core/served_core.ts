@@ -1,7 +1,8 @@
 // A core in the program that serves the page: a project's own program, whose protocols the page's
 // module does not know (tools/explorer/server/cores.h). It says so in the page's head.
 import {parseAnswer} from './core_error';
-import type {Answer, Columns, Core, Question} from './protocol';
+import type {Columns} from './protocol';
+import type {Answer, Core, Question} from './questions';
 
 export const isServed = (): boolean => document.querySelector('meta[name="ordain-core"]') !== null;
 

@@ -1,5 +1,5 @@
 // What diagrams are drawn with: the same drawing goes to a canvas or into an SVG file.
-import {scale} from '../ui/scale.svelte';
+import {scale} from './scale.svelte';
 
 export interface Style {
   fill?: string;

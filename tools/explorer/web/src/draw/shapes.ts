@@ -1,5 +1,6 @@
 // The marks of messages, in one place for pictures in the document, on a canvas and in saved files.
 // Shapes keep their meaning everywhere: full is settled, hollow asks or answers, a cross refuses.
+import type {Shape} from '../model/family';
 
 export type Ink = 'tone' | 'on' | 'bg' | 'fault';
 export interface Mark {
@@ -36,9 +37,8 @@ export const kShapes = {
     {d: kCross, stroke: 'tone', width: 2},
   ],
   lost: [{d: 'M-5 -5L5 5M5 -5L-5 5', stroke: 'fault', width: 2.2}],
-} satisfies {[name: string]: Mark[]};
+} satisfies Record<Shape, Mark[]>;
 
-export type Shape = keyof typeof kShapes;
 export const marksOf = (shape: Shape): Mark[] => kShapes[shape];
 // Text stands inside these; "?" is what an asking diamond says by itself.
 export const textInk = (shape: Shape): Ink => (shape === 'cell' ? 'on' : 'tone');

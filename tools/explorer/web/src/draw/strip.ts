@@ -2,7 +2,7 @@
 import type {Axis} from '../model/axis';
 import type {Lanes} from '../model/lanes';
 import type {Run} from '../model/run';
-import {type Palette, toneName} from '../ui/theme.svelte';
+import {type Palette, toneName} from './palette';
 import type {Pen} from './pen';
 
 export interface Strip {

@@ -1,6 +1,6 @@
 // Long work in a core of its own: the page goes on meanwhile, and can stop it at any time.
 import {startCore} from '../core/client';
-import type {Core} from '../core/protocol';
+import type {Core} from '../core/questions';
 
 export class Aside {
   running = $state(false);

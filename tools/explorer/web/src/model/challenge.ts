@@ -1,6 +1,7 @@
 // A lesson's challenge, as the playground needs it. The link back to the lesson carries the student's
 // actions, which the lesson grades like any other answer.
-import type {Core, Json} from '../core/protocol';
+import type {Json} from '../core/protocol';
+import type {Core} from '../core/questions';
 import {readAddress} from './address';
 import {loadTexts} from './lesson.svelte';
 import {type LessonState, readLessonState, writeLessonState} from './lesson_attempts';

@@ -1,7 +1,9 @@
 // Payloads and fields of single events, asked of the source by blocks as a view needs them. A view that
 // asks for one that is not here yet is drawn again when it is.
-import type {TraceEvent} from '../core/protocol';
-import type {Run} from './run';
+import type {Columns, TraceEvent} from '../core/protocol';
+import type {Source} from './source';
+
+type Run = {readonly source: Source; readonly columns: Columns};
 
 const kBlock = 512, kBlocks = 200;
 

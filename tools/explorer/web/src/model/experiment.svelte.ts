@@ -2,7 +2,8 @@
 // the command line can make again. A method that the core refuses throws, and changes nothing. Call only
 // one at a time, as Explorer does.
 import type {Entry, Offer, PlayAnswers, Played, PlayRequest, StoryLine} from '../core/play_protocol';
-import type {Core, Failed, Moment, Opened} from '../core/protocol';
+import type {Failed, Moment, Opened} from '../core/protocol';
+import type {Core} from '../core/questions';
 import {pack} from './address';
 import {type Change, change, continuation, isContinuation} from './changes';
 import {GrowingRun} from './play/growing_run';

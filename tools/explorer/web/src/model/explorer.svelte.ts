@@ -1,14 +1,15 @@
 // All that a page about one run shares. Views take an `explorer` and draw what is in focus; a lesson
 // may hold several, each with a core of its own.
+import type {Component} from 'svelte';
 import type {PlayAnswers, Situation} from '../core/play_protocol';
-import {type Core, kNever, type NodeAt, type Timer} from '../core/protocol';
-import {familyOf} from '../views';
-import type {Family, NodeLook, Shown} from '../views/family';
+import {kNever, type NodeAt, type Timer} from '../core/protocol';
+import type {Core} from '../core/questions';
 import type {Place} from './address';
 import {coalesced} from './coalesced';
 import {type CutSpan, loadCuts} from './cuts';
 import type {Details} from './details.svelte';
 import {type Advance, asFailed, Experiment, type Plan} from './experiment.svelte';
+import type {Family, NodeLook, Shown} from './family';
 import {type Flight, flyingAt} from './flights';
 import {Focus} from './focus.svelte';
 import {LaneReader, type Lanes} from './lanes';
@@ -19,6 +20,8 @@ import type {LiveRun} from './live.svelte';
 import type {Run} from './run';
 import {Zoom} from './zoom.svelte';
 
+export type Picture = Component<{explorer: Explorer}>;
+type FamilyOf = (protocol: string, run?: Run) => Family<Picture>;
 type Options = Omit<Situation, 'state'>;
 const kNoOptions: Options = {controls: [], messages: [], why_not: [], chosen: []};
 
@@ -31,7 +34,7 @@ export class Explorer {
   readonly logical = new ClockView();
   lanes = $state.raw<Lanes>(new Map());
   cuts = $state.raw<CutSpan[]>([]);
-  readonly family: Family = $derived(familyOf(this.focus.run?.opened.protocol ?? '', this.focus.run ?? undefined));
+  readonly family: Family<Picture> = $derived.by(() => this.familyOf(this.focus.run?.opened.protocol ?? '', this.focus.run ?? undefined));
   traced = $state(false); // only the exchange that the step belongs to
   hidesFuture = $state(false);
   readOnly = $state(false);
@@ -45,7 +48,7 @@ export class Explorer {
   readonly clients = $derived.by(() =>
     ((this.members('server') && this.members('client')) || []).filter(name => !this.family.idle?.includes(name)));
 
-  constructor(core: Core, isChallenge = false) {
+  constructor(core: Core, readonly familyOf: FamilyOf, isChallenge = false) {
     this.experiment = new Experiment(core, isChallenge);
   }
 

@@ -2,7 +2,7 @@
 // time is answered without looking at the whole run, however long it is.
 import type {InFlight} from '../core/play_protocol';
 import {type Columns, kKinds, kNever, type Node, type TraceEvent} from '../core/protocol';
-import type {Growth, Run} from './run';
+import type {Details} from './details.svelte';
 
 const kSend = kKinds.indexOf('send'), kCopy = kKinds.indexOf('duplicate');
 const kDrop = kKinds.indexOf('drop'), kDeliver = kKinds.indexOf('deliver');
@@ -10,6 +10,14 @@ const kByzantine = kKinds.indexOf('byzantine');
 const kBlock = 1024; // events; at the start of each block stands what is still under way
 
 export const endsFlight = (kind: number) => kind === kDeliver || kind === kDrop;
+
+// What is known of a run that is still being played, beside its trace.
+export interface Growth {
+  arrivals: Map<number, number>; // ns at which each message in flight is due
+  delay: number; // a usual one, until a message has arrived
+  details?: Details; // of the same run when it was shorter
+}
+type Run = {readonly columns: Columns; readonly flights: Flights; readonly details: Details; name(node: number): string};
 
 // A message as the cluster's picture draws it.
 export interface Flight {

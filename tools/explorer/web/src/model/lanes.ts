@@ -1,7 +1,7 @@
 // How each node's look changed over the run: what the time line draws as lines and bars. Asked for by
 // windows of steps, so that a long run shows its beginning before its end is known.
 import type {Change} from '../core/protocol';
-import type {Family, Fields, LaneLook} from '../views/family';
+import type {Family, Fields, LaneLook} from './family';
 import type {Run} from './run';
 
 export interface Span {

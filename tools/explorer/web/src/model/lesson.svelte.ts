@@ -1,6 +1,7 @@
 // A lesson that is being read: where its reader is, and what was answered. The run beside the text is
 // always at the current part's moment, and every grade comes from the core.
-import type {AskGrade, Core, Failed, Grade, Lesson, LessonPlace} from '../core/protocol';
+import type {AskGrade, Failed, Grade, Lesson, LessonPlace} from '../core/protocol';
+import type {Core} from '../core/questions';
 import {change} from './changes';
 import {asFailed, type Plan} from './experiment.svelte';
 import type {Explorer} from './explorer.svelte';

@@ -2,7 +2,7 @@
 // the scenario's schema, or from the current value where the schema says nothing.
 import type {Json, LessonQuestion} from '../core/protocol';
 import {isContinuation} from './changes';
-import type {Schema} from '../pages/editor/schema';
+import type {Schema} from '../core/schema';
 
 export type Unit = '' | 'ms' | '%';
 export type Control =

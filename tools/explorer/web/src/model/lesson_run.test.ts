@@ -1,6 +1,7 @@
 // A teacher's lesson may use a playground's file as an ordinary run.
 import {expect, it} from 'vitest';
 import {coreInNode, textOf} from '../core/in_node';
+import {familyOf} from '../views';
 import {Explorer} from './explorer.svelte';
 import {Reading} from './lesson.svelte';
 import type {Library} from './library';
@@ -15,7 +16,7 @@ const kLesson = [
 
 it('opens a part on a playground at its step, and grades the reader’s fault', async () => {
   const library = {text: async (file: string) => (file.endsWith('.md') ? kLesson : textOf('playgrounds/raft'))} as Library;
-  const explorer = new Explorer(await coreInNode()), reading = await Reading.open({file: 'a.md', part: 0, attempts: {}}, library, explorer);
+  const explorer = new Explorer(await coreInNode(), familyOf), reading = await Reading.open({file: 'a.md', part: 0, attempts: {}}, library, explorer);
   expect(explorer.focus.step).toBe(reading.current.begin.step);
   await explorer.editor.act({crash: 'n5'});
   reading.adopt(explorer.experiment.plan!);

@@ -1,6 +1,6 @@
 // Finds the run that a link of an earlier engine showed: under that engine's rules, and from the file
 // that its scenario's name then stood for. tools/files/replaced_scenarios.h does the latter for commands.
-import type {Core} from '../core/protocol';
+import type {Core} from '../core/questions';
 import {kEngine} from './address';
 import {type Change, change, kRules} from './changes';
 import type {Plan} from './experiment.svelte';

@@ -5,10 +5,9 @@ import type {Entry} from '../core/play_protocol';
 import type {Failed, Told, Violation} from '../core/protocol';
 import {change} from './changes';
 import {ask, type Done} from './errand.svelte';
-import {asFailed} from './experiment.svelte';
-import type {Explorer} from './explorer.svelte';
+import {asFailed, type Experiment} from './experiment.svelte';
 import {Recording} from './recording';
-import {loadRun} from './run';
+import {loadRun, type Run} from './run';
 import {violated} from './story';
 
 const kAgain = 250; // ms until it is asked what happened since
@@ -29,6 +28,13 @@ export interface LiveResult {
   operations: {ok: number; failed: number; indeterminate: number};
   by_hand?: string[];
   simulated?: {runs: number; figures: Figure[]; remark: string};
+}
+
+// What a live run needs of the explorer.
+interface Explorer {
+  readonly experiment: Experiment;
+  live: LiveRun | null;
+  follow(run: Run): Promise<void>;
 }
 
 export class LiveRun {

@@ -1,6 +1,7 @@
 // Moves the focus by itself: playing, and gliding from step to step. A message of usual delay takes
 // 0.6 s at speed 1. Where motion is not wanted, steps jump. At the end of the run, it plays on.
-import type {Explorer} from './explorer.svelte';
+import type {PlayAnswers} from '../core/play_protocol';
+import type {Advance, Experiment} from './experiment.svelte';
 import type {Focus} from './focus.svelte';
 import {kGrain} from './play/editor.svelte';
 
@@ -9,6 +10,15 @@ const kLongest = 5000; // ms to play to a given place
 const kLongestFrame = 100; // ms; a hidden tab does not catch up
 const kLongestStep = 5e9; // ns that a step waits for a delivery or a timer
 export const kSpeeds = [0.25, 0.5, 1, 2, 4, 8, 16, 64, 256];
+
+// What the player needs of the explorer.
+interface Explorer {
+  readonly experiment: Experiment;
+  readonly focus: Focus;
+  readonly canGrow: boolean;
+  attempt(work: () => Promise<void>): Promise<boolean>;
+  grow(request: Advance): Promise<PlayAnswers['next_event']>;
+}
 
 export class Player {
   playing = $state(false);

@@ -3,17 +3,11 @@
 import {type Columns, kKinds, kNever, kNobody, type Moment, type Opened} from '../core/protocol';
 import {Axis, quietAxis} from './axis';
 import {Details} from './details.svelte';
-import {Flights} from './flights';
+import {Flights, type Growth} from './flights';
 import type {Source} from './source';
 
 const kDeliver = kKinds.indexOf('deliver'), kCrash = kKinds.indexOf('crash'), kPhase = kKinds.indexOf('phase');
 
-// What is known of a run that is still being played, beside its trace.
-export interface Growth {
-  arrivals: Map<number, number>; // ns at which each message in flight is due
-  delay: number; // a usual one, until a message has arrived
-  details?: Details; // of the same run when it was shorter
-}
 const kLongestQuiet = 3; // message delays that idle time takes in the picture of such a run
 
 export class Run {

@@ -1,5 +1,6 @@
 // Looks for the next seed whose run breaks something.
-import type {Core, Searched} from '../core/protocol';
+import type {Searched} from '../core/protocol';
+import type {Core} from '../core/questions';
 import {Aside} from './aside.svelte';
 import type {Plan} from './experiment.svelte';
 

@@ -1,9 +1,8 @@
 // What the views read: one run. A simulated one can be changed and run again; a recorded one (of real
 // processes, see recording.ts) answers the same questions from what was written down.
 import type {Situation} from '../core/play_protocol';
-import type {
-  Answer, At, Changes, Columns, Core, Failed, History, Moment, Open, Opened, Question, TraceEvent,
-} from '../core/protocol';
+import type {At, Changes, Columns, Failed, History, Moment, Open, Opened, TraceEvent} from '../core/protocol';
+import type {Answer, Core, Question} from '../core/questions';
 
 export const kFactKinds = ['fact', 'crash', 'start'];
 

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import type {Family} from '../views/family';
+import type {Family} from './family';
 import type {Run} from './run';
 import {leading} from './story';
 

@@ -1,6 +1,6 @@
 // Which sentence leads at a step, and how two stories differ.
 import type {Moment} from '../core/protocol';
-import type {Family} from '../views/family';
+import type {Family} from './family';
 import {beginsWithStoryWord} from './key_names';
 import type {Run} from './run';
 

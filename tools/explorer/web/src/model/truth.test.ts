@@ -6,9 +6,10 @@ import {coreInNode, runOf, textOf} from '../core/in_node';
 import type {At, TraceEvent} from '../core/protocol';
 import Cluster from '../ui/cluster/Cluster.svelte';
 import {phaseAt, transactionsOf} from '../views/commit/transactions';
-import type {Fields} from '../views/family';
+import type {Fields} from './family';
 import {factsOf} from '../views/picture/facts';
 import {ownedAt, shardsOf} from '../views/shards/shards';
+import {familyOf} from '../views';
 import {isBlocked, loadCuts} from './cuts';
 import {Explorer} from './explorer.svelte';
 import {keyName, useStoryWords} from './key_names';
@@ -104,7 +105,7 @@ it('the sides are the connected sets of servers', async () => {
 
 // Opens the playground with these events, and returns the text of its pictures at the end.
 async function played(system: string, changes: object, time = Infinity) {
-  const explorer = new Explorer(await coreInNode());
+  const explorer = new Explorer(await coreInNode(), familyOf);
   const scenario = JSON.stringify({...JSON.parse(textOf(`playgrounds/${system}`)), network: {delay: '10ms'}, seed: 1, ...changes});
   await explorer.experiment.open({scenario, changes: []});
   expect(explorer.experiment.failed).toBeNull();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type {EditorView} from '@codemirror/view';
   import {startCore} from '../core/client';
-  import type {Core} from '../core/protocol';
+  import type {Core} from '../core/questions';
   import {pack, type Place, readPlace, unpack, writePlace} from '../model/address';
   import {asFailed} from '../model/experiment.svelte';
   import {refusalOf} from '../model/source';

@@ -11,6 +11,7 @@
   import {readLessonState, writeLessonState} from '../model/lesson_attempts';
   import {remember} from '../model/progress';
   import Header from '../ui/Header.svelte';
+  import {familyOf} from '../views';
   import type {PageProps} from '.';
   import Layout from './lesson/Layout.svelte';
 
@@ -32,7 +33,7 @@
     try {
       const core = await startCore();
       if (mine !== opens) return core.close();
-      const opened = await Reading.open(readLessonState(asked), library, (explorer = new Explorer(core)));
+      const opened = await Reading.open(readLessonState(asked), library, (explorer = new Explorer(core, familyOf)));
       if (mine === opens) reading = opened;
     } catch (error) {
       if (mine === opens) failed = asFailed(error);

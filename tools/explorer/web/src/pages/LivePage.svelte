@@ -8,6 +8,7 @@
   import {asFailed} from '../model/experiment.svelte';
   import {Explorer} from '../model/explorer.svelte';
   import Header from '../ui/Header.svelte';
+  import {familyOf} from '../views';
   import type {PageProps} from '.';
   import Layout from './live/Layout.svelte';
 
@@ -22,7 +23,7 @@
     const {scenario: file = kFirst, text: packed, seed, changes} = readPlace(asked);
     try {
       const scenario = packed ? await unpack(packed) : await library.text(file);
-      const opened = new Explorer(await startCore());
+      const opened = new Explorer(await startCore(), familyOf);
       await opened.open({file: packed ? undefined : file, packed, scenario, seed, changes}, 0);
       failed = opened.experiment.failed;
       explorer?.close();

@@ -8,6 +8,7 @@
   import {asFailed, type Plan} from '../model/experiment.svelte';
   import {recordAddress} from '../model/history';
   import Header from '../ui/Header.svelte';
+  import {familyOf} from '../views';
   import type {PageProps} from '.';
   import Layout from './run/Layout.svelte';
   import ProgramError from './run/ProgramError.svelte';
@@ -22,7 +23,7 @@
 
   // Returns the function that closes it.
   function open(address: URLSearchParams): () => void {
-    const {page} = readAddress(location.hash), started = startCore().then(core => new Explorer(core, address.has('lesson')));
+    const {page} = readAddress(location.hash), started = startCore().then(core => new Explorer(core, familyOf, address.has('lesson')));
     let isCurrent = true;
     shown = failed = undefined;
     started.then(async explorer => {

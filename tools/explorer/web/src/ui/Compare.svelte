@@ -32,7 +32,7 @@
     return (seed ?? '') === (plain.plan.seed ?? '') ? what : `${seed ? `Seed ${seed}` : 'Default seed'}: ${what}`;
   }
   async function load({plan, until}: Version) {
-    const made = other ?? new Explorer(await startCore());
+    const made = other ?? new Explorer(await startCore(), explorer.familyOf);
     Object.assign(made, {zoom: new Zoom(made.focus)}); // opening a run moves its zoom
     await made.open(plan, 0, explorer.isPlayground ? focus.end : until);
     Object.assign(made, {zoom}); // one window for both, even where one run has ended

@@ -1,6 +1,7 @@
 <!-- One of the marks of draw/shapes.ts, inside an SVG. -->
 <script lang="ts">
-  import {marksOf, type Shape, textInk} from '../draw/shapes';
+  import {marksOf, textInk} from '../draw/shapes';
+  import type {Shape} from '../model/family';
 
   interface Props {
     shape: Shape;

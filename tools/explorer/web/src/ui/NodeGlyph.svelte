@@ -1,6 +1,6 @@
 <!-- A node's role as a small sign: it stands wherever the node's name does. -->
 <script lang="ts">
-  import type {NodeLook} from '../views/family';
+  import type {NodeLook} from '../model/family';
   import {toneVar} from './theme.svelte';
 
   const {look, up, size = 16}: {look: NodeLook | null; up: boolean; size?: number} = $props();

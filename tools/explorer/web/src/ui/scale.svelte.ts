@@ -1,7 +1,7 @@
 // A run's page is laid out for 1280x720, and magnified as a whole in a larger window.
-const kWidth = 1280, kHeight = 720, kLargest = 1.5;
+import {scale} from '../draw/scale.svelte';
 
-export const scale = $state({factor: 1});
+const kWidth = 1280, kHeight = 720, kLargest = 1.5;
 
 function magnify(factor: number): void {
   scale.factor = factor;

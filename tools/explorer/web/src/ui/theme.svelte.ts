@@ -1,13 +1,7 @@
 // Light or dark, as the reader's system says until the reader says otherwise. Canvases need colours as
 // values: `palette` has those of tokens.css.
-const kNames = [
-  'bg', 'surface', 'sunken', 'void', 'line', 'line-2', 'arc', 'ink', 'ink-2', 'ink-3', 'fault', 'good',
-  'on-tone', 't0', 't1', 't2', 't3', 't4', 't5', 't6', 'font',
-] as const;
-export type Palette = {[name in (typeof kNames)[number]]: string};
+import {kNames, type Palette, toneName} from '../draw/palette';
 
-export const toneName = (tone: number) =>
-  (tone > 0 ? `t${((tone - 1) % 6) + 1}` : 't0') as 't0' | 't1' | 't2' | 't3' | 't4' | 't5' | 't6';
 export const toneVar = (tone: number) => `var(--${toneName(tone)})`;
 
 class Theme {

@@ -8,6 +8,7 @@ import {useStoryWords} from '../model/key_names';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
 import ClientRows from '../ui/cluster/ClientRows.svelte';
+import {familyOf} from '.';
 import type {Fields} from './family';
 import {factsOf} from './picture/facts';
 import {pairsOf, workerHoldings} from './picture/holdings';
@@ -19,7 +20,7 @@ afterAll(() => useStoryWords());
 
 // Runs the events in a playground. Returns a function from milliseconds to the text of the pictures.
 async function play(system: string, duration: string, events: object[]) {
-  const core = await coreInNode(), explorer = new Explorer(core);
+  const core = await coreInNode(), explorer = new Explorer(core, familyOf);
   const scenario = JSON.stringify({...JSON.parse(textOf(`playgrounds/${system}`)), duration, events});
   const run = await loadRun(await simulate(core, {scenario}));
   factsOf(run);

@@ -11,6 +11,7 @@ import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
 import ClientRows from '../ui/cluster/ClientRows.svelte';
 import Cluster from '../ui/cluster/Cluster.svelte';
+import {familyOf} from '.';
 import {choice} from './commit/chosen.svelte';
 import type {Fields} from './family';
 import {factsOf} from './picture/facts';
@@ -38,7 +39,7 @@ async function open(scenario: string, seed: string | undefined, events: number) 
 
 // Returns all that the page shows of the step, by the names of the views.
 async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step: number) {
-  const explorer = new Explorer(core), {focus} = explorer;
+  const explorer = new Explorer(core, familyOf), {focus} = explorer;
   explorer.experiment.plan = plan;
   await focus.enter(run, 0);
   await focus.toStep(step);

@@ -1,7 +1,7 @@
 // Where there are too many messages to draw, each node's row shows how many it took in: a pixel's height
 // is their number, red what was lost on the way to it.
 import {kKinds, kNobody} from '../../core/protocol';
-import {toneName} from '../../ui/theme.svelte';
+import {toneName} from '../palette';
 import type {Pen} from '../pen';
 import type {Layout, Scene} from './scene';
 

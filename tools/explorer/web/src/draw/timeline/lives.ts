@@ -1,7 +1,7 @@
 // Each node's life: a line, a dashed bar while it is undecided, a full one while it leads, dots while it
 // is down; bands where the network is cut.
 import type {Span} from '../../model/lanes';
-import {toneName} from '../../ui/theme.svelte';
+import {toneName} from '../palette';
 import type {Pen} from '../pen';
 import type {Layout, Scene} from './scene';
 

@@ -2,7 +2,7 @@
 // the selected event, outlined in its future, and round and dashed if the two are concurrent.
 import {seconds} from '../../model/changes';
 import {type LogicalEvent, type Relation, relation} from '../../model/logical/clocks';
-import type {Palette} from '../../ui/theme.svelte';
+import type {Palette} from '../palette';
 import type {Pen, Style, Type} from '../pen';
 import {type Grid, kAxis} from './logical_grid';
 

@@ -1,7 +1,7 @@
 // Messages as lines from sender to receiver. Near enough, those that matter say what they are; what is
 // lost ends in a cross at who missed it.
-import {toneName} from '../../ui/theme.svelte';
-import type {MessageLook} from '../../views/family';
+import {toneName} from '../palette';
+import type {MessageLook} from '../../model/family';
 import type {Pen} from '../pen';
 import {kSmall, marksOf, textInk} from '../shapes';
 import type {Layout, Scene} from './scene';

@@ -5,8 +5,8 @@ import type {Details} from '../../model/details.svelte';
 import type {Lanes} from '../../model/lanes';
 import type {Run} from '../../model/run';
 import type {Exchange} from '../../model/trace';
-import type {Palette} from '../../ui/theme.svelte';
-import type {Family} from '../../views/family';
+import type {Palette} from '../palette';
+import type {Family} from '../../model/family';
 
 export interface Scene {
   run: Run;

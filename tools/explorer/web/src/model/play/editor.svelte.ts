@@ -2,13 +2,24 @@
 import type {Entry, StoryLine} from '../../core/play_protocol';
 import {type Change, change, isAction, isFault, isMutants, kNoHealing, mutants, needed} from '../changes';
 import type {Experiment, Plan} from '../experiment.svelte';
-import type {Explorer} from '../explorer.svelte';
+import type {Focus} from '../focus.svelte';
 import {toStrictJson} from '../scenario_json';
 import {describe} from './requests';
 import {type Version, Versions} from './versions.svelte';
 
 export const kGrain = 100_000; // ns; keeps the times of a story short
 const kPlaygroundStart = 1e6; // ns
+
+// What the editor needs of the explorer.
+interface Explorer {
+  readonly experiment: Experiment;
+  readonly focus: Focus;
+  readonly player: {stop(): Promise<void>; land(): Promise<void>};
+  readonly live: {strike(fault: Entry): Promise<boolean>} | null;
+  readonly isPlayground: boolean;
+  attempt(work: () => Promise<void>): Promise<boolean>;
+  enter(time?: number): Promise<void>;
+}
 
 export class Editor {
   readonly versions = new Versions();

@@ -1,6 +1,7 @@
 // A played run as the views read it. When it grows, only the new events are fetched.
 import type {Offer, Played} from '../../core/play_protocol';
-import {type At, type Columns, type Core, kKinds, kNever, type Moment, type Opened, type TraceEvent} from '../../core/protocol';
+import {type At, type Columns, kKinds, kNever, type Moment, type Opened, type TraceEvent} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import {endsFlight} from '../flights';
 import {loadRun, Run} from '../run';
 import {kFactKinds, type Source, sourceOf} from '../source';

@@ -14,6 +14,7 @@
   import {drawSites, drawStrips} from '../../views/commit/strips';
   import {verdictOf} from '../../views/commit/verdict';
   import TimePicture from '../../views/picture/TimePicture.svelte';
+  import {familyOf} from '../../views';
   import {kEnd, kSites, named, outcomeOf, type Protocol, scenarioOf, type Trial} from './commit';
 
   const {title, protocol, trial, time}: {title: string; protocol: Protocol; trial: Trial; time: number} = $props();
@@ -22,7 +23,7 @@
   const kRepairs = [kKinds.indexOf('start'), kKinds.indexOf('heal')];
 
   let explorer = $state.raw<Explorer>(), trouble = $state(''), height = $state(0);
-  const started = startCore().then(core => (explorer = new Explorer(core)));
+  const started = startCore().then(core => (explorer = new Explorer(core, familyOf)));
   started.catch(error => (trouble = asFailed(error).error));
   onDestroy(() => void started.then(made => made.close()));
 

@@ -2,7 +2,8 @@
 import {readFileSync} from 'node:fs';
 import {beforeAll, expect, it} from 'vitest';
 import {CoreModule} from '../../core/core';
-import type {Core, History, Moment} from '../../core/protocol';
+import type {History, Moment} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import {firstDifference} from '../../model/story';
 import {transactionsOf} from '../../views/commit/transactions';
 import {knownAt} from '../../views/history/order';

@@ -1,6 +1,7 @@
 // The same keys on a ring and by hash mod N, while servers join and leave. Every owner comes from a run
 // of the protocol `placement`; this file only writes its scenario and reads its facts.
-import type {Core, TraceEvent} from '../../core/protocol';
+import type {TraceEvent} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import type {Fields} from '../../views/family';
 import {type Key, Rings, type Token} from '../../views/ring/ring';
 

@@ -4,7 +4,7 @@ import {syntaxTree} from '@codemirror/language';
 import type {Diagnostic} from '@codemirror/lint';
 import type {EditorState} from '@codemirror/state';
 import type {EditorView, Tooltip} from '@codemirror/view';
-import type {Core} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import type {ScenarioSchema} from './schema';
 
 type SyntaxNode = ReturnType<ReturnType<typeof syntaxTree>['resolveInner']>;

@@ -1,23 +1,5 @@
 // What the scenario's JSON schema says of a place in it.
-import type {Json} from '../../core/protocol';
-
-export interface Schema {
-  description?: string;
-  default?: Json;
-  type?: string;
-  enum?: Json[];
-  const?: Json;
-  properties?: {[key: string]: Schema};
-  additionalProperties?: boolean | Schema;
-  items?: Schema;
-  allOf?: Schema[];
-  anyOf?: Schema[];
-  oneOf?: Schema[];
-  if?: Schema;
-  then?: Schema;
-  $ref?: string;
-  definitions?: {[name: string]: Schema};
-}
+import type {Schema} from '../../core/schema';
 
 export class ScenarioSchema {
   constructor(private readonly root: Schema) {}

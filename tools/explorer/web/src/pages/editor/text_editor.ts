@@ -6,9 +6,10 @@ import {bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting} from
 import {linter, lintGutter, lintKeymap} from '@codemirror/lint';
 import {EditorView, drawSelection, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
 import {tags} from '@lezer/highlight';
-import type {Core} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import {completeFrom, hintFrom, problemsFrom} from './language';
-import {type Schema, ScenarioSchema} from './schema';
+import {ScenarioSchema} from './schema';
+import type {Schema} from '../../core/schema';
 
 const kColours = HighlightStyle.define([
   {tag: tags.propertyName, color: 'var(--ink)', fontWeight: '600'},

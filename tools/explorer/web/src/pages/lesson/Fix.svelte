@@ -3,7 +3,8 @@
   import type {LessonQuestion} from '../../core/protocol';
   import type {Reading} from '../../model/lesson.svelte';
   import {fieldsOf, isAllowed, isInjected, isReversed, valueIn, withValue} from '../../model/lesson_fields';
-  import {ScenarioSchema, type Schema} from '../editor/schema';
+  import {ScenarioSchema} from '../editor/schema';
+  import type {Schema} from '../../core/schema';
   import Field from './Field.svelte';
 
   const {reading, question}: {reading: Reading; question: LessonQuestion} = $props();

@@ -1,6 +1,7 @@
 import {beforeAll, expect, it} from 'vitest';
 import {coreInNode, textOf} from '../../core/in_node';
-import type {Catalogue, Core} from '../../core/protocol';
+import type {Catalogue} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import {type Change, mutants, needed} from '../../model/changes';
 import {refusalOf} from '../../model/source';
 import {Armer} from './arming';

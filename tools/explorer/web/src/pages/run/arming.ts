@@ -1,10 +1,12 @@
 // Finds the settings that a mutant needs. The loader refuses a mutant that a scenario cannot trigger, and
 // accepts it in the mutant's own scenario, so a few of the differences between the two must suffice.
-import type {Core, Json} from '../../core/protocol';
+import type {Json} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import {type Change, isMutants, mutants} from '../../model/changes';
 import {toStrictJson} from '../../model/scenario_json';
 import {refusalOf} from '../../model/source';
-import {type Schema, ScenarioSchema} from '../editor/schema';
+import {ScenarioSchema} from '../editor/schema';
+import type {Schema} from '../../core/schema';
 
 export type Armed = {needs: string[]; refused?: undefined} | {needs?: undefined; refused: string};
 type Tree = {[key: string]: Json};

@@ -1,6 +1,6 @@
 // Opens what an address names: a scenario, a system's playground, a lesson's challenge, or a story in the link.
 import {startCore} from '../../core/client';
-import type {Core} from '../../core/protocol';
+import type {Core} from '../../core/questions';
 import {engineOf, pack, type Place, readPlace, unpack, writePlace} from '../../model/address';
 import {type Challenge, loadChallenge} from '../../model/challenge';
 import type {Plan} from '../../model/experiment.svelte';

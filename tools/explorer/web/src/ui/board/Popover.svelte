@@ -2,7 +2,7 @@
 <script lang="ts">
   import {onMount, type Snippet} from 'svelte';
   import Icon from '../Icon.svelte';
-  import {scale} from '../scale.svelte';
+  import {scale} from '../../draw/scale.svelte';
 
   interface Props {
     anchor: () => HTMLElement | SVGElement | null;

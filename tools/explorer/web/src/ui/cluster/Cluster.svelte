@@ -5,7 +5,7 @@
   import {isBlocked, sidesAt} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
   import {partition} from '../../model/faults';
-  import type {MessageLook} from '../../views/family';
+  import type {MessageLook} from '../../model/family';
   import {asButton} from './button';
   import ClusterLink from './ClusterLink.svelte';
   import ClusterNode from './ClusterNode.svelte';

@@ -3,8 +3,8 @@
 <script lang="ts">
   import {arc, kLine, type Place} from '../../draw/cluster/layout';
   import {inGroup} from '../../model/changes';
-  import type {NodeLook, StateField} from '../../views/family';
-  import {differ} from '../../views/generic/fields';
+  import type {NodeLook, StateField} from '../../model/family';
+  import {differ} from '../../model/family';
   import {toneVar} from '../theme.svelte';
   import {asButton} from './button';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import {type Ring, way} from '../../draw/cluster/layout';
   import {kSmall} from '../../draw/shapes';
-  import type {MessageLook} from '../../views/family';
+  import type {MessageLook} from '../../model/family';
   import Mark from '../Mark.svelte';
   import {toneVar} from '../theme.svelte';
   import {asButton} from './button';

@@ -1,6 +1,6 @@
 <!-- The meaning of the messages' shapes. -->
 <script lang="ts">
-  import type {Legend} from '../../views/family';
+  import type {Legend} from '../../model/family';
   import Mark from '../Mark.svelte';
 
   const {entries}: {entries: Legend[]} = $props();

@@ -4,7 +4,8 @@
   import {inGroup} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
   import Tree from '../../ui/panel/Tree.svelte';
-  import {differ, short} from './fields';
+  import {short} from './fields';
+  import {differ} from '../../model/family';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;

@@ -82,6 +82,3 @@ export function fieldsOf(state: Json, paths: Path[]): StateField[] {
     return value === undefined ? [] : [{key: path.join('.'), name, text: short(value), whole: short(value, kLongestWhole), value}];
   });
 }
-
-export const differ = (a?: StateField, b?: StateField): boolean =>
-  !!a && !!b && a.value !== b.value && JSON.stringify(a.value) !== JSON.stringify(b.value);

@@ -1,7 +1,8 @@
 import {expect, it} from 'vitest';
 import type {Json, NodeAt} from '../../core/protocol';
 import {badgesOf} from './badges';
-import {differ, fieldsOf, rankFields, short} from './fields';
+import {fieldsOf, rankFields, short} from './fields';
+import {differ} from '../../model/family';
 
 const labels = (...names: string[]) => names.map(name => badgesOf(names).get(name));
 

@@ -3,7 +3,7 @@
 // was read wrongly stands out.
 import type {Pen, Type} from '../../draw/pen';
 import type {Layout, Scene} from '../../draw/timeline/scene';
-import {toneName} from '../../ui/theme.svelte';
+import {toneName} from '../../draw/palette';
 import type {Held, Placed} from './order';
 
 const kHalf = 10, kText: Type = {size: 12, weight: 600}, kNumber: Type = {size: 10.5, weight: 700, align: 'center'};

@@ -2,7 +2,7 @@
 // dashed line from a slow task to its backup.
 import type {Pen} from '../../draw/pen';
 import type {Layout, Scene} from '../../draw/timeline/scene';
-import {toneName} from '../../ui/theme.svelte';
+import {toneName} from '../../draw/palette';
 import {drawBar, drawCross} from '../picture/bars';
 import {type Attempt, attemptAt, type Job, runsAt, lostWith} from './attempts';
 

@@ -4,7 +4,8 @@ import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
 import {nameOf, toneOf} from '../paxos/ballots';
 import Logs from '../raft/Logs.svelte';
-import {captionOf, type Log, says} from '../raft/log';
+import {captionOf, says} from '../raft/log';
+import type {Log} from '../../model/log';
 
 interface Ballot {
   round: number;

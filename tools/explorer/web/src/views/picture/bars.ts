@@ -1,7 +1,7 @@
 // Bars that pictures over time share, in the shapes that mean the same everywhere: full is settled,
 // outlined is nearly so, dashed is not yet, hatched cannot act, dots are down.
 import type {Pen, Type} from '../../draw/pen';
-import type {Palette} from '../../ui/theme.svelte';
+import type {Palette} from '../../draw/palette';
 
 export type BarLook = 'full' | 'outlined' | 'dashed' | 'hatched';
 export interface Bar {

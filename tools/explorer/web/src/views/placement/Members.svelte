@@ -1,7 +1,7 @@
 <!-- Who is on the ring, and since when. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
-  import {toneName} from '../../ui/theme.svelte';
+  import {toneName} from '../../draw/palette';
   import {toneOf} from '../paxos/ballots';
   import {drawBar} from '../picture/bars';
   import {factsOf} from '../picture/facts';

@@ -6,7 +6,8 @@
   import {statementsOf} from '../../model/truth';
   import NodeGlyph from '../../ui/NodeGlyph.svelte';
   import {toneVar} from '../../ui/theme.svelte';
-  import {clashes, type Log} from './log';
+  import {clashes} from './log';
+  import type {Log} from '../../model/log';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;

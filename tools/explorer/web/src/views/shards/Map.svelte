@@ -5,7 +5,8 @@
   import {keyName} from '../../model/key_names';
   import type {Layout, Scene} from '../../draw/timeline/scene';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {toneName, toneVar} from '../../ui/theme.svelte';
+  import {toneVar} from '../../ui/theme.svelte';
+  import {toneName} from '../../draw/palette';
   import {toneOf} from '../paxos/ballots';
   import TimePicture from '../picture/TimePicture.svelte';
   import {shardsIn} from './known';

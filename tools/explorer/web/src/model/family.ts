@@ -1,0 +1,92 @@
+// What a protocol family's view says about its nodes and messages. The page draws them; a family only
+// names shapes, colours and words. One that is not here gets the generic view.
+import type {At, Json, Moment, NodeAt, TraceEvent, Violation} from '../core/protocol';
+import type {Run} from './run';
+import type {Log} from '../model/log';
+
+// Colour means one thing in each view (in Raft the term). 0 is nobody's, 1 to 6 are the tokens --t1 to
+// --t6, and then again from the first.
+export type Tone = number;
+// draw/shapes.ts draws them.
+export type Shape =
+  | 'dot' | 'hollow dot' | 'square' | 'hollow square' | 'cell' | 'hollow cell' | 'wide cell' | 'ask' | 'yes' | 'no' | 'lost';
+export type Fields = {[field: string]: Json};
+
+export interface NodeLook {
+  shape: 'ring' | 'dashed' | 'full'; // follows; undecided; leads or has decided
+  tone: Tone;
+  role: string; // "Leader"
+  label?: string; // inside, below its name: "term 2"
+  note?: string; // below the role: "1 vote, needs 3"
+  fields?: StateField[]; // instead of a note, as many as fit
+}
+export interface StateField {
+  key: string; // "durable.view_number"
+  name: string; // "durable view number"
+  text: string; // "3", "12 items"
+  whole: string; // the same, but a small container has its items
+  value: Json;
+}
+export const differ = (a?: StateField, b?: StateField): boolean =>
+  !!a && !!b && a.value !== b.value && JSON.stringify(a.value) !== JSON.stringify(b.value);
+export interface MessageLook {
+  legend?: string; // in place of a `says` that is too long for the legend
+  shape: Shape;
+  text?: string; // inside a cell
+  tone?: Tone; // absent: as its sender is drawn
+  loud: boolean; // one that matters; the others are thin lines
+  says: string; // "asks for a vote"
+}
+export interface LaneLook {
+  shape: 'line' | 'dashed' | 'bar';
+  tone: Tone;
+  label?: string; // inside a bar: "leads term 2"
+  short?: string; // where there is less room
+}
+export interface Legend {
+  shape: Shape;
+  text?: string;
+  says: string;
+}
+// The moment in focus, which may be later than the step whose states are drawn.
+export interface Shown {
+  run: Run;
+  at: At;
+  time: number;
+}
+
+// A picture whose one axis is the run's time; it takes the place of the messages' lines while chosen.
+export interface TimeView<Picture> {
+  name: string; // on its button: "Ballots"
+  view: Picture;
+  fits?(run: Run): boolean; // absent: always
+  leads?(run: Run): boolean; // whether it tells most of this run, and is shown first
+}
+
+// A `Picture` is a component that takes the explorer, which in turn has a family.
+export interface Family<Picture = unknown> {
+  name: string;
+  protocols: string[]; // whose nodes it can draw; empty: all
+  fields: string[]; // of a state, from which `lane` reads
+  node(node: NodeAt, at: At, shown?: Shown): NodeLook;
+  message(event: TraceEvent): MessageLook;
+  lane(fields: Fields): LaneLook;
+  timer?: string; // drawn as an arc around its node
+  facts(node: NodeAt, at: At): [name: string, value: string][]; // the panel's rows
+  stateFields?(node: NodeAt): StateField[]; // all, the most informative first
+  opensWhole?: boolean; // the timeline first shows the whole run
+  step?(event: TraceEvent): string | undefined; // one step as a sentence; absent: as the trace says it
+  // For the table of logs: what a cell's number is, and whether a leader's log comes with `progress`.
+  log?: {of(state: Json): Log; number: string; progress?: boolean; settled?: string}; // `settled` replaces "committed"
+  below?: Picture; // drawn under the leading sentence, such as the table of logs
+  stage?: Picture; // drawn instead of the cluster, such as the ring
+  controller?: string; // a playground's server that has no data, and takes no requests
+  services?: string[]; // drawn as clients, but send no requests
+  idle?: string[]; // clients that are not drawn
+  nodeButtons?: boolean; // the stage shows no servers, so buttons below it select them
+  lanes?: TimeView<Picture>[]; // the first that fits is shown first; the messages are always there, too
+  // What leads at a step, where that says more than the run's own story.
+  says?(run: Run, step: number): Pick<Moment, 'text' | 'why'> | undefined;
+  // For a violation that the core's sentence names shortly: what leads, and what is said below it.
+  broken?(violation: Violation): Pick<Moment, 'text' | 'why'>;
+}
