@@ -2,7 +2,7 @@
 <script lang="ts">
   import {writeAddress} from '../model/address';
   import Header from '../ui/Header.svelte';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
   import Commit from './compare/Commit.svelte';
   import {kComparisons} from './compare/comparisons';
   import Hashing from './compare/Hashing.svelte';

@@ -9,7 +9,7 @@
   import Copy from '../ui/Copy.svelte';
   import Header from '../ui/Header.svelte';
   import {save} from '../ui/save';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
   import {keepDraft, keptDraft} from './editor/draft';
 
   const {about, library}: PageProps = $props();

@@ -5,7 +5,7 @@
   import {kSystems, playgroundFile} from '../model/play/systems';
   import {lessonsOf} from '../model/shelf';
   import Header from '../ui/Header.svelte';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
   import Findings from './home/Findings.svelte';
   import Lessons from './home/Lessons.svelte';
   import Playgrounds from './home/Playgrounds.svelte';

@@ -12,7 +12,7 @@
   import {remember} from '../model/progress';
   import Header from '../ui/Header.svelte';
   import {familyOf} from '../views';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
   import Layout from './lesson/Layout.svelte';
 
   const {about, library}: PageProps = $props();

@@ -9,7 +9,7 @@
   import {Explorer} from '../model/explorer.svelte';
   import Header from '../ui/Header.svelte';
   import {familyOf} from '../views';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
   import Layout from './live/Layout.svelte';
 
   const {about, library}: PageProps = $props();

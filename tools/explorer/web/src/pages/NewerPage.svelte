@@ -2,7 +2,7 @@
 <script lang="ts">
   import {kEngine} from '../model/address';
   import Header from '../ui/Header.svelte';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
 
   const {about}: PageProps = $props();
 </script>

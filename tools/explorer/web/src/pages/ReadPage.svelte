@@ -2,7 +2,7 @@
 <script lang="ts">
   import Header from '../ui/Header.svelte';
   import Prose from '../ui/Prose.svelte';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
 
   const {about, library}: PageProps = $props();
   const file = $derived(about.get('file') ?? 'lessons/TEACHING.md');

@@ -9,7 +9,7 @@
   import {recordAddress} from '../model/history';
   import Header from '../ui/Header.svelte';
   import {familyOf} from '../views';
-  import type {PageProps} from '.';
+  import type {PageProps} from './props';
   import Layout from './run/Layout.svelte';
   import ProgramError from './run/ProgramError.svelte';
   import {addressOf, visit, type Visit} from './run/visit';
