@@ -26,6 +26,13 @@ FAULTS = {
     "tests/labs/{}/go/main.go": GO_VET_FAULT,
     WEB + "src/{}.ts": "export const count: number = 'text';\n",
 }
+# Each pair of files has one finding, although only types are imported.
+IMPORTS = {
+    "model/upward.ts": "export type {View} from '../views/upper';\n",
+    "views/upper.ts": "export type View = string;\n",
+    "ui/Round.svelte": '<script lang="ts">\n  export type {Trip} from "./trip";\n</script>\n',
+    "ui/trip.ts": "import type Round from './Round.svelte';\nexport type Trip = Round;\n",
+}
 
 
 class Lint(unittest.TestCase):
@@ -44,6 +51,8 @@ class Lint(unittest.TestCase):
             files["tools/labs/clean/python/node.py"] = "from ordain_lab import Node\n\nNode()\n"
             files[WEB + "tsconfig.json"] = '{"include": ["src"], "compilerOptions": {"types": []}}'
             files[WEB + "package.json"] = "{}"
+            files.update({WEB + "src/" + name: text for name, text in IMPORTS.items()})
+            files[WEB + "src/pages/clean.ts"] = IMPORTS["model/upward.ts"]
             for name, text in files.items():
                 Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
                 Path(folder, name).write_text(text)
@@ -55,6 +64,8 @@ class Lint(unittest.TestCase):
         self.assertEqual(lint.returncode, 1)
         for name in FAULTS:
             self.assertIn(name.format("added"), lint.stdout)
+        self.assertRegex(lint.stdout, r"model/upward.ts: imports \S+/views/upper.ts")
+        self.assertRegex(lint.stdout, r"a cycle of imports: \S+/ui/(Round.svelte|trip.ts)")
         self.assertNotIn("exempt", lint.stdout)
         self.assertNotIn("clean", lint.stdout)
 

@@ -17,6 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from ignored_failures import ignored_failures
+from web_imports import misplaced_imports
 
 HERE = Path(__file__).resolve().parent
 WEB = "tools/explorer/web/"
@@ -291,6 +292,7 @@ def main() -> int:
         ("flake8", tool("flake8", "--max-line-length=100"), files["python"]),
         ("mypy", mypy, [f for f in files["python"] if not is_test(f)]),
         ("ESLint", eslint, files["web"]),
+        ("the explorer's imports", misplaced_imports, files["web"]),
         ("svelte-check", svelte_check,
          [f for f in files["web"] if f.endswith((".ts", ".svelte")) and not is_test(f)]),
         ("tsc", lambda _: findings_of([str(HERE / "node_modules/.bin/tsc"), "--project", pages]),
