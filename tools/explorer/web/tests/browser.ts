@@ -6,7 +6,7 @@ import {createRequire} from 'node:module';
 import {delimiter, join} from 'node:path';
 import {setTimeout} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
-import {type Browser, type BrowserContextOptions, chromium, type Download, type Page} from 'playwright-core';
+import {type Browser, type BrowserContextOptions, chromium, type Download, type Locator, type Page} from 'playwright-core';
 import {preview, type PreviewServer} from 'vite';
 
 export const kRoot = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -67,6 +67,25 @@ export function toldRun([scenario, ...options]: string[]): {digest: string} {
 // Waits until a run's page has carried out all that was asked of it.
 export const settled = (page: Page) => page.waitForFunction(() => document.querySelector('main[aria-busy=false]') !== null);
 
+// Opens the drawer and each of its sections, and then one of its tabs. Does nothing to what is open.
+export async function openDetails(page: Page, tab?: string): Promise<void> {
+  const toggle = page.getByRole('button', {name: 'Details', exact: true});
+  if (await toggle.getAttribute('aria-expanded') === 'false') await toggle.click();
+  const closed = page.locator('#details > details:not([open]) > summary');
+  while (await closed.count()) await closed.first().click();
+  if (tab) await page.getByRole('tab', {name: tab, exact: true}).click();
+}
+export const openSettings = (page: Page) => page.getByRole('button', {name: 'Settings', exact: true}).click();
+
+// The content of a picture's frame.
+export const picture = (page: Page, name: string) => page.locator(`.frame > [role=group][aria-label="${name}"]`);
+// Chooses a picture by its name in the chooser, and returns it.
+export async function showPicture(page: Page, name: string): Promise<Locator> {
+  await page.getByRole('combobox', {name: 'Picture'}).selectOption({label: name});
+  await picture(page, name).waitFor();
+  return picture(page, name);
+}
+
 // Chromium silently drops a page's eleventh download within a second.
 const kBurstDownloads = 10, kBurstMs = 1100;
 const downloadTimes: number[] = [];
@@ -80,10 +99,13 @@ export async function downloaded(page: Page, start: () => Promise<unknown>): Pro
   return file;
 }
 
-// What a button puts on the clipboard.
+// What a button puts on the clipboard. A run's buttons are in its drawer.
 export async function copied(page: Page, button: string): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.getByRole('button', {name: button, exact: true}).click();
+  const target = page.getByRole('button', {name: button, exact: true}), details = page.getByRole('button', {name: 'Details', exact: true});
+  await target.or(details).first().waitFor();
+  if (await details.count()) await openDetails(page);
+  await target.click();
   await page.getByRole('status').filter({hasText: 'to the clipboard'}).first().waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
@@ -97,8 +119,7 @@ export async function digests(page: Page): Promise<{page: string; command: strin
   const out = execFileSync('sh', ['-c', `${line} || case $? in 1|4) ;; *) exit 2 ;; esac`, kProgram], {
     cwd: kRoot, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'],
   });
-  await page.locator('h1 button').click();
-  const shown = await page.locator('dialog output').textContent();
+  const shown = await page.locator('.digest').textContent();
   await page.keyboard.press('Escape');
   return {page: shown!, command: JSON.parse(out).digest};
 }

@@ -19,6 +19,7 @@
 
   const asked = $derived(String(about) ? about : (library.first ?? about)), place = $derived(readPlace(asked));
   let shown = $state.raw<Visit>(), failed = $state.raw<Failed>();
+  let showsDetails = $state(false); // the drawer stays open when the browser goes back
   let listed: Plan | null; // the run of the current history entry
 
   // Returns the function that closes it.
@@ -66,7 +67,7 @@
     </p>
   </main>
 {:else if shown}
-  {#key shown}<Layout visit={shown} {library} />{/key}
+  {#key shown}<Layout visit={shown} {library} bind:showsDetails />{/key}
 {:else}
   <Header />
   <p class="waiting" role="status">{library.program ? 'Building and running' : 'Simulating'}…</p>

@@ -82,12 +82,12 @@
 </div>
 
 <style>
-  .events { height: 220px; display: flex; flex-direction: column; gap: 8px; }
+  .events { flex: 1; min-height: 220px; display: flex; flex-direction: column; gap: 8px; }
   .ask { display: flex; align-items: center; gap: 14px; color: var(--ink-2); font-size: 13px; padding: 4px 4px 0; }
   input { width: min(460px, 100%); height: 32px; padding: 0 10px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); color: var(--ink); }
   input::placeholder { color: var(--ink-3); }
   span { white-space: nowrap; }
-  .list { flex: 1; min-height: 0; overflow: auto; border-top: 1px solid var(--line); }
+  .list { flex: 1 1 0; min-height: 0; overflow: auto; border-top: 1px solid var(--line); }
   ol { position: relative; list-style: none; padding: 0; }
   li { position: absolute; left: 0; right: 0; }
   li button { display: flex; gap: 16px; width: 100%; height: 26px; align-items: center; text-align: left; font-size: 13px; padding: 0 8px; border-radius: 5px; }

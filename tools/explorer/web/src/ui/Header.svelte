@@ -1,16 +1,14 @@
 <!-- The page's top: where one is, and what this page alone offers. -->
 <script lang="ts">
   import type {Snippet} from 'svelte';
-  import Icon from './Icon.svelte';
-  import Licences from './Licences.svelte';
-  import {theme} from './theme.svelte';
+  import PageTools from './PageTools.svelte';
 
   interface Props {
     children?: Snippet; // where one is: the run, the lesson
     tools?: Snippet;
+    isBare?: boolean; // the page offers the theme and the licences elsewhere
   }
-  const {children, tools}: Props = $props();
-  let licences = $state(false);
+  const {children, tools, isBare = false}: Props = $props();
 </script>
 
 <header>
@@ -24,22 +22,16 @@
   <div class="here">{@render children?.()}</div>
   <div class="tools">
     {@render tools?.()}
-    <button class="tool" aria-label={theme.dark ? 'Light theme' : 'Dark theme'} onclick={() => theme.toggle()}
-      ><Icon name="theme" /></button
-    >
-    <button class="tool" aria-label="Licences" title="Licences" onclick={() => (licences = true)}
-      ><Icon name="copyright" /></button
-    >
+    {#if !isBare}<PageTools />{/if}
   </div>
 </header>
-{#if licences}<Licences close={() => (licences = false)} />{/if}
 
 <style>
   header {
     grid-area: head; display: flex; align-items: center; gap: 8px 20px; padding: 0 var(--gap); min-height: 56px;
     border-bottom: 1px solid var(--line); min-width: 0;
   }
-  .mark { font-size: 15px; font-weight: 650; letter-spacing: -0.01em; display: flex; align-items: center; gap: 9px; text-decoration: none; min-height: 32px; }
+  .mark { font-size: 16px; font-weight: 650; letter-spacing: -0.01em; display: flex; align-items: center; gap: 9px; text-decoration: none; min-height: 32px; }
   .here { flex: 1; min-width: 0; display: flex; align-items: center; gap: 8px 12px; }
   .tools { display: flex; gap: 4px; align-items: center; }
   @media (max-width: 719px) {

@@ -32,7 +32,7 @@
 </div>
 
 <style>
-  .begin { min-height: 176px; display: grid; gap: 10px; justify-items: start; font-size: 15px; line-height: 22px; color: var(--ink-2); max-width: 54ch; }
+  .begin { display: grid; gap: 6px; justify-items: start; font-size: 15px; line-height: 22px; color: var(--ink-2); }
   .say { font-size: 25px; line-height: 32px; font-weight: 580; letter-spacing: -0.016em; color: var(--ink); text-wrap: balance; }
   .small { font-size: 13px; line-height: 19px; }
   .bad { color: var(--fault); }

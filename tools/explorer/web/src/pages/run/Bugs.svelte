@@ -1,4 +1,5 @@
-<!-- The mutants of this protocol. Ticking one also applies the settings that it needs. -->
+<!-- The mutants of this protocol, of which a playground first lists its own choice. Ticking one also applies
+     the settings that it needs, and runs the story again. -->
 <script lang="ts">
   import {onDestroy} from 'svelte';
   import {startCore} from '../../core/client';
@@ -7,6 +8,7 @@
   import {asFailed} from '../../model/experiment.svelte';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
+  import {prose, sentence} from '../../model/story';
   import {type Armed, Armer, parseScenario} from './arming';
 
   type Mutant = Catalogue['mutants'][number];
@@ -46,6 +48,10 @@
     return () => observer.disconnect();
   };
 
+  let showsAll = $state(false);
+  const offered = $derived(experiment.offer.bugs.map(bug => bug.name));
+  const isListed = ({name}: Mutant) => showsAll || !explorer.isPlayground || !offered.length || offered.includes(name) || planted.includes(name);
+
   let queue = Promise.resolve(); // each tick builds on the one before
   function toggle(bug: Mutant, box: HTMLInputElement) {
     const on = box.checked;
@@ -72,7 +78,7 @@
 <div>
   {#await listed then {mutants, properties, shows}}
     <ul>
-      {#each mutants as bug (bug.name)}
+      {#each mutants.filter(isListed) as bug (bug.name)}
         {const file = $derived(shows[bug.name] ?? fileOf(bug.scenario))}
         {const property = $derived(properties.find(p => p.protocol === bug.protocol && p.name === bug.violates))}
         {const on = $derived(planted.includes(bug.name))}
@@ -82,7 +88,7 @@
           <label>
             <input type="checkbox" checked={on} disabled={!!armed?.refused} onchange={event => toggle(bug, event.currentTarget)} />
             <span>
-              {bug.about} <small title={property?.about}>(violates {bug.violates})</small>
+              {prose(sentence(bug.about))} <small title={property?.about}>(violates {bug.violates})</small>
               {#if armed?.refused}<small>Not available here: {armed.refused}.</small>
               {:else if more.length}<small>Also sets {words(more)}.</small>
               {:else if on && bug.armed_by}<small>To trigger it: {bug.armed_by}.</small>{/if}
@@ -96,6 +102,7 @@
         <li>No mutants are defined for {protocol.replaceAll('_', ' ')}.</li>
       {/each}
     </ul>
+    {#if !mutants.every(isListed)}<button class="tool" onclick={() => (showsAll = true)}>Show all {mutants.length} bugs</button>{/if}
   {/await}
   <p role="status">{#if applied.length}Applied for the {planted.length > 1 ? 'mutants' : 'mutant'}: {words(applied)}.{/if}</p>
 </div>

@@ -23,4 +23,4 @@
   ].join(' ').trim());
 </script>
 
-<Copy what="command" text={line} {note} />
+<Copy what="command" look="act" text={line} {note} />

@@ -1,14 +1,13 @@
 <!-- Runs one seed after another until one breaks a property, and opens that run at its violation. -->
 <script lang="ts">
-  import {onDestroy, onMount} from 'svelte';
+  import {onDestroy} from 'svelte';
   import type {Explorer} from '../../model/explorer.svelte';
   import {asFailed} from '../../model/experiment.svelte';
   import {SeedSearch} from '../../model/seed_search.svelte';
 
-  const {explorer, close, atOnce}: {explorer: Explorer; close: () => void; atOnce: boolean} = $props();
+  const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
   const search = new SeedSearch();
   onDestroy(() => search.stop());
-  onMount(() => void (atOnce && find()));
   let ended = $state('');
   const planted = $derived(explorer.focus.run!.opened.mutants.length > 0);
 

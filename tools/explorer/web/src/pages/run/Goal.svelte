@@ -22,10 +22,11 @@
 </section>
 
 <style>
-  section { order: -1; flex: none; max-height: 50%; overflow-y: auto; padding: 8px 14px; background: var(--sunken); }
-  div :global(:is(.prose, p)) { max-width: none; margin: 0; font-size: 13px; line-height: 18px; }
-  h2 { font-size: 14px; line-height: 20px; color: var(--ink); }
-  .solved h2 { color: var(--good); font-size: 17px; }
+  section { display: flex; flex-wrap: wrap; align-items: start; gap: 6px 16px; margin-bottom: 8px; padding: 8px 12px; border-radius: 10px; background: var(--sunken); }
+  div { flex: 1 1 320px; }
+  div :global(:is(.prose, p)) { max-width: none; margin: 0; font-size: 16px; line-height: 21px; }
+  h2 { font-size: 17px; line-height: 22px; color: var(--ink); }
+  .solved h2 { color: var(--good); }
   summary { width: fit-content; cursor: pointer; color: var(--ink-2); }
-  a { margin-top: 6px; display: inline-flex; align-items: center; text-decoration: none; }
+  a { display: inline-flex; align-items: center; text-decoration: none; }
 </style>

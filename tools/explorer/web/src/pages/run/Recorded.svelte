@@ -22,5 +22,6 @@
 {/if}
 
 <style>
+  p { margin-bottom: 8px; padding: 8px 10px; border-radius: 7px; background: var(--sunken); font-size: 13px; line-height: 18px; color: var(--ink-2); }
   b { color: var(--ink); font-weight: 560; }
 </style>

@@ -35,7 +35,7 @@
 <style>
   section { flex: none; margin-bottom: 6px; }
   div { display: flex; align-items: center; gap: 10px; }
-  button { height: 28px; }
+  button { font-size: 15px; }
   [aria-disabled='true'] { cursor: progress; }
-  p { font-size: 13px; line-height: 16px; color: var(--ink-2); }
+  p { color: var(--ink-2); }
 </style>

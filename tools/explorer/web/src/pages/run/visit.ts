@@ -54,6 +54,6 @@ export async function visit(explorer: Explorer, page: string, asked: URLSearchPa
     await open({...await planOfText(own || await playgroundOf(system ?? kFirstSystem, library, experiment.core)), seed, changes});
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) explorer.player.toggle();
   }
-  await explorer.restore(place);
+  await explorer.restore({...place, view: place.view ?? (place.clocks && 'Messages')});
   return out;
 }

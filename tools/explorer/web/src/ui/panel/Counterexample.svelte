@@ -13,7 +13,7 @@
 
   // Scrolls only the panel: on a narrow screen, the page itself would jump.
   function keepInView(row: HTMLElement) {
-    const panel = row.closest('aside');
+    const panel = row.closest('.panel');
     if (!panel || panel.scrollHeight <= panel.clientHeight) return;
     const box = row.getBoundingClientRect(), view = panel.getBoundingClientRect();
     panel.scrollTop += Math.min(box.top - view.top - 8, Math.max(0, box.bottom - view.bottom + 96));
