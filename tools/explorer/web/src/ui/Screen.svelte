@@ -22,7 +22,8 @@
 <div class={['page', {filled: filling !== undefined}]}>
   {@render header()}
   <main aria-busy={explorer.pending > 0 && !explorer.player.playing}>
-    <div class="above">{@render children()}</div>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="above" role="group" aria-label="What has happened" tabindex="0">{@render children()}</div>
     <Frames {explorer} {frames} bind:filling />
     <div class="controls">{@render clock?.()}</div>
   </main>
@@ -37,7 +38,7 @@
   .page > :global(header) { min-height: 44px; column-gap: 14px; font-size: 16px; }
   .page > :global(header h1) { font: inherit; font-weight: 600; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   main { grid-area: main; display: flex; flex-direction: column; min-height: 0; padding: 0 var(--gap); }
-  .above { flex: none; max-height: 45%; padding: 8px 0 6px; overflow-y: auto; }
+  .above { flex: none; max-height: 45%; padding: 8px 0 6px; overflow-y: auto; outline-offset: -2px; }
   .controls { flex: none; min-height: 10px; background: var(--bg); }
   .side { grid-area: side; display: flex; min-height: 0; }
   .filled > :global(header), .filled .side { display: none; }

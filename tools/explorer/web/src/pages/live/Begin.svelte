@@ -34,7 +34,7 @@
 <style>
   .begin { display: grid; gap: 6px; justify-items: start; font-size: 15px; line-height: 22px; color: var(--ink-2); }
   .say { font-size: 25px; line-height: 32px; font-weight: 580; letter-spacing: -0.016em; color: var(--ink); text-wrap: balance; }
-  .small { font-size: 13px; line-height: 19px; }
+  .small { font-size: 14px; line-height: 19px; }
   .bad { color: var(--fault); }
   .act { height: 40px; padding: 0 18px; font-size: 15px; }
   code { font: 13px var(--mono); color: var(--ink); white-space: nowrap; }

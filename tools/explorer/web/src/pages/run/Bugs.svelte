@@ -108,8 +108,8 @@
 </div>
 
 <style>
-  ul { list-style: none; padding: 0; max-height: 340px; overflow: auto; line-height: 20px; }
-  li { display: flex; gap: 12px; align-items: start; justify-content: space-between; padding: 8px 4px 8px 2px; border-bottom: 1px solid var(--line); }
+  ul { list-style: none; padding: 0; max-height: 264px; overflow: auto; line-height: 20px; }
+  li { display: flex; gap: 12px; align-items: start; justify-content: space-between; padding: 5px 4px 5px 2px; border-bottom: 1px solid var(--line); }
   label { display: flex; gap: 10px; align-items: start; min-width: 0; }
   input { margin-top: 3px; }
   small { display: block; font-size: 13px; color: var(--ink-2); overflow-wrap: anywhere; }

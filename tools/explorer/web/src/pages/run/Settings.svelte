@@ -47,6 +47,10 @@
           <small>{choices[0].entry ? 'applies from now on' : 'starts a new story'}</small>
         </div>
       {/each}
+      {#if !recording}
+        <span>Bugs</span>
+        <Bugs {explorer} {library} {close} />
+      {/if}
       <span>Randomness</span>
       <div><Seed {explorer} />{#if !recording}<FindSeed {explorer} {close} />{/if}</div>
       {#if library.serves}
@@ -68,10 +72,6 @@
         {#if !recording}<a class="act" href={edit} onclick={close}>Edit</a>{/if}
         <p>{about}</p>
       </div>
-      {#if !recording}
-        <span>Bugs</span>
-        <Bugs {explorer} {library} {close} />
-      {/if}
     {/if}
   </div>
   <Refusal {explorer} />
