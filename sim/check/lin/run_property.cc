@@ -6,6 +6,7 @@
 #include "sim/check/checker_time.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/proof.h"
+#include "sim/check/lin/witness.h"
 #include "sim/check/named_call.h"
 
 namespace ordain::check::lin {
@@ -128,31 +129,18 @@ void RunProperty::note_execution(NodeId client, uint64_t number) {
 
 // Returns whether the operations, in the order of their first executions, are a linearization.
 bool RunProperty::executions_explain(const History& history) const {
-  std::map<OnlineChecker::OperationId, const Operation*> unplaced;
-  for (const Operation& op : history.operations) {
+  std::map<OnlineChecker::OperationId, uint32_t> unplaced;
+  std::vector<uint32_t> operations, order;
+  for (uint32_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& op = history.operations[i];
     if (op.outcome == Outcome::Failed) continue;
-    if (!unplaced.emplace(id_of(heard_[op.invoke]), &op).second) return false;
+    if (!unplaced.emplace(id_of(heard_[op.invoke]), i).second) return false;
+    operations.push_back(i);
   }
-  const std::unique_ptr<Spec> spec = make_spec(options_.model, options_.initial);
-  std::map<Value, Value> states;  // by key
-  uint32_t latest_invocation = 0;
   for (const OnlineChecker::OperationId id : executions_) {
-    const auto next = unplaced.extract(id);
-    if (next.empty()) continue;
-    const Operation& op = *next.mapped();
-    const Call call{op.f, op.key, op.argument};
-    Value& state = states.try_emplace(op.key, spec->initial()).first->second;
-    std::optional<Step> step = spec->apply(state, call);
-    if (op.outcome == Outcome::Ok) {
-      if (!step || op.complete < latest_invocation) return false;
-      if (spec->recorded(call, op.result).value_or(step->response) != step->response) return false;
-    }
-    if (!step) continue;
-    state = std::move(step->state);
-    latest_invocation = std::max(latest_invocation, op.invoke);
+    if (const auto next = unplaced.extract(id)) order.push_back(next.mapped());
   }
-  return std::none_of(unplaced.begin(), unplaced.end(),
-                      [](const auto& entry) { return entry.second->outcome == Outcome::Ok; });
+  return is_witness(history, operations, order, *make_spec(options_.model, options_.initial));
 }
 
 void RunProperty::finish(ordain::Report& report) {
