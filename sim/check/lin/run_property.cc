@@ -1,9 +1,11 @@
 #include "sim/check/lin/run_property.h"
 
 #include <algorithm>
+#include <exception>
 
 #include "sim/check/by_node.h"
 #include "sim/check/checker_time.h"
+#include "sim/check/lin/deferred_check.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/proof.h"
 #include "sim/check/lin/witness.h"
@@ -13,6 +15,9 @@ namespace ordain::check::lin {
 namespace {
 
 constexpr uint64_t kSearchBytes = 250'000'000;  // for one object
+// A deferred check gets one such part of the steps, because an undecided run searches again when it
+// is repeated. Whatever a part decides, the whole budget decides too.
+constexpr uint64_t kDeferredParts = 8;
 
 OnlineChecker::OperationId id_of(NodeId client, uint64_t number) {
   return (uint64_t{client.value} << 40) | number;
@@ -55,10 +60,47 @@ Violation violation_at(const OpRecord& at, std::string_view property, std::strin
   return out;
 }
 
+Options search_options(const OnlineOptions& online, uint64_t steps) {
+  Options out;
+  out.model = online.model;
+  out.initial = online.initial;
+  out.limits = {.max_steps = steps, .max_bytes = kSearchBytes};
+  return out;
+}
+
+// The two checkers agree only if each operation has a number of its own and at most one outcome.
+bool has_regular_outcomes(const std::vector<OpRecord>& records) {
+  SmallMap<OnlineChecker::OperationId, bool> is_pending;  // false: it is indeterminate
+  for (const OpRecord& record : records) {
+    const OnlineChecker::OperationId id = id_of(record);
+    const auto known = is_pending.find(id);
+    if (record.op.phase == OpPhase::invoke) {
+      if (known != is_pending.end()) return false;
+      is_pending[id] = true;
+    } else if (known == is_pending.end() || !known->second) {
+      return false;
+    } else if (record.op.phase == OpPhase::indeterminate) {
+      known->second = false;
+    } else {
+      is_pending.erase(id);
+    }
+  }
+  return true;
+}
+
+// The online checker also refuses the calls of failed operations, which the search ignores.
+bool fits_model(const History& history, const OnlineOptions& options) {
+  const std::unique_ptr<Spec> spec = make_spec(options.model, options.initial);
+  return std::all_of(history.operations.begin(), history.operations.end(), [&](const auto& op) {
+    return spec->misfit({op.f, Value(), op.argument}).empty();
+  });
+}
+
 }  // namespace
 
 void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
   heard_.push_back(record);
+  if (DeferredCheck* deferred = DeferredCheck::current()) return deferred->note_event();
   const OnlineChecker::OperationId id = id_of(record);
   const Said said = said_by(record);
   switch (said.phase) {
@@ -144,14 +186,28 @@ bool RunProperty::executions_explain(const History& history) const {
 }
 
 void RunProperty::finish(ordain::Report& report) {
+  const auto is_explained = [this](const History& history) {
+    return !executions_.empty() && executions_explain(history);
+  };
+  if (DeferredCheck* deferred = DeferredCheck::current()) {
+    if (heard_.empty() || !has_regular_outcomes(heard_)) return;
+    const CheckerTime checking;
+    try {
+      const History history = recorded();
+      const Options brief = search_options(options_, options_.steps_at_end / kDeferredParts);
+      if (fits_model(history, options_) &&
+          (is_explained(history) || check(history, brief).verdict == Verdict::Linearizable))
+        deferred->confirm(heard_.size());
+    } catch (const std::exception&) {
+      return;  // the repeated run reports it at its event
+    }
+    return;
+  }
   if (!checker_.gave_up() || !checker_.ok()) return;
   const CheckerTime checking;
   const History history = recorded();
-  if (!executions_.empty() && executions_explain(history)) return report.decided(name());
-  Options options;
-  options.model = options_.model;
-  options.initial = options_.initial;
-  options.limits = {.max_steps = options_.steps_at_end, .max_bytes = kSearchBytes};
+  if (is_explained(history)) return report.decided(name());
+  const Options options = search_options(options_, options_.steps_at_end);
   const Report judged = check(history, options);
   if (judged.verdict == Verdict::Unknown) return;
   report.decided(name());

@@ -1,6 +1,10 @@
 #include "sim/explore/campaign/run_one.h"
 
+#include <optional>
+#include <variant>
+
 #include "sim/base/quirks/stories.h"
+#include "sim/check/lin/deferred_check.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -11,6 +15,8 @@
 
 namespace ordain {
 namespace {
+
+constexpr const char* kOtherDigest = "a second run had a different digest";
 
 // The same run without the strategy: same digest, or where the two come apart.
 void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summary) {
@@ -28,16 +34,22 @@ void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summ
       same && !compares_starts ? std::nullopt : verify(spec, summary.seed());
   summary.verified = same && !divergence;
   if (summary.verified) return;
-  summary.divergence = divergence ? divergence->text() : "a second run had a different digest";
+  summary.divergence = divergence ? divergence->text() : kOtherDigest;
 }
 
 SeedToken token_of(const RunOrder& order, const GuidedRun& guided) {
   return {order.seed, scenario_mark(order.scenario), order.entry, guided.tape()};
 }
 
-}  // namespace
+// A program's run costs much more than its check, and an observer must see only one run.
+bool may_defer_check(const RunOrder& order) {
+  return check::lin::DeferredCheck::is_allowed && order.watch == nullptr &&
+         !order.registry.find(order.scenario.protocol)->runs_programs;
+}
 
-RunSummary run_one(const RunOrder& order) {
+// Returns the run's verified summary. If it defers the check of its history and that check does not
+// pass, it returns only the digest, and the run must be repeated.
+std::variant<RunSummary, Digest128> attempt_run(const RunOrder& order, bool defers_check) {
   std::vector<std::pair<Site, uint64_t>> answered;
   const Guide::Note note = [&](const Site& site, uint64_t value) {
     answered.emplace_back(site, value);
@@ -47,7 +59,11 @@ RunSummary run_one(const RunOrder& order) {
   // that aims gives few answers, and a second beginning would replace its aims.
   const bool repeats = order.strategy.answers_after_start() && guided.aims() == nullptr;
   const RunWatch watch = order.watch != nullptr ? *order.watch : RunWatch{};
+  std::optional<check::lin::DeferredCheck> deferred;
+  if (defers_check) deferred.emplace();
   JudgedRun judged = guided.run(repeats ? Guide::Note{} : note, {}, watch);
+  if (deferred && !deferred->is_confirmed()) return judged.summary.digest;
+  deferred.reset();
   RunSummary summary = std::move(judged.summary);
   const bool failed = summary.verdict != Verdict::pass;
   if (!failed && !order.always_verifies && order.index % kVerifyEach != kVerifyEach - 1)
@@ -69,6 +85,21 @@ RunSummary run_one(const RunOrder& order) {
   summary.answered.clear();
   summary.settings.clear();
   return summary;
+}
+
+}  // namespace
+
+RunSummary run_one(const RunOrder& order) {
+  std::variant<RunSummary, Digest128> first = attempt_run(order, may_defer_check(order));
+  if (RunSummary* summary = std::get_if<RunSummary>(&first)) return std::move(*summary);
+  RunSummary out = std::get<RunSummary>(attempt_run(order, false));
+  // Only a violation ends a run earlier. Otherwise a nondeterministic failure would be lost.
+  if (out.violations.empty() && out.digest != std::get<Digest128>(first) &&
+      out.divergence.empty()) {
+    out.verified = false;
+    out.divergence = kOtherDigest;
+  }
+  return out;
 }
 
 std::string token_of_run(const RunOrder& order, const std::optional<WorkerLimits>& limits) {

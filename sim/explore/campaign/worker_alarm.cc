@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/checker_time.h"
+#include "sim/check/lin/deferred_check.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
@@ -53,6 +54,8 @@ void start_worker_alarm(Duration limit, WorkerPulse& pulse) {
   constexpr Duration kShortestHang = milliseconds(250);
   own_pulse = &pulse;
   pulse.position = {};
+  pulse.has_unchecked_history = false;
+  check::lin::DeferredCheck::published = &pulse.has_unchecked_history;
   is_past_limit = 0;
   step_hook = publish_step;
   check::CheckerTime::on_change = suspend_alarm;

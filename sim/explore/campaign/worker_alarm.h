@@ -16,6 +16,7 @@ struct alignas(64) WorkerPulse {
   std::atomic<uint64_t> steps{0};
   RunPosition position{};
   bool left_at_limit = false;
+  bool has_unchecked_history = false;  // see DeferredCheck::published
 };
 
 // These two are called in a worker. The second does not return if the limit has passed.

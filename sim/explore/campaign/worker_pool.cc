@@ -19,6 +19,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/check/lin/deferred_check.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_alarm.h"
@@ -131,6 +132,7 @@ class Pool {
   std::map<uint32_t, WorkResult> done_;
   std::set<uint32_t> passed_on_;
   std::map<uint32_t, WorkResult> crashes_;  // of the numbers that are repeated after one
+  std::set<uint32_t> online_;               // the numbers that were lost with an unchecked history
   std::map<uint32_t, int> kills_;           // by number
   uint32_t asked_ = 0;                      // how many results are known not to be the last
 };
@@ -201,6 +203,9 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   platform::become_worker(shared_->handlers[worker.slot]);
   const bool repeats_crash = crashes_.contains(shared_->at[worker.slot]);
   if (repeats_crash) platform::expect_handler_crashes();
+  // Losing a run twice is costly, so the next runs do not risk it. But a crash must happen again.
+  if (repeats_crash ? online_.contains(shared_->at[worker.slot]) : !online_.empty())
+    check::lin::DeferredCheck::is_allowed = false;
   for (;;) {
     uint32_t number = shared_->at[worker.slot];
     if (number == kNone) number = take_number();
@@ -334,6 +339,11 @@ void Pool::bury(Worker& worker) {
     // If a handler has crashed, the next worker skips it, and the run fails like any other.
     retry = result.end == WorkResult::End::crashed && record.has_handlers &&
             crashes_.emplace(number, result).second;
+    // The online checker may end the run with a violation before this point.
+    if (!retry && shared_->pulses[worker.slot].has_unchecked_history) {
+      retry = online_.insert(number).second;
+      crashes_.erase(number);
+    }
     if (!retry) done_[number] = std::move(result);
   }
   close(worker.answers);
