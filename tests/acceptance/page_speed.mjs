@@ -40,6 +40,7 @@ async function slowestKey(page) {
 
 // From the click to the changed run. Nobody else sees the page at work, so it takes the time itself.
 async function whatIf(page) {
+  if (!(await page.locator('#details').count())) await page.keyboard.press('i');
   await page.keyboard.press('l');
   await page.keyboard.press('n');
   await page.evaluate(() => {

@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {copied, digests, downloaded, Reader} from './browser';
+import {copied, digests, downloaded, openDetails, openSettings, Reader, showPicture} from './browser';
 
 let reader: Reader;
 beforeAll(async () => void (reader = await Reader.start()));
@@ -11,7 +11,10 @@ afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click();
 const soon = {timeout: 60_000};
-const chips = (page: Page, count: number) => expect.poll(() => page.locator('.entries li').count(), soon).toBe(count);
+async function chips(page: Page, count: number) {
+  await openDetails(page);
+  await expect.poll(() => page.locator('.entries li').count(), soon).toBe(count);
+}
 
 it('names what a violation would not have happened without, and runs without it', async () => {
   const page = await reader.open('#/run?scenario=mutants/raft/figure_8.json');
@@ -61,18 +64,21 @@ it('keeps the reader’s faults until the end, and cuts single links', async () 
 
 it('shows another seed, and the run before beside it', async () => {
   const page = await reader.open('#/run?scenario=raft/leader_crash.json'), seed = page.getByLabel('seed').first();
+  await openSettings(page);
   const first = await seed.inputValue();
   await press(page, 'Next seed');
   await expect.poll(() => seed.inputValue(), soon).toBe(String(Number(first) + 1));
-  await press(page, 'Compare');
+  await press(page, 'Close');
+  await showPicture(page, 'Compare');
   await page.getByText('the runs diverge at').waitFor();
   await press(page, 'Switch to this run');
+  await openSettings(page);
   await expect.poll(() => seed.inputValue(), soon).toBe(first);
 });
 
 it('gives the diagram as a picture', async () => {
   const page = await reader.open('#/run?scenario=raft/leader_crash.json');
-  await page.locator('h1 button').click();
+  await openDetails(page);
   for (const [name, begin] of [['Export SVG', '<svg'], ['Export PNG', '\u0089PNG']]) {
     const saved = await downloaded(page, () => press(page, name));
     expect(readFileSync(await saved.path(), 'latin1').slice(0, 4)).toBe(begin);
@@ -90,6 +96,7 @@ it('plays, and shows no step while it does', async () => {
 
 it('shows the licences of the bundled libraries', async () => {
   const page = await reader.open('#/run?scenario=raft/leader_crash.json');
+  await openDetails(page);
   await press(page, 'Licences');
   const text = await page.getByRole('dialog').textContent();
   for (const name of ['svelte', '@codemirror/view', 'xxHash', 'wasi-libc']) expect(text).toContain(name);

@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {kProgram, kRoot, Reader, settled} from './browser';
+import {kProgram, kRoot, openDetails, openSettings, Reader, settled, showPicture} from './browser';
 
 const kCrash = '#/run?scenario=raft/leader_crash.json', kWide = {width: 1440, height: 900}, soon = {timeout: 120_000};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -28,6 +28,7 @@ afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
 async function chips(count: number) {
+  await openDetails(page);
   await expect.poll(() => page.locator('.entries li', {hasNotText: 'No automatic healing'}).count(), soon).toBe(count);
   await settled(page); // only then does the address follow
 }
@@ -39,6 +40,7 @@ async function visit(hash: string, viewport = kWide) {
   await page.locator('.say, .cm-content, input[type=search], .failed').first().waitFor();
 }
 async function copy(what: string): Promise<string> {
+  await openDetails(page);
   await press(`Copy ${what}`);
   await page.getByText(`Copied the ${what}`).waitFor();
   return page.getByRole('textbox', {name: `The ${what}`}).inputValue();
@@ -60,8 +62,10 @@ async function isInView(name: string | RegExp, role: 'button' | 'application' = 
 }
 
 it('keeps a client request over a reload, and undoes changes with Back and Ctrl+Z', async () => {
-  await visit(`${kCrash}&step=300&node=n2&view=Events`);
+  await visit(`${kCrash}&step=300&node=n2`);
   await page.getByTitle(/nextIndex for n/).first().waitFor();
+  await showPicture(page, 'Full trace');
+  await openDetails(page);
   await put('n2', '1001');
   await page.locator('.entries').getByText(/1001 via n2/).waitFor();
   await settled(page); // until the menu closes, keys go to its input
@@ -85,11 +89,12 @@ it('keeps a client request over a reload, and undoes changes with Back and Ctrl+
 
 it('applies the settings that a mutant needs, and disables one that excludes it', async () => {
   await visit(kCrash);
-  await page.getByRole('button', {name: 'Raft: Leader crash'}).click();
-  const mutant = page.getByRole('checkbox', {name: /does not advance nextIndex with matchIndex/});
+  await openDetails(page);
+  await openSettings(page);
+  const mutant = page.getByRole('checkbox', {name: /does not advance nextIndex with matchIndex/i});
   await mutant.check();
   await page.getByText('Applied for the mutant: pipeline = false.').waitFor();
-  const other = page.getByRole('checkbox', {name: /a pipelining leader does not reset nextIndex/});
+  const other = page.getByRole('checkbox', {name: /a pipelining leader does not reset nextIndex/i});
   await other.scrollIntoViewIfNeeded();
   await page.getByText(/Not available here: .*set pipeline to true/).first().waitFor();
   await expect.poll(() => other.isDisabled(), soon).toBe(true);
@@ -99,6 +104,7 @@ it('applies the settings that a mutant needs, and disables one that excludes it'
 
 it('reports a refused change and goes on, and offers a way out of a bad link', async () => {
   await visit(kCrash);
+  await openDetails(page);
   await page.locator('input[type=file]').setInputFiles({name: 'bad.json', mimeType: 'application/json', buffer: Buffer.from('{"protocol": "rapht", "nodes": 3}')});
   await page.getByRole('alert').getByText(/Not applied: .*rapht/).waitFor();
   await page.keyboard.press('l');
@@ -123,19 +129,20 @@ it('stays in the editor after a typo, keeps its text, and copies a command that 
   await type('{"name": "it\'s mine", "protocol": "ping", "nodes": 4}');
   await press('Run');
   const digest = await digestOfCommand();
-  await page.locator('h1 button').click();
-  expect(await page.locator('output').textContent()).toBe(digest);
+  expect(await page.locator('.digest').textContent()).toBe(digest);
   await page.goBack();
   await editor.getByText('mine').waitFor();
 });
 
 it('shows the lost entry of Figure 8, with its buttons and its whole timeline in view', async () => {
   await visit(kCrash);
-  await press('Search seeds');
+  await openSettings(page);
+  await press('Find a failing seed');
   await press('Stop');
   await page.getByRole('listitem').filter({hasText: 'violates commit_own_term'}).getByRole('link').click();
   await page.getByText('Violated: Leader completeness').waitFor();
   expect(await isInView('Try without single faults')).toBe(true);
+  await showPicture(page, 'Messages');
   await page.setViewportSize({width: 1366, height: 650});
   await expect.poll(() => isInView(/^Timeline/, 'application'), soon).toBe(true);
 });

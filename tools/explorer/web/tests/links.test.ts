@@ -4,7 +4,7 @@ import {join} from 'node:path';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kEngine, pack, readAddress} from '../src/model/address';
-import {copied, digests, downloaded, kRoot, Reader, toldRun} from './browser';
+import {copied, digests, downloaded, kRoot, openDetails, Reader, toldRun} from './browser';
 
 let reader: Reader, page: Page;
 beforeAll(async () => void (page = await (reader = await Reader.start()).open('#/')));
@@ -23,6 +23,7 @@ async function go(hash: string) {
   await page.evaluate(to => void (location.hash = to), hash);
 }
 async function download() {
+  await openDetails(page);
   const file = await downloaded(page, () => page.getByRole('button', {name: 'Download'}).click());
   return JSON.parse(readFileSync(await file.path(), 'utf8'));
 }
@@ -42,7 +43,7 @@ it.each(savedLinks('0.11/more'))('keeps the playground %s of 0.11', async (file,
   const {events, duration} = JSON.parse(released('0.11/more', file));
   await go(hash);
   expect(await download()).toMatchObject({events, duration, fault_semantics: '0.11'});
-  await page.getByText(digest).waitFor();
+  await page.locator('output').getByText(digest).waitFor();
 });
 
 const kLinksOf012 = ['0.12', '0.12/more'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
@@ -50,7 +51,7 @@ it.each(kLinksOf012)('keeps the link of %s to %s', async (folder, file, digest, 
   await go(hash);
   const saved = JSON.parse(released(folder, file)), {events, continuation} = await download();
   expect([events, continuation]).toEqual([saved.events, saved.continuation]);
-  await page.getByText(digest).waitFor();
+  await page.locator('output').getByText(digest).waitFor();
 });
 
 it('refuses a link or a story of a newer engine', async () => {
@@ -65,6 +66,7 @@ it('adds the rules of the link’s engine only if they change the run', async ()
   await go('#/run?scenario=raft/leader_crash.json&step=5');
   expect(await link()).not.toHaveProperty('set');
   await go('#/run?scenario=raft/leader_crash.json&step=5&engine=0.4');
+  await openDetails(page);
   await page.getByRole('button', {name: 'Remove: Rules of engine 0.4'}).waitFor();
   const {digest} = toldRun(['raft/leader_crash.json', '--set', 'fault_semantics=0.4']);
   expect(await digests(page)).toEqual({page: digest, command: digest});

@@ -2,7 +2,7 @@
 import {type ChildProcess, spawn} from 'node:child_process';
 import {join} from 'node:path';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, kProgram, kRoot, Reader} from './browser';
+import {barriers, kProgram, kRoot, openDetails, Reader} from './browser';
 
 let reader: Reader, server: ChildProcess, url = '';
 beforeAll(async () => {
@@ -31,6 +31,7 @@ it('follows real processes, kills their leader, and has the verdict', async () =
   await page.getByRole('status').getByText('No violations').waitFor();
   expect(await barriers(page)).toEqual([]);
   await page.getByRole('link', {name: 'Open in the simulator'}).click();
+  await openDetails(page);
   await page.locator('.entries li').nth(1).waitFor(); // both faults, at their times
 });
 

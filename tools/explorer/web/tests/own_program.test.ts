@@ -6,7 +6,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, kProgram, kRoot, Reader, settled} from './browser';
+import {barriers, kProgram, kRoot, openDetails, Reader, settled} from './browser';
 
 // `raise` is the statement with which a candidate raises its term.
 const kPython = {language: 'python', file: 'raft.py', raise: 'self.current_term += 1', term: 'self.current_term'};
@@ -26,7 +26,10 @@ afterEach(async () => {
   expect(reader.complaints.splice(0)).toEqual([]);
 });
 
-const story = () => page.getByRole('region', {name: 'Your story'}).getByRole('listitem').allTextContents();
+async function story() {
+  await openDetails(page);
+  return page.getByRole('region', {name: 'Your story'}).getByRole('listitem').allTextContents();
+}
 const variable = (name: RegExp) => page.getByRole('row').filter({has: page.getByRole('rowheader', {name})}).getByRole('cell').allInnerTexts();
 const terms = () => expect.poll(() => variable(/^(current_?)?term$/i), soon);
 async function press(...names: (string | RegExp)[]) {
@@ -103,7 +106,7 @@ const failing = (test: string, rule: string, correct: RegExp, wrong: string) => 
 
 it('opens at an exceeded limit, which is gone after the fix', async () => {
   const edit = await serve(kPython, failing('1', 'limits', /("follower", message.src.*\n).*\n/, '$1'));
-  await page.getByRole('region', {name: 'State'}).getByText(/the limit is\s3/).waitFor();
+  await page.locator('.say').getByText(/the limit is\s3/).waitFor();
   edit(kPython.raise);
   await press('Rerun');
   await page.getByText('One run proves no fix').waitFor();

@@ -7,7 +7,7 @@ import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kSystems} from '../src/model/play/systems';
-import {barriers, copied, downloaded, kProgram, kRoot, Reader, settled} from './browser';
+import {barriers, copied, downloaded, kProgram, kRoot, openDetails, picture, Reader, settled, showPicture} from './browser';
 
 const folder = mkdtempSync(join(tmpdir(), 'ordain-')), soon = {timeout: 60_000};
 let reader: Reader, page: Page;
@@ -20,8 +20,11 @@ afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const button = (name: string | RegExp) => page.getByRole('button', {name, exact: true}).first();
 const region = (name: string) => page.getByRole('region', {name, exact: true});
-const entries = (count: number) => expect.poll(() => region('Your story').getByRole('listitem').count(), soon).toBe(count);
 const clock = async () => parseFloat((await page.locator('.clock').textContent())!);
+async function entries(count: number) {
+  await openDetails(page);
+  await expect.poll(() => region('Your story').getByRole('listitem').count(), soon).toBe(count);
+}
 async function press(...names: (string | RegExp)[]) {
   for (const name of names) await button(name).click();
   await page.getByRole('dialog', {name: 'Actions'}).waitFor({state: 'detached'});
@@ -30,7 +33,7 @@ async function press(...names: (string | RegExp)[]) {
 async function play(title: string) {
   await page.getByRole('link', {name: 'Ordain'}).click();
   await page.getByRole('link', {name: new RegExp(`^(Play )?${title}$`)}).first().click();
-  await button('Run the clock').waitFor();
+  await openDetails(page);
 }
 async function skip(seconds: number) {
   const until = (await clock()) + seconds;
@@ -39,6 +42,7 @@ async function skip(seconds: number) {
 }
 // Downloads the story, and checks the page's digest against the native program's.
 async function download(): Promise<{digest: string; events: object[]}> {
+  await openDetails(page);
   const saved = await downloaded(page, () => press('Download')), file = join(folder, 'story.json');
   await saved.saveAs(file);
   const {digest} = JSON.parse(spawnSync(kProgram, ['run', file, '--format', 'json'], {cwd: folder, encoding: 'utf8'}).stdout);
@@ -117,7 +121,7 @@ it('blocks two-phase commit as the manual says, and starts again with fewer serv
   await button(/^VoteCast from n2/).waitFor();
   await press(/^n3, /, 'Crash');
   await skip(1);
-  await region('State').getByText(/^Blocked for/).waitFor();
+  await page.locator('.say').getByText(/^Blocked for/).waitFor();
   await play('Raft');
   await press(/^n5, /, 'Crash');
   await press(/^Settings/, /^3/, 'Close');
@@ -164,12 +168,12 @@ it('is the same picture at 1920x1080 as at 1280x720, and takes clicks at the sam
   const seen = [];
   for (const factor of [1.5, 1]) {
     await page.setViewportSize({width: 1280 * factor, height: 720 * factor});
-    await expect.poll(async () => (await button('Step').boundingBox())!.height, soon).toBe(32 * factor);
+    await expect.poll(async () => (await button('Step').boundingBox())!.height, soon).toBe(36 * factor);
     await page.keyboard.press('End');
     await expect.poll(clock, soon).toBe(1.001);
-    await page.mouse.click(700 * factor, 698 * factor); // on the slider
+    await page.mouse.click(700 * factor, 695 * factor); // on the slider
     await expect.poll(clock, soon).toBeLessThan(1);
-    seen.push({time: await clock(), x: (await region('State').boundingBox())!.x / factor});
+    seen.push({time: await clock(), x: (await picture(page, 'Logs').boundingBox())!.x / factor});
     expect(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight)).toBe(true);
   }
   expect(seen[0].time).toBeCloseTo(seen[1].time, 1);
@@ -192,7 +196,7 @@ it('chooses nothing in a minute with two of three Paxos servers down, and choose
   await page.getByLabel('Value', {exact: true}).fill('tea');
   await press('Send');
   await skip(60);
-  const chosen = region('State').getByText(/tea is chosen/i);
+  const chosen = page.getByRole('main').getByText(/tea is chosen/i);
   expect(await page.getByRole('button', {name: /Crashed/}).count()).toBe(2);
   expect(await chosen.count()).toBe(0);
   await press(/^n2, /, 'Restart');
@@ -215,7 +219,7 @@ it('shows keys and values as typed, and counts no key as moved that was written 
     await skip(1);
   }
   await region('Events').getByText(/sends agent to replicas on/).waitFor();
-  expect(await region('State').textContent()).toContain('agent=007');
+  expect(await (await showPicture(page, 'Loads')).textContent()).toContain('agent=007');
   await page.getByRole('img', {name: '0 of 1 key moved after n4 joined'}).waitFor();
 });
 
@@ -225,7 +229,7 @@ it('stops at the start of the map tasks, and marks the backup of a slow one', as
   await region('Events').getByText(/starts map task \d on n2/).waitFor();
   await press(/^n2, /, 'Slow down');
   await skip(2);
-  await region('State').getByText('backup for n2').first().waitFor();
+  await page.getByRole('main').getByText('backup for n2').first().waitFor();
 });
 
 it('acts on a timer, messages and a link by keyboard, and replays the story after a rewind', async () => {
@@ -263,7 +267,7 @@ it('refuses a bad edit, and runs an edited story again with a bug until a proper
   await entries(2);
   await skip(1);
   await press(/^Settings/);
-  await page.getByRole('radio', {name: /votes for every candidate/}).check();
+  await page.getByRole('checkbox', {name: /votes for every candidate/}).check();
   await press('Close');
   await page.getByText('Violated: Election safety').waitFor();
   await download();

@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, copied, digests, downloaded, Reader, toldRun} from './browser';
+import {barriers, copied, digests, downloaded, openDetails, openSettings, Reader, toldRun} from './browser';
 
 let reader: Reader;
 beforeAll(async () => void (reader = await Reader.start()));
@@ -20,19 +20,20 @@ const press = (page: Page, name: string) => page.getByRole('button', {name, exac
 // To the first election: five servers, one of which asks the others for their votes.
 async function electing(): Promise<Page> {
   const page = await reader.open(kCrash);
+  await openDetails(page);
   await page.keyboard.press('l');
   await page.locator('.say').getByText('becomes a candidate in term 1').waitFor();
   return page;
 }
 
 it('shows a run, steps, and steps back to the same place', async () => {
-  const page = await electing(), before = await clock(page), place = await page.locator('main').textContent();
+  const page = await electing(), before = await clock(page), place = await page.locator('.page').textContent();
   await page.keyboard.press('l');
   await page.locator('.say').getByText('is elected leader of term 1').waitFor();
   expect(await clock(page)).not.toBe(before);
   await page.keyboard.press('j');
   await page.locator('.say').getByText('becomes a candidate in term 1').waitFor();
-  expect(await page.locator('main').textContent()).toBe(place);
+  expect(await page.locator('.page').textContent()).toBe(place);
 });
 
 it('drops, doubles and delays a message, crashes, pauses, and fires a timer as the command line does', async () => {
@@ -117,13 +118,17 @@ it('does not call a node that the liveness phase stops crashed', async () => {
 
 it('plants a bug and finds a seed that shows it', async () => {
   const page = await reader.open('#/run?scenario=raft/swarm.json');
-  await page.locator('h1 button').click();
-  await page.getByRole('checkbox', {name: /a server votes for every candidate in a term/}).check();
+  await openDetails(page);
+  await openSettings(page);
+  await page.getByRole('checkbox', {name: /a server votes for every candidate in a term/i}).check();
   await page.getByText(/^Mutant:/).waitFor();
   const seed = page.getByLabel('seed').first(), before = await seed.inputValue();
   await press(page, 'Find a failing seed');
-  await expect.poll(() => seed.inputValue(), {timeout: 240_000}).not.toBe(before);
+  await page.getByRole('dialog').waitFor({state: 'detached'});
   await page.locator('.when .bad').waitFor();
+  await openSettings(page);
+  expect(await seed.inputValue()).not.toBe(before);
+  await press(page, 'Close');
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
 });
@@ -147,7 +152,6 @@ it('opens from disk as one file', async () => {
 
 it('saves what is looked at as one file', async () => {
   const page = await electing(), said = await sentence(page);
-  await page.locator('h1 button').click();
   const saved = await downloaded(page, () => press(page, 'Save as HTML'));
   const folder = mkdtempSync(join(tmpdir(), 'ordain-')), file = join(folder, 'run.html');
   await saved.saveAs(file);
@@ -159,7 +163,9 @@ it('saves what is looked at as one file', async () => {
 it('keeps nobody out', async () => {
   const page = await reader.open(kLost);
   expect(await barriers(page)).toEqual([]);
-  await page.locator('h1 button').click();
+  await openDetails(page);
+  expect(await barriers(page)).toEqual([]);
+  await openSettings(page);
   expect(await barriers(page)).toEqual([]);
 });
 

@@ -4,7 +4,7 @@ import {copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSyn
 import {tmpdir} from 'node:os';
 import {basename, join} from 'node:path';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {copied, kProgram, kRoot, Reader} from './browser';
+import {copied, kProgram, kRoot, openSettings, Reader, showPicture} from './browser';
 
 const home = mkdtempSync(join(tmpdir(), 'ordain-')), folder = join(home, 'my course');
 let reader: Reader, server: ChildProcess, url = '', printed = '';
@@ -51,7 +51,7 @@ it('makes a reader behind a proxy the owner once the token is opened', async () 
 
 it('has a campaign run by the program, and opens what it finds', async () => {
   const page = await reader.open(`#/run?scenario=swarm.json&set=${encodeURIComponent('/mutants=["rf.dup_votes"]')}`, {url});
-  await page.locator('h1 button').click();
+  await openSettings(page);
   await page.getByRole('spinbutton').fill('200');
   await page.getByRole('button', {name: 'Fuzz', exact: true}).click();
   await page.locator('.when .bad').getByText(/Violated: (Election safety|Leader completeness)/).waitFor();
@@ -68,7 +68,7 @@ it('lists what a campaign in a terminal found, and opens it at the violation', a
 
 it('has every schedule tried', async () => {
   const page = await reader.open(`#/run?scenario=happy.json&set=${encodeURIComponent('/nodes=2')}`, {url});
-  await page.locator('h1 button').click();
+  await openSettings(page);
   await page.getByRole('button', {name: 'Explore all schedules'}).click();
   await page.getByRole('status').getByText(/^No violation in [\d,]+ states\.$/).waitFor();
 });
@@ -76,12 +76,12 @@ it('has every schedule tried', async () => {
 it('has a failure shortened, and opens the shortest run', async () => {
   const page = await reader.open('#/run?scenario=dup_votes.json', {url});
   const events = async () => {
-    await page.getByRole('button', {name: 'Full trace', exact: true}).click();
+    await showPicture(page, 'Full trace');
     const said = await page.getByText(/^[1-9][\d,]* events$/).textContent();
     return Number(said!.replace(/\D/g, ''));
   };
   const before = await events();
-  await page.locator('h1 button').click();
+  await openSettings(page);
   await page.getByRole('button', {name: 'Shrink this failure'}).click();
   await page.waitForURL(/text=/);
   await page.locator('.when .bad').getByText(/^\s*Violated: /).waitFor();

@@ -56,12 +56,17 @@ export async function sweep(): Promise<string[]> {
   // Painting would take most of the time. Hidden elements are still laid out and drawn into.
   document.body.style.visibility = 'hidden';
   const steps = all('[role=tabpanel] ol > li > button:first-of-type');
-  const choices = ['[aria-label="Timeline view"] button', '[role=tab]', '[aria-label=Group] button'].map(all);
-  if (!steps.length || !choices[0].length) watched.flaws.add(`no counterexample or no views: ${document.body.textContent!.slice(0, 400)}`);
+  const chooser = document.querySelector<HTMLSelectElement>('select[aria-label=Picture]');
+  const pictures = [...chooser?.options ?? []].map(option => () => {
+    option.selected = true;
+    chooser!.dispatchEvent(new Event('change', {bubbles: true}));
+  });
+  const choices = [pictures, ...['[role=tab]', '[aria-label=Group] button'].map(selector => all(selector).map(button => () => button.click()))];
+  if (!steps.length || !pictures.length) watched.flaws.add(`no counterexample or no views: ${document.body.textContent!.slice(0, 400)}`);
   for (const move of [() => steps[steps.length >> 1]?.click(), () => press('Home'), () => press('v')]) {
     move();
-    for (let i = Math.max(...choices.map(buttons => buttons.length)); i-- > 0;) {
-      for (const buttons of choices) buttons[i]?.click();
+    for (let i = Math.max(...choices.map(options => options.length)); i-- > 0;) {
+      for (const options of choices) options[i]?.();
       await settle();
     }
   }

@@ -8,7 +8,7 @@ import {join} from 'node:path';
 import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {kSystems} from '../src/model/play/systems';
-import {downloaded, kProgram, Reader, settled} from './browser';
+import {downloaded, kProgram, openDetails, Reader, settled} from './browser';
 
 type Entry = {at: string; [key: string]: unknown};
 interface Version {
@@ -42,6 +42,7 @@ async function click(target: Locator) {
   await settled(page);
 }
 async function download(): Promise<Version> {
+  await openDetails(page);
   const saved = await downloaded(page, () => click(button('Download')));
   await saved.saveAs(join(folder, 'story.json'));
   const {stdout, stderr} = spawnSync(kProgram, 'run story.json --format json --trace trace.ndjson'.split(' '), {cwd: folder, encoding: 'utf8'});
@@ -63,7 +64,7 @@ class User {
     return Math.floor((this.seed / 2 ** 32) * count);
   }
   async check() {
-    const shown = [await button('Undo').isEnabled(), await button('Redo').isEnabled(), await page.locator('.entries small').count()];
+    const shown = [await button('Undo').and(page.locator(':enabled')).count() > 0, await button('Redo').isEnabled(), await page.locator('.entries small').count()];
     expect(shown).toEqual([this.index > 0, this.index < this.versions.length - 1, this.current.entries.length]);
   }
 
@@ -157,7 +158,7 @@ it('has also acted on messages and removed entries', () => {
 
 it('gets every download, however fast the machine is', async () => {
   page = await reader.open('#/play?system=paxos');
-  await settled(page);
+  await openDetails(page);
   for (let i = 0; i < 11; ++i) {
     const file = await downloaded(page, () => button('Download').dispatchEvent('click'));
     expect(await file.failure()).toBeNull();
