@@ -12,6 +12,7 @@ import {type Advance, asFailed, Experiment, type Plan} from './experiment.svelte
 import type {Family, NodeLook, Shown} from './family';
 import {type Flight, flyingAt} from './flights';
 import {Focus} from './focus.svelte';
+import {sparesAt, unusedClients, unusedSpares} from './in_use';
 import {LaneReader, type Lanes} from './lanes';
 import {ClockView} from './logical/view.svelte';
 import {Editor} from './play/editor.svelte';
@@ -43,10 +44,19 @@ export class Explorer {
   tab = $state(''); // of the panel
   lens = $state(''); // name of the chosen time view; else the first that fits
   group = $state<string | undefined>(); // that is shown, in worlds of several
-  // Names of the servers and clients that are shown; where there are only clients, they stand for servers.
-  readonly shown = $derived.by(() => this.members('server') || this.members('client') || []);
+  // Names of the group's servers; where there are only clients, they stand for servers.
+  readonly servers = $derived.by(() => this.members('server') || this.members('client') || []);
+  // The servers and clients that are drawn. A playground leaves out those that are not used yet.
+  readonly shown = $derived.by(() => this.inUse(this.servers));
   readonly clients = $derived.by(() =>
-    ((this.members('server') && this.members('client')) || []).filter(name => !this.family.idle?.includes(name)));
+    this.inUse((this.members('server') && this.members('client')) || []).filter(name => !this.family.idle?.includes(name)));
+  private spares = $state.raw<string[]>([]); // at the start of a playground
+  // As text, so that the lists above change only when a node comes into use.
+  private readonly unused = $derived.by(() => {
+    const {at, run, time} = this.focus, {story, offer} = this.experiment;
+    if (!at || !this.isPlayground || this.live) return '';
+    return [...unusedSpares(this.spares, at, this.family, story, time), ...unusedClients(run!.clients, at, offer.actions)].join();
+  });
 
   constructor(core: Core, readonly familyOf: FamilyOf, isChallenge = false) {
     this.experiment = new Experiment(core, isChallenge);
@@ -86,7 +96,7 @@ export class Explorer {
   }
   // The servers that a request may name.
   get receivers(): string[] {
-    return this.shown.filter(name => name !== this.family.controller);
+    return this.servers.filter(name => name !== this.family.controller);
   }
   // What the user can act on at the shown time. Before the run's end, it is as recent as `lookAround`.
   get options(): Options {
@@ -142,6 +152,10 @@ export class Explorer {
   }
   look(node: NodeAt, at = this.focus.at!): NodeLook | null {
     return node.state === null ? null : this.family.node(node, at, this.focus as Shown);
+  }
+  private inUse(names: string[]): string[] {
+    const unused = this.unused.split(',');
+    return names.filter(name => !unused.includes(name));
   }
   private members(role: 'server' | 'client'): string[] | null {
     const all = this.focus.run?.opened.nodes.filter(n => n.role === role) ?? [];
@@ -220,6 +234,7 @@ export class Explorer {
     experiment.failed = null;
     this.player.idle = this.logical.event = undefined;
     if (isNew) void this.player.stop();
+    if (!hasGrown) this.spares = this.isPlayground ? sparesAt(await run.source.at(0), this.familyOf(run.opened.protocol, run)) : [];
     await focus.enter(run, time ?? first, end);
     if (this.group === undefined || !this.groups.includes(this.group)) this.group = this.groups[0];
     if (isNew && this.family.opensWhole && !run.growth) this.zoom.fit();

@@ -83,7 +83,7 @@ export interface Family<Picture = unknown> {
   controller?: string; // a playground's server that has no data, and takes no requests
   services?: string[]; // drawn as clients, but send no requests
   idle?: string[]; // clients that are not drawn
-  nodeButtons?: boolean; // the stage shows no servers, so buttons below it select them
+  isSpare?(node: NodeAt): boolean; // whether it is a server outside the cluster, which may join
   lanes?: TimeView<Picture>[]; // the first that fits is shown first; the messages are always there, too
   // What leads at a step, where that says more than the run's own story.
   says?(run: Run, step: number): Pick<Moment, 'text' | 'why'> | undefined;

@@ -4,7 +4,7 @@ import {render} from 'svelte/server';
 import {expect, it} from 'vitest';
 import {coreInNode, runOf, textOf} from '../core/in_node';
 import type {At, TraceEvent} from '../core/protocol';
-import Cluster from '../ui/cluster/Cluster.svelte';
+import Board from '../ui/board/Board.svelte';
 import {phaseAt, transactionsOf} from '../views/commit/transactions';
 import type {Fields} from './family';
 import {factsOf} from '../views/picture/facts';
@@ -113,7 +113,7 @@ async function played(system: string, changes: object, time = Infinity) {
   factsOf(explorer.focus.run!);
   await new Promise(loaded => setTimeout(loaded));
   const html = (view?: Component<{explorer: Explorer}>) => (view ? render(view, {props: {explorer}}).body.replace(/<!--.*?-->/g, '') : '');
-  return {explorer, cluster: html(Cluster), stage: html(explorer.family.stage), below: html(explorer.family.below)};
+  return {explorer, cluster: html(Board), stage: html(explorer.family.stage), below: html(explorer.family.below)};
 }
 
 it('draws equal halves as two sides, and calls only a server without any link isolated', async () => {

@@ -10,7 +10,7 @@
 
   function submit(event: SubmitEvent) {
     event.preventDefault();
-    void explorer.editor.act(partition([...side], rest));
+    void explorer.editor.act(partition([...side], explorer.servers.filter(name => !side.includes(name))));
     close();
   }
 </script>

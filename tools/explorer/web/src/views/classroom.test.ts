@@ -7,7 +7,7 @@ import {Explorer} from '../model/explorer.svelte';
 import {useStoryWords} from '../model/key_names';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
-import ClientRows from '../ui/cluster/ClientRows.svelte';
+import Cluster from '../ui/cluster/Cluster.svelte';
 import {familyOf} from '.';
 import type {Fields} from './family';
 import {factsOf} from './picture/facts';
@@ -29,7 +29,7 @@ async function play(system: string, duration: string, events: object[]) {
     (view ? render(view, {props: {explorer}}).body.replace(/<!--.*?-->/g, '').replace(/(<[^>]*>|\s)+/g, ' ') : '');
   return async (ms: number) => {
     await explorer.focus.enter(run, ms * 1e6);
-    return {clients: text(ClientRows), stage: text(explorer.family.stage), below: text(explorer.family.below), nodes: explorer.focus.at!.nodes};
+    return {clients: text(Cluster), stage: text(explorer.family.stage), below: text(explorer.family.below), nodes: explorer.focus.at!.nodes};
   };
 }
 

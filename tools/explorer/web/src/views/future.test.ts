@@ -9,7 +9,6 @@ import {change} from '../model/changes';
 import {Explorer} from '../model/explorer.svelte';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
-import ClientRows from '../ui/cluster/ClientRows.svelte';
 import Cluster from '../ui/cluster/Cluster.svelte';
 import {familyOf} from '.';
 import {choice} from './commit/chosen.svelte';
@@ -49,7 +48,6 @@ async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step
     view && render(view as Component<{explorer: Explorer}>, {props}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
   const draw = () => ({
     cluster: html(Cluster, {explorer}),
-    clients: html(ClientRows, {explorer}),
     stage: html(family.stage, {explorer}),
     below: html(family.below, {explorer}),
     panel: at.nodes.filter(({node}) => explorer.shown.includes(node)).map(node => family.facts(node, at)),
@@ -77,7 +75,7 @@ describe.each(kRuns)('%s', name => {
       expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step));
       pictures.add(JSON.stringify([views.stage, views.below]));
       // Numbers for transactions, story words and nanoseconds are this long.
-      const text = [views.cluster, views.clients, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
+      const text = [views.cluster, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
       expect.soft(text.match(/.{0,30}((?<![\d.])\d{10}|undefined|NaN|Infinity)/g)).toBeNull();
     }
     choice.txn = null;

@@ -1,9 +1,10 @@
 // The layout's rule: servers, their text and clients stay inside the picture, and cover neither each other nor a link.
 import {expect, it} from 'vitest';
-import {ring} from './layout';
+import {kLine, kUsualSize, ring} from './layout';
+import {walls} from './walls';
 
 const names = (prefix: string, count: number) => Array.from({length: count}, (_, i) => `${prefix}${i + 1}`);
-const kSizes = [[358, 376], [374, 230], [420, 276], [500, 300], [640, 260], [760, 560], [500, 800]].map(([width, height]) => ({width, height}));
+const kSizes = [[358, 376], [374, 230], [420, 276], [500, 300], [600, 470], [640, 260], [760, 560], [500, 800]].map(([width, height]) => ({width, height}));
 const kGrid = 4; // pixels
 
 // Paints everything on a grid, and returns what is painted over something else.
@@ -36,18 +37,28 @@ function collisions({places, radius, client, width, height}: ReturnType<typeof r
 it.each(kSizes)('draws nothing on top of anything else at $width x $height', size => {
   for (let servers = 1; servers <= 9; ++servers) {
     for (const [clients, text] of [[0, 'fields'], [1, 'role'], [3, 'fields'], [4, 'role'], [12, 'role']] as const)
-      expect(collisions(ring(names('n', servers), names('c', clients), size, text)), `${servers} servers, ${clients} clients`).toEqual([]);
+      for (const hasRequests of [false, true])
+        expect(collisions(ring(names('n', servers), names('c', clients), size, text, hasRequests)), `${servers} servers, ${clients} clients`).toEqual([]);
   }
 });
 
 it('has two lines of text for up to six servers on a phone and on a small projector', () => {
   for (const size of [kSizes[0], kSizes[2]]) {
     for (let servers = 1; servers <= 6; ++servers)
-      expect(ring(names('n', servers), names('c', 4), size).places.get('n1')!.label?.height, `${servers} servers at ${size.width}`).toBe(32);
+      expect(ring(names('n', servers), names('c', 4), size).places.get('n1')!.label?.height, `${servers} servers at ${size.width}`).toBe(2 * kLine);
   }
 });
 
 it('magnifies the whole picture in a larger box', () => {
-  const [small, large] = [1, 1.5].map(times => ring(names('n', 5), ['c1'], {width: 480 * times, height: 340 * times}));
+  const [small, large] = [1, 1.5].map(times => ring(names('n', 5), ['c1'], {width: kUsualSize.width * times, height: kUsualSize.height * times}));
   expect(large).toEqual({...small, scale: 1.5});
+});
+
+it('draws the wall of a partition between its sides, clear of every server', () => {
+  const layout = ring(names('n', 5), ['c1'], kUsualSize), servers = names('n', 5).map(name => layout.places.get(name)!);
+  const [x0, y0, x1, y1] = walls(layout, ['n5', 'n1'])[0].match(/-?[\d.]+/g)!.map(Number);
+  const distances = servers.map(({x, y}) => ((x1 - x0) * (y - y0) - (y1 - y0) * (x - x0)) / Math.hypot(x1 - x0, y1 - y0));
+  expect(distances.map(distance => distance * distances[0] > 0)).toEqual([true, false, false, false, true]);
+  expect(Math.min(...distances.map(Math.abs))).toBeGreaterThan(layout.radius);
+  expect(walls(layout, ['n1', 'n3'])).toHaveLength(2);
 });

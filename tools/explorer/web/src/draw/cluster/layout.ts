@@ -3,7 +3,7 @@ import {type Box, type Label, placeLabels, type Point, type Size} from './labels
 
 export interface Place extends Point {
   client: boolean;
-  label?: Label; // absent if there is no room for text
+  label?: Label; // a server's role or a client's request; absent if there is no room for text
 }
 // All lengths are in the picture's units, each of which is `scale` pixels.
 export interface Ring extends Size {
@@ -13,19 +13,22 @@ export interface Ring extends Size {
   places: Map<string, Place>;
 }
 
-export const kLine = 16; // the height of a line of text
-export const kUsualSize: Size = {width: 480, height: 330}; // a larger picture is magnified
+export const kLine = 20; // the height of a line of text
+export const kUsualSize: Size = {width: 560, height: 400}; // a larger picture is magnified
+const kLeastScale = 0.875; // text of 16 units keeps 14 pixels
 const kArc = 12; // around a server, for its timer
 // The sizes of a server, each with the length of link that it must leave free for messages.
-const kServers = [{radius: 34, free: 64}, {radius: 30, free: 36}, {radius: 27, free: 27}, {radius: 24, free: 18}];
+const kServers = [{radius: 44, free: 64}, {radius: 38, free: 44}, {radius: 33, free: 30}, {radius: 28, free: 18}];
 const kLeastRadius = 9;
 const kFlattest = 1.9, kTallest = 1.15; // ratios of the ring's axes
 const kMostLabelled = 12, kClientGap = 8;
-const kAmpleLink = 200; // beyond this length, a margin is worth more
+const kCard = {width: 200, height: 48}, kSoleCardHeight = 60; // a client with its request and result
+const kMostCards = 6;
+const kAmpleLink = 240; // beyond this length, a margin is worth more
 // The sizes of labels, in tiers. A later tier is used only if no earlier one fits around the smallest servers.
 const tier = (lines: number, ...widths: number[]): Size[] => widths.map(width => ({width, height: lines * kLine}));
-const kRoleLabels = [tier(2, 112, 96), tier(2, 84), tier(1, 70)];
-const kFieldLabels = [4, 3, 2].map(lines => tier(lines, 168));
+const kRoleLabels = [tier(2, 132, 112), tier(2, 96), tier(1, 84)];
+const kFieldLabels = [4, 3, 2].map(lines => tier(lines, 190));
 
 // Spreads points clockwise from the top over an ellipse, which keeps these margins in the area.
 function ellipse(count: number, area: Box, marginX: number, marginY: number): Point[] {
@@ -64,30 +67,53 @@ function placeServers(count: number, area: Box, tiers: Size[][]): {radius: numbe
   }
 }
 
-// Lines the clients up at the left or the bottom edge. Also returns the area that remains.
-function placeClients(count: number, client: Size, {width, height}: Size, edge: 'left' | 'bottom'): {points: Point[]; rest: Box} {
+interface Clients {
+  places: Place[];
+  rest: Box; // the area that remains
+}
+
+// Lines the clients up at the left or the bottom edge.
+function placeClients(count: number, client: Size, {width, height}: Size, edge: 'left' | 'bottom'): Clients {
   const [length, along, across] = edge === 'left' ? [height, client.height, client.width] : [width, client.width, client.height];
   const perLine = Math.max(1, Math.min(count, Math.floor(length / (along + kClientGap))));
   const pitch = Math.min(length / perLine, along + 3 * kClientGap), depth = Math.ceil(count / perLine) * (across + kClientGap);
-  const points = Array.from({length: count}, (_, i) => {
+  const places = Array.from({length: count}, (_, i) => {
     const place = length / 2 + ((i % perLine) - (perLine - 1) / 2) * pitch;
     const inset = Math.floor(i / perLine) * (across + kClientGap) + across / 2 + 2;
-    return edge === 'left' ? {x: inset, y: place} : {x: place, y: height - inset};
+    return edge === 'left' ? {x: inset, y: place, client: true} : {x: place, y: height - inset, client: true};
   });
-  return {points, rest: edge === 'left' ? {x: depth, y: 0, width: width - depth, height} : {x: 0, y: 0, width, height: height - depth}};
+  return {places, rest: edge === 'left' ? {x: depth, y: 0, width: width - depth, height} : {x: 0, y: 0, width, height: height - depth}};
 }
 
-// `text` says what stands beside a server.
-export function ring(servers: string[], clients: string[], pixels: Size, text: 'role' | 'fields' = 'role'): Ring {
+// Gives each client room for its request: in a column at the left of a wide picture, or else in rows at the bottom.
+function placeCards(count: number, client: Size, {width, height}: Size): Clients {
+  const isColumn = width > 1.7 * height && count * kCard.height <= height, beside = client.width + kClientGap;
+  const columns = isColumn ? 1 : Math.max(1, Math.min(count, Math.floor(width / kCard.width))), rows = Math.ceil(count / columns);
+  const card = isColumn
+    ? {width: kCard.width, height: Math.min(height / count, 3 * kCard.height)}
+    : {width: width / columns, height: count === 1 ? kSoleCardHeight : kCard.height};
+  const top = isColumn ? (height - rows * card.height) / 2 : height - rows * card.height;
+  const places = Array.from({length: count}, (_, i): Place => {
+    const left = (i % columns) * card.width, y = top + Math.floor(i / columns) * card.height;
+    const label: Label = {x: isColumn ? 0 : left + beside + 2, y, width: card.width - beside - 6, height: card.height, side: isColumn ? 'left' : 'right'};
+    return {x: isColumn ? card.width - client.width / 2 - 4 : left + client.width / 2 + 2, y: y + card.height / 2, client: true, label};
+  });
+  return {places, rest: isColumn ? {x: card.width, y: 0, width: width - card.width, height} : {x: 0, y: 0, width, height: top}};
+}
+
+// `text` says what stands beside a server, and `hasRequests` whether a request stands beside each client.
+export function ring(servers: string[], clients: string[], pixels: Size, text: 'role' | 'fields' = 'role', hasRequests = false): Ring {
   const crowding = Math.max(text === 'fields' ? 1.2 : 1, servers.length / 6);
-  const scale = Math.max(1, Math.min(pixels.width / kUsualSize.width, pixels.height / kUsualSize.height) / crowding);
+  const scale = Math.max(kLeastScale, Math.min(pixels.width / kUsualSize.width, pixels.height / kUsualSize.height) / crowding);
   const size = {width: pixels.width / scale, height: pixels.height / scale};
-  const client = {width: 16 + 8 * Math.max(2, ...clients.map(name => name.length)), height: 24};
-  const outside = placeClients(clients.length, client, size, servers.length > 2 && size.width > 1.3 * size.height ? 'left' : 'bottom');
+  const client = {width: 22 + 12 * Math.max(2, ...clients.map(name => name.length)), height: 38};
+  const outside = hasRequests && clients.length && clients.length <= kMostCards
+    ? placeCards(clients.length, client, size)
+    : placeClients(clients.length, client, size, servers.length > 2 && size.width > 1.3 * size.height ? 'left' : 'bottom');
   const {radius, points, labels} = placeServers(servers.length, outside.rest, [...(text === 'fields' ? kFieldLabels : []), ...kRoleLabels]);
   const places = new Map<string, Place>();
   servers.forEach((name, i) => places.set(name, {...points[i], label: labels?.[i], client: false}));
-  clients.forEach((name, i) => places.set(name, {...outside.points[i], client: true}));
+  clients.forEach((name, i) => places.set(name, outside.places[i]));
   return {...size, scale, radius, client, places};
 }
 
@@ -96,9 +122,9 @@ export function way({radius, places}: Ring, from: string, to: string, size: numb
   const a = places.get(from), b = places.get(to);
   if (!a || !b) return null;
   const dx = b.x - a.x, dy = b.y - a.y, length = Math.hypot(dx, dy) || 1, ux = dx / length, uy = dy / length;
-  const side = a.client || b.client ? 5 : 8;
-  const begin = Math.min(length / 2, (a.client ? 12 : radius + 8) + size);
-  const end = Math.min(length / 2, (b.client ? 16 : radius + kArc) + size);
+  const side = a.client || b.client ? 6 : 10;
+  const begin = Math.min(length / 2, (a.client ? 18 : radius + 8) + size);
+  const end = Math.min(length / 2, (b.client ? 22 : radius + kArc) + size);
   return {
     x0: a.x + ux * begin - uy * side, y0: a.y + uy * begin + ux * side,
     x1: b.x - ux * end - uy * side, y1: b.y - uy * end + ux * side,

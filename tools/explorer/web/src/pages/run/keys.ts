@@ -49,7 +49,7 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
     {keys: ['r'], says: 'crash or restart the server', run: () => act(processChoices(node())[0].entry)},
     {keys: ['p'], says: 'isolate the server, or heal the network', run: () => {
       const {cuts} = focus.at!;
-      act([...healChoices(cuts), ...isolateChoices(explorer.subject, explorer.shown, cuts)][0]?.entry);
+      act([...healChoices(cuts), ...isolateChoices(explorer.subject, explorer.servers, cuts)][0]?.entry);
     }},
     {keys: ['f'], says: 'fire the server\u2019s timer now', run: () => {
       const timers = explorer.options.controls.find(one => one.node === explorer.subject)?.timers;

@@ -14,8 +14,8 @@
 
 <style>
   p {
-    flex: 1 1 190px; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: safe end; gap: 0 12px; height: 34px;
-    overflow: hidden; font-size: 12px; color: var(--ink-2);
+    flex: 1 1 0; min-width: 0; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: safe end; gap: 0 12px; height: 36px;
+    overflow: hidden; font-size: 14px; color: var(--ink-2);
   }
-  p > :global(span) { height: 17px; }
+  p > :global(span) { height: 18px; }
 </style>

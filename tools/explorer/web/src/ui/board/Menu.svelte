@@ -8,9 +8,14 @@
   import {deviationsOf, deviationText} from '../../model/flights';
   import Choices from '../Choices.svelte';
   import Lie from './Lie.svelte';
-  import Request from './Request.svelte';
+  import Requests from './Requests.svelte';
 
-  const {explorer, act}: {explorer: Explorer; act: (entry: Entry) => void} = $props();
+  interface Props {
+    explorer: Explorer;
+    act: (entry: Entry) => void;
+    divide: () => void; // opens the form for a partition
+  }
+  const {explorer, act, divide}: Props = $props();
   const {focus} = explorer;
   const kMostMessages = 6;
 
@@ -39,7 +44,7 @@
     const mayTurn = !server.byzantine && !offer.keeps_honest && !explorer.live;
     return [
       ...processChoices(server, explorer.live ? 'Kill' : 'Crash'), ...(offer.can_slow && controls && server.up ? [speed] : []),
-      ...isolateChoices(server.node, explorer.shown, focus.at!.cuts),
+      ...isolateChoices(server.node, explorer.servers, focus.at!.cuts),
       ...(mayTurn ? [{label: 'Make Byzantine', entry: {byzantine: server.node}, harms: true}] : []),
     ];
   }
@@ -62,7 +67,8 @@
     </div>
   {/if}
   {#if canAct && explorer.shown.length > 1}
-    <div class="links" role="group" aria-label="Links">
+    <div class="links" role="group" aria-label="Network">
+      <button class="act fault" onclick={divide}>Partition…</button>
       Link to
       {#each explorer.shown.filter(name => name !== node.node) as other (other)}
         <button class="tool" aria-label="Link to {other}" onclick={() => focus.choose({link: linkTo(other)})}>{other}</button>
@@ -70,9 +76,7 @@
     </div>
   {/if}
   {#if node.up}
-    {#each offer.actions as action, index (index)}
-      {#if action.takes_to && canAct && !explorer.live && explorer.receivers.includes(node.node)}<Request {explorer} {index} {act} server={node.node} />{/if}
-    {/each}
+    {#if canAct && !explorer.live}<Requests {explorer} {act} server={node.node} />{/if}
     {#if lacksClient && canAct && !explorer.live && !offer.is_playground}
       <button class="act" title="Add a client that sends {node.node} a write. This can change earlier events." onclick={() => addClient(node.node)}>Client request</button>
     {/if}
@@ -83,9 +87,7 @@
 {:else if node}
   <h2>{node.node} <span>{controls?.operator ? 'Operator, who changes the cluster' : 'Client'}</span></h2>
   {@render row(cancel)}
-  {#each canAct && !cancel.length && !explorer.live ? offer.actions : [] as action, index (index)}
-    {#if action.performers.includes(node.node)}<Request {explorer} {index} {act} client={node.node} />{/if}
-  {/each}
+  {#if canAct && !explorer.live}<Requests {explorer} {act} client={node.node} />{/if}
 {:else if focus.link}
   <h2>Link between {focus.link.join(' and ')}</h2>
   {@render row(linkChoices(focus.link, focus.at!.cuts, !explorer.live))}
@@ -111,15 +113,16 @@
 {#if explorer.changeable && !canAct}<p>The run stops here. Go back to act.</p>{/if}
 
 <style>
-  h2 { font-size: 15px; line-height: 20px; color: var(--ink); padding-right: 28px; }
-  h2 span { font-size: 13px; font-weight: 400; color: var(--ink-2); }
+  h2 { font-size: 20px; line-height: 24px; color: var(--ink); padding-right: 28px; }
+  h2 span { font-size: 16px; font-weight: 400; color: var(--ink-2); }
   .row { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
   .row span { flex: 1; }
-  dl { display: grid; grid-template-columns: auto auto; gap: 0 12px; padding-top: 6px; border-top: 1px solid var(--line); }
+  dl { font-size: 14px; line-height: 19px; display: grid; grid-template-columns: auto auto; gap: 0 12px; padding-top: 6px; border-top: 1px solid var(--line); }
   input { width: 84px; }
-  .links button { height: 26px; padding: 0; text-decoration: underline; }
+  .links .act { margin-right: 8px; }
+  .links .tool { padding: 0; text-decoration: underline; }
   dt, p, .links { color: var(--ink-2); }
   dd { text-align: right; overflow-wrap: anywhere; }
   .lie { color: var(--fault); overflow-wrap: anywhere; }
-  .fields { font: 12px/17px var(--mono); overflow-wrap: anywhere; }
+  .fields { font: 14px/19px var(--mono); overflow-wrap: anywhere; }
 </style>

@@ -6,11 +6,10 @@
 
   interface Props {
     anchor: () => HTMLElement | SVGElement | null;
-    below?: boolean; // instead of to the right
     close: () => void;
     children: Snippet;
   }
-  const {anchor, below = false, close, children}: Props = $props();
+  const {anchor, close, children}: Props = $props();
   const kMargin = 8;
   let box: HTMLElement, opener: ReturnType<typeof anchor>;
   let wanted = $state({x: 0, y: 0}), width = $state(0), height = $state(0);
@@ -18,12 +17,10 @@
 
   onMount(() => {
     opener = anchor();
-    const {left, right, top, bottom} = (opener ?? box.parentElement!).getBoundingClientRect();
+    const {right, top} = (opener ?? box.parentElement!).getBoundingClientRect();
     const byKeyboard = opener?.matches(':focus-visible');
-    wanted = below ? {x: left, y: bottom + kMargin} : {x: right + kMargin, y: top};
-    // A form starts in its first field, unless that would open an on-screen keyboard.
-    const field = below && !matchMedia('(pointer: coarse)').matches ? box.querySelector<HTMLElement>('input, textarea, select') : null;
-    (field ?? box).focus({preventScroll: true});
+    wanted = {x: right + kMargin, y: top};
+    box.focus({preventScroll: true});
     return () => byKeyboard && opener?.focus({preventScroll: true});
   });
   function closeIfOutside({target}: PointerEvent) {
@@ -49,9 +46,9 @@
 
 <style>
   div, div:focus-visible {
-    position: fixed; z-index: 4; left: var(--x); top: var(--y); width: 384px; max-height: calc(100 * var(--vh) - 16px); overflow-y: auto;
+    position: fixed; z-index: 4; left: var(--x); top: var(--y); width: 460px; max-height: calc(100 * var(--vh) - 16px); overflow-y: auto;
     display: grid; gap: 8px; padding: 12px 14px 14px; border: 1px solid var(--line-2); border-radius: 10px; outline: none;
-    background: var(--surface); box-shadow: 0 8px 28px #0003; font-size: 13px;
+    background: var(--surface); box-shadow: 0 8px 28px #0003; font-size: 16px; line-height: 22px;
   }
   button { position: absolute; top: 5px; right: 5px; }
   @media (max-width: 719px) {

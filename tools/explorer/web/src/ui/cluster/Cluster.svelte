@@ -1,30 +1,32 @@
 <!-- The cluster at this moment: servers on a ring, messages between them. A stroke across it cuts it. -->
 <script lang="ts">
   import {kUsualSize, ring as layOut, sideOf} from '../../draw/cluster/layout';
-  import {inGroup, list} from '../../model/changes';
-  import {isBlocked, sidesAt} from '../../model/cuts';
+  import {walls} from '../../draw/cluster/walls';
+  import {list} from '../../model/changes';
+  import {isBlocked} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {partition} from '../../model/faults';
   import type {MessageLook} from '../../model/family';
-  import {asButton} from './button';
+  import {partition} from '../../model/faults';
+  import ClusterClient from './ClusterClient.svelte';
   import ClusterLink from './ClusterLink.svelte';
   import ClusterNode from './ClusterNode.svelte';
   import Flying from './Flying.svelte';
+  import {shownSides} from './sides';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus, player} = explorer;
   const kUnknown: MessageLook = {shape: 'dot', loud: false, says: 'a message'};
-  const kMostNamed = 7; // servers in the caption of a partition
 
   let width = $state(kUsualSize.width), height = $state(kUsualSize.height);
-  const run = $derived(focus.run!);
   // A growing run has new lists of the same names at every step, which need no new layout.
   const members = $derived(JSON.stringify([explorer.shown, explorer.clients]));
   const text = $derived(explorer.family.stateFields ? 'fields' : 'role');
-  const ring = $derived(layOut(...(JSON.parse(members) as [string[], string[]]), {width, height}, text));
+  const hasRequests = $derived(!!focus.at!.requests);
+  const ring = $derived(layOut(...(JSON.parse(members) as [string[], string[]]), {width, height}, text, hasRequests));
   const nodes = $derived(new Map(focus.at!.nodes.map(n => [n.node, n])));
   const before = $derived(new Map(focus.before!.nodes.map(n => [n.node, n])));
-  const sides = $derived(sidesAt(run, focus.at!).map(side => side.filter(name => explorer.shown.includes(name))).filter(side => side.length));
+  const sides = $derived(shownSides(explorer));
+  const apart = $derived([...sides].sort((a, b) => b.length - a.length).slice(1)); // all but the largest side
   const outline = (side: string[]) => `M${side.map(name => ring.places.get(name)!).map(({x, y}) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`;
   const {flying} = $derived(explorer);
   const controlsOf = (name: string) => explorer.options.controls.find(({node}) => node === name);
@@ -70,7 +72,7 @@
     stroke = {...stroke, x1: x, y1: y};
   }
   function up() {
-    const other = smaller === side ? rest : side, names = smaller, done = cuts;
+    const names = smaller, other = explorer.servers.filter(name => !names.includes(name)), done = cuts;
     if (stroke && !done) focus.choose();
     stroke = null;
     if (done && explorer.changeable) void explorer.editor.act(partition(names, other));
@@ -78,9 +80,6 @@
 </script>
 
 <div class="cluster">
-  {#if sides.length > 1 && explorer.shown.length <= kMostNamed}
-    <p class="sides">Partition: {sides.map(side => side.map(inGroup).join(' ')).join(' | ')}</p>
-  {/if}
   <svg
     bind:clientWidth={width}
     bind:clientHeight={height}
@@ -97,9 +96,7 @@
         <path d="M0 0v6" stroke="var(--line-2)" stroke-width="2" />
       </pattern>
     </defs>
-    {#if sides.length > 1}
-      {#each sides as side (side[0])}<path class="side" d={outline(side)} stroke-width={2 * ring.radius + 30} />{/each}
-    {/if}
+    {#each apart as side (side[0])}<path class="side" d={outline(side)} stroke-width={2 * ring.radius + 36} />{/each}
     {#each explorer.shown as a, i (a)}
       {#each explorer.shown.slice(i + 1) as b (b)}
         {const crossed = $derived(cuts && side.includes(a) !== side.includes(b))}
@@ -109,23 +106,29 @@
           {b}
           forth={crossed || isBlocked(focus.at!.cuts, a, b)}
           back={crossed || isBlocked(focus.at!.cuts, b, a)}
+          walled={sides.some(side => side.includes(a) !== side.includes(b))}
           chosen={focus.link?.[0] === a && focus.link[1] === b}
           choose={explorer.changeable ? () => choose({link: [a, b]}) : undefined}
         />
       {/each}
     {/each}
-    {#each explorer.clients as name (name)}
-      {const p = $derived(ring.places.get(name)!)}
-      {const busy = $derived(controlsOf(name)?.busy_with)}
-      {const operator = $derived(controlsOf(name)?.operator)}
-      <g
-        transform="translate({p.x.toFixed(1)} {p.y.toFixed(1)})"
-        {...asButton(`${name}, ${busy ?? (operator ? 'operator' : 'idle')}`, focus.node === name, () => choose({node: name}))}
-      >
-        <rect class={['client', {busy}]} x={-ring.client.width / 2} y={-ring.client.height / 2} {...ring.client} rx="6" />
-        <text text-anchor="middle" y="4.5" font-size="13" font-weight="560" fill="var(--ink)">{name}</text>
+    {#each apart.flatMap(side => walls(ring, side)) as d, i (i)}<path class="wall" {d} />{/each}
+    {#if explorer.clients.length}
+      <g role="list" aria-label="Clients">
+        {#each explorer.clients as name (name)}
+          <ClusterClient
+            {name}
+            place={ring.places.get(name)!}
+            size={ring.client}
+            controls={controlsOf(name)}
+            isService={explorer.family.services?.includes(name)}
+            latest={focus.at!.requests?.find(({node}) => node === name)}
+            chosen={focus.node === name}
+            choose={() => choose({node: name})}
+          />
+        {/each}
       </g>
-    {/each}
+    {/if}
     {#each explorer.shown as name (name)}
       {const node = $derived(nodes.get(name)!)}
       <ClusterNode
@@ -175,13 +178,10 @@
 
 <style>
   .cluster { flex: 1; min-height: 0; width: 100%; position: relative; }
-  svg { position: absolute; top: 14px; width: 100%; height: calc(100% - 14px); overflow: visible; display: block; touch-action: manipulation; user-select: none; }
+  svg { position: absolute; width: 100%; height: 100%; overflow: visible; display: block; touch-action: manipulation; user-select: none; }
   svg { --link: var(--line-2); }
-  g { cursor: pointer; }
-  .client { fill: var(--bg); stroke: var(--line-2); stroke-width: 1.5; }
-  .busy { stroke: var(--ink); stroke-width: 2; }
-  .side { fill: var(--ink); stroke: var(--ink); stroke-linejoin: round; stroke-linecap: round; opacity: 0.06; pointer-events: none; }
-  .sides { position: absolute; color: var(--fault); font-size: 13px; line-height: 14px; }
-  .stroke { stroke: var(--fault); stroke-width: 2; stroke-linecap: round; }
-  .says { fill: var(--fault); font-size: 12px; font-weight: 600; }
+  .side { fill: var(--fault); stroke: var(--fault); stroke-linejoin: round; stroke-linecap: round; opacity: 0.12; pointer-events: none; }
+  .wall { fill: none; stroke: var(--fault); stroke-width: 6; stroke-dasharray: 16 9; pointer-events: none; }
+  .stroke { stroke: var(--fault); stroke-width: 3; stroke-linecap: round; }
+  .says { fill: var(--fault); font-size: 16px; font-weight: 600; }
 </style>

@@ -30,9 +30,11 @@
   const full = $derived(up && look?.shape === 'full');
   const role = $derived(!up ? (stopped ? 'Stopped' : 'Crashed') : paused ? 'Paused' : (look?.role ?? ''));
   const note = $derived(!up && stopped ? 'liveness check' : byzantine ? 'Byzantine' : cut ? 'isolated' : slow && up ? 'slow' : up ? look?.note : undefined);
-  const kLetter = 6.8, kRoleLetter = 8; // the usual widths of a character
+  const isFaulty = $derived(!up || paused);
+  const kLetter = 8.4, kRoleLetter = 10.5; // the usual widths of a character
   const clip = (text: string, most: number) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
-  const big = $derived(r >= 30);
+  const inside = $derived(up && r > 24 ? look?.label : undefined);
+  const big = $derived(r >= 36);
 
   const transform = $derived(`translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`);
   const {label} = $derived(place);
@@ -48,7 +50,7 @@
     return {
       'text-anchor': {left: 'end', right: 'start', above: 'middle', below: 'middle'}[side],
       x: x - place.x + width * {left: 1, right: 0, above: 0.5, below: 0.5}[side],
-      y: y - place.y + spare * {left: 0.5, right: 0.5, above: 1, below: 0}[side] + kLine * index + 12.5,
+      y: y - place.y + spare * {left: 0.5, right: 0.5, above: 1, below: 0}[side] + kLine * index + 15.5,
       ...condensed(length, width),
     };
   }
@@ -56,7 +58,7 @@
 
 <g
   class="node"
-  {...asButton([inGroup(name), look?.label, role, note].filter(Boolean).join(', '), chosen, choose)}
+  {...asButton([inGroup(name), inside, role, note].filter(Boolean).join(', '), chosen, choose)}
   {transform}
 >
   <circle class={['halo', {chosen}]} r={r + 13} />
@@ -72,41 +74,46 @@
       />
     {/if}
   {/if}
-  {#if full}<circle r={r + 6} fill="none" stroke={tone} stroke-width="2" />{/if}
+  {#if full}<circle r={r + 6} fill="none" stroke={tone} stroke-width="3" />{/if}
   <circle
     {r}
-    fill={!up || paused ? 'url(#hatch)' : full ? tone : 'var(--bg)'}
+    fill={!up ? 'var(--sunken)' : paused ? 'url(#hatch)' : full ? tone : 'var(--bg)'}
     stroke={up ? tone : 'var(--line-2)'}
-    stroke-width={look?.shape === 'dashed' && up ? 3 : 2}
-    stroke-dasharray={look?.shape === 'dashed' && up ? '7 5' : undefined}
+    stroke-width={look?.shape === 'dashed' && up ? 4 : 3}
+    stroke-dasharray={look?.shape === 'dashed' && up ? '9 6' : undefined}
   />
-  {#if (!up || paused) && r > 14}<circle r={r - 8} fill="var(--bg)" />{/if}
+  {#if !up}
+    {const end = $derived(0.8 * r)}
+    <path class={['cross', {stopped}]} d="M{-end} {-end}L{end} {end}M{end} {-end}L{-end} {end}" stroke-width={r / 5} />
+  {/if}
+  {#if isFaulty && r > 14}<circle r={up ? r - 8 : 0.48 * r} fill={up ? 'var(--bg)' : 'var(--sunken)'} />{/if}
   {#if r > 14}
-    {const ink = $derived(full && !paused ? 'var(--on-tone)' : up ? 'var(--ink)' : 'var(--ink-3)')}
+    {const ink = $derived(full && !paused ? 'var(--on-tone)' : up ? 'var(--ink)' : 'var(--ink-2)')}
     {const small = $derived(Math.min(1, 6.5 / inGroup(name).length))}
-    <text text-anchor="middle" y={look?.label && r > 20 ? -1 : 5} font-size={(big ? 19 : 16) * small} font-weight="640" fill={ink}
+    <text text-anchor="middle" y={inside ? -2 : big ? 9 : 7} font-size={(big ? 26 : r > 20 ? 20 : 16) * small} font-weight="640" fill={ink}
       >{inGroup(name)}</text
     >{' '}
-    {#if look?.label && r > 20}
+    {#if inside}
       <text
         text-anchor="middle"
-        y={big ? 15 : 12}
-        font-size={big ? 13 : 12}
-        {...condensed(kLetter * look.label.length, 1.55 * r)}
-        fill={full && !paused ? 'var(--on-tone)' : 'var(--ink-2)'}>{look.label}</text
+        y={big ? 19 : 15}
+        font-size="16"
+        {...condensed(kLetter * inside.length, 1.55 * r)}
+        fill={full && !paused ? 'var(--on-tone)' : 'var(--ink-2)'}>{inside}</text
       >{' '}
     {/if}
   {/if}
   {#if byzantine}
-    <g transform="translate({0.75 * r} {-0.75 * r})">
+    <g transform="translate({0.75 * r} {-0.75 * r}) scale(1.4)">
       <path d="M0-12 12 0 0 12-12 0z" fill="var(--fault)" stroke="var(--bg)" stroke-width="2" />
       <path d="M0-5.5v7m0 2v2" stroke="var(--bg)" stroke-width="2" />
     </g>
   {/if}
   {#if label}
-    <text {...line(0, kRoleLetter * role.length)} font-size="14" font-weight="560" fill={up ? 'var(--ink)' : 'var(--fault)'}>{role}</text>{' '}
+    <text {...line(0, kRoleLetter * role.length)} font-size="18" font-weight={full || isFaulty || look?.shape === 'dashed' ? 700 : 400}
+      fill={isFaulty ? 'var(--fault)' : full ? tone : 'var(--ink)'}>{role}</text>{' '}
     {#if note && lines > 1}
-      <text {...line(heads - 1, kLetter * note.length)} font-size="13" fill={byzantine || cut || slow ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
+      <text {...line(heads - 1, kLetter * note.length)} font-size="16" class={['note', {fault: byzantine || cut || slow}]}>{note}</text>
     {/if}
   {/if}
 </g>
@@ -120,7 +127,11 @@
 <style>
   .node, .node:focus-visible { cursor: pointer; outline: none; }
   .node:focus-visible .halo { stroke: var(--ink); stroke-width: 2; }
-  .field { font-size: 12px; fill: var(--ink-2); paint-order: stroke; stroke: var(--bg); stroke-width: 3; }
+  .cross { stroke: var(--fault); stroke-linecap: round; }
+  .stopped { stroke: var(--arc); }
+  .note { fill: var(--ink-2); }
+  .fault { fill: var(--fault); font-weight: 700; }
+  .field { font-size: 16px; fill: var(--ink-2); paint-order: stroke; stroke: var(--bg); stroke-width: 3; }
   .field tspan, .changed { fill: var(--ink); }
   .changed { font-weight: 700; text-decoration: underline; }
   .halo { fill: transparent; }

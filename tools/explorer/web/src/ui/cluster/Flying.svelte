@@ -25,8 +25,8 @@
   }
   const {ring, from, to, share, place, lost, held, deviation, type = 'Message', still, look, tone, chosen, choose}: Props = $props();
 
-  const kApart = 26; // pixels
-  const path = $derived(way(ring, from, to, kSmall.has(look.shape) ? 7 : 14));
+  const kApart = 32; // pixels
+  const path = $derived(way(ring, from, to, kSmall.has(look.shape) ? 9 : 17));
   const gone = $derived(lost && share > 0.5);
   const at = $derived.by(() => {
     const apart = path ? (kApart * place) / Math.max(1, Math.hypot(path.x1 - path.x0, path.y1 - path.y0)) : 0;
@@ -40,7 +40,7 @@
   <path
     d="M{path.x0.toFixed(1)} {path.y0.toFixed(1)}L{at.x.toFixed(1)} {at.y.toFixed(1)}"
     stroke={colour}
-    stroke-width="1.5"
+    stroke-width="2"
     opacity={gone ? 0.25 : look.loud ? 0.6 : 0.35}
   />
   <g>
@@ -55,10 +55,10 @@
       tabindex={still ? 0 : -1}
       onpointerdown={event => event.pointerType === 'mouse' && choose()}
     >
-      {#if held}<circle class="held" r="17" />{#if !place}<text y="-21">held</text>{/if}{/if}
-      {#if deviation}<circle class="lie" r="19" /><text y="32">{deviation}</text>{/if}
-      <circle r="15" fill={chosen ? 'var(--sunken)' : 'transparent'} stroke={chosen ? 'var(--ink)' : 'none'} stroke-width="1.5" />
-      <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 24 ? 0.85 : 1} />
+      {#if held}<circle class="held" r="22" />{#if !place}<text y="-27">held</text>{/if}{/if}
+      {#if deviation}<circle class="lie" r="23" /><text y="40">{deviation}</text>{/if}
+      <circle r="18" fill={chosen ? 'var(--sunken)' : 'transparent'} stroke={chosen ? 'var(--ink)' : 'none'} stroke-width="1.5" />
+      <Mark shape={gone ? 'lost' : look.shape} tone={colour} text={gone ? undefined : look.text} scale={ring.radius < 28 ? 1 : 1.35} />
     </g>
   </g>
 {/if}
@@ -69,5 +69,5 @@
   path { pointer-events: none; }
   .lie { fill: none; stroke: var(--fault); stroke-width: 2; }
   .held { fill: var(--bg); stroke: var(--fault); stroke-dasharray: 3 3; }
-  text { font-size: 12px; text-anchor: middle; fill: var(--fault); paint-order: stroke; stroke: var(--bg); stroke-width: 3; }
+  text { font-size: 16px; font-weight: 600; text-anchor: middle; fill: var(--fault); paint-order: stroke; stroke: var(--bg); stroke-width: 3; }
 </style>

@@ -33,7 +33,6 @@ export const jobs: Family = {
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
   stage: Parts,
-  nodeButtons: true,
   below: Repeated,
   lanes: [{name: 'Workers', view: Lanes}],
 };

@@ -21,12 +21,14 @@ function tally({votes, self, configuration}: Fields): string | undefined {
   return unsynced && votes.length && count >= needed ? 'syncs its own vote' : `${count} vote${count > 1 ? 's' : ''}, needs ${needed}`;
 }
 
+const isNonVoter = (s: Fields) => !!s.self && votersOf(s)?.flat().includes(String(s.self)) === false;
+
 function node({state}: NodeAt, at: At): NodeLook {
   const s = state as Fields, term = Number(s.current_term ?? 0);
   const look = {tone: term, role: title(s.role), label: `term ${term}`};
   if (s.role === 'leader') return {...look, shape: 'full'};
   if (s.role !== 'follower') return {...look, shape: 'dashed', note: tally(s)};
-  if (s.self && votersOf(s)?.flat().includes(String(s.self)) === false) return {...look, shape: 'ring', role: 'Non-voter'};
+  if (isNonVoter(s)) return {...look, shape: 'ring', role: 'Non-voter'};
   const voting = at.nodes.some(n => n.up && (n.state as Fields | null)?.role === 'candidate');
   return {...look, shape: 'ring', note: voting && s.voted_for ? `voted for ${s.voted_for}` : undefined};
 }
@@ -80,5 +82,6 @@ export const raft: Family = {
   node, lane, message, facts, step,
   log: {of: logOf, number: 'term', progress: true},
   timer: 'election',
+  isSpare: ({state}) => isNonVoter(state as Fields),
   below: Logs,
 };

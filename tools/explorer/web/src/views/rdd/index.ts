@@ -34,7 +34,6 @@ export const rdd: Family = {
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
   stage: Lineage,
-  nodeButtons: true,
   below: Made,
   lanes: [{name: 'Executors', view: Lanes}],
 };

@@ -52,6 +52,7 @@ export const ring: Family = {
   protocols: ['ring_store'],
   fields: ['self', 'ring'],
   node, lane, message, facts,
+  isSpare: ({node: name, state}) => 'store' in (state as Fields) && !membersOf(state).includes(name),
   stage: Ring,
   below: Loads,
 };

@@ -46,6 +46,7 @@ export const shards: Family = {
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
   controller: 'n1',
+  isSpare: at => heldBy(at)?.shards === 0,
   below: Groups,
   lanes: [{name: 'Shard map', view: Map}, {name: 'Transaction', view: Strips}],
 };

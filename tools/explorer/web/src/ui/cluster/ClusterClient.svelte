@@ -1,0 +1,70 @@
+<!-- One client, with its latest request and the result beside it. -->
+<script lang="ts">
+  import type {NodeControls} from '../../core/play_protocol';
+  import type {NodeRequest} from '../../core/protocol';
+  import type {Size} from '../../draw/cluster/labels';
+  import type {Place} from '../../draw/cluster/layout';
+  import {asButton} from './button';
+
+  interface Props {
+    name: string;
+    place: Place;
+    size: Size;
+    controls?: NodeControls;
+    isService?: boolean;
+    latest?: NodeRequest;
+    chosen: boolean;
+    choose: () => void;
+  }
+  const {name, place, size, controls, isService, latest, chosen, choose}: Props = $props();
+  const kLetter = 10; // the usual width of a large character
+
+  const {x, y, label} = $derived(place);
+  const waits = $derived(!!controls?.busy_with || (!!latest && latest.result === undefined));
+  const request = $derived(latest?.to ? `${latest.text} via ${latest.to}` : latest?.text);
+  const values = $derived(latest?.items?.map(item => item.replaceAll(' ', '\u00a0')).join(', '));
+  const result = $derived(!values ? latest?.result : latest!.result === 'ok' ? values : `${latest!.result}, ${values}`);
+  const source = $derived(latest?.server ? ` from ${latest.server}` : '');
+  const isLong = $derived(!!label && kLetter * Math.max(request?.length ?? 0, `→ ${result}${source}`.length) > label.width);
+</script>
+
+<g role="listitem">
+  <g
+    class="client"
+    transform="translate({x.toFixed(1)} {y.toFixed(1)})"
+    {...asButton(`${name}, ${controls?.busy_with ?? (controls?.operator ? 'operator' : 'idle')}`, chosen, choose)}
+  >
+    <rect class={{waits, chosen}} x={-size.width / 2} y={-size.height / 2} {...size} rx="8" />
+    <text text-anchor="middle" y="7">{name}</text>
+  </g>
+  {#if label}
+    <foreignObject x={label.x} y={label.y} width={label.width} height={label.height}>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class={[label.side, {long: isLong}]} tabindex={isLong ? 0 : undefined}>
+        <p>
+          {#if !latest}<span class="quiet">{controls?.operator ? 'Operator' : isService ? 'Service' : 'Client'}</span>
+          {:else}
+            <span>{request}</span>
+            {#if latest.result === undefined}<span class="quiet">waiting…</span>
+            {:else}<span class={['result', {failed: !latest.ok}]}>→ <strong>{result}</strong>{source}</span>{/if}
+          {/if}
+        </p>
+      </div>
+    </foreignObject>
+  {/if}
+</g>
+
+<style>
+  .client { cursor: pointer; }
+  rect { fill: var(--bg); stroke: var(--arc); stroke-width: 2; }
+  .client:hover rect, .chosen { fill: var(--sunken); }
+  .waits { stroke: var(--ink); stroke-width: 3; }
+  text { font-size: 20px; font-weight: 640; fill: var(--ink); }
+  div { height: 100%; display: grid; align-content: safe center; overflow-y: auto; outline-offset: -2px; font-size: 18px; line-height: 22px; }
+  .long { font-size: 16px; line-height: 20px; overflow-wrap: anywhere; }
+  .left { text-align: right; }
+  div:not(.long) span { display: inline-block; }
+  .quiet, .result { color: var(--ink-2); }
+  strong { color: var(--ink); font-weight: 700; }
+  .failed strong { color: var(--fault); }
+</style>
