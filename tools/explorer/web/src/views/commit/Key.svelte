@@ -11,7 +11,7 @@
 </p>
 
 <style>
-  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); margin-top: 6px; }
+  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 14px; line-height: 18px; color: var(--ink-2); margin-top: 6px; }
   span { display: inline-flex; align-items: center; gap: 6px; white-space: nowrap; }
   i { width: 20px; height: 11px; border-radius: 3px; border: 1.5px solid transparent; }
   .uncertain { border: 1.5px dashed var(--ink-2); }

@@ -7,10 +7,11 @@
   import type {Shown} from '../family';
   import {siteHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
+  import Sheet from '../picture/Sheet.svelte';
   import {choice, shownAt, transactionsUntil} from './chosen.svelte';
   import {logText} from './log';
   import {kLooks} from './strips';
-  import {nameOf, phaseOf, type Wait} from './transactions';
+  import {nameOf, type Part, phaseOf, type Wait} from './transactions';
   import {span, verdictOf} from './verdict';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -27,6 +28,7 @@
   const isStory = $derived(!!focus.run!.opened.key_names);
   const dataOf = (site: string) => focus.at!.nodes.flatMap(n => (n.node === site && siteHoldings(n)?.[0]?.items) || []).join(', ') || '\u2013';
   const votes = {yes: 'yes', no: 'no', read_only: 'read-only'};
+  const holdsLocks = ({locked}: Part) => !!locked && locked.start <= focus.time && focus.time < locked.end;
 
   // One line for all keys that a transaction wants of another.
   function together(waits: Wait[]) {
@@ -40,10 +42,10 @@
   }
 </script>
 
-{#if txn && verdict}
-  <section>
+<Sheet>
+  {#if txn && verdict}
     <header>
-      <h2>{nameOf(txn.id)}, coordinated by {txn.coordinator}</h2>
+      <h2 class={{bad: verdict.broken}}>{#if verdict.broken}<Icon name="warning" />{/if}{nameOf(txn.id)}: <span>{verdict.text}</span></h2>
       {#if others.length || choice.txn !== null}
         <div role="group" aria-label="Transaction to show">
           {#if choice.txn !== null}
@@ -53,58 +55,60 @@
         </div>
       {/if}
     </header>
-    <h3 class={{bad: verdict.broken}}>{#if verdict.broken}<Icon name="warning" />{/if}{verdict.text}</h3>
-    <p>{verdict.why}</p>
     <table>
-      <thead><tr><th scope="col">Node</th><th scope="col">Vote</th><th scope="col">State</th>{#if isStory}<th scope="col">Data</th>{/if}</tr></thead>
+      <thead><tr><th scope="col">Site</th><th scope="col">Vote</th><th scope="col">State</th>{#if isStory}<th scope="col">Data</th>{/if}</tr></thead>
       <tbody>
         {#each txn.parts as part (part.site)}
           {const phase = $derived(phaseOf(txn, part, focus.at!))}
           {const look = $derived(phase && kLooks[phase])}
           {const down = $derived(downNode(part.site))}
           <tr>
-            <th scope="row">{part.site}</th>
+            <th scope="row">{part.site} {#if part.site === txn.coordinator}<small>coordinator</small>{/if}</th>
             <td>{part.vote ? votes[part.vote] : part.site === txn.coordinator ? '\u2013' : 'not yet'}</td>
-            {#if down}<td colspan={isStory ? 2 : 1}><span class="down">down</span>{logText(down) ? `; ${logText(down)}` : ''}</td>
-            {:else}
-              <td style:color={look && look.tone !== 't0' ? `var(--${look.tone})` : undefined}
-                >{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collecting votes' : phase ? 'executing' : 'no record'}</td
-              >
-              {#if isStory}<td>{dataOf(part.site)}</td>{/if}
-            {/if}
+            <td>
+              {#if down}<p class="state down"><b>down</b> <small>{logText(down)}</small></p>
+              {:else}
+                <p class={['state', look?.bar]} style:--c="var(--{look?.tone ?? 't0'})">
+                  <b>{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collecting votes' : phase ? 'executing' : 'no record'}</b>
+                  {#if holdsLocks(part)}<small>holds locks</small>{/if}
+                </p>
+              {/if}
+            </td>
+            {#if isStory}<td>{down ? '' : dataOf(part.site)}</td>{/if}
           </tr>
         {/each}
       </tbody>
     </table>
     {#if around.length}
-      <h2 class="waits">Lock waits</h2>
-      <ul>
+      <ul aria-label="Lock waits">
         {#each around.slice(0, kWaits) as {txn: who, holder, keys, start} (`${who}/${holder}`)}
           <li><b>{nameOf(who)}</b> has waited {span(focus.time - start)} for <b>{nameOf(holder)}</b>: {list(keys)}</li>
         {/each}
         {#if around.length > kWaits}<li>and {around.length - kWaits} more</li>{/if}
       </ul>
     {/if}
-  </section>
-{:else}
-  <Holdings {explorer} title="Committed data" of={siteHoldings} />
-{/if}
+  {:else}
+    <Holdings {explorer} title="No transaction yet. Committed data:" of={siteHoldings} />
+  {/if}
+</Sheet>
 
 <style>
-  section { margin-top: 8px; }
-  h3 { font-size: 17px; line-height: 24px; font-weight: 600; letter-spacing: -0.01em; margin-top: 0; }
-  .bad { color: var(--fault); display: flex; gap: 7px; align-items: center; }
-  p { font-size: 13.5px; line-height: 19px; color: var(--ink-2); margin-top: 3px; text-wrap: pretty; min-height: 38px; }
-  table { border-collapse: collapse; width: 100%; margin-top: 8px; font-size: 13.5px; }
-  th, td { text-align: left; font-weight: 400; height: 27px; border-bottom: 1px solid var(--line); padding: 0 12px 0 0; }
-  thead th { font-size: 12px; color: var(--ink-2); }
-  tbody th { font-weight: 620; }
-  .waits { margin-top: 10px; }
-  ul { list-style: none; padding: 0; }
-  li { font-size: 13px; line-height: 20px; color: var(--ink-2); }
-  b { color: var(--ink); font-weight: 600; }
-  header { display: flex; align-items: center; justify-content: space-between; gap: 12px; min-height: 32px; }
-  header div { display: flex; overflow-x: auto; }
-  header .tool { font-size: 13px; padding: 0 8px; }
-  .down { color: var(--fault); }
+  header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 0 0.6em; min-height: 32px; }
+  header h2 { color: var(--ink); }
+  header .bad { color: var(--fault); display: flex; gap: 0.35em; align-items: center; }
+  header div { display: flex; }
+  table { flex: 1; max-height: 17em; border-collapse: collapse; width: 100%; }
+  th, td { text-align: left; font-weight: 400; border-top: 1px solid var(--line-2); padding: 0.2em 0.6em 0.2em 0; }
+  thead th { height: 1.6em; border: 0; color: var(--ink-2); }
+  tbody th, .state b { font-size: 1.25em; font-weight: 700; }
+  small { display: block; font-size: max(16px, 0.85em); font-weight: 400; }
+  th small { font-size: max(16px, 0.68em); color: var(--ink-2); }
+  .state { padding: 0.15em 0.6em; border: 3px solid transparent; border-radius: 0.4em; }
+  .dashed, .hatched { border: 3px dashed var(--ink-2); }
+  .hatched { border-color: var(--ink); background: repeating-linear-gradient(-45deg, var(--line) 0 4px, transparent 4px 10px); }
+  .outlined { border-color: var(--c); background: color-mix(in srgb, var(--c) 16%, var(--bg)); }
+  .full { background: var(--c); color: var(--on-tone); }
+  .down { border-color: var(--fault); color: var(--fault); }
+  ul { list-style: none; padding: 0; font-size: max(16px, 0.85em); color: var(--ink-2); }
+  li b { color: var(--ink); font-weight: 600; }
 </style>

@@ -23,8 +23,8 @@ const kNodeLooks: {[phase in Phase]?: NodeLook} = {
   terminates: {shape: 'dashed', tone: 0, role: 'Backup'},
   prepared: {shape: 'dashed', tone: kCommit, role: 'Pre-committed'},
   'leans to abort': {shape: 'dashed', tone: kAbort, role: 'Pre-aborted'},
-  committed: {shape: 'ring', tone: kCommit, role: 'Committed'},
-  aborted: {shape: 'ring', tone: kAbort, role: 'Aborted'},
+  committed: {shape: 'full', tone: kCommit, role: 'Committed'},
+  aborted: {shape: 'full', tone: kAbort, role: 'Aborted'},
 };
 
 // A site works on many transactions at once. It is drawn with its part in the one that is shown.

@@ -78,7 +78,7 @@
 
 <style>
   .under { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 4px 16px; min-height: 32px; }
-  p { font-size: 13px; color: var(--ink-2); }
+  p { font-size: 16px; color: var(--ink-2); }
   .bad { color: var(--fault); font-weight: 560; }
   .none { padding: 60px 0; }
   .under div { display: flex; }

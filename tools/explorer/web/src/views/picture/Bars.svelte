@@ -43,19 +43,19 @@
 </ul>
 
 <style>
-  .head { margin-top: 20px; display: flex; justify-content: space-between; align-items: baseline; gap: 12px; margin-bottom: 6px; }
-  .head span { white-space: nowrap; font-size: 12px; color: var(--ink-2); }
+  .head { display: flex; justify-content: space-between; align-items: baseline; gap: 12px; margin-bottom: 6px; }
+  .head h2 { font-size: 1em; line-height: 1.25; }
+  .head span { white-space: nowrap; color: var(--ink-2); }
   ul { list-style: none; padding: 0; }
-  li { display: grid; grid-template-columns: var(--name, 56px) minmax(0, 1fr) 118px; align-items: center; gap: 8px; height: 27px; }
-  .wide li { grid-template-columns: 52px minmax(0, 1fr) minmax(0, 1fr) 90px; }
+  li { display: grid; grid-template-columns: var(--name, 3.6em) minmax(0, 1fr) 8em; align-items: center; gap: 8px; height: 1.7em; }
+  .wide li { grid-template-columns: 3em 5em minmax(0, 1fr) 6.5em; }
   b { font-weight: 620; }
-  li > span { font-size: 13px; color: var(--ink-2); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  li > span { color: var(--ink-2); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .says { text-align: right; }
   .track { position: relative; height: 100%; display: flex; align-items: center; }
-  i { height: 11px; border-radius: 3px; transition: width 0.25s; }
+  i { height: 0.9em; border-radius: 3px; transition: width 0.25s; }
   em { position: absolute; top: 0; bottom: 0; width: 1.5px; background: var(--ink); }
   .off b { color: var(--ink-3); font-weight: 500; }
   .off i { opacity: 0.45; }
   li > .crashed { color: var(--fault); }
-  @media (max-width: 719px) { .wide li { grid-template-columns: 52px 96px minmax(0, 1fr) 78px; } }
 </style>

@@ -48,14 +48,14 @@
 {/if}
 
 <style>
-  table { border-collapse: collapse; width: 100%; margin-top: 6px; font-size: 13px; line-height: 17px; }
-  caption { text-align: left; font-size: 12px; font-weight: 600; color: var(--ink-2); padding-bottom: 4px; }
-  th, td { text-align: left; vertical-align: top; padding: 2px 0; border-top: 1px solid var(--line); }
-  th { font-weight: 620; padding-right: 8px; }
+  table { border-collapse: collapse; width: 100%; }
+  caption { text-align: left; font-weight: 600; color: var(--ink-2); padding-bottom: 0.3em; }
+  th, td { text-align: left; vertical-align: top; padding: 0.3em 0; border-top: 1px solid var(--line); }
+  th { font-weight: 620; padding-right: 0.7em; }
   td:not(.more) { width: 100%; max-width: 0; overflow-wrap: anywhere; }
   p { display: inline-block; vertical-align: top; max-width: calc(100% - 12px); margin-right: 12px; }
   p:not(:only-child) { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .temporary { padding: 0 5px; border-radius: 5px; outline: 1.5px dashed var(--ink-2); }
   span, .more { color: var(--ink-2); }
-  .down { color: var(--fault); }
+  .down { color: var(--fault); font-weight: 700; }
 </style>

@@ -2,11 +2,12 @@
      present moment over it. A click moves the whole run there. -->
 <script lang="ts">
   import {CanvasPen, type Pen, surface} from '../../draw/pen';
+  import {scale} from '../../draw/scale.svelte';
   import {drawAxis, drawNow} from '../../draw/timeline/axis';
   import {kTop, Layout, type Scene} from '../../draw/timeline/scene';
   import type {Axis} from '../../model/axis';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {pointIn} from '../../ui/scale.svelte';
+  import {pointIn as pixelIn} from '../../ui/scale.svelte';
   import {theme} from '../../ui/theme.svelte';
 
   interface Props {
@@ -24,9 +25,17 @@
   const {explorer, rows, row = 44, axis, from, to, says, draw, names, pick}: Props = $props();
   const {focus, player, zoom} = explorer;
 
-  let canvas: HTMLCanvasElement, width = $state(0), height = $state(0);
-  const kLeastRow = 17; // pixels, where the page limits the height
+  let canvas: HTMLCanvasElement, pixelWidth = $state(0), pixelHeight = $state(0);
+  const kLeastRow = 17, kTallestRow = 2; // where the page limits the height; times the usual one
+  // The picture is drawn with text of 12 units, and magnified as far as its box allows.
+  const magnified = $derived(Math.max(1, Math.min(
+    Math.max(4 / 3, pixelWidth / 760), pixelWidth / 400, pixelHeight / (kTop + 6 + rows.length * row * 0.75))));
+  const width = $derived(pixelWidth / magnified), height = $derived(pixelHeight / magnified);
   const heightFor = (each: number) => `${kTop + 6 + rows.length * each}px`;
+  function pointIn(event: PointerEvent) {
+    const {x, y} = pixelIn(event);
+    return {x: x / magnified, y: y / magnified};
+  }
   const scene: Scene = $derived({
     run: focus.run!, details: explorer.details!, family: explorer.family, lanes: new Map(), cuts: explorer.cuts,
     rows, axis: axis ?? focus.axis, from: from ?? zoom.from, to: to ?? zoom.to, width, height,
@@ -36,7 +45,7 @@
 
   $effect(() => {
     if (!width || !height) return;
-    const pen = new CanvasPen(surface(canvas, width, height), theme.palette.font), {left, right} = layout;
+    const pen = new CanvasPen(surface(canvas, width, height, (devicePixelRatio || 1) * scale.factor * magnified), theme.palette.font), {left, right} = layout;
     pen.within(left - 1, 0, right - left + 15, height, () => {
       drawAxis(pen, scene, layout);
       draw(pen, scene, layout);
@@ -61,7 +70,8 @@
   }
 </script>
 
-<div bind:clientWidth={width} bind:clientHeight={height} style:height={heightFor(row)} style:min-height={heightFor(Math.min(row * 0.75, kLeastRow))}>
+<div bind:clientWidth={pixelWidth} bind:clientHeight={pixelHeight} style:height={heightFor(row)} style:min-height={heightFor(Math.min(row * 0.75, kLeastRow))}
+  style:--usual={heightFor(row * kTallestRow)}>
   <!-- svelte-ignore a11y_no_interactive_element_to_noninteractive_role -->
   <canvas
     bind:this={canvas}
@@ -74,7 +84,7 @@
 </div>
 
 <style>
-  div { width: 100%; max-height: var(--tallest, none); position: relative; }
+  div { flex: 1 1 auto; width: 100%; max-height: var(--tallest, calc(1.5 * var(--usual))); position: relative; }
   canvas { position: absolute; inset: 0; width: 100%; height: 100%; display: block; cursor: crosshair; touch-action: pan-y; }
   canvas:focus-visible { outline: 1.5px solid var(--arc); outline-offset: 3px; }
 </style>

@@ -4,6 +4,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import Bars from '../picture/Bars.svelte';
   import {factsUntil} from '../picture/facts';
+  import Sheet from '../picture/Sheet.svelte';
   import {loadsOf, Rings} from '../ring/ring';
   import {methodName, placingsOf} from './placing';
 
@@ -16,39 +17,40 @@
   const many = (count: number) => count.toLocaleString('en');
 </script>
 
-{#if now && (now !== all[0] || !ring?.keys.length)}
-  <h2>{now.says}: keys moved by each method</h2>
-  <table>
-    <thead><tr><th scope="col">Method</th><th scope="col" colspan="2">Moved, of {many(now.requests)}</th><th scope="col">Unnecessary</th><th scope="col">Max load</th></tr></thead>
-    <tbody>
-      {#each now.methods as {name, moved, needless, most} (name)}
-        <tr>
-          <th scope="row">{methodName(name)}</th>
-          <td class="track" aria-hidden="true">
-            <i style:width="{(100 * (moved - needless)) / now.requests}%"></i><i class="needless" style:width="{(100 * needless) / now.requests}%"></i>
-          </td>
-          <td>{many(moved)}</td>
-          <td class={{wasted: needless}}>{many(needless)}</td>
-          <td>{many(most)}</td>
-        </tr>
-      {/each}
-    </tbody>
-  </table>
-  <p class="detail"><span><i></i>to or from the server that joined or left</span><span><i class="needless"></i>moved unnecessarily, between servers that stayed</span></p>
-{/if}
-{#if ring?.keys.length}<Bars title="Keys per server on the ring" bars={loadsOf(ring.members, ring.keys)} />{/if}
+<Sheet>
+  {#if now && (now !== all[0] || !ring?.keys.length)}
+    <h2>{now.says}: keys moved by each method</h2>
+    <table>
+      <thead><tr><th scope="col">Method</th><th scope="col" colspan="2">Moved, of {many(now.requests)}</th><th scope="col">Unnecessary</th><th scope="col">Max load</th></tr></thead>
+      <tbody>
+        {#each now.methods as {name, moved, needless, most} (name)}
+          <tr>
+            <th scope="row">{methodName(name)}</th>
+            <td class="track" aria-hidden="true">
+              <i style:width="{(100 * (moved - needless)) / now.requests}%"></i><i class="needless" style:width="{(100 * needless) / now.requests}%"></i>
+            </td>
+            <td>{many(moved)}</td>
+            <td class={{wasted: needless}}>{many(needless)}</td>
+            <td>{many(most)}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+    <p class="detail"><span><i></i>to or from the server that joined or left</span><span><i class="needless"></i>moved unnecessarily, between servers that stayed</span></p>
+  {/if}
+  {#if ring?.keys.length}<Bars title="Keys per server on the ring" bars={loadsOf(ring.members, ring.keys)} />{/if}
+</Sheet>
 
 <style>
-  h2 { margin-top: 20px; }
-  table { border-collapse: collapse; width: 100%; margin-top: 8px; font-size: 13.5px; }
-  th, td { text-align: left; font-weight: 400; height: 32px; border-bottom: 1px solid var(--line); padding: 0 10px 0 0; }
-  thead th { font-size: 12px; color: var(--ink-2); height: 26px; }
+  table { border-collapse: collapse; width: 100%; }
+  th, td { text-align: left; font-weight: 400; height: 1.8em; border-bottom: 1px solid var(--line); padding: 0 10px 0 0; }
+  thead th { font-size: max(14px, 0.85em); color: var(--ink-2); }
   tbody th { font-weight: 620; }
   .track { width: 24%; font-size: 0; white-space: nowrap; }
-  i { display: inline-block; height: 11px; background: var(--t1); vertical-align: middle; }
+  i { display: inline-block; height: 16px; background: var(--t1); vertical-align: middle; }
   .needless { background: var(--fault); }
   .wasted { color: var(--fault); }
-  p { display: flex; flex-wrap: wrap; gap: 4px 16px; margin-top: 10px; font-size: 12px; color: var(--ink-2); }
+  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: max(14px, 0.75em); color: var(--ink-2); }
   p span { display: inline-flex; align-items: center; gap: 7px; }
   p i { width: 13px; }
 </style>

@@ -3,6 +3,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import Bars from '../picture/Bars.svelte';
   import {factsUntil} from '../picture/facts';
+  import Sheet from '../picture/Sheet.svelte';
   import Ring from '../ring/Ring.svelte';
   import {methodName, placingsOf} from './placing';
 
@@ -16,15 +17,13 @@
 
 {#if told}<Ring {explorer} />
 {:else if now}
-  <div>
+  <Sheet --name="8.5em">
     <Bars title="Max load (keys on one server)" {bars} wanted={now.requests / now.servers} />
     <p>The line marks the mean load. To see individual keys, use a scenario with few keys and <code>"details": true</code>.</p>
-  </div>
+  </Sheet>
 {/if}
 
 <style>
-  div { flex: 1; min-height: 0; padding: 12px 24px 0 0; --name: 128px; }
-  p { font-size: 13px; color: var(--ink-2); margin-top: 14px; text-wrap: pretty; }
-  @media (max-width: 1120px) { div { padding-left: var(--gap); } } /* where the stage has no margin of its own */
-  code { font: 12.5px var(--mono); }
+  p { font-size: max(16px, 0.85em); color: var(--ink-2); text-wrap: pretty; }
+  code { font-family: var(--mono); }
 </style>

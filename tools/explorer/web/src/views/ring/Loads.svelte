@@ -5,6 +5,7 @@
   import Bars from '../picture/Bars.svelte';
   import {factsUntil} from '../picture/facts';
   import Holdings from '../picture/Holdings.svelte';
+  import Sheet from '../picture/Sheet.svelte';
   import {hintsAt, replicaHoldings} from './replicas';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -19,6 +20,8 @@
   }));
 </script>
 
-{#if bars.length <= kFew && bars.every(({count}) => count <= kFew)}
-  <Holdings {explorer} title="Data on each server" of={node => replicaHoldings(node, hints.get(node.node)!)} />
-{:else}<Bars title="Keys per server, including replicas" {bars} />{/if}
+<Sheet>
+  {#if bars.length <= kFew && bars.every(({count}) => count <= kFew)}
+    <Holdings {explorer} title="Data on each server" of={node => replicaHoldings(node, hints.get(node.node)!)} />
+  {:else}<Bars title="Keys per server, including replicas" {bars} />{/if}
+</Sheet>

@@ -11,21 +11,24 @@
     figure: [number: string, ...lines: string[]]; // in the middle
     nameOf?: (key: number) => string; // absent: keys have no labels
     hintedAt?: (key: number) => string[]; // the servers that keep a hint of it
+    replicasOf?: (key: number) => string[]; // the servers that store it
+    down?: string[];
     strong?: string[]; // servers that stand out
     choose?: (server: string) => void;
   }
-  const {tokens, keys, figure, nameOf, hintedAt, strong = [], choose}: Props = $props();
-  const kWide = 14, kShort = 8, kLong = 16, kLabelled = 20, kMostNames = 200, kLargest = 130, kLine = 16;
+  const {tokens, keys, figure, nameOf, hintedAt, replicasOf, down = [], strong = [], choose}: Props = $props();
+  const kWide = 18, kShort = 10, kLong = 18, kLabelled = 20, kMostNames = 200, kLargest = 150, kLine = 21, kLeastForReplicas = 480;
 
   // A small picture shrinks its circle, but not its text.
   let width = $state(500), height = $state(320);
-  const margin = $derived({x: nameOf ? 90 : 28, y: 24});
+  const hasReplicas = $derived(!!replicasOf && width >= kLeastForReplicas && keys.some(({key}) => replicasOf(key).length));
+  const margin = $derived({x: !nameOf ? 28 : hasReplicas ? 135 : 100, y: 30});
   const scale = $derived(Math.max(1, Math.min(width / 2 / (kLargest + margin.x), height / 2 / (kLargest + margin.y))));
   const edge = $derived({x: width / 2 / scale, y: height / 2 / scale});
   const radius = $derived(Math.max(60, Math.min(edge.x - margin.x, edge.y - margin.y)));
   // The lines in the middle, broken to fit inside the servers' names.
-  const caption = $derived(figure.slice(1).flatMap(line => (radius < 110 && line.match(/\S.{0,11}(?= |$)|\S+/g)) || line));
-  const figureY = $derived(radius / 9 - 7 * caption.length);
+  const caption = $derived(figure.slice(1).flatMap(line => (radius < 150 && line.match(/\S.{0,11}(?= |$)|\S+/g)) || line));
+  const figureY = $derived(radius / 9 - 9 * caption.length);
 
   const place = (at: number, r: number) => ({x: Math.sin(at * 2 * Math.PI) * r, y: -Math.cos(at * 2 * Math.PI) * r});
   const point = (at: number, r: number) => Object.values(place(at, r)).map(n => n.toFixed(1)).join(' ');
@@ -35,6 +38,7 @@
   const tip = ({before}: Key) => radius + 9 + (before ? kLong : kShort);
   const short = (name: string) => name.replace(/^(.{6}).{4,}/u, '$1…');
   const colourOf = (server: string) => toneVar(toneOf(server));
+  const kMostReplicas = 3;
 
   const arcs = $derived(tokens.length ? arcsOf(tokens) : []);
   // One path for each server and kind, so that thousands of keys stay cheap.
@@ -50,8 +54,8 @@
   const names = $derived.by(() => {
     const taken: {node: string; x: number; y: number}[] = [];
     for (const {node, from, to} of [...arcs].sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, kMostNames)) {
-      const at = place((from + to) / 2, radius - 19), wanted = to - from > 0.015 || taken.every(t => t.node !== node);
-      if (wanted && taken.every(t => Math.hypot(t.x - at.x, t.y - at.y) > 26)) taken.push({node, ...at});
+      const at = place((from + to) / 2, radius - 27), wanted = to - from > 0.015 || taken.every(t => t.node !== node);
+      if (wanted && taken.every(t => Math.hypot(t.x - at.x, t.y - at.y) > 32)) taken.push({node, ...at});
     }
     return taken;
   });
@@ -71,7 +75,8 @@
     <circle r={radius} fill="none" stroke="var(--line)" stroke-width={kWide} />
     {#each joined(arcs, one => one.node, one => arc(one.from, one.to)) as [node, d] (node)}
       <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-      <path {d} data-server={node} class={{choose}} fill="none" stroke={colourOf(node)} stroke-width={kWide} opacity={strong.includes(node) ? 1 : 0.5} onclick={() => choose?.(node)} />
+      <path {d} data-server={node} class={{choose}} fill="none" stroke={down.includes(node) ? 'var(--fault)' : colourOf(node)} stroke-width={kWide}
+        stroke-dasharray={down.includes(node) ? '3 4' : undefined} opacity={strong.includes(node) || down.includes(node) ? 1 : 0.55} onclick={() => choose?.(node)} />
     {/each}
     {#if tokens.length <= 2 * kMostNames}
       <path d={tokens.map(t => stroke(t.at, radius - 9, radius + 9)).join('')} stroke="var(--ink)" stroke-width={tokens.length > 60 ? 0.5 : 1.2} pointer-events="none" />
@@ -82,21 +87,25 @@
       {/each}
     {/each}
     {#each labels.filter(({hint}) => hint) as {hint, side, x, y}, i (i)}
-      <text x={x} y={y + 4} text-anchor={side > 0 ? 'start' : 'end'} font-size="12" font-style="italic" fill={colourOf(hint)}>hint on {hint}</text>
+      <text x={x} y={y + 4} text-anchor={side > 0 ? 'start' : 'end'} font-size="16" font-style="italic" fill={colourOf(hint)}>hint on {hint}</text>
     {/each}
     {#each labels.filter(({hint}) => !hint) as {key, side, x, y} (key.key)}
+      {const replicas = $derived(hasReplicas ? replicasOf!(key.key) : [])}
       <path d="M{point(key.at, tip(key) + 2)}L{x} {y}" stroke="var(--line-2)" />
-      <text x={x + side * 3} y={y + 5} text-anchor={side > 0 ? 'start' : 'end'} font-size="14" font-weight={key.before ? 700 : 400} fill={colourOf(key.owner)}
-        ><title>{nameOf!(key.key)}: {key.before ? `moved from ${key.before} to ${key.owner}` : `on ${key.owner}`}</title>{short(nameOf!(key.key))}</text
+      <text x={x + side * 3} y={y + 5} text-anchor={side > 0 ? 'start' : 'end'} font-size="20" font-weight="700" fill={colourOf(key.owner)}
+        ><title>{nameOf!(key.key)}: {key.before ? `moved from ${key.before} to ${key.owner}` : `on ${key.owner}`}</title>{short(nameOf!(key.key))}<tspan class="where"
+          >{#each replicas.slice(0, kMostReplicas) as server, i (server)}{i ? ', ' : ' on '}<tspan class={{down: down.includes(server)}}>{server}</tspan
+          >{/each}{replicas.length > kMostReplicas ? '…' : ''}</tspan
+        ></text
       >
     {/each}
     {#each names as {node, x, y}, i (i)}
       <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-      <text {x} y={y + 4} class={{choose}} text-anchor="middle" font-size={radius < 110 ? 12 : 13.5} font-weight="620" fill={colourOf(node)} onclick={() => choose?.(node)}>{node}</text>
+      <text {x} y={y + 6} class={{choose, down: down.includes(node)}} text-anchor="middle" font-size={radius < 110 ? 14 : 17} font-weight="620" fill={colourOf(node)} onclick={() => choose?.(node)}>{node}</text>
     {/each}
     <text y={figureY} text-anchor="middle" font-size={radius / 3.2} font-weight="600" fill="var(--ink)">{figure[0]}</text>
     {#each caption as line, i (i)}
-      <text y={figureY + 14 * (i + 1)} text-anchor="middle" font-size={radius < 110 ? 12 : 13} fill="var(--ink-2)">{line}</text>
+      <text y={figureY + 4 + 18 * (i + 1)} text-anchor="middle" font-size={radius < 110 ? 14 : 16} fill="var(--ink-2)">{line}</text>
     {/each}
   </svg>
 </div>
@@ -105,4 +114,6 @@
   div { flex: 1 1 0; width: 100%; min-height: 0; position: relative; }
   svg { position: absolute; width: 100%; height: 100%; overflow: visible; }
   .choose { cursor: pointer; }
+  .down { fill: var(--fault); text-decoration: line-through; }
+  .where { font-size: 16px; font-weight: 400; fill: var(--ink); }
 </style>

@@ -6,6 +6,7 @@
   import Bars from '../picture/Bars.svelte';
   import {factsUntil} from '../picture/facts';
   import Holdings from '../picture/Holdings.svelte';
+  import Sheet from '../picture/Sheet.svelte';
   import {heldBy} from './held';
   import Maps from './Maps.svelte';
   import {ownerOf} from './shards';
@@ -24,6 +25,8 @@
   })));
 </script>
 
-<Maps {explorer} />
-<Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} onDisk={logText} />
-<Bars title="Writes in the last 500 ms" {bars} />
+<Sheet>
+  <Maps {explorer} />
+  <Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} onDisk={logText} />
+  {#if !explorer.isPlayground}<div><Bars title="Writes in the last 500 ms" {bars} /></div>{/if}
+</Sheet>

@@ -63,7 +63,7 @@
 </p>
 
 <style>
-  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); margin-top: 6px; }
+  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 14px; line-height: 18px; color: var(--ink-2); margin-top: 6px; }
   span { display: inline-flex; gap: 6px; align-items: center; }
   i { width: 14px; height: 11px; border-radius: 2px; }
   .move { background: var(--ink-3); }

@@ -5,11 +5,14 @@
   import {toneVar} from '../../ui/theme.svelte';
   import {toneOf} from '../paxos/ballots';
   import {columnsOf, mapsAt, ownerIn, serversOf} from './maps';
+  import {ownerOf} from './shards';
 
   const {explorer}: {explorer: Explorer} = $props();
   const at = $derived(explorer.focus.at!);
   const {controller, clients} = $derived(mapsAt(at));
   const columns = $derived(columnsOf(at, controller ? [controller, ...clients] : clients, namedKeys()));
+  const drawn = (names: string[]) => names.filter(name => explorer.clients.includes(name));
+  const isDown = (owner: string) => at.nodes.every(({node, up}) => ownerOf(node) !== owner || !up);
 </script>
 
 {#snippet cell(owner: string | undefined, look: 'served' | 'mapped' | 'stale')}
@@ -34,13 +37,14 @@
           <th scope="row">Served by</th>
           {#each columns as {key} (key)}
             {const servers = $derived(serversOf(at, key))}
-            {#if servers.length === 1}{@render cell(servers[0], 'served')}
+            {#if servers.length === 1 && isDown(servers[0])}<td class="conflict">{servers[0]}<small>&#32;down</small></td>
+            {:else if servers.length === 1}{@render cell(servers[0], 'served')}
             {:else}<td class={servers.length ? 'conflict' : 'unserved'}>{servers.join(' and ') || 'nobody'}</td>{/if}
           {/each}
         </tr>
-        {#each clients as map (map.number)}
+        {#each clients.filter(({holders}) => drawn(holders).length) as map (map.number)}
           <tr>
-            <th scope="row">{map.holders.join(', ')} <small>config {map.number}</small></th>
+            <th scope="row">{drawn(map.holders).join(', ')} <small>config {map.number}</small></th>
             {#each columns as {key} (key)}
               {const owner = $derived(controller ? ownerIn(controller, key) : serversOf(at, key)[0])}
               {const isStale = $derived(owner && ownerIn(map, key) !== owner && map.number < (controller?.number ?? Infinity))}
@@ -54,15 +58,17 @@
 {/if}
 
 <style>
-  div { margin-top: 6px; overflow-x: auto; }
-  table { width: 100%; border-spacing: 3px; }
+  div { flex: none; overflow-x: auto; }
+  table { width: 100%; border-spacing: 0.25em; }
   th { font-weight: 620; }
-  th:first-child { width: 160px; padding: 0; text-align: left; }
-  thead th:first-child { font-size: 12px; color: var(--ink-2); }
-  small { font-size: 12px; font-weight: 400; color: var(--ink-2); white-space: nowrap; }
-  td { width: 100px; padding: 1px 3px; border: 1.5px solid var(--c); border-radius: 5px; text-align: center; font-weight: 600; color: var(--c); }
+  th:first-child { width: 7em; padding: 0; text-align: left; }
+  thead th:first-child { color: var(--ink-2); }
+  thead th + th, td { font-size: 1.15em; }
+  small { font-size: max(16px, 0.75em); font-weight: 400; color: var(--ink-2); white-space: nowrap; }
+  th small { display: block; }
+  td { width: 5em; height: 2em; padding: 0 0.2em; border: 2.5px solid var(--c); border-radius: 0.3em; text-align: center; font-weight: 700; color: var(--c); }
   .served { background: var(--c); color: var(--on-tone); }
-  .stale, .unserved { border-style: dashed; }
-  .unserved { --c: var(--ink-2); font-weight: 400; }
-  .conflict { --c: var(--fault); }
+  .stale { border-style: dashed; }
+  .conflict, .unserved { --c: var(--fault); border-style: dashed; }
+  .conflict small { color: inherit; font-weight: inherit; }
 </style>
