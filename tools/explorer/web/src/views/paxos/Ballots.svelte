@@ -7,18 +7,18 @@
   import Mark from '../../ui/Mark.svelte';
   import {toneVar} from '../../ui/theme.svelte';
   import {factsUntil} from '../picture/facts';
-  import {type Answer, type Ballot, ballotsOf, chosenIn, latestKey, nameOf, toneOf} from './ballots';
+  import Sheet from '../picture/Sheet.svelte';
+  import {type Answer, type Ballot, ballotsOf, chosenIn, latestKey, nameOf, toneOfValue} from './ballots';
+  import {awaitsPromises, standingOf} from './standing';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus, player} = explorer;
-  const kRow = 36, kMostRows = 30; // the core states the last 32 choices of a register
+  const kMostRows = 6;
 
-  let height = $state(0);
   const all = $derived(ballotsOf(factsUntil(focus.run!, focus.step)));
   const key = $derived(latestKey(all));
   const known = $derived(all.filter(ballot => ballot.key === key));
-  const room = $derived(Math.max(5, Math.min(kMostRows, Math.floor((height - 74) / kRow))));
-  const shown = $derived(known.slice(-room));
+  const shown = $derived(known.slice(-kMostRows));
 
   function look(answer: Answer | undefined): {shape: 'yes' | 'hollow dot' | 'no' | 'cell'; text?: string; says: string} | null {
     // In a fast ballot each may take another value.
@@ -27,41 +27,54 @@
     if (answer?.refused) return {shape: 'no', says: 'rejected this ballot for a higher one'};
     return answer?.promised ? {shape: 'hollow dot', says: 'promised'} : null;
   }
+  // Only the proposer's own state says whether a ballot without a proposal still goes on.
+  function withoutProposal({key, round, proposer}: Ballot): string {
+    const {up, state} = focus.at!.nodes.find(({node}) => node === proposer) ?? {up: true, state: null};
+    if (!up) return `abandoned: ${proposer} is down`;
+    if (state === null) return 'no proposal';
+    if (awaitsPromises(state, round, key)) return 'awaiting promises';
+    const {learned} = standingOf(state);
+    return learned ? `abandoned: ${proposer} has learned ${learned}` : 'abandoned';
+  }
   function standing(ballot: Ballot): string {
-    const {round, proposer, proposed, value: what = 'a new state', bound, collided} = ballot, chosen = chosenIn(ballot, focus.at!);
+    const {proposed, value: what = 'a new state', bound, collided} = ballot, chosen = chosenIn(ballot, focus.at!);
     if (chosen !== undefined) {
       const isLearned = known.some(other => other.learned && (other === ballot || (key === undefined && chosenIn(other, focus.at!) === chosen)));
       return `${chosen} is chosen${isLearned ? '' : ', not yet learned'}`;
     }
     if (collided) return 'collision';
-    if (!proposed) return known.some(other => other.proposer === proposer && other.round > round) ? 'abandoned' : 'awaiting promises';
-    return bound ? `adopts ${what} from ${bound}` : `proposes ${what}`;
+    if (!proposed) return withoutProposal(ballot);
+    return bound ? `adopted ${what} from ${bound}` : `proposed ${what}`;
   }
+  const isDown = (name: string) => focus.at!.nodes.some(({node, up}) => node === name && !up);
 </script>
 
-<div class="ballots" bind:clientHeight={height}>
-  <table style:--columns={explorer.shown.length}>
+{#snippet mark(shape: 'yes' | 'hollow dot' | 'no' | 'cell', tone: string, text?: string, label?: string)}
+  <svg viewBox="-13 -13 26 26" role={label ? 'img' : undefined} aria-label={label}><Mark {shape} {text} {tone} scale={shape === 'hollow dot' ? 1.6 : 1} /></svg>
+{/snippet}
+
+<Sheet>
+  <table style:--mark={explorer.shown.length > 5 ? '1.4em' : '2.1em'}>
     <caption class="sr">Ballots and each acceptor’s response</caption>
     <thead>
       <tr>
-        <th scope="col">{key === undefined ? 'Ballots' : `Ballots for ${keyName(key)}`}</th>
-        {#each explorer.shown as name (name)}<th scope="col" class="who">{name}</th>{/each}
+        <th scope="col">{key === undefined ? 'Ballot' : `Ballots for ${keyName(key)}`}</th>
+        {#each explorer.shown as name (name)}
+          <th scope="col" class="who">{#if isDown(name)}<s>{name}</s><span class="sr">, down</span>{:else}{name}{/if}</th>
+        {/each}
         <th scope="col" class="said">Outcome</th>
       </tr>
     </thead>
     <tbody>
       {#each shown as ballot (`${ballot.key}/${nameOf(ballot)}`)}
-        {const tone = $derived(toneVar(toneOf(ballot.proposer)))}
-        <tr class={{chosen: chosenIn(ballot, focus.at!) !== undefined}} style:--c={tone}>
+        {const chosen = $derived(chosenIn(ballot, focus.at!))}
+        <tr class={{chosen: chosen !== undefined}} style:--c={toneVar(key === undefined ? toneOfValue(chosen) : 0)}>
           <th scope="row"><button onclick={() => player.toStep(focus.run!.stepAt(ballot.begun))}>{nameOf(ballot)}</button></th>
           {#each explorer.shown as name (name)}
-            {const cell = $derived(look(ballot.answers.get(name)))}
+            {const answer = $derived(ballot.answers.get(name))}
+            {const cell = $derived(look(answer))}
             <td title={cell && `${name} has ${cell.says}`}>
-              {#if cell}
-                <svg width="26" height="26" viewBox="-13 -13 26 26" role="img" aria-label={cell.says}>
-                  <Mark shape={cell.shape} text={cell.text} {tone} scale={cell.shape === 'hollow dot' ? 1.5 : 1} />
-                </svg>
-              {/if}
+              {#if cell}{@render mark(cell.shape, toneVar(toneOfValue(answer!.value)), cell.text, cell.says)}{/if}
             </td>
           {/each}
           <td class="said">{standing(ballot)}</td>
@@ -71,36 +84,28 @@
       {/each}
     </tbody>
   </table>
-  <p>
-    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="hollow dot" tone="var(--ink-2)" scale={1.5} /></svg>promised</span>
-    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="yes" tone="var(--ink-2)" /></svg>accepted</span>
-    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="no" tone="var(--ink-2)" /></svg>rejected</span>
-    <span>colour: proposer</span>
+  <p class="legend">
+    <span>{@render mark('hollow dot', 'var(--ink-2)')}promised</span>
+    <span>{@render mark('yes', 'var(--ink-2)')}accepted</span>
+    <span>{@render mark('no', 'var(--ink-2)')}rejected</span>
+    {#if known.length > shown.length}<span>the last {shown.length} of {known.length} ballots</span>{/if}
   </p>
-</div>
+</Sheet>
 
 <style>
-  .ballots { margin-top: 22px; height: calc(100% - 22px); min-height: 250px; }
   table { border-collapse: collapse; width: 100%; }
   th { text-align: left; font-weight: 600; }
-  thead th { font-size: 12px; color: var(--ink-2); height: 24px; white-space: nowrap; }
-  .who, td:not(.said) { text-align: center; width: 44px; }
-  tbody tr { height: 36px; border-top: 1px solid var(--line); }
-  tbody th { width: 76px; }
-  button { font-weight: 620; color: var(--c); min-height: 32px; }
+  thead th { color: var(--ink-2); height: 1.8em; }
+  s { color: var(--fault); text-decoration-thickness: 0.12em; }
+  .who, td:not(.said) { text-align: center; width: calc(var(--mark) + 0.7em); }
+  tbody tr { height: 2.8em; border-top: 1px solid var(--line-2); }
+  tbody th { width: 4em; padding-left: 0.3em; }
+  button { font-size: 1.1em; font-weight: 640; min-height: 32px; }
   button:hover { text-decoration: underline; }
   td { padding: 0; }
-  td svg { display: block; margin: auto; }
-  .said { font-size: 13px; color: var(--ink-2); padding-left: 12px; }
-  .chosen { background: color-mix(in srgb, var(--c) 12%, var(--bg)); }
-  .chosen button { color: color-mix(in srgb, var(--c) 70%, var(--ink)); }
-  .chosen .said { color: var(--ink); font-weight: 600; }
-  p { display: flex; flex-wrap: wrap; gap: 4px 16px; font-size: 12px; line-height: 16px; color: var(--ink-2); margin-top: 10px; }
-  span { display: inline-flex; gap: 6px; align-items: center; white-space: nowrap; }
-  @media (max-width: 719px) {
-    .ballots { height: auto; }
-    tbody th { width: 54px; }
-    .who, td:not(.said) { width: 34px; }
-    .said { font-size: 12px; }
-  }
+  td svg { display: block; margin: auto; width: var(--mark); }
+  .said { color: var(--ink-2); padding-left: 0.7em; }
+  .chosen { background: color-mix(in srgb, var(--c) 14%, var(--bg)); }
+  .chosen .said { color: var(--ink); font-size: 1.1em; font-weight: 700; }
+  p svg { width: 1.3em; }
 </style>

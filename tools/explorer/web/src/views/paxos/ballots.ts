@@ -1,6 +1,7 @@
 // The ballots of a run of Paxos, from what servers reported: who promised, refused and accepted in each,
 // what was proposed and what was learned from it. CASPaxos decides one register at a time: its key.
-import type {At, TraceEvent} from '../../core/protocol';
+import type {At, Json, TraceEvent} from '../../core/protocol';
+import {kRed} from '../../draw/palette';
 import {statementsOf} from '../../model/truth';
 import type {Fields} from '../family';
 
@@ -25,8 +26,15 @@ export interface Ballot {
 }
 
 export const nameOf = ({round, proposer}: Pick<Ballot, 'round' | 'proposer'>) => `${round}.${proposer}`;
-// Colour is whose ballot it is: by the proposer's number.
+// A server's own colour, by its number.
 export const toneOf = (proposer: unknown) => Number(/(\d+)$/.exec(String(proposer ?? ''))?.[1] ?? 0);
+
+const kColourTones = new Map([['blue', 1], ['green', 6], ['yellow', 3], ['orange', 3], ['purple', 4], ['red', kRed]]);
+// A value that is the name of a colour is drawn in that colour. 0 stands for no value.
+export function toneOfValue(value: Json | undefined): number {
+  if (!value) return 0;
+  return kColourTones.get(String(value)) ?? [...String(value)].reduce((sum, letter) => sum + letter.codePointAt(0)!, 0);
+}
 
 export function ballotsOf(events: TraceEvent[]): Ballot[] {
   const all = new Map<string, Ballot>();

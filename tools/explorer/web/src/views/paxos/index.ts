@@ -1,53 +1,17 @@
-// Paxos, Fast Paxos and CASPaxos: colour is whose ballot it is, so that two proposers in each other's way
-// are two colours that take turns. The number of its round is always written.
+// Paxos, Fast Paxos and CASPaxos: colour is the value. A ballot without one is grey.
 import {cellText} from '../../draw/shapes';
-import type {Json, NodeAt, TraceEvent} from '../../core/protocol';
+import type {NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
 import Ballots from './Ballots.svelte';
-import {nameOf, toneOf} from './ballots';
+import {nameOf, toneOfValue} from './ballots';
+import {standingOf, type Vote} from './standing';
 
-interface Vote {
-  ballot: {round: number; node: string | null};
-  value?: number | string;
-}
-interface Standing {
-  promised: Vote['ballot'];
-  vote: Vote;
-  learned: number | string; // 0: nothing
-  phase: string;
-  own: Vote['ballot']; // of the ballot that it leads
-  promises: number;
-}
-
-const kNone = {round: 0, node: null};
 const called = ({round, node}: Vote['ballot']) => (round ? nameOf({round, proposer: node!}) : 'none');
-
-// The protocols keep the same in fields of their own; CASPaxos does so for each register, of which the
-// last one that changed stands for the server.
-export function standingOf(state: Json): Standing {
-  const s = state as Fields, acceptor = s.acceptor as Fields | undefined;
-  if (acceptor) {
-    const leads = (s.proposer ?? s.coordinator) as Fields;
-    const promises = (leads.promises ?? leads.answers) as Json[];
-    return {promised: acceptor.promised as never, vote: acceptor.vote as never,
-      learned: (s.learner as Fields).learned as never, phase: String(leads.phase), own: leads.ballot as never,
-      promises: promises.length};
-  }
-  const slot = latest(s.slots, slot => slot.promised), change = latest(s.changes, change => change.ballot);
-  return {promised: (slot?.promised ?? kNone) as never, vote: {ballot: (slot?.accepted ?? kNone) as never}, learned: 0,
-    phase: String(change?.phase ?? 'idle'), own: (change?.ballot ?? kNone) as never,
-    promises: ((change?.promises ?? []) as Json[]).length};
-}
-function latest(pairs: Json, ballot: (value: Fields) => Json): Fields | undefined {
-  const round = (value: Fields) => Number((ballot(value) as Fields | null)?.round ?? 0);
-  return ((pairs ?? []) as [number, Fields][]).map(([, value]) => value)
-    .reduce<Fields | undefined>((most, value) => (most && round(most) >= round(value) ? most : value), undefined);
-}
 
 function node({state}: NodeAt): NodeLook {
   const {promised, vote, learned, phase, promises} = standingOf(state);
-  const look = {tone: toneOf(promised.node), label: promised.round ? called(promised) : ''};
-  if (learned) return {...look, shape: 'full', role: `Learned ${learned}`};
+  const look = {tone: toneOfValue(learned || vote.value), label: promised.round ? called(promised) : ''};
+  if (learned) return {...look, label: String(learned), shape: 'full', role: `Learned ${learned}`};
   if (phase === 'prepare')
     return {...look, shape: 'dashed', role: 'Proposer', note: `${promises} promise${promises === 1 ? '' : 's'}`};
   if (phase === 'accept' || phase === 'fast') return {...look, shape: 'dashed', role: 'Proposer'};
@@ -58,14 +22,15 @@ function lane(fields: Fields): LaneLook {
   const {promised, vote} = standingOf(fields);
   if (!promised.round) return {shape: 'line', tone: 0};
   const accepted = vote.ballot.round === promised.round && vote.ballot.node === promised.node;
-  if (!accepted) return {shape: 'dashed', tone: toneOf(promised.node)};
+  if (!accepted) return {shape: 'dashed', tone: 0};
   const value = vote.value === undefined ? '' : `${vote.value} in `;
-  return {shape: 'bar', tone: toneOf(promised.node), label: `accepted ${value}${called(vote.ballot)}`, short: called(vote.ballot)};
+  return {shape: 'bar', tone: toneOfValue(vote.value), label: `accepted ${value}${called(vote.ballot)}`, short: called(vote.ballot)};
 }
 
 function message({type = '', payload}: TraceEvent): MessageLook {
   const p = (payload ?? {}) as Fields, vote = p.vote as unknown as Vote | undefined;
-  const ballot = (p.ballot ?? vote?.ballot) as unknown as Vote['ballot'] | undefined, tone = ballot && toneOf(ballot.node);
+  const ballot = (p.ballot ?? vote?.ballot) as unknown as Vote['ballot'] | undefined;
+  const tone = toneOfValue(p.value ?? vote?.value);
   const look = (shape: MessageLook['shape'], says: string, text?: string) => ({shape, says, text, tone, loud: true});
   const round = ballot?.round ? String(ballot.round) : '?';
   switch (type) {
