@@ -12,6 +12,7 @@
   const kMost = 5;
   const repeated = $derived(repeatedAt(job, since, time));
   const how = {runs: 'running', done: 'completed', stopped: 'cancelled', crashed: 'lost'};
+  const actual = {waiting: 'awaiting its input', finished: 'completed but not recorded', absent: 'not running'};
   const withWhom = (worker?: string) => (worker ? `lost with ${worker}` : 'restarted');
 </script>
 
@@ -20,7 +21,7 @@
     {#each repeated.slice(0, kMost) as a, i (i)}
       <li>
         <b>{name(a)}</b>: {a.reason === 'backup' ? `${a.note} task` : withWhom(lostWith(job, a))},
-        {a.end <= time ? how[a.how] : how.runs} on {a.worker}
+        {a.actually ? actual[a.actually] : a.end <= time ? how[a.how] : how.runs} on {a.worker}
       </li>
     {/each}
     {#if repeated.length > kMost}<li>and {repeated.length - kMost} earlier</li>{/if}
@@ -28,6 +29,6 @@
 {/if}
 
 <style>
-  ul { list-style: none; padding: 0; margin-top: 8px; font-size: 13px; line-height: 18px; color: var(--ink-2); }
+  ul { list-style: none; padding: 0; font-size: max(16px, 0.85em); color: var(--ink-2); }
   b { font-weight: 620; color: var(--ink); }
 </style>

@@ -3,20 +3,22 @@
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import {factsUntil} from '../picture/facts';
-  import {jobOf, partsAt, roundAt, toneOf} from './jobs';
+  import {asObserved} from './attempts';
+  import {jobOf, partsAt, roundAt, toneOf, workOf} from './jobs';
   import Rows, {type Row} from './Rows.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const facts = $derived(factsUntil(focus.run!, focus.step)), job = $derived(jobOf(facts, Infinity));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), recorded = $derived(jobOf(facts, Infinity));
+  const job = $derived(asObserved(recorded, focus.time, focus.at!.nodes, workOf));
   const round = $derived(roundAt(job, focus.time));
   const maps = $derived(partsAt(job, round, 'map', focus.time, focus.at!.nodes));
   const rows = $derived<Row[]>([
     {title: 'Input', about: 'replicated', tone: 0, from: [],
       parts: maps.map(({task}) => ({task, is: 'done', again: false, where: ''}))},
-    {title: 'Map', about: 'one per split', tone: toneOf(round, 'map'), parts: maps, from: [{row: 0, wide: false}]},
-    {title: 'Reduce', about: 'after shuffle', tone: toneOf(round, 'reduce'), parts: partsAt(job, round, 'reduce', focus.time, focus.at!.nodes),
+    {title: 'Map', about: '', unit: 'map', tone: toneOf(round, 'map'), parts: maps, from: [{row: 0, wide: false}]},
+    {title: 'Reduce', about: '', unit: 'reduce', tone: toneOf(round, 'reduce'), parts: partsAt(job, round, 'reduce', focus.time, focus.at!.nodes),
       from: [{row: 1, wide: true}]},
   ]);
 </script>

@@ -5,15 +5,17 @@
   import {factsUntil} from '../picture/facts';
   import {workerHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
+  import Sheet from '../picture/Sheet.svelte';
   import Again from './Again.svelte';
-  import {sizeOf} from './attempts';
-  import {jobOf, partsAt, roundAt, travelledAt, waitedAt} from './jobs';
+  import {asObserved, sizeOf} from './attempts';
+  import {jobOf, partsAt, roundAt, travelledAt, waitedAt, workOf} from './jobs';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const kWorthTelling = 50e6; // ns
 
-  const facts = $derived(factsUntil(focus.run!, focus.step)), job = $derived(jobOf(facts, Infinity));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), recorded = $derived(jobOf(facts, Infinity));
+  const job = $derived(asObserved(recorded, focus.time, focus.at!.nodes, workOf));
   const round = $derived(roundAt(job, focus.time));
   const all = $derived(partsAt(job, round, 'map', focus.time, focus.at!.nodes).concat(partsAt(job, round, 'reduce', focus.time, focus.at!.nodes)));
   const travelled = $derived(travelledAt(job, focus.time));
@@ -23,7 +25,7 @@
   }));
 </script>
 
-<section>
+<Sheet>
   <h2 hidden={!all.length}>{round ? `Round ${round + 1}: ` : ''}{all.filter(p => p.is === 'done').length} of {all.length} tasks completed</h2>
   <Holdings {explorer} title="Data on each worker" of={node => workerHoldings(node, focus.at!.nodes)} most={4} />
   <Again {job} time={focus.time} />
@@ -34,9 +36,8 @@
   {#each waits as wait (wait.kind)}
     <p class="detail">All other {wait.kind} tasks completed {seconds(wait.ns)} before <b>{wait.kind} {wait.task}</b> on {wait.worker}.</p>
   {/each}
-</section>
+</Sheet>
 
 <style>
-  section { margin-top: 4px; }
-  p { font-size: 13px; color: var(--ink-2); margin-top: 6px; }
+  p { font-size: max(16px, 0.85em); color: var(--ink-2); }
 </style>

@@ -2,12 +2,14 @@
 <script lang="ts">
   import {Axis} from '../../model/axis';
   import type {Explorer} from '../../model/explorer.svelte';
+  import type {Fields} from '../family';
   import TimePicture from '../picture/TimePicture.svelte';
   import {drawNames, drawWorkers} from './draw';
-  import type {Job} from './attempts';
+  import {asObserved, type Job, type Work} from './attempts';
 
-  const {explorer, job}: {explorer: Explorer; job: Job} = $props();
+  const {explorer, job: recorded, workOf}: {explorer: Explorer; job: Job; workOf: (state: Fields) => Work} = $props();
   const {focus} = explorer;
+  const job = $derived(asObserved(recorded, focus.time, focus.at!.nodes, workOf));
   const kHeight = 200; // pixels, but for the rows
 
   const rows = $derived([...new Set([...job.workers, ...job.attempts.map(a => a.row)])]

@@ -1,5 +1,8 @@
 // Attempts at tasks: who ran what, when and why, and how it ended. Whoever reads a job's facts tells them to
 // an `Attempts`; pictures are drawn from the Job that it makes.
+import type {NodeAt} from '../../core/protocol';
+import type {Fields} from '../family';
+
 export interface Attempt {
   name: string; // "map 3"
   stage: string; // whose task it is: another attempt at the same one has the same stage and task
@@ -14,6 +17,7 @@ export interface Attempt {
   end: number;
   how: 'runs' | 'done' | 'stopped' | 'crashed';
   lost?: number; // when its output was, with its worker
+  actually?: 'waiting' | 'finished' | 'absent'; // on its worker, while the master believes that it runs
 }
 export interface Loss {
   worker: string;
@@ -76,13 +80,33 @@ export class Attempts {
 export interface Part {
   task: number;
   is: 'not yet' | 'runs' | 'done' | 'lost';
+  waits?: boolean; // it runs, but lacks its input
   again: boolean; // it had been made before, and is made again
   where: string; // on which worker it lies, is made, or was lost
-  note?: string; // "backup for n2", "recomputed"
+  note?: string; // "backup for n2", "lost on n2, redone"
 }
 
 // One that still runs at the run's end does not end there.
 export const runsAt = ({start, end, how}: Attempt, time: number) => start <= time && (time < end || how === 'runs');
+
+// Which attempts a worker has at this moment.
+export interface Work {
+  running: (Pick<Attempt, 'stage' | 'task'> & {lacksInput?: boolean})[];
+  finished: Pick<Attempt, 'stage' | 'task'>[]; // the master has not taken note yet
+}
+
+// The facts of a job are its master's. This corrects the attempts that run by those facts from the workers' own states.
+export function asObserved(job: Job, time: number, nodes: NodeAt[], workOf: (state: Fields) => Work): Job {
+  const work = new Map(nodes.flatMap(({node, state}) => (state === null ? [] : [[node, workOf(state as Fields)] as const])));
+  const attempts = job.attempts.map((attempt): Attempt => {
+    const own = work.get(attempt.worker), isSame = ({stage, task}: Work['running'][number]) => stage === attempt.stage && task === attempt.task;
+    if (!own || !runsAt(attempt, time)) return attempt;
+    const running = own.running.find(isSame);
+    if (running) return running.lacksInput ? {...attempt, actually: 'waiting'} : attempt;
+    return {...attempt, actually: own.finished.some(isSame) ? 'finished' : 'absent'};
+  });
+  return {...job, attempts};
+}
 
 // Returns the attempt without a crash, a stop or a loss that is still to come.
 export function attemptAt(attempt: Attempt, time: number): Attempt {
@@ -90,17 +114,23 @@ export function attemptAt(attempt: Attempt, time: number): Attempt {
   return {...attempt, how: time < end ? 'runs' : how, lost: lost !== undefined && lost <= time ? lost : undefined};
 }
 
-export function partsOf({attempts}: Job, stage: string, time: number, count?: number): Part[] {
-  const own = attempts.filter(a => a.stage === stage);
+export const redoneNote = (worker: string, isDone: boolean) => `lost on ${worker}, ${isDone ? 'redone' : 'redoing'}`;
+
+export function partsOf(job: Job, stage: string, time: number, count?: number): Part[] {
+  const own = job.attempts.filter(a => a.stage === stage);
   return Array.from({length: count ?? 1 + Math.max(-1, ...own.map(a => a.task))}, (_, task): Part => {
-    const begun = own.filter(a => a.task === task && a.start <= time);
+    const begun = own.filter(a => a.task === task && a.start <= time && a.actually !== 'absent');
+    const finished = begun.findLast(a => a.actually === 'finished');
     const running = begun.findLast(a => runsAt(a, time)), made = begun.filter(a => a.how === 'done' && a.end <= time);
     const there = made.findLast(a => a.lost === undefined || a.lost > time), last = running ?? there ?? begun.at(-1);
     const part: Omit<Part, 'is'> = {task, where: last?.worker ?? '', again: running?.reason === 'again'};
     const shown = there ?? running, first = shown?.reason === 'backup' && begun.find(a => a !== shown && runsAt(a, shown.start));
+    const loser = shown && shown.reason !== 'first' && lostWith(job, shown);
     if (first) part.note = `backup for ${first.worker}`;
+    else if (loser) part.note = redoneNote(loser, !!there);
     if (there) return {...part, is: 'done', where: there.worker, again: false};
-    return {...part, is: running ? 'runs' : begun.length ? 'lost' : 'not yet'};
+    if (finished) return {...part, is: 'done', where: finished.worker, again: false, note: 'not recorded'};
+    return {...part, waits: running?.actually === 'waiting', is: running ? 'runs' : begun.length ? 'lost' : 'not yet'};
   });
 }
 // What was begun more than once, the latest first.

@@ -6,6 +6,7 @@ import {toneName} from '../../draw/palette';
 import {drawBar, drawCross} from '../picture/bars';
 import {type Attempt, attemptAt, type Job, runsAt, lostWith} from './attempts';
 
+const kRemarks = {waiting: 'awaiting its input', finished: 'finished but not recorded', absent: 'assigned but not running'};
 
 export function drawWorkers(pen: Pen, scene: Scene, at: Layout, job: Job, time: number): void {
   for (const row of scene.rows) pen.lines([at.left, at.y(row)!, at.right, at.y(row)!], {stroke: scene.palette.line});
@@ -19,8 +20,9 @@ const rowsOf = ({rows}: Scene, worker: string) => rows.filter(row => row === wor
 function drawAttempt(pen: Pen, {palette}: Scene, at: Layout, attempt: Attempt): void {
   const {start, end, how, lost, row} = attempt, x0 = at.x(start), x1 = at.x(end) - 1, y = at.y(row)!;
   const gone = lost !== undefined || how === 'crashed', tone = gone ? palette.fault : palette[toneName(attempt.tone)];
-  const {name} = attempt, texts = [lost === undefined ? name : `${name}, lost`, name, String(attempt.task)];
-  const look = gone ? 'dashed' : how === 'stopped' ? 'outlined' : 'full';
+  const {name, actually} = attempt, remark = lost !== undefined ? 'lost' : actually && kRemarks[actually];
+  const texts = [remark ? `${name}, ${remark}` : name, name, String(attempt.task)];
+  const look = gone || actually === 'absent' ? 'dashed' : how === 'stopped' || actually ? 'outlined' : 'full';
   drawBar(pen, palette, at.left, {x0, x1, y, look, tone, texts, half: Math.min(11, at.row / 2 - 3)});
   const why = attempt.note, type = {size: 12, align: 'right'} as const;
   if (why && pen.measure(texts[0], {size: 12, weight: 600}) + pen.measure(why, type) + 26 < x1 - x0)
@@ -50,7 +52,7 @@ export function drawNames(pen: Pen, {palette, rows}: Scene, at: Layout, job: Job
   for (const name of rows) {
     if (name.includes(' ')) continue;
     const y = at.y(name)!, type = {size: 13.5, weight: 620}, down = isDown(name);
-    const now = job.attempts.filter(a => a.worker === name && runsAt(a, time)).map(a => a.name);
+    const now = job.attempts.filter(a => a.worker === name && runsAt(a, time) && (a.actually ?? 'waiting') === 'waiting').map(a => a.name);
     pen.text(name, 4, y + 0.5, type, {fill: palette.ink});
     if (!at.small) pen.text(down ? 'down' : now[0] ?? 'idle', 4 + pen.measure(name, type) + 8, y + 0.5, {size: 12.5},
       {fill: down ? palette.fault : palette['ink-2']});

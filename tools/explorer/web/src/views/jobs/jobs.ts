@@ -2,7 +2,8 @@
 import {lengthOf} from '../../core/lists';
 import type {NodeAt, TraceEvent} from '../../core/protocol';
 import type {Fields} from '../family';
-import {type Attempt, Attempts, type Job, type Part, partsOf, readAt} from './attempts';
+import {pairsOf} from '../picture/holdings';
+import {type Attempt, Attempts, type Job, type Part, partsOf, readAt, type Work} from './attempts';
 
 export type Kind = 'map' | 'reduce';
 const kNotes = {first: '', again: 're-executed', backup: 'backup'};
@@ -45,6 +46,13 @@ function take(to: Attempts, {kind, node = '', fact, fields, time_ns: time}: Trac
 }
 
 // ---- at a moment ----
+export function workOf({round, maps, reduces, results}: Fields): Work {
+  const which = ({kind, task}: Fields) => ({stage: stageOf(Number(round), kind as Kind), task: Number(task)});
+  return {
+    running: [maps, reduces].flatMap(pairsOf<number, Fields>).map(([, {order, shuffled}]) => ({...which(order as Fields), lacksInput: shuffled === false})),
+    finished: pairsOf<number, Fields>(results).filter(([, {failed}]) => !failed).map(([, result]) => which(result)),
+  };
+}
 export function roundAt({attempts}: Job, time: number): number {
   const last = attempts.findLast(a => a.start <= time);
   return last ? roundOf(last) : 0;

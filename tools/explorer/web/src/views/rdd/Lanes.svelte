@@ -3,10 +3,10 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import Workers from '../jobs/Workers.svelte';
   import {factsOf} from '../picture/facts';
-  import {programOf} from './program';
+  import {programOf, workOf} from './program';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {run} = $derived(explorer.focus);
 </script>
 
-<Workers {explorer} job={programOf(factsOf(run!), run!.end).job} />
+<Workers {explorer} job={programOf(factsOf(run!), run!.end).job} {workOf} />

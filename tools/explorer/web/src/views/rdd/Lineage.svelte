@@ -6,13 +6,14 @@
   import Rows from '../jobs/Rows.svelte';
   import {factsUntil} from '../picture/facts';
   import {againIfLost, lineageAt} from './lineage';
-  import {programOf} from './program';
+  import {observed, programOf} from './program';
   import {tellPart} from './tell';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const facts = $derived(factsUntil(focus.run!, focus.step)), program = $derived(programOf(facts, Infinity));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), recorded = $derived(programOf(facts, Infinity));
+  const program = $derived(observed(recorded, focus.time, focus.at!.nodes));
   const rows = $derived(lineageAt(program, focus.time));
   let asked = $state<{row: number; title: string; task: number}>();
   const picked = $derived(asked && rows[asked.row]?.title === asked.title ? rows[asked.row].parts[asked.task] : undefined);
@@ -24,9 +25,12 @@
   }
 </script>
 
-<Rows {rows} {marked} {pick} input={focus.run!.opened.input} />
-<p aria-live="polite">{picked ? tellPart(rows, picked, marked!) : rows.length ? 'Select a partition to see its lineage.' : ''}</p>
+<div>
+  <Rows {rows} {marked} {pick} input={focus.run!.opened.input} />
+  <p aria-live="polite">{picked ? tellPart(rows, picked, marked!) : rows.length ? 'Select a partition to see its lineage.' : ''}</p>
+</div>
 
 <style>
-  p { font-size: 13px; line-height: 19px; color: var(--ink-2); padding: 0 12px 4px 0; }
+  div { flex: 1; min-width: 0; display: flex; flex-direction: column; }
+  p { font-size: 16px; color: var(--ink-2); padding-bottom: 4px; }
 </style>

@@ -6,21 +6,23 @@
   import {factsUntil} from '../picture/facts';
   import {executorHoldings} from '../picture/holdings';
   import Holdings from '../picture/Holdings.svelte';
+  import Sheet from '../picture/Sheet.svelte';
   import {jobAt, lineageAt} from './lineage';
-  import {programOf} from './program';
+  import {observed, programOf} from './program';
   import {lossesAt} from './tell';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
 
-  const facts = $derived(factsUntil(focus.run!, focus.step)), program = $derived(programOf(facts, Infinity));
+  const facts = $derived(factsUntil(focus.run!, focus.step)), recorded = $derived(programOf(facts, Infinity));
+  const program = $derived(observed(recorded, focus.time, focus.at!.nodes));
   const current = $derived(jobAt(program, focus.time));
   const parts = $derived(lineageAt(program, focus.time).filter(row => row.title.startsWith('Stage')).flatMap(row => row.parts));
   const begun = $derived(program.job.attempts.filter(a => a.start <= focus.time));
   const read = $derived(readAt(program.job, focus.time));
 </script>
 
-<section>
+<Sheet>
   <h2 hidden={!parts.length}>
     {program.actions > 1 ? `Job ${current?.action ?? 0}: ` : ''}{parts.filter(p => p.is === 'done').length}
     of {parts.length} partitions computed
@@ -32,9 +34,8 @@
     <p class="detail">{begun.filter(a => a.local).length} of {begun.length} tasks were data-local. Tasks have read {sizeOf(read.bytes)},
       {sizeOf(read.far)} of it remotely.</p>
   {/if}
-</section>
+</Sheet>
 
 <style>
-  section { margin-top: 4px; }
-  p { font-size: 13px; color: var(--ink-2); margin-top: 6px; }
+  p { font-size: max(16px, 0.85em); color: var(--ink-2); }
 </style>

@@ -1,6 +1,6 @@
 // From what the partitions of the job at hand are made, back to what is there: the input, what is kept in
 // memory, and what earlier jobs have left. From that follows what would have to be made again.
-import {type Part, partsOf, runsAt} from '../jobs/attempts';
+import {type Part, partsOf, redoneNote, runsAt} from '../jobs/attempts';
 import {type From, partsFor, type Row} from '../jobs/Rows.svelte';
 import {chainOf, kNone, type Program, type Stage} from './program';
 
@@ -72,10 +72,10 @@ class Lineage {
     const {program: {kept, job}, time} = this, before = kept.filter(k => k.dataset === dataset && k.task === task && k.start <= time);
     const there = before.findLast(k => time < k.end);
     const isRecomputed = there && !there.durable && before.length > 1 && before.every(k => k === there || k.end <= there.start);
-    if (there) return {task, is: 'done', again: false, where: there.node, note: isRecomputed ? 'recomputed' : undefined};
-    const gone = before.at(-1)?.end, runs = job.attempts.findLast(a => a.task === task && runsAt(a, time)
+    if (there) return {task, is: 'done', again: false, where: there.node, note: isRecomputed ? redoneNote(before.findLast(k => k !== there)!.node, true) : undefined};
+    const gone = before.at(-1)?.end, runs = job.attempts.findLast(a => a.task === task && runsAt(a, time) && !a.actually
       && a.start >= (gone ?? 0) && makers.some(({stage}) => a.stage === String(stage)));
-    if (runs) return {task, is: 'runs', again: gone !== undefined, where: runs.worker};
+    if (runs) return {task, is: 'runs', again: gone !== undefined, where: runs.worker, note: before.length ? redoneNote(before.at(-1)!.node, false) : undefined};
     return {task, is: gone === undefined ? 'not yet' : 'lost', again: false, where: before.at(-1)?.node ?? ''};
   }
 }

@@ -1,8 +1,9 @@
 // A program over resilient datasets, from what its driver and executors reported: what is made from what,
 // who made which partition, and which ones stay in memory.
-import type {TraceEvent} from '../../core/protocol';
+import type {NodeAt, TraceEvent} from '../../core/protocol';
 import type {Fields} from '../family';
-import {type Attempt, Attempts, type Job} from '../jobs/attempts';
+import {type Attempt, Attempts, type Job, asObserved, type Work} from '../jobs/attempts';
+import {pairsOf} from '../picture/holdings';
 
 export const kNone = 0xffffffff;
 
@@ -41,6 +42,12 @@ export function programOf(events: TraceEvent[], end: number): Program {
   for (const event of events) reader.take(event);
   return {...reader.program, job: reader.attempts.job()};
 }
+
+export function workOf({attempts, results}: Fields): Work {
+  const which = ([, {order}]: [number, Fields]) => ({stage: String((order as Fields).stage), task: Number((order as Fields).partition)});
+  return {running: pairsOf<number, Fields>(attempts).map(which), finished: pairsOf<number, Fields>(results).filter(([, {failed}]) => !failed).map(which)};
+}
+export const observed = (program: Program, time: number, nodes: NodeAt[]): Program => ({...program, job: asObserved(program.job, time, nodes, workOf)});
 
 class Reader {
   readonly program: Omit<Program, 'job'> = {datasets: [], stages: [], kept: [], actions: 0, jobs: []};
