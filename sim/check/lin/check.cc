@@ -5,8 +5,10 @@
 
 #include "sim/check/lin/collections.h"
 #include "sim/check/lin/compile.h"
+#include "sim/check/lin/greedy.h"
 #include "sim/check/lin/product.h"
 #include "sim/check/lin/register_zones.h"
+#include "sim/check/lin/witness.h"
 #include "sim/check/model/bank.h"
 
 namespace ordain::check::lin {
@@ -56,6 +58,12 @@ void judge(const History& history, const Object& object, const Options& options,
   if (quick && (ops.ops.size() > kWorthSorting || options.sort_always)) {
     if (const auto zones = check_zones(ops, Wanted::Verdict))
       return take(report, "unique values", zones->linearizable);
+  }
+  if (const auto guess = quick ? guess_order(ops, options.limits.max_steps) : std::nullopt;
+      guess &&
+      is_witness(history, object.operations, guess->order, *make_spec(options.model, initial))) {
+    report.steps = guess->steps;
+    return take(report, "greedy witness", true);
   }
   const Problem problem = register_problem(ops);
   take(report, problem, search(problem, options.limits, options.order));

@@ -118,3 +118,10 @@ case_overdraft_note() {
   exits 1 "$ORDAIN" check bank_stale.edn
   if grep -qF -- "--negative-balances" stdout; then fail "unexpected: --negative-balances"; fi
 }
+
+# A register's history with many equal unanswered updates is decided within the CPU limit.
+case_unanswered_retries_are_checked() {
+  python3 retries.py >history.ndjson
+  exits 0 "$ORDAIN" check history.ndjson
+  grep -q 'PASSED: linearizable' stdout
+}
