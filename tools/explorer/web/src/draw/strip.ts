@@ -1,4 +1,4 @@
-// The strip above the time line: the whole run, whatever the time line shows.
+// The strip of the clock's slider, which shows the whole run.
 import type {Axis} from '../model/axis';
 import type {Lanes} from '../model/lanes';
 import type {Run} from '../model/run';
@@ -12,7 +12,6 @@ export interface Strip {
   rows: string[];
   time: number;
   until: number; // ns; what comes later is not drawn
-  window: {from: number; to: number} | null; // of the time line
   width: number;
   height: number;
   palette: Palette;
@@ -23,7 +22,7 @@ const kFaults = new Set(['crash', 'partition', 'pause']);
 const kMostTicks = 400;
 
 export function drawStrip(pen: Pen, strip: Strip): void {
-  const {axis, width, height, palette, edge, window, time, until} = strip, middle = height / 2;
+  const {axis, width, height, palette, edge, time, until} = strip, middle = height / 2;
   const at = (place: number) => edge + (place / axis.length) * (width - 2 * edge);
   const x = (t: number) => at(axis.place(t));
   pen.box(edge - 4, middle - 3, width - 2 * edge + 8, 6, 3, {fill: palette.line});
@@ -34,10 +33,6 @@ export function drawStrip(pen: Pen, strip: Strip): void {
         pen.box(from, middle - 3, Math.max(2, to - from), 6, 0, {fill: palette[toneName(look.tone)]});
       }
   drawTicks(pen, strip, x, until);
-  if (window) {
-    const from = at(window.from), to = at(window.to);
-    pen.box(from, middle - 8, Math.max(4, to - from), 16, 4, {stroke: palette['line-2'], width: 1.5});
-  }
   pen.dot(x(time), middle, 8, {fill: palette.ink, stroke: palette.bg, width: 2.5});
 }
 

@@ -78,13 +78,12 @@ export interface Family<Picture = unknown> {
   step?(event: TraceEvent): string | undefined; // one step as a sentence; absent: as the trace says it
   // For the table of logs: what a cell's number is, and whether a leader's log comes with `progress`.
   log?: {of(state: Json): Log; number: string; progress?: boolean; settled?: string}; // `settled` replaces "committed"
-  below?: Picture; // drawn under the leading sentence, such as the table of logs
-  stage?: Picture; // drawn instead of the cluster, such as the ring
+  pictures?: {name: string; view: Picture}[]; // of the shown moment; the first opens beside the cluster
   controller?: string; // a playground's server that has no data, and takes no requests
   services?: string[]; // drawn as clients, but send no requests
   idle?: string[]; // clients that are not drawn
   isSpare?(node: NodeAt): boolean; // whether it is a server outside the cluster, which may join
-  lanes?: TimeView<Picture>[]; // the first that fits is shown first; the messages are always there, too
+  lanes?: TimeView<Picture>[]; // pictures over time, besides the messages
   // What leads at a step, where that says more than the run's own story.
   says?(run: Run, step: number): Pick<Moment, 'text' | 'why'> | undefined;
   // For a violation that the core's sentence names shortly: what leads, and what is said below it.

@@ -113,7 +113,7 @@ async function played(system: string, changes: object, time = Infinity) {
   factsOf(explorer.focus.run!);
   await new Promise(loaded => setTimeout(loaded));
   const html = (view?: Component<{explorer: Explorer}>) => (view ? render(view, {props: {explorer}}).body.replace(/<!--.*?-->/g, '') : '');
-  return {explorer, cluster: html(Board), stage: html(explorer.family.stage), below: html(explorer.family.below)};
+  return {explorer, cluster: html(Board), picture: html(explorer.family.pictures?.[0].view)};
 }
 
 it('draws equal halves as two sides, and calls only a server without any link isolated', async () => {
@@ -138,10 +138,10 @@ it('counts a side’s majority within its own group', async () => {
 
 it('calls a value chosen before any node has learned it, and keeps the case of the user’s words', async () => {
   const events = [{at: '1ms', propose: 'red', to: 'n1'}, {at: '31ms', drop: 'n1>n3#2'}, {at: '31ms', drop: 'n1>n2#3'}];
-  expect((await played('paxos', {nodes: 3, duration: '45ms', events})).below).toContain('red is chosen, not yet learned');
+  expect((await played('paxos', {nodes: 3, duration: '45ms', events})).picture).toContain('red is chosen, not yet learned');
   expect(['red is chosen', 'redo it'].map(sentence)).toEqual(['red is chosen', 'Redo it']);
   expect(inSentence('Learned B')).toBe('learned B');
-  expect((await played('paxos', {nodes: 3, duration: '200ms', events: events.slice(0, 1)})).below).toContain('red is chosen<');
+  expect((await played('paxos', {nodes: 3, duration: '200ms', events: events.slice(0, 1)})).picture).toContain('red is chosen<');
   useStoryWords();
 });
 
@@ -149,13 +149,13 @@ it('says that 3PC aborted without blocking while its coordinator is still down',
   const events = [
     {at: '10ms', transaction: {write: {k1: 1, k2: 2, k3: 3}}, to: 'n1'}, {when: {fact: 'votes_requested'}, after: '15ms', crash: 'n1', for: '2s'},
   ];
-  const {below} = await played('three_phase_commit', {nodes: 4, duration: '3s', events, playground: undefined, liveness: false}, 1.5e9);
-  expect(below).toMatch(/Aborted after \d+ ms/);
-  expect(below).not.toMatch(/blocked/i);
+  const {picture} = await played('three_phase_commit', {nodes: 4, duration: '3s', events, playground: undefined, liveness: false}, 1.5e9);
+  expect(picture).toMatch(/Aborted after \d+ ms/);
+  expect(picture).not.toMatch(/blocked/i);
 });
 
 it('counts the servers that store the ring’s keys', async () => {
-  expect((await played('ring_store', {duration: '300ms', events: [{at: '10ms', put: {x: 1}}]})).stage).toContain('1 key on 2 servers');
+  expect((await played('ring_store', {duration: '300ms', events: [{at: '10ms', put: {x: 1}}]})).picture).toContain('1 key on 2 servers');
 });
 
 it('gives names and units to the numbers in a state', async () => {

@@ -15,7 +15,6 @@
   const {explorer, pictures, chosen, choose, isFilling, fill}: Props = $props();
   const {name, kind, title = name, view: View} = $derived(pictures.find(one => one.name === chosen) ?? pictures[0]);
   const isBare = $derived(kind === 'cluster' && pictures.length === 1);
-  const kZoom = 1.6;
 
   // After a choice by pointer, the keys belong to the clock again.
   let isByPointer = false;
@@ -32,16 +31,9 @@
         {#each pictures as one (one.name)}<option value={one.name}>{one.title ?? one.name}</option>{/each}
       </select>
     {:else if !isBare}<h2>{title}</h2>{/if}
-    <div class="tools">
-      {#if kind === 'timeline' || kind === 'clients'}
-        <button class="tool" aria-label="Zoom out" onclick={() => explorer.zoom.by(1 / kZoom)}>−</button>
-        <button class="tool" title="Fit the whole run (0)" onclick={() => explorer.zoom.fit()}>Fit</button>
-        <button class="tool" aria-label="Zoom in" onclick={() => explorer.zoom.by(kZoom)}>+</button>
-      {/if}
-      <button class="tool fill" aria-label="Fill the window with {title}" title="Fill the window" aria-pressed={isFilling} onclick={() => fill(!isFilling)}
-        ><Icon name={isFilling ? 'shrink' : 'expand'} /></button
-      >
-    </div>
+    <button class="tool fill" aria-label="Fill the window with {title}" title="Fill the window" aria-pressed={isFilling} onclick={() => fill(!isFilling)}
+      ><Icon name={isFilling ? 'shrink' : 'expand'} /></button
+    >
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="picture" role="group" aria-label={title} data-picture={name} tabindex={kind === 'cluster' ? undefined : 0}><View {explorer} /></div>
@@ -57,8 +49,7 @@
   select, h2 { min-width: 0; font-size: 17px; font-weight: 600; }
   select { padding: 0 6px; }
   h2 { padding-left: 4px; line-height: 24px; color: var(--ink); }
-  .tools { display: flex; margin-left: auto; font-size: 16px; }
-  .fill { padding: 0; }
+  .fill { margin-left: auto; padding: 0; }
   .picture {
     position: relative; flex: 1 1 0; display: flex; flex-direction: column; min-width: 0; min-height: 0;
     padding: 6px 12px 8px; overflow: auto; outline-offset: -2px;

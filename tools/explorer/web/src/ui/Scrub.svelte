@@ -1,4 +1,4 @@
-<!-- The whole run in one strip: who led, what broke, where the time line looks. -->
+<!-- The whole run in one strip: who led, and what broke. -->
 <script lang="ts">
   import {drawStrip} from '../draw/strip';
   import {CanvasPen, surface} from '../draw/pen';
@@ -18,8 +18,7 @@
     if (!width) return;
     const {axis, time, run} = focus, {lanes, shown} = explorer, {palette} = theme, until = explorer.hidesFuture ? time : focus.end;
     const pen = new CanvasPen(surface(canvas, width, height), palette.font);
-    const window = zoom.whole ? null : {from: zoom.from, to: zoom.to};
-    drawStrip(pen, {run: run!, axis, lanes, rows: shown, time, until, window, width, height, palette, edge: kEdge});
+    drawStrip(pen, {run: run!, axis, lanes, rows: shown, time, until, width, height, palette, edge: kEdge});
   });
 
   function drag(event: PointerEvent) {

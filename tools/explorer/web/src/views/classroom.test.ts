@@ -29,7 +29,7 @@ async function play(system: string, duration: string, events: object[]) {
     (view ? render(view, {props: {explorer}}).body.replace(/<!--.*?-->/g, '').replace(/(<[^>]*>|\s)+/g, ' ') : '');
   return async (ms: number) => {
     await explorer.focus.enter(run, ms * 1e6);
-    return {clients: text(Cluster), stage: text(explorer.family.stage), below: text(explorer.family.below), nodes: explorer.focus.at!.nodes};
+    return {clients: text(Cluster), pictures: explorer.family.pictures!.map(({view}) => text(view)).join(''), nodes: explorer.focus.at!.nodes};
   };
 }
 
@@ -41,8 +41,8 @@ it('shows each client’s request, and its result only once it has arrived', asy
 
 it('shows a job’s input and whole result, and each output word once although two attempts wrote it', async () => {
   const at = await play('mapreduce', '9s', [{at: '5ms', submit: 'word_count'}, {at: '400ms', cut: {from: 'n2', to: 'n1'}}]);
-  const {stage, clients, nodes} = await at(9000), words = 'to be or not to be that is the question to sleep to dream'.split(' ');
-  expect(stage).toContain(words.join(' '));
+  const {pictures, clients, nodes} = await at(9000), words = 'to be or not to be that is the question to sleep to dream'.split(' ');
+  expect(pictures).toContain(words.join(' '));
   const counts = [...new Set(words)].map(word => `${word} ${words.filter(other => other === word).length}`).sort();
   for (const count of counts) expect(clients).toContain(count.replace(' ', ' = '));
   const repeats = (lines: string[]) => new Set(lines).size < lines.length;
@@ -55,7 +55,7 @@ it('shows a job’s input and whole result, and each output word once although t
 it('shows the log of a crashed site', async () => {
   const crashAt = async (time: string) => {
     const at = await play('two_phase_commit', '100ms', [{at: '5ms', transaction: {write: {x: 1, y: 2}}, to: 'n3'}, {at: time, crash: 'n1'}]);
-    return (await at(100)).below;
+    return (await at(100)).pictures;
   };
   expect(await crashAt('30ms')).toContain('log: no transactions');
   expect(await crashAt('55ms')).toContain('log: t1 prepared n2');
@@ -63,9 +63,9 @@ it('shows the log of a crashed site', async () => {
 
 it('marks a client’s shard map as stale until it uses the moved shard', async () => {
   const at = await play('sharded_store', '900ms', [{at: '5ms', move: 'x', to: 'n3'}, {at: '500ms', put: {x: 1}}]);
-  expect((await at(1)).below).not.toContain('stale');
-  expect((await at(400)).below).toMatch(/Controller config \d n3 .*Served by n3 .*c1, c2, c3 config \d n2 stale/);
-  expect((await at(900)).below).toMatch(/c1 config \d n3 .*c2, c3 config \d n2 stale/);
+  expect((await at(1)).pictures).not.toContain('stale');
+  expect((await at(400)).pictures).toMatch(/Controller config \d n3 .*Served by n3 .*c1, c2, c3 config \d n2 stale/);
+  expect((await at(900)).pictures).toMatch(/c1 config \d n3 .*c2, c3 config \d n2 stale/);
 });
 
 it('names only replica groups as owners if the controller is replicated', async () => {
@@ -76,9 +76,9 @@ it('names only replica groups as owners if the controller is replicated', async 
 
 it('shows the last ten entries of a log, and offers the earlier ones', async () => {
   const puts = Array.from({length: 12}, (_, i) => ({at: `${500 + 100 * i}ms`, put: {x: i + 1}}));
-  const {below} = await (await play('raft', '2s', puts))(2000);
-  expect(below).toContain('Earlier 4–13 of 13');
-  expect(new Set(below.match(/x=\d+/g)).size).toBe(10);
+  const {pictures} = await (await play('raft', '2s', puts))(2000);
+  expect(pictures).toContain('Earlier 4–13 of 13');
+  expect(new Set(pictures.match(/x=\d+/g)).size).toBe(10);
 });
 
 it('draws a key as a hint exactly if its server is not among the next servers clockwise', async () => {

@@ -15,16 +15,11 @@
   import Menu from './Menu.svelte';
   import Popover from './Popover.svelte';
 
-  interface Props {
-    explorer: Explorer;
-    ownStage?: boolean; // the protocol's own picture replaces the cluster
-  }
-  const {explorer, ownStage = false}: Props = $props();
+  const {explorer}: {explorer: Explorer} = $props();
   const {focus, player, editor, experiment} = explorer;
   const kMostNamed = 7; // servers in the caption of a partition
 
   let board: HTMLElement, dividing = $state(false);
-  const Stage = $derived((ownStage && explorer.family.stage) || Cluster);
   const canAct = $derived(explorer.changeable && !explorer.isStopped);
   const selected = $derived(focus.menu ? (focus.node ?? focus.link?.join() ?? focus.message) : null);
   const sides = $derived(shownSides(explorer));
@@ -72,7 +67,7 @@
 
 <section class="board" aria-label="Cluster" bind:this={board}>
   <Groups {explorer} />
-  <Stage {explorer} />
+  <Cluster {explorer} />
   <div class="status">
     {#if sides.length}
       <p class="sides">Partition{explorer.shown.length <= kMostNamed ? `: ${sides.map(side => side.map(inGroup).join(' ')).join(' | ')}` : ''}</p>
@@ -83,7 +78,7 @@
     {:else if explorer.live}<p>The processes have exited. You can still inspect their events.</p>
     {:else if explorer.changeable}<p>The run stops at this {experiment.now.stopped!.cause}. Go back to try something else.</p>{/if}
     {#if isUntouched}<p>Click a server, a client or a message to act on it.</p>
-    {:else if Stage === Cluster && !(explorer.changeable && explorer.isStopped)}<InFlight {explorer} />{/if}
+    {:else if !(explorer.changeable && explorer.isStopped)}<InFlight {explorer} />{/if}
   </div>
   {#key selected}
     {#if selected !== null}

@@ -83,6 +83,6 @@ export const commit: Family = {
   protocols: ['two_phase_commit', 'three_phase_commit', 'paxos_commit'],
   fields: ['doubts'],
   node, lane, message, facts,
-  below: Votes,
+  pictures: [{name: 'Votes', view: Votes}],
   lanes: [{name: 'Transaction', view: Strips}],
 };

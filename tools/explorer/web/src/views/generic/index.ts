@@ -7,7 +7,6 @@ import type {Family, Fields, LaneLook, Legend, NodeLook} from '../family';
 import {Asked} from '../picture/asked';
 import {badgesOf, wordsOf} from './badges';
 import {fieldsOf, membersOfState, type Path, rankFields} from './fields';
-import States from './States.svelte';
 
 // Customary names of fields. They only choose shapes and colours.
 const kRoles = ['role', 'status', 'state', 'mode', 'phase'];
@@ -86,7 +85,6 @@ export function genericFor(run?: Run): Family {
     facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, whole}) => [capital(name), whole]))],
     lane: fields => lane(fields, leading),
     stateFields,
-    below: States,
     opensWhole: true,
   };
 }

@@ -32,7 +32,6 @@ export const jobs: Family = {
   fields: ['life'],
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
-  stage: Parts,
-  below: Repeated,
+  pictures: [{name: 'Tasks', view: Parts}, {name: 'Repeated work', view: Repeated}],
   lanes: [{name: 'Workers', view: Lanes}],
 };

@@ -85,5 +85,5 @@ export const multiPaxos: Family = {
   node, lane, message, facts,
   log: {of: logOf, number: 'ballot round', settled: 'chosen'},
   timer: 'election',
-  below: Logs,
+  pictures: [{name: 'Logs', view: Logs}],
 };

@@ -60,5 +60,5 @@ export const paxos: Family = {
   protocols: ['paxos', 'fast_paxos', 'cas_paxos'],
   fields: ['acceptor', 'proposer', 'coordinator', 'learner', 'slots', 'changes'],
   node, lane, message, facts,
-  below: Ballots,
+  pictures: [{name: 'Ballots', view: Ballots}],
 };

@@ -22,7 +22,6 @@ export const placement: Family = {
     return now && tell(now);
   },
   node,
-  stage: Stage,
-  below: Methods,
+  pictures: [{name: 'Placement', view: Stage}, {name: 'Loads', view: Methods}],
   lanes: [{name: 'Members', view: Members}],
 };

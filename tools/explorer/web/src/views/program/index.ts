@@ -39,7 +39,7 @@ export function broken({property, reason, about}: Violation): {text: string; why
 export function programFor(run: Run): Family {
   const {message} = genericFor(run);
   const program: Family = {
-    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, below: Program,
+    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, pictures: [{name: 'Program', view: Program}],
     opensWhole: !run.opened.violations.length, idle: unusedServices(run), services: run.opened.nodes.filter(isService).map(({name}) => name),
     node: plain, broken,
     lane: () => ({shape: 'line', tone: 0}),

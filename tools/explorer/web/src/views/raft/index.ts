@@ -83,5 +83,5 @@ export const raft: Family = {
   log: {of: logOf, number: 'term', progress: true},
   timer: 'election',
   isSpare: ({state}) => isNonVoter(state as Fields),
-  below: Logs,
+  pictures: [{name: 'Logs', view: Logs}],
 };

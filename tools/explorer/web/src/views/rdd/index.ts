@@ -33,7 +33,6 @@ export const rdd: Family = {
   fields: ['life'],
   lane: () => ({shape: 'line', tone: 0}),
   node, message, facts,
-  stage: Lineage,
-  below: Made,
+  pictures: [{name: 'Lineage', view: Lineage}, {name: 'Partitions', view: Made}],
   lanes: [{name: 'Executors', view: Lanes}],
 };

@@ -53,6 +53,5 @@ export const ring: Family = {
   fields: ['self', 'ring'],
   node, lane, message, facts,
   isSpare: ({node: name, state}) => 'store' in (state as Fields) && !membersOf(state).includes(name),
-  stage: Ring,
-  below: Loads,
+  pictures: [{name: 'Ring', view: Ring}, {name: 'Loads', view: Loads}],
 };

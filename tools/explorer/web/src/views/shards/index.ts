@@ -47,6 +47,6 @@ export const shards: Family = {
   node, message, facts,
   controller: 'n1',
   isSpare: at => heldBy(at)?.shards === 0,
-  below: Groups,
+  pictures: [{name: 'Shards', view: Groups}],
   lanes: [{name: 'Shard map', view: Map}, {name: 'Transaction', view: Strips}],
 };
