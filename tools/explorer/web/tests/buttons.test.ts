@@ -34,8 +34,9 @@ it('restarts who has crashed, and heals a cut that was made by a form', async ()
   await page.keyboard.press('1');
   await press(page, 'Restart');
   await chips(page, 2);
+  await page.keyboard.press('2');
   await press(page, 'Partition\u2026');
-  await page.getByRole('checkbox', {name: 'n2'}).check();
+  expect(await page.getByRole('checkbox', {name: 'n2'}).isChecked()).toBe(true);
   await page.getByRole('button', {name: 'Partition', exact: true}).click();
   await chips(page, 3);
   await press(page, 'Heal the network');

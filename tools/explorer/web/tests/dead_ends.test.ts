@@ -173,7 +173,7 @@ it('searches the list, starts a phone’s next page at its top, and selects a wo
   await page.setViewportSize({width: 1024, height: 768});
   await page.getByText('No job has started.').waitFor();
   await page.keyboard.press('End');
-  await expect.poll(async () => (await page.getByText('one per split').boundingBox())?.x ?? 0, soon).toBeGreaterThan(12);
+  await expect.poll(async () => (await page.getByText('Map', {exact: true}).boundingBox())?.x ?? 0, soon).toBeGreaterThan(12);
   await page.keyboard.press('Home');
   await page.getByText('No job has started.').waitFor();
   await page.getByRole('button', {name: /^n3, /}).click();

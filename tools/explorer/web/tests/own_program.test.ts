@@ -56,7 +56,7 @@ async function serve({language, file, raise}: typeof kPython, graded?: (cwd: str
 it.each(process.env.ORDAIN_THOROUGH ? [kPython, kGo, kCpp] : [kPython, kGo])('plays $language: a request, a crash, undo and an edit', async lab => {
   const edit = await serve(lab), answer = page.getByRole('list', {name: 'Clients'}).locator('.result:not(.failed)');
   await press('+1 s');
-  await press('Generate', 'Send');
+  await press(/^c1, /, 'Send');
   await press('+1 s');
   await answer.waitFor();
   await terms().toEqual(['1', '1', '1']);
@@ -76,7 +76,7 @@ it.each(process.env.ORDAIN_THOROUGH ? [kPython, kGo, kCpp] : [kPython, kGo])('pl
 it('keeps the story through a syntax error, a crash and an endless loop, and shows values as text', async () => {
   const edit = await serve(kPython);
   await press('+1 s');
-  await press('Generate', 'Send');
+  await press(/^c1, /, 'Send');
   const played = await story();
   for (const [statement, report] of [
     ['1 / 0', /File "raft.py", line \d+, in election_timeout/], ['while True: pass', /endless loop/], ['def (', /SyntaxError/],

@@ -18,6 +18,7 @@ afterAll(async () => {
 });
 afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
+const kClient = /^c1, /;
 const button = (name: string | RegExp) => page.getByRole('button', {name, exact: true}).first();
 const region = (name: string) => page.getByRole('region', {name, exact: true});
 const clock = async () => parseFloat((await page.locator('.clock').textContent())!);
@@ -53,8 +54,7 @@ async function download(): Promise<{digest: string; events: object[]}> {
 const kPlaygrounds = [...kSystems.map(({title}) => title), 'Multi-Paxos'];
 it.each(kPlaygrounds)('plays %s: a request, a fault and the link, without barriers', async title => {
   await play(title);
-  await region('Cluster').locator('button:not(.fault)').first().click();
-  if (await button('Send').count()) await press('Send');
+  await press(kClient, 'Send');
   await entries(1);
   await skip(2);
   await region('Events').getByText(/→ /).first().waitFor();
@@ -130,9 +130,9 @@ it('blocks two-phase commit as the manual says, and starts again with fewer serv
 
 it('counts the words of the user’s text', async () => {
   await play('MapReduce');
-  await button(/^Submit/).click();
+  await button(kClient).click();
   await page.getByLabel('Text').fill('tea for two\nand tea for me');
-  await press('Close', /^Submit/, 'Send');
+  await press('Close', kClient, 'Send');
   await skip(2);
   await page.getByRole('list', {name: 'Clients'}).getByText(/tea\W+2/).waitFor();
   await download();
@@ -143,7 +143,7 @@ it('says when nothing is pending, and marks an entry that an edit has left witho
   await press('Next event');
   await page.getByRole('status').getByText(/^Nothing new happens/).waitFor();
   expect(await clock()).toBe(0.001);
-  await press('Propose…', 'Send', 'Next event');
+  await press(kClient, 'Send', 'Next event');
   await button(/^Prepare from/).press('Enter');
   await press('Drop');
   await skip(1);
@@ -207,8 +207,8 @@ it('chooses nothing in a minute with two of three Paxos servers down, and choose
 
 it('shows keys and values as typed, and counts no key as moved that was written after the join', async () => {
   await play('Consistent hashing');
-  await button('c4, operator').waitFor();
   for (const [request, key] of [['Put…', 'y'], ['Join…'], ['Put…', 'x'], ['Put…', 'agent']]) {
+    await button(kClient).click();
     await button(request).click();
     if (key) {
       await page.getByLabel('Key', {exact: true}).fill(key);
@@ -218,14 +218,15 @@ it('shows keys and values as typed, and counts no key as moved that was written 
     await region('Cluster').getByText(key ? 'put request' : 'membership change', {exact: true}).waitFor();
     await skip(1);
   }
+  await button('c4, operator').waitFor();
   await region('Events').getByText(/sends agent to replicas on/).waitFor();
-  expect(await (await showPicture(page, 'Loads')).textContent()).toContain('agent=007');
   await page.getByRole('img', {name: '0 of 1 key moved after n4 joined'}).waitFor();
+  expect(await (await showPicture(page, 'Loads')).textContent()).toContain('agent=007');
 });
 
 it('stops at the start of the map tasks, and marks the backup of a slow one', async () => {
   await play('MapReduce');
-  await press(/^Submit/, 'Send', 'Next event');
+  await press(kClient, 'Send', 'Next event');
   await region('Events').getByText(/starts map task \d on n2/).waitFor();
   await press(/^n2, /, 'Slow down');
   await skip(2);

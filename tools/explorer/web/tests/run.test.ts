@@ -96,7 +96,8 @@ it('opens a failing run at its violation, and passes with the bug taken out', as
 
 it('plays on beyond a story’s end, and keeps that in the link and the command', async () => {
   const page = await reader.open('#/play?scenario=raft/stale_leader.json'), end = parseFloat((await clock(page))!);
-  await page.getByRole('button', {name: 'Put…'}).first().click();
+  await page.getByRole('button', {name: /^c1, /}).click();
+  await press(page, 'Put…');
   await page.getByLabel('Value', {exact: true}).fill('tea');
   await press(page, 'Send');
   await page.getByText('Effect of your change').waitFor();

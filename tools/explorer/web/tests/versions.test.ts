@@ -17,6 +17,7 @@ interface Version {
   trace: {time_ns: number}[];
 }
 const kMoves = ['request', 'fault', 'message', 'forward', 'back', 'remove', 'edit', 'undo', 'undo', 'redo'] as const;
+const kClients = '.cluster .client';
 const kRounds = process.env.ORDAIN_THOROUGH ? 5 : 1; // each has all moves, in a random order
 const kSeed = Number(process.env.ORDAIN_SEED ?? 1);
 const kAddresses = [
@@ -68,7 +69,7 @@ class User {
     expect(shown).toEqual([this.index > 0, this.index < this.versions.length - 1, this.current.entries.length]);
   }
 
-  request = () => this.act('.clients button:not(.unavailable, :text-is("Cancel")), .actions button:has-text("Submit")', 'form button:enabled');
+  request = () => this.act(kClients, 'form button:enabled');
   fault = () => this.act('.cluster .node', '.row button');
   message = () => this.act('.cluster [aria-label*=" from "]:not([aria-label^=Link])', '.row button');
   forward = () => this.moveClock(['.', 'l', 'l', 's']);
@@ -121,7 +122,9 @@ class User {
   }
   private async act(target: string, choice: string) {
     const before = this.current, shown = parseFloat((await page.locator('.clock').textContent())!) * 1e9, menu = page.locator('[role=dialog]');
-    const hasActed = await this.clickAny(page.locator(target)) && (!(await menu.count()) || await this.clickAny(menu.locator(choice)));
+    const isOpen = await this.clickAny(page.locator(target));
+    if (target === kClients) await this.clickAny(menu.locator('[aria-label=Requests] button:not(.unavailable)'));
+    const hasActed = isOpen && await this.clickAny(menu.locator(choice));
     await page.keyboard.press('Escape');
     if (!hasActed || await this.isRefused()) return;
     const {entries, trace} = await this.append(), time = timeOf(entries.at(-1)!), isPast = ({time_ns}: {time_ns: number}) => time_ns < time;
