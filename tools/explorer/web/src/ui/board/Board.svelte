@@ -27,7 +27,7 @@
     ...healChoices(focus.at!.cuts),
     ...(explorer.options.messages.some(message => message.held) ? [{label: 'Release all', entry: {release: 'all'}}] : []),
   ]);
-  const isUntouched = $derived(canAct && explorer.isPlayground && !editor.own.length && !explorer.flying.length);
+  const isUntouched = $derived(canAct && explorer.isPlayground && !editor.own.length);
 
   const lookKey = $derived(`${focus.step} ${focus.time < focus.end}`);
   $effect(() => void (lookKey && untrack(() => explorer.lookAround())));
@@ -77,8 +77,8 @@
       {#if explorer.live}<Hand {explorer} />{/if}
     {:else if explorer.live}<p>The processes have exited. You can still inspect their events.</p>
     {:else if explorer.changeable}<p>The run stops at this {experiment.now.stopped!.cause}. Go back to try something else.</p>{/if}
-    {#if isUntouched}<p>Click a server, a client or a message to act on it.</p>
-    {:else if !(explorer.changeable && explorer.isStopped)}<InFlight {explorer} />{/if}
+    {#if isUntouched}<p>Click a server, a client or a message.</p>{/if}
+    {#if !(explorer.changeable && explorer.isStopped)}<InFlight {explorer} />{/if}
   </div>
   {#key selected}
     {#if selected !== null}

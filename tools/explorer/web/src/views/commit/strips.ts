@@ -19,7 +19,7 @@ export const kLooks: {[phase in Phase]: Look} = {
   asks: {tone: 't0', texts: []},
   read: {bar: 'outlined', tone: 't0', texts: ['read-only']},
   uncertain: {bar: 'dashed', tone: 't0', texts: ['uncertain']},
-  blocked: {bar: 'hatched', tone: 't0', texts: ['blocked: cannot commit or abort', 'blocked']},
+  blocked: {bar: 'hatched', tone: 't0', texts: ['blocked: cannot decide', 'blocked']},
   terminates: {bar: 'dashed', tone: 't0', texts: ['runs the termination protocol', 'termination']},
   prepared: {bar: 'outlined', tone: 't1', texts: ['pre-committed', 'pre-commit']},
   'leans to abort': {bar: 'outlined', tone: 't3', texts: ['pre-aborted', 'pre-abort']},

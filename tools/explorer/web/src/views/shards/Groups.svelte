@@ -27,6 +27,6 @@
 
 <Sheet>
   <Maps {explorer} />
+  {#if !focus.run!.opened.key_names}<div><Bars title="Writes in the last 500 ms" {bars} /></div>{/if}
   <Holdings {explorer} title="Data on each server" of={node => heldBy(node)?.data} onDisk={logText} />
-  {#if !explorer.isPlayground}<div><Bars title="Writes in the last 500 ms" {bars} /></div>{/if}
 </Sheet>
