@@ -95,7 +95,7 @@ function placeCards(count: number, client: Size, {width, height}: Size): Clients
   const top = isColumn ? (height - rows * card.height) / 2 : height - rows * card.height;
   const places = Array.from({length: count}, (_, i): Place => {
     const left = (i % columns) * card.width, y = top + Math.floor(i / columns) * card.height;
-    const label: Label = {x: isColumn ? 0 : left + beside + 2, y, width: card.width - beside - 6, height: card.height, side: isColumn ? 'left' : 'right'};
+    const label: Label = {x: isColumn ? 0 : left + beside + 2, y, width: Math.max(0, card.width - beside - 6), height: card.height, side: isColumn ? 'left' : 'right'};
     return {x: isColumn ? card.width - client.width / 2 - 4 : left + client.width / 2 + 2, y: y + card.height / 2, client: true, label};
   });
   return {places, rest: isColumn ? {x: card.width, y: 0, width: width - card.width, height} : {x: 0, y: 0, width, height: top}};

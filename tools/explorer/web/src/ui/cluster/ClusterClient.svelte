@@ -17,8 +17,9 @@
     choose: () => void;
   }
   const {name, place, size, controls, isService, latest, chosen, choose}: Props = $props();
-  const kLetter = 10; // the usual width of a large character
+  const kLetter = 10.5; // the usual width of a large character
 
+  let textHeight = $state(0);
   const {x, y, label} = $derived(place);
   const waits = $derived(!!controls?.busy_with || (!!latest && latest.result === undefined));
   const request = $derived(latest?.to ? `${latest.text} via ${latest.to}` : latest?.text);
@@ -40,8 +41,8 @@
   {#if label}
     <foreignObject x={label.x} y={label.y} width={label.width} height={label.height}>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class={[label.side, {long: isLong}]} tabindex={isLong ? 0 : undefined}>
-        <p>
+      <div class={[label.side, {long: isLong}]} tabindex={textHeight > label.height ? 0 : undefined}>
+        <p bind:offsetHeight={textHeight}>
           {#if !latest}<span class="quiet">{controls?.operator ? 'Operator' : isService ? 'Service' : 'Client'}</span>
           {:else}
             <span>{request}</span>

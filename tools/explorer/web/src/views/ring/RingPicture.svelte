@@ -27,8 +27,10 @@
   const edge = $derived({x: width / 2 / scale, y: height / 2 / scale});
   const radius = $derived(Math.max(60, Math.min(edge.x - margin.x, edge.y - margin.y)));
   // The lines in the middle, broken to fit inside the servers' names.
-  const caption = $derived(figure.slice(1).flatMap(line => (radius < 150 && line.match(/\S.{0,11}(?= |$)|\S+/g)) || line));
+  const caption = $derived(figure.slice(1).flatMap(line => (radius < 150 && line.match(/\S.{0,16}(?= |$)|\S+/g)) || line));
   const figureY = $derived(radius / 9 - 9 * caption.length);
+  const isOnCaption = ({x, y}: {x: number; y: number}) =>
+    caption.some((line, i) => Math.abs(x) < 4 * line.length + 12 && Math.abs(y - (figureY + 18 * (i + 1))) < 16);
 
   const place = (at: number, r: number) => ({x: Math.sin(at * 2 * Math.PI) * r, y: -Math.cos(at * 2 * Math.PI) * r});
   const point = (at: number, r: number) => Object.values(place(at, r)).map(n => n.toFixed(1)).join(' ');
@@ -54,8 +56,8 @@
   const names = $derived.by(() => {
     const taken: {node: string; x: number; y: number}[] = [];
     for (const {node, from, to} of [...arcs].sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, kMostNames)) {
-      const at = place((from + to) / 2, radius - 27), wanted = to - from > 0.015 || taken.every(t => t.node !== node);
-      if (wanted && taken.every(t => Math.hypot(t.x - at.x, t.y - at.y) > 32)) taken.push({node, ...at});
+      const at = place((from + to) / 2, radius - 25), wanted = to - from > 0.015 || taken.every(t => t.node !== node);
+      if (wanted && !isOnCaption(at) && taken.every(t => Math.hypot(t.x - at.x, t.y - at.y) > 32)) taken.push({node, ...at});
     }
     return taken;
   });
