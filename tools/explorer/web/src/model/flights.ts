@@ -34,6 +34,7 @@ export interface Flight {
 
 const kMostDrawn = 400;
 const kHeadStart = 0.15, kHeldAt = 0.4; // of a message's way; its tail then shows its direction from the start
+export const kLostAt = 0.5; // where a message ends that is dropped as it is sent
 
 const kDeviationLabels: {[kind: string]: string} = {lies: 'lie', equivocates: 'twin', replays: 'replay'};
 
@@ -50,11 +51,11 @@ export function flyingAt(run: Run, {time, step}: {time: number; step: number}, k
   return flights.during(time, step).slice(-kMostDrawn).map(message => {
     const sent = columns.time[message], {held, due_ns: due = flights.endOf(message)} = byEvent.get(message) ?? {};
     const send = details.get(message), told = deviationsOf(run, message, step).at(-1);
+    const lost = flights.isLost(message, step), farthest = lost && flights.isLost(message, columns.step[message]) ? kLostAt : 1;
     return {
       event: send && told ? {...send, payload: told.payload, text: told.text} : send, deviation: told && kDeviationLabels[String(told.deviation)],
-      message, sent, held, from: run.name(columns.node[message]), to: run.name(columns.peer[message]),
-      share: held ? kHeldAt : Math.min(1, kHeadStart + ((1 - kHeadStart) * (time - sent)) / Math.max(1, due - sent)),
-      lost: flights.isLost(message),
+      message, sent, held, lost, from: run.name(columns.node[message]), to: run.name(columns.peer[message]),
+      share: held ? kHeldAt : Math.min(farthest, kHeadStart + ((1 - kHeadStart) * (time - sent)) / Math.max(1, due - sent)),
     };
   });
 }
@@ -75,7 +76,7 @@ export class Flights {
     for (let b = 0; b < blocks; ++b) this.under.push([]);
     for (let i = 0; i < columns.time.length; ++i) {
       if (!this.isMessage(i)) continue;
-      const end = this.endOf(i);
+      const end = this.shownUntil(i);
       for (let b = (i / kBlock | 0) + 1; b < blocks && columns.time[b * kBlock] <= end; ++b) this.under[b].push(i);
     }
   }
@@ -115,9 +116,10 @@ export class Flights {
     }
     return this.deviations.get(kind[message] === kCopy ? pair[message] : message) ?? [];
   }
-  isLost(event: number): boolean {
+  // Whether the message has been dropped by this step. Only a picture of the whole run may omit the step.
+  isLost(event: number, step = Infinity): boolean {
     const pair = this.fateOf(event);
-    return pair !== kNever && this.columns.kind[pair] === kDrop;
+    return pair !== kNever && this.columns.kind[pair] === kDrop && this.columns.step[pair] <= step;
   }
   // Time of arrival or loss. What is lost as it is sent is drawn for as long as others fly.
   endOf(event: number): number {
@@ -126,6 +128,11 @@ export class Flights {
     const end = time[fate];
     return this.isLost(event) && end === sent ? sent + this.delay * 1.1 : end;
   }
+  // A message that is dropped on its way stays for a while, or nobody would see its loss.
+  private shownUntil(event: number): number {
+    const end = this.endOf(event);
+    return this.isLost(event) ? Math.max(end, this.columns.time[this.fateOf(event)] + this.delay / 2) : end;
+  }
   // Messages under way at `time`, in the order of their sending; none sent in a step after `step`.
   during(time: number, step: number): number[] {
     const last = this.before(time), block = last / kBlock | 0, out: number[] = [];
@@ -133,7 +140,7 @@ export class Flights {
     const take = (i: number) => {
       const arrived = this.fateOf(i) !== kNever && !this.isLost(i)
         && this.columns.step[this.fateOf(i)] <= step;
-      if (!arrived && this.columns.step[i] <= step && this.endOf(i) >= time) out.push(i);
+      if (!arrived && this.columns.step[i] <= step && this.shownUntil(i) >= time) out.push(i);
     };
     if (!this.under.length) this.index();
     this.under[block].forEach(take);

@@ -1,8 +1,9 @@
-<!-- A message under way. What is lost ends half-way in a red cross. -->
+<!-- A message under way. What is lost ends in a red cross. -->
 <script lang="ts">
   import {type Ring, way} from '../../draw/cluster/layout';
   import {kSmall} from '../../draw/shapes';
   import type {MessageLook} from '../../model/family';
+  import {kLostAt} from '../../model/flights';
   import Mark from '../Mark.svelte';
   import {toneVar} from '../theme.svelte';
   import {asButton} from './button';
@@ -27,10 +28,10 @@
 
   const kApart = 32; // pixels
   const path = $derived(way(ring, from, to, kSmall.has(look.shape) ? 9 : 17));
-  const gone = $derived(lost && share > 0.5);
+  const gone = $derived(lost && share >= kLostAt);
   const at = $derived.by(() => {
     const apart = path ? (kApart * place) / Math.max(1, Math.hypot(path.x1 - path.x0, path.y1 - path.y0)) : 0;
-    const p = Math.max(0, Math.min(lost ? 0.5 : 1, share + apart));
+    const p = Math.max(0, Math.min(1, share + apart));
     return path && {x: path.x0 + (path.x1 - path.x0) * p, y: path.y0 + (path.y1 - path.y0) * p};
   });
   const colour = $derived(toneVar(look.tone ?? tone));
