@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, copied, digests, downloaded, openDetails, openSettings, Reader, toldRun} from './browser';
+import {barriers, copied, digests, downloaded, openDetails, openSettings, Reader, settled, toldRun} from './browser';
 
 let reader: Reader;
 beforeAll(async () => void (reader = await Reader.start()));
@@ -100,7 +100,7 @@ it('plays on beyond a story’s end, and keeps that in the link and the command'
   await press(page, 'Put…');
   await page.getByLabel('Value', {exact: true}).fill('tea');
   await press(page, 'Send');
-  await page.getByText('Effect of your change').waitFor();
+  await settled(page);
   await press(page, '+1 s');
   await page.getByRole('list', {name: 'Clients'}).getByText(/tea\s*→ ok/).waitFor();
   const {page: here, command} = await digests(page), time = await clock(page);
@@ -148,6 +148,15 @@ it('opens from disk as one file', async () => {
   const page = await reader.open('', {url: pathToFileURL(file).href});
   await page.getByText('Violated: Leader completeness').waitFor();
   expect((await digests(page)).page).toBe(digest);
+  rmSync(folder, {recursive: true});
+});
+
+it.each([[[]], [['--set', '/seed=3']]])('copies a link from one file that opens in the explorer, after %j', async options => {
+  const folder = mkdtempSync(join(tmpdir(), 'ordain-')), file = join(folder, 'run.html');
+  const {digest} = toldRun(['raft/leader_crash.json', ...options, '--trace', file]);
+  const page = await reader.open('', {url: pathToFileURL(file).href}), {hash} = new URL(await copied(page, 'Copy link'));
+  expect(new URLSearchParams(hash.split('?')[1]).has('scenario')).toBe(false);
+  expect((await digests(await reader.open(hash))).page).toBe(digest);
   rmSync(folder, {recursive: true});
 });
 

@@ -65,6 +65,7 @@ export function writePlace(place: Place, page = 'run'): string {
 
 // Returns a warning if other machines cannot open this page's links.
 export function linkNote(): string | undefined {
+  if (document.getElementById('ordain-recording')) return 'This address works only with this file. Send the file too.';
   const isLocal = location.protocol === 'file:' || ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
   return isLocal ? 'This address works only on this machine. Elsewhere, add the part from # on to the explorer’s address.' : undefined;
 }

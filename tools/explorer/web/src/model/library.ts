@@ -72,6 +72,10 @@ export class Library {
   get first(): URLSearchParams | undefined {
     return this.inside?.open ? new URLSearchParams(this.inside.open) : undefined;
   }
+  // The scenario of a page that has no other.
+  get onlyRun(): {file: string; text: string} | undefined {
+    return this.inside?.open && !this.inside.index ? this.inside.scenarios[0] : undefined;
+  }
   get isOneFile(): boolean {
     return this.inside !== null;
   }

@@ -14,10 +14,14 @@ export interface Visit {
   lesson?: string; // the file of the challenge
   challenge?: Challenge;
   other?: Place; // another run that the address may mean
+  text?: string; // packed, of a page with one run: no other explorer has its file
 }
 const kFirstScenario = 'raft/leader_crash.json', kFirstSystem = 'raft';
 
-export const addressOf = ({explorer, lesson}: Visit) => writePlace({lesson, ...explorer.place}, explorer.isPlayground ? 'play' : 'run');
+export function addressOf({explorer, lesson, text}: Visit): string {
+  const {place} = explorer, own = text && !place.text ? {scenario: undefined, text} : {};
+  return writePlace({lesson, ...place, ...own}, explorer.isPlayground ? 'play' : 'run');
+}
 
 async function playgroundOf(system: string, library: Library, core: Core): Promise<string> {
   const read = (name: string) => library.entries.some(({file}) => file === playgroundFile(name)) && library.text(playgroundFile(name));
@@ -31,8 +35,10 @@ const planOfText = async (scenario: string): Promise<Plan> => ({scenario, packed
 
 // Throws what the core or the library refuses. `page` is the address's word, "run" or "play".
 export async function visit(explorer: Explorer, page: string, asked: URLSearchParams, library: Library): Promise<Visit> {
-  const {experiment, editor, focus} = explorer, place = readPlace(asked), {seed, changes, text: packed, step, lesson} = place;
-  const out: Visit = {explorer, lesson};
+  const {experiment, editor, focus} = explorer, place = readPlace(asked), {onlyRun} = library;
+  const text = onlyRun && await pack(onlyRun.text);
+  if (onlyRun && place.text === text) Object.assign(place, {scenario: onlyRun.file, text: undefined});
+  const {seed, changes, text: packed, step, lesson} = place, out: Visit = {explorer, lesson, text};
   const open = async (plan: Plan) => {
     if (!(await explorer.open(plan, step))) throw experiment.failed;
   };
