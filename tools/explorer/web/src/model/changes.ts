@@ -11,6 +11,10 @@ export interface Change {
 }
 
 export const seconds = (ns: number) => `${(ns / 1e9).toFixed(3)} s`;
+export function span(ns: number): string {
+  if (ns >= 1e9) return `${(ns / 1e9).toFixed(2)} s`;
+  return ns >= 1e7 ? `${Math.round(ns / 1e6)} ms` : `${Math.round(ns / 1e5) / 10} ms`;
+}
 // Of "shard2.n1" what tells it from its group's others.
 export const inGroup = (name: string) => name.slice(name.lastIndexOf('.') + 1);
 export function list(names: string[]): string {

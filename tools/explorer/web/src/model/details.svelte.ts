@@ -1,16 +1,17 @@
 // Payloads and fields of single events, asked of the source by blocks as a view needs them. A view that
 // asks for one that is not here yet is drawn again when it is.
-import type {Columns, TraceEvent} from '../core/protocol';
+import type {At, Columns, TraceEvent} from '../core/protocol';
 import type {Source} from './source';
 
 type Run = {readonly source: Source; readonly columns: Columns};
 
-const kBlock = 512, kBlocks = 200;
+const kBlock = 512, kBlocks = 200, kStates = 16;
 
 export class Details {
   private version = $state(0);
   private blocks = new Map<number, TraceEvent[]>(); // one may lack the events by which the run has grown
   private asked: {[block: number]: boolean} = {};
+  private states: {step: number; at?: At}[] = []; // the latest asked for first
 
   constructor(private run: Run) {}
 
@@ -19,6 +20,19 @@ export class Details {
     if (known) return known;
     void this.version; // whoever reads this is told when more is known
     this.want(event, event);
+    return undefined;
+  }
+  // The nodes after another step than the shown one.
+  stateAt(step: number): At | undefined {
+    void this.version;
+    const known = this.states.find(state => state.step === step);
+    if (known) return known.at;
+    const asked: Details['states'][number] = {step};
+    this.states = [asked, ...this.states].slice(0, kStates);
+    void this.run.source.at(step).then(at => {
+      asked.at = at;
+      ++this.version;
+    });
     return undefined;
   }
   async wait(event: number): Promise<TraceEvent> {

@@ -2,7 +2,7 @@
 // the command line can make again. A method that the core refuses throws, and changes nothing. Call only
 // one at a time, as Explorer does.
 import type {Entry, Offer, PlayAnswers, Played, PlayRequest, StoryLine} from '../core/play_protocol';
-import type {Failed, Moment, Opened} from '../core/protocol';
+import type {Failed, Opened} from '../core/protocol';
 import type {Core} from '../core/questions';
 import {pack} from './address';
 import {type Change, change, continuation, isContinuation} from './changes';
@@ -26,7 +26,6 @@ export class Experiment {
   now = $state.raw<Played>()!; // at the end of the run so far
   story = $state.raw<StoryLine[]>([]); // the user's entries
   until = $state<number>(); // ns, if the run has been played beyond its plan's end
-  before = $state.raw<Moment[] | null>(null); // the key events without any change
   failed = $state.raw<Failed | null>(null);
   needsBuild = false; // the next run that opens uses the user's current code
   private trace?: GrowingRun;
@@ -49,10 +48,8 @@ export class Experiment {
   }
 
   async open(plan: Plan, until?: number): Promise<void> {
-    const played = await this.play(plan, until), same = this.plan?.scenario === plan.scenario && this.plan.seed === plan.seed;
+    const played = await this.play(plan, until);
     await this.take(played, played, plan, until);
-    if (!plan.changes.length) this.before = this.run!.story;
-    else if (!same) this.before = null;
   }
   // Replaces the user's entries and settings.
   async rewrite(entries: Entry[], settings: Change[], until?: number): Promise<void> {

@@ -8,6 +8,7 @@ import type {Place} from './address';
 import {coalesced} from './coalesced';
 import {type CutSpan, loadCuts} from './cuts';
 import type {Details} from './details.svelte';
+import type {Scene} from './episode';
 import {type Advance, asFailed, Experiment, type Plan} from './experiment.svelte';
 import type {Family, NodeLook, Shown} from './family';
 import {type Flight, flyingAt} from './flights';
@@ -16,6 +17,7 @@ import {sparesAt, unusedClients, unusedSpares} from './in_use';
 import {LaneReader, type Lanes} from './lanes';
 import {ClockView} from './logical/view.svelte';
 import {Editor} from './play/editor.svelte';
+import {describe} from './play/requests';
 import {Player} from './player.svelte';
 import type {LiveRun} from './live.svelte';
 import type {Run} from './run';
@@ -113,6 +115,17 @@ export class Explorer {
     return this.focus.time >= this.focus.end;
   }
 
+  // What the large sentence is made from.
+  get scene(): Scene {
+    const {family, isPlayground, experiment: {story, offer, plan}, focus: {run, at, time}} = this;
+    const actions = [
+      ...plan?.changes.flatMap(({time, text}) => (time === undefined ? [] : {time, text})) ?? [],
+      ...story.flatMap(line => (line.at_ns === undefined ? [] : {time: line.at_ns, text: describe(line, offer)})),
+    ];
+    const action = actions.filter(one => one.time <= time).sort((a, b) => a.time - b.time).at(-1);
+    const about = this.editor.opening ? undefined : run!.opened.about; // a challenge lacks the settings that it names
+    return {run: run!, at: at!, time, family, playing: this.player.playing, action, isPlayground, about, unused: this.unused.split(',')};
+  }
   get details(): Details {
     return this.focus.run!.details;
   }

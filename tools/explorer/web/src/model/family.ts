@@ -1,6 +1,6 @@
 // What a protocol family's view says about its nodes and messages. The page draws them; a family only
 // names shapes, colours and words. One that is not here gets the generic view.
-import type {At, Json, Moment, NodeAt, TraceEvent, Violation} from '../core/protocol';
+import type {At, Json, NodeAt, TraceEvent, Violation} from '../core/protocol';
 import type {Run} from './run';
 import type {Log} from '../model/log';
 
@@ -55,6 +55,12 @@ export interface Shown {
   time: number;
 }
 
+export interface Said {
+  text: string; // the headline
+  why?: string;
+  time?: number; // ns at which it came about; absent: it is going on
+}
+
 // A picture whose one axis is the run's time; it takes the place of the messages' lines while chosen.
 export interface TimeView<Picture> {
   name: string; // on its button: "Ballots"
@@ -84,8 +90,9 @@ export interface Family<Picture = unknown> {
   idle?: string[]; // clients that are not drawn
   isSpare?(node: NodeAt): boolean; // whether it is a server outside the cluster, which may join
   lanes?: TimeView<Picture>[]; // pictures over time, besides the messages
-  // What leads at a step, where that says more than the run's own story.
-  says?(run: Run, step: number): Pick<Moment, 'text' | 'why'> | undefined;
+  manyLead?: boolean; // each request has its own leading server, so a new one succeeds nobody
+  // The large sentence, where the family knows more than the run's own story.
+  says?(shown: Shown): Said | undefined;
   // For a violation that the core's sentence names shortly: what leads, and what is said below it.
-  broken?(violation: Violation): Pick<Moment, 'text' | 'why'>;
+  broken?(violation: Violation): Said;
 }

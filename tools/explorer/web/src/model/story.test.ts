@@ -1,12 +1,13 @@
 import {expect, it} from 'vitest';
+import type {At} from '../core/protocol';
 import type {Family} from './family';
+import {leading} from './leading';
 import type {Run} from './run';
-import {leading} from './story';
 
-const moment = (step: number, kind: string, text: string) => ({step, kind, text, time_ns: step, weight: 3});
+const moment = (step: number, kind: string, text: string) => ({step, event: step, kind, text, time_ns: step, weight: 3});
 const run = {
   lastStep: 8,
-  opened: {violations: []},
+  opened: {violations: [], nodes: []},
   timeOf: (step: number) => step,
   story: [
     moment(5, 'phase', 'liveness phase'),
@@ -15,23 +16,28 @@ const run = {
   ],
 } as unknown as Run;
 
+function said(of: Run, family: Family, step: number, playing: boolean) {
+  const at = {step, nodes: [], truth: [], cuts: [], reach: {sides: [], isolated: []}} as unknown as At;
+  return leading({run: of, at, time: step, family, playing, isPlayground: false, unused: []});
+}
+
 it('names the liveness phase beside the nodes that it stops', () => {
-  expect(leading(run, {} as Family, 5, false)).toMatchObject({text: 'n4 is stopped', why: 'Liveness phase'});
+  expect(said(run, {} as Family, 5, false)).toMatchObject({text: 'n4 is stopped', why: 'Liveness phase'});
 });
 
 it('repeats a recording’s description at its verdict', () => {
   const recorded = {...run, opened: {violations: [], recording: {}, about: 'It exceeds a limit'}} as unknown as Run;
-  expect(leading(recorded, {} as Family, 8, true).why).toBe('It exceeds a limit');
+  expect(said(recorded, {} as Family, 8, true).why).toBe('It exceeds a limit');
 });
 
 it('ends on the verdict, also where a view has its own sentence', () => {
-  expect(leading(run, {} as Family, 8, true).text).toBe('The run ends');
+  expect(said(run, {} as Family, 8, true).text).toBe('The run ends');
   const family = {says: () => ({text: 'n5 joins', why: 'Few keys move'})} as unknown as Family;
-  expect(leading(run, family, 8, true).why).toBe('Few keys move. The run ends');
+  expect(said(run, family, 8, true).why).toBe('Few keys move. The run ends.');
 });
 
 it('names the first violation of the latest step that has any', () => {
   const violations = [6, 7, 7].map((step, i) => ({step, property: `rule_${i}`, reason: '', about: ''}));
   const failed = {...run, opened: {violations}} as unknown as Run;
-  expect(leading(failed, {} as Family, 7, false).violated).toBe('Violated: Rule 1');
+  expect(said(failed, {} as Family, 7, false).violated).toBe('Violated: Rule 1');
 });

@@ -1,13 +1,15 @@
-<!-- One sentence leads: what the story says of this moment, and why it matters. -->
+<!-- The large sentence: what has just happened, and what led to it. -->
 <script lang="ts">
   import {seconds} from '../model/changes';
   import type {Explorer} from '../model/explorer.svelte';
-  import {leading, prose, together} from '../model/story';
+  import {leading} from '../model/leading';
+  import {prose, together} from '../model/story';
   import Icon from './Icon.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
-  const {focus, player} = explorer;
-  const said = $derived(leading(focus.run!, explorer.family, focus.step, player.playing));
+  const kLongestLarge = 80; // characters of a headline that fit into one line
+
+  const said = $derived(leading(explorer.scene));
   const [headline, ...output] = $derived(said.text.split('\n')); // such as a program's traceback
 </script>
 
@@ -16,16 +18,22 @@
     {#if said.violated}<span class="bad"><Icon name="warning" />{said.violated}</span>
     {:else}{seconds(said.time)}{/if}
   </p>
-  <p class="say" aria-live={player.playing ? 'off' : 'polite'}>{together(headline)}</p>
+  <p class={['say', {long: headline.length > kLongestLarge}]} aria-live={explorer.player.playing ? 'off' : 'polite'}>{together(headline)}</p>
   {#if output.length}<pre>{output.join('\n')}</pre>{/if}
   {#if said.why}<p class="why">{prose(said.why)}</p>{/if}
 </div>
 
 <style>
-  .sentence { flex: none; min-height: 88px; }
-  .when { font-size: 13px; color: var(--ink-3); height: 20px; }
+  .sentence { flex: none; min-height: 82px; }
+  .when { float: right; margin-left: 20px; font-size: 18px; line-height: 34px; color: var(--ink-3); font-variant-numeric: tabular-nums; }
   .bad { color: var(--fault); font-weight: 600; display: inline-flex; gap: 7px; align-items: center; }
-  .say { font-size: 17px; line-height: 22px; font-weight: 580; letter-spacing: -0.01em; text-wrap: pretty; }
-  .why { font-size: 13px; line-height: 18px; color: var(--ink-2); margin: 4px 0; text-wrap: pretty; }
-  pre { margin-top: 4px; font: 12px/16px var(--mono); white-space: pre-wrap; overflow-wrap: anywhere; }
+  .say { font-size: 27px; line-height: 34px; font-weight: 600; letter-spacing: -0.01em; }
+  .long { font-size: 21px; line-height: 28px; padding: 3px 0; }
+  .why { font-size: 18px; line-height: 23px; color: var(--ink-2); margin-top: 2px; }
+  pre { margin-top: 4px; font: 14px/18px var(--mono); white-space: pre-wrap; overflow-wrap: anywhere; }
+  @media (max-width: 899px) {
+    .when { float: none; margin: 0; font-size: 15px; line-height: 20px; }
+    .say { font-size: 20px; line-height: 26px; }
+    .why { font-size: 16px; line-height: 21px; }
+  }
 </style>

@@ -1,28 +1,35 @@
-// No view reads the future: at a step, each renders the same as in the run that is cut off after that step.
-// Pictures over time (`Family.lanes`, the timeline, the clients' history) draw the whole run, and are exempt.
-// So are the messages in flight, the list of next events, and the choice of the leading sentence.
-import type {Component} from 'svelte';
+// No view reads the future: at a step, the sentence and each picture render the same as in the run that is cut off
+// after that step, with their legends and accessible names. The kinds of pictures in `kWholeRun` are exempt.
 import {render} from 'svelte/server';
-import {describe, expect, it} from 'vitest';
+import {describe, expect, it, vi} from 'vitest';
 import {coreInNode, textOf} from '../core/in_node';
+import {kKinds} from '../core/protocol';
 import {change} from '../model/changes';
-import {Explorer} from '../model/explorer.svelte';
+import {Explorer, type Picture} from '../model/explorer.svelte';
+import {flyingAt} from '../model/flights';
+import {leading} from '../model/leading';
+import {entryOf} from '../model/play/requests';
+import {kSystems} from '../model/play/systems';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
-import Cluster from '../ui/cluster/Cluster.svelte';
+import {picturesOf} from '../pages/run_pictures';
+import Sentence from '../ui/Sentence.svelte';
 import {familyOf} from '.';
 import {choice} from './commit/chosen.svelte';
 import type {Fields} from './family';
 import {factsOf} from './picture/facts';
 
+vi.hoisted(() => vi.stubGlobal('addEventListener', () => {})); // a picture listens to the window from its import on
+
 const kThorough = !!process.env.ORDAIN_THOROUGH;
 const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? 3 : 1, kLongest = kThorough ? 12_000 : 3_000; // events
+const kWholeRun = ['timeline', 'clients', 'messages'];
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
-  'ring_store/hinted_handoff',
+  'ring_store/hinted_handoff', 'raft/swarm',
   ...(kThorough ? [
-    'raft/swarm', 'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
+    'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
     'three_phase_commit/swarm', 'three_phase_commit/partition', 'paxos_commit/swarm', 'ring_store/swarm_moves', 'ring_store/given_keys',
     'sharded_store/swarm_moves', 'sharded_store/groups', 'mapreduce/swarm', 'mapreduce/page_rank', 'rdd/swarm', 'rdd/iterations',
   ] : []),
@@ -36,26 +43,36 @@ async function open(scenario: string, seed: string | undefined, events: number) 
   return {core, plan, run};
 }
 
-// Returns all that the page shows of the step, by the names of the views.
-async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step: number) {
+// Draws until all that the views have asked of the core is there.
+async function loaded<T>(draw: () => T): Promise<T> {
+  for (let round = 0; round < 3; ++round) {
+    draw();
+    await new Promise(answered => setTimeout(answered));
+  }
+  return draw();
+}
+// Returns the HTML of the sentence and of each picture, by its name.
+function pageOf(explorer: Explorer): {[name: string]: string[]} {
+  const html = (view: Picture) => render(view, {props: {explorer}}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
+  const pictures = picturesOf(explorer).filter(({kind}) => !kWholeRun.includes(kind));
+  return Object.fromEntries([{name: 'sentence', view: Sentence}, ...pictures].map(({name, view}) => [name, html(view)]));
+}
+
+// Returns all that the page shows of the step. `crash` is the time of one that stands for a user's.
+async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step: number, crash?: number) {
   const explorer = new Explorer(core, familyOf), {focus} = explorer;
-  explorer.experiment.plan = plan;
+  Object.assign(explorer, {readOnly: true}).experiment.plan = plan;
   await focus.enter(run, 0);
   await focus.toStep(step);
-  Object.defineProperty(explorer, 'flying', {value: []}); // a message's position depends on when it will arrive
-  const {family} = explorer, at = focus.at!;
-  const html = <Props extends {explorer: Explorer}>(view: Component<Props> | undefined, props: Props) =>
-    view && render(view as Component<{explorer: Explorer}>, {props}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
-  const draw = () => ({
-    cluster: html(Cluster, {explorer}),
-    stage: html(family.stage, {explorer}),
-    below: html(family.below, {explorer}),
+  // A message's position depends on when it will arrive.
+  Object.defineProperty(explorer, 'flying', {get: () => flyingAt(run, focus, []).map(flight => ({...flight, share: 0.75}))});
+  const {family, scene} = explorer, {at} = scene, action = crash === undefined ? undefined : {time: crash, text: ''};
+  return loaded(() => ({
+    page: pageOf(explorer),
     panel: at.nodes.filter(({node}) => explorer.shown.includes(node)).map(node => family.facts(node, at)),
-    sentence: family.says?.(run, step),
-  });
-  draw(); // starts whatever the views load
-  await new Promise(loaded => setTimeout(loaded));
-  return {...draw(), at};
+    whilePlaying: [leading({...scene, playing: true}), leading({...scene, playing: true, action})],
+    at,
+  }));
 }
 
 describe.each(kRuns)('%s', name => {
@@ -67,18 +84,40 @@ describe.each(kRuns)('%s', name => {
     // Views change at facts and faults, so the cuts are just after these.
     const faults = facts.filter(({kind}) => kind === 'crash').slice(0, kCuts >> 1);
     const spread = Array.from({length: kCuts}, (_, n) => facts[Math.floor((facts.length * (n + 0.5)) / kCuts)]);
+    // And just before a message is dropped on its way.
+    const {kind, pair, step: stepOf} = whole.run.columns;
+    const drop = kind.findIndex((one, at) => kKinds[one] === 'drop' && stepOf[pair[at]] < stepOf[at] - 1);
+    const doomed = drop < 0 ? [] : [{event: pair[drop]}];
     const pictures = new Set<string>();
-    for (const {event} of [...faults, ...spread]) {
+    for (const {event} of [...faults, ...spread, ...doomed]) {
       const cut = await open(textOf(name), seed, event + 1), step = cut.run.columns.step[event];
       expect(cut.run.opened.events).toBeLessThanOrEqual(whole.run.stepEvent[Math.min(step + 3, whole.run.lastStep + 1)] + 1);
-      const views = await viewsAt(whole, step);
-      expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step));
-      pictures.add(JSON.stringify([views.stage, views.below]));
+      // The cut itself is no event, and must not change for how long a lost message is drawn.
+      Object.assign(cut.run, {story: cut.run.story.filter(({kind}) => kind !== 'verdict')});
+      Object.assign(cut.run.flights, {delay: whole.run.flights.delay});
+      const crash = facts.findLast(fact => fact.kind === 'crash' && fact.event <= event)?.time_ns;
+      const views = await viewsAt(whole, step, crash);
+      expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step, crash));
+      pictures.add(JSON.stringify({...views.page, sentence: null, Cluster: null}));
       // Numbers for transactions, story words and nanoseconds are this long.
-      const text = [views.cluster, views.stage, views.below, views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
+      const text = [Object.values({...views.page, States: []}), views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');
       expect.soft(text.match(/.{0,30}((?<![\d.])\d{10}|undefined|NaN|Infinity)/g)).toBeNull();
     }
     choice.txn = null;
     expect(pictures.size, 'different pictures').toBeGreaterThan(1);
   });
+});
+
+it.each(kSystems)('says of nothing that it goes on once $title is idle after a request', async ({system}) => {
+  const explorer = new Explorer(await coreInNode(), familyOf), {player, experiment} = explorer;
+  await explorer.open({scenario: textOf(`playgrounds/${system}`), changes: []});
+  await player.skip(5e8);
+  const [action] = experiment.offer.actions, kGoesOn = /.{0,40}\b(awaiting|wait(s|ed|ing)|running|pending|uncertain|blocked|(?<!be )lost)\b.{0,20}/gi;
+  const text = async () => Object.values({...await loaded(() => pageOf(explorer)), States: []}).flat().join('')
+    .replace(/<[^>]*?aria-label="([^"]*)"[^>]*>|<[^>]*>/g, ' $1 ');
+  await explorer.editor.act(entryOf(action, action.arguments.map(({example}) => example)));
+  await player.skip(5e6);
+  expect(await text()).toMatch(kGoesOn);
+  await player.skip(2e9);
+  expect((await text()).match(kGoesOn)).toBeNull();
 });

@@ -1,7 +1,7 @@
 // One transaction under 2PC and under 3PC, with the same fault at the same point of the protocol.
-import {list} from '../../model/changes';
+import {list, span} from '../../model/changes';
 import type {Transaction} from '../../views/commit/transactions';
-import {span, type Verdict} from '../../views/commit/verdict';
+import type {Verdict} from '../../views/commit/verdict';
 
 export const kSites = {agent: 'n1', flight: 'n2', hotel: 'n3', car: 'n4'};
 export const kFaults = {crash: 'crashes', isolate: 'is isolated', none: 'has no fault'};

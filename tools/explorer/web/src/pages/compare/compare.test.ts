@@ -4,7 +4,6 @@ import {beforeAll, expect, it} from 'vitest';
 import {CoreModule} from '../../core/core';
 import type {History, Moment} from '../../core/protocol';
 import type {Core} from '../../core/questions';
-import {firstDifference} from '../../model/story';
 import {transactionsOf} from '../../views/commit/transactions';
 import {knownAt} from '../../views/history/order';
 import {ownerOf, spread} from '../../views/ring/ring';
@@ -76,17 +75,4 @@ it('a history hides results that are still pending', () => {
   expect(knownAt(history, 3).operations).toEqual([]);
   expect(knownAt(history, 9)).toMatchObject({verdict: 'linearizable', operations: [{value: null, outcome: 'indeterminate'}]});
   expect(knownAt(history, 10)).toEqual(history);
-});
-
-it('a change has no effect on the past, whatever its weight', () => {
-  const fact = (text: string, time_ns: number, weight: number) => ({kind: 'fact', text, time_ns, weight}) as Moment;
-  const {was, is} = firstDifference([fact('n5 is a candidate', 1, 2), fact('n5 leads', 9, 3)],
-    [fact('n5 is a candidate', 1, 1), fact('n2 leads', 9, 3)], [5]);
-  expect([was?.text, is?.text]).toEqual(['n5 leads', 'n2 leads']);
-});
-
-it('two runs are told apart by events of one kind', () => {
-  const story = (...texts: string[]) => texts.map(text => ({kind: 'fact', fact: text.split(' ')[1], text, weight: 3, time_ns: 0}) as Moment);
-  const {was, is} = firstDifference(story('n1 starts', 'n1 leads', 'n2 commits'), story('n1 starts', 'n2 votes', 'n2 leads', 'n2 commits'), []);
-  expect([was?.text, is?.text]).toEqual(['n1 leads', 'n2 leads']);
 });

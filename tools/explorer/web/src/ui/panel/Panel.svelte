@@ -1,7 +1,6 @@
 <!-- What one wants to know of this place: why it failed, this step and its cause, a node's state. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
-  import Difference from './Difference.svelte';
   import Log from './Log.svelte';
   import Properties from './Properties.svelte';
   import Step from './Step.svelte';
@@ -11,6 +10,7 @@
 
   const {explorer}: {explorer: Explorer} = $props();
   const violated = $derived(explorer.focus.run!.opened.violations.length > 0);
+  const warnings = $derived(explorer.experiment.plan?.changes.length ? explorer.focus.run!.opened.warnings : []); // settings that did nothing
   const tabs = $derived([
     ...(violated ? [{name: 'why', title: 'Why it failed'}] : []),
     {name: 'events', title: 'Events'},
@@ -21,10 +21,14 @@
 </script>
 
 <Properties {explorer} />
-{#if !explorer.isPlayground}<Difference {explorer} />{/if}
+{#each warnings as warning, i (i)}<p role="status">Warning: {warning}.</p>{/each}
 <Tabs {tabs} chosen={tab} choose={name => (explorer.tab = name)}>
   {#if tab === 'why'}<Why {explorer} />
   {:else if tab === 'events'}<Log {explorer} />
   {:else if tab === 'state'}<Tree {explorer} />
   {:else}<Step {explorer} />{/if}
 </Tabs>
+
+<style>
+  p { background: var(--sunken); border-radius: 9px; padding: 8px 10px; margin-bottom: 10px; }
+</style>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import {keyName} from '../../model/key_names';
-  import {list} from '../../model/changes';
+  import {list, span} from '../../model/changes';
   import Icon from '../../ui/Icon.svelte';
   import type {Shown} from '../family';
   import {siteHoldings} from '../picture/holdings';
@@ -12,7 +12,7 @@
   import {logText} from './log';
   import {kLooks} from './strips';
   import {nameOf, type Part, phaseOf, type Wait} from './transactions';
-  import {span, verdictOf} from './verdict';
+  import {verdictOf} from './verdict';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;

@@ -1,6 +1,6 @@
 // What can be said of a transaction at a moment, in a line and a sentence.
 import type {At} from '../../core/protocol';
-import {list} from '../../model/changes';
+import {list, span} from '../../model/changes';
 import {blockedIn, type Part, type Phase, phaseOf, type Transaction} from './transactions';
 
 export interface Verdict {
@@ -9,10 +9,6 @@ export interface Verdict {
   broken?: boolean;
 }
 
-export function span(ns: number): string {
-  if (ns >= 1e9) return `${(ns / 1e9).toFixed(2)} s`;
-  return ns >= 1e7 ? `${Math.round(ns / 1e6)} ms` : `${Math.round(ns / 1e5) / 10} ms`;
-}
 const have = (sites: string[]) => `${list(sites)} ${sites.length > 1 ? 'have' : 'has'}`;
 const do_ = (sites: string[], one: string, many: string) => `${list(sites)} ${sites.length > 1 ? many : one}`;
 

@@ -17,8 +17,8 @@ export const placement: Family = {
   lane: () => ({shape: 'line', tone: 0}),
   message: () => ({shape: 'dot', loud: false, says: 'a message'}),
   facts: () => [],
-  says: (run, step) => {
-    const now = placingsOf(factsUntil(run, step)).at(-1);
+  says: ({run, at}) => {
+    const now = placingsOf(factsUntil(run, at.step)).at(-1);
     return now && tell(now);
   },
   node,
