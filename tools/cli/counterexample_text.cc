@@ -246,9 +246,9 @@ void abridge(NumberedStep& step) {
 void reduce_to_one_line(NumberedStep& step, size_t room) {
   for (const StepReport& report : std::exchange(step.key_reports, {})) {
     if (report.kind == "lie") step.key_reports.push_back(report);
-    const std::string remark = report.kind == "late"   ? " (late)"
-                               : report.kind == "lost" ? "; lost " + report.text
-                                                       : "";
+    const std::string remark = report.kind == "late"     ? " (late)"
+                               : report.is_undelivered() ? "; " + report.kind + " " + report.text
+                                                         : "";
     if (step.summary.size() + remark.size() <= room) step.summary += remark;
   }
   if (step.summary.size() <= room) return;

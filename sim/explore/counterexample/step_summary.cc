@@ -282,10 +282,10 @@ class StepSummariser {
     for (const StepReport& report : out.reports) {
       if (is_log(report) && lines-- <= kLastLogLines) out.key_reports.push_back(report);
     }
-    const auto lost = word_drops(programs_ ? step.drops : step.missed, out.node, names_);
-    if (lost.empty()) return;
-    out.key_reports.push_back(
-        {"lost", shortened(single_line(join(lost, "; ")), 2 * kSummaryWidth)});
+    for (StepReport& report : word_drops(programs_ ? step.drops : step.missed, out.node, names_)) {
+      report.text = shortened(single_line(report.text), 2 * kSummaryWidth);
+      out.key_reports.push_back(std::move(report));
+    }
   }
 
   const Violation& violation_;

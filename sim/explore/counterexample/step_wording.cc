@@ -19,7 +19,7 @@ constexpr size_t kLongestStepText = 240;  // bytes of a message's fields, or of 
 constexpr size_t kFirstReports = 4, kLastReports = 8;
 
 std::string drop_remark(const TraceEvent& drop) {
-  if (drop.kind == EventKind::send) return " (never delivered)";
+  if (drop.kind == EventKind::send) return " (until after the end)";
   const auto cause = static_cast<DropCause>(drop.detail);
   return cause == DropCause::loss ? "" : " (" + drop_cause_text(drop) + ")";
 }
@@ -145,9 +145,10 @@ class StepWording {
   }
 
   void add_drops() {
-    std::vector<std::string> parts = word_drops(step_.drops, out_.node, names_);
-    if (step_.omitted_drops > 0) parts.push_back(count(step_.omitted_drops, "more message"));
-    if (!parts.empty()) report("lost", join(parts, "; "));
+    for (const StepReport& one : word_drops(step_.drops, out_.node, names_))
+      report(one.kind.c_str(), one.text);
+    if (step_.omitted_drops > 0)
+      report("more", "it sent " + count(step_.omitted_drops, "further undelivered message"));
   }
 
   const TracedStep& step_;
@@ -195,9 +196,9 @@ const TraceEvent* key_event_in(const TracedStep& step, const Violation& violatio
   return best;
 }
 
-std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,
-                                    const Names& names) {
-  std::vector<std::string> parts;
+std::vector<StepReport> word_drops(std::vector<TraceEvent> drops, const std::string& node,
+                                   const Names& names) {
+  std::vector<std::string> lost, delayed;
   while (!drops.empty()) {
     const TraceEvent first = drops.front();
     std::vector<NodeId> receivers;
@@ -209,10 +210,14 @@ std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::st
       return alike;
     });
     const std::string sender = names.node(first.peer);
+    std::vector<std::string>& parts = first.kind == EventKind::send ? delayed : lost;
     parts.push_back(std::string(first.payload.name()) + (sender == node ? "" : " from " + sender) +
                     " to " + node_list(receivers, names, ", ") + drop_remark(first));
   }
-  return parts;
+  std::vector<StepReport> out;
+  if (!lost.empty()) out.push_back({"lost", join(lost, "; ")});
+  if (!delayed.empty()) out.push_back({"delayed", join(delayed, "; ")});
+  return out;
 }
 
 std::vector<StepReport> word_deviations(std::vector<TraceEvent> events, const Names& names) {

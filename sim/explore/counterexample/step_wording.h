@@ -19,10 +19,11 @@ std::string fact_sentence(const TraceEvent& event, const Names& names, const Nar
 const TraceEvent* key_event_in(const TracedStep& step, const Violation& violation,
                                const Narrator& narrator);
 
-// Returns "RequestVote to n2, n3 (partition)" for each type and cause. It names the senders other
-// than `node`.
-std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,
-                                    const Names& names);
+// Returns a report "lost" for the dropped messages, and "delayed" for those that are in flight at
+// the end, if there are any. Each lists "RequestVote to n2, n3 (partition)" for each type and
+// cause, and names the senders other than `node`.
+std::vector<StepReport> word_drops(std::vector<TraceEvent> drops, const std::string& node,
+                                   const Names& names);
 
 // Describes the events of Byzantine servers among these. Those that differ only in their peers
 // share a report, whose kind is "lie" if they send a message, and otherwise "fault".

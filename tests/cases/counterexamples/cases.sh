@@ -100,11 +100,11 @@ case_why_keeps_the_request() {
   if grep '"setting": *"/overrides/c1>' stdout; then fail 'the request is offered'; fi
 }
 
-# A message that never arrives is shown, and --why shows the step that sent it.
+# A message in flight at the end is not called lost, and --why shows the step that sent it.
 case_undelivered_message() {
   exits 0 "$ORDAIN" run withheld_decision.json --why
   sed -n '/^Counterexample/,$p' stdout | tr -s ' \n' ' ' |
-    grep -cE 'Decision to n[12] \(never delivered\)'
+    grep -cE 'delayed [^;]*Decision to n[12] \(until after the end\)'
 }
 
 # A crash that waits for the tenth report of a fact moves to the first transaction.

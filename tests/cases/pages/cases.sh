@@ -33,7 +33,7 @@ case_pages_of_a_campaign() { # slow
   grep 'Counterexample</h2>' report.html | diff - <(grep 'Counterexample</h2>' first/raft-*.html)
   fuzz 1 --mutant no_uptodate --mutant amnesia_restart --no-shrink --report list.html
   grep -q 'href="a%20%23b/raft-' list.html
-  grep -qF ', lost (never delivered)</i>' first/raft-*.html
+  grep -qF ', withheld until the end</i>' first/raft-*.html
   fuzz 0
   grep -q PASSED "a #b/index.html"
   echo mine >"a #b/index.html"

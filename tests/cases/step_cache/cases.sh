@@ -43,5 +43,5 @@ case_heartbeats() { # slow
   grep -q 'receives ping from' steps
   holds "any(s.get('message') == 'broadcast' and 'gossip to' in str(s['reports'])
     for s in r['counterexample']['steps'])"
-  if grep -q 'never delivered' steps; then fail 'a folded delivery counts as lost'; fi
+  if grep -q 'until after the end' steps; then fail 'a folded delivery counts as lost'; fi
 }

@@ -57,8 +57,9 @@ std::vector<std::string> report_lines(const NumberedStep& step,
   // The gist names a program's timer.
   const bool takes_gist = step.kind == EventKind::timer && !step.is_witness && !step.gist.empty();
   for (const StepReport& report : step.key_reports) {
-    if (report.kind == "lost" && lines.empty()) {
-      lines.push_back("lost: " + (step.node.empty() ? "" : step.node + "'s ") + report.text);
+    if (report.is_undelivered() && lines.empty()) {
+      lines.push_back(report.kind + ": " + (step.node.empty() ? "" : step.node + "'s ") +
+                      report.text);
     }
     if (report.kind != "fact") continue;
     if (step.is_witness || lines.empty()) lines.push_back(takes_gist ? step.gist : report.text);

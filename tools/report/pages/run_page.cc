@@ -117,7 +117,7 @@ class RunPageWriter {
     const std::string peer = name(entry.peer);
     const bool is_open = entry.outcome == OpPhase::invoke;
     if (entry.kind == EntryKind::message) {
-      if (is_open && entry.is_withheld) return "from " + peer + ", lost (never delivered)";
+      if (is_open && entry.is_withheld) return "from " + peer + ", withheld until the end";
       return "from " + peer +
              (is_open                        ? ", not delivered before the end"
               : entry.outcome == OpPhase::ok ? ""
@@ -137,11 +137,12 @@ class RunPageWriter {
       const bool is_healed = record_.liveness && step.event > record_.liveness->event;
       for (const StepReport& report : step.*reports) {
         if (items.size() >= kMostCardItems) return;
-        if ((report.kind != "late" || is_healed) && report.kind != "lost") continue;
+        if ((report.kind != "late" || is_healed) && !report.is_undelivered()) continue;
         const std::string line =
             report.kind == "late"
                 ? card_line(step.text + " late", report.text)
-                : card_line("lost: " + (step.node.empty() ? "" : step.node + "'s ") + report.text,
+                : card_line(report.kind + ": " + (step.node.empty() ? "" : step.node + "'s ") +
+                                report.text,
                             "sent at this time");
         items.emplace(step.event, moment_item({step.event, step.time}, "", line));
       }
