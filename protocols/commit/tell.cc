@@ -59,7 +59,12 @@ std::string display_summary(const RolledBack& undone) {
   return "rolls back " + name_of(undone.txn) + why(undone.reason);
 }
 
+// A single participant is often the coordinator itself.
 std::string display_summary(const VotesRequested& requested) {
+  if (requested.participants.count() == 1) {
+    return "starts the vote on " + name_of(requested.txn) + ", whose only participant is " +
+           names_of(requested.participants);
+  }
   return "sends Prepare for " + name_of(requested.txn) + " to " + names_of(requested.participants);
 }
 
