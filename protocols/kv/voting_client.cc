@@ -54,11 +54,16 @@ void VotingClient::on(const Reply& reply, NodeId from, Ctx& ctx) {
   std::map<NodeId, Result>& results = waiting->second;
   results[from] = reply.result;
   const uint64_t digest = hash_of(reply.result);
-  uint32_t equal = 0;
-  for (const auto& [server, result] : results) equal += hash_of(result) == digest ? 1 : 0;
-  if (equal <= ctx.config().faulty) return;
+  std::vector<NodeId> equal;
+  for (const auto& [server, result] : results) {
+    if (hash_of(result) == digest) equal.push_back(server);
+  }
+  const size_t shown = matching.servers.size();
+  if (shown < matching.needed && shown < equal.size()) matching.servers = equal;
+  if (equal.size() <= ctx.config().faulty) return;
   if (reply.leader.value < ctx.servers()) leader = reply.leader;  // a wrong one costs a timeout
   run_client(ctx, [&](Client::Ctx& inner) { client.on(reply, from, inner); });
+  if (replies.contains(reply.sequence)) matching.servers.clear();  // as after a redirect
 }
 
 void VotingClient::on_start(Ctx& ctx) {
@@ -74,6 +79,7 @@ void VotingClient::on_liveness_phase(Ctx& ctx) {
 }
 
 void VotingClient::on_action(const ActionCall& call, Ctx& ctx) {
+  matching = {{}, ctx.config().faulty + 1};
   run_client(ctx, [&](Client::Ctx& inner) { client.on_action(call, inner); });
 }
 

@@ -7,6 +7,15 @@
 
 namespace ordain::kv {
 
+// The servers that agree on the result of a story's latest request, for the explorer. It changes
+// neither the client's behaviour nor its hash.
+struct MatchingReplies {
+  std::vector<NodeId> servers;
+  uint32_t needed = 0;  // f + 1; 0 before the first such request
+  void encode(Encoder& /*out*/) const {}
+};
+BOOST_DESCRIBE_STRUCT(MatchingReplies, (), (servers, needed))
+
 struct VotingClient {
   struct Config : ClientConfig {
     uint32_t faulty = 0;
@@ -23,7 +32,8 @@ struct VotingClient {
   NodeId leader{0};
   // Each server's latest result, by the sequence numbers that have been sent and not completed.
   std::map<uint64_t, std::map<NodeId, Result>> replies;
-  BOOST_DESCRIBE_CLASS(VotingClient, (), (client, leader, replies), (), ())
+  MatchingReplies matching;
+  BOOST_DESCRIBE_CLASS(VotingClient, (), (client, leader, replies, matching), (), ())
 
   VotingClient(const Config& config, NodeId id) : client(config, id) {}
   static VotingClient recover(const Config& config, NodeId id, const Durable& disk);
