@@ -259,7 +259,9 @@ foreach(part unit browser)
   set_tests_properties(page.${part} PROPERTIES LABELS page TIMEOUT 2400 SKIP_RETURN_CODE 77
     ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
 endforeach()
-ordain_area(page visits)
+add_executable(ledger consumer/ledger/ledger.cc)  # a user's protocol that declares a log
+target_link_libraries(ledger PRIVATE ordain::ordain)
+ordain_area(page visits ledger)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow.txt)
 file(STRINGS slow.txt slow_scripts REGEX "^[^#]")

@@ -34,6 +34,18 @@ uint32_t quorum(const Replica::Ctx& ctx) {
   return quorum_size(ctx.servers());
 }
 
+// The pre-prepare is the primary's vote, so 2f backups suffice.
+NodeBits signers_of(const PreparedCertificate& certificate, const Config& config) {
+  NodeBits signers =
+      matching_signers(certificate.prepares, certificate.pre_prepare.value(), config);
+  signers.add(certificate.pre_prepare.signer());
+  return signers;
+}
+
+NodeBits signers_of(const CommitCertificate& certificate, const Config& config) {
+  return matching_signers(certificate.commits, certificate.pre_prepare, config);
+}
+
 bool is_valid(const Request& request, const Replica::Ctx& ctx) {
   return kv::is_authentic(request, ctx.servers()) || ctx.config().broken(Mutant::unsigned_request);
 }
@@ -44,18 +56,14 @@ bool is_valid(const Signed<PrePrepare>& message, const Replica::Ctx& ctx) {
   return !proposal.request || is_valid(*proposal.request, ctx);
 }
 
-// The predicate prepared(m, v, n, i). The pre-prepare is the primary's vote, so 2f backups suffice.
+// The predicate prepared(m, v, n, i).
 bool is_valid(const PreparedCertificate& certificate, const Replica::Ctx& ctx) {
-  NodeBits signers =
-      matching_signers(certificate.prepares, certificate.pre_prepare.value(), ctx.config());
-  signers.add(certificate.pre_prepare.signer());
-  return is_quorum(signers, Mutant::small_prepare_quorum, ctx) &&
+  return is_quorum(signers_of(certificate, ctx.config()), Mutant::small_prepare_quorum, ctx) &&
          is_valid(certificate.pre_prepare, ctx);
 }
 
 bool is_valid(const CommitCertificate& certificate, const Replica::Ctx& ctx) {
-  return is_quorum(matching_signers(certificate.commits, certificate.pre_prepare, ctx.config()),
-                   Mutant::small_commit_quorum, ctx);
+  return is_quorum(signers_of(certificate, ctx.config()), Mutant::small_commit_quorum, ctx);
 }
 
 bool is_valid(const StableCheckpoint& checkpoint, const Replica::Ctx& ctx) {

@@ -9,6 +9,10 @@ namespace ordain::bundled_pbft {
 NodeId primary_of(uint64_t view, const Replica::Ctx& ctx);
 uint32_t quorum(const Replica::Ctx& ctx);
 
+// These return the replicas whose votes match the certificate's pre-prepare.
+NodeBits signers_of(const PreparedCertificate& certificate, const Config& config);
+NodeBits signers_of(const CommitCertificate& certificate, const Config& config);
+
 bool is_valid(const Request& request, const Replica::Ctx& ctx);
 bool is_valid(const Signed<PrePrepare>& message, const Replica::Ctx& ctx);
 bool is_valid(const PreparedCertificate& certificate, const Replica::Ctx& ctx);

@@ -4,6 +4,7 @@
 
 #include "protocols/pbft/config.h"
 #include "protocols/pbft/facts.h"
+#include "protocols/pbft/request_names.h"
 
 namespace ordain::bundled_pbft {
 namespace {
@@ -22,11 +23,9 @@ Claim claim_of(const F& fact, const FactEvent& at) {
   return {at.node, fact.view, fact.digest};
 }
 
-// Returns "n2 prepared request d12345 in view 0".
-std::string claim_text(const Claim& claim, const char* verb) {
-  const std::string request =
-      claim.digest == kNullDigest ? "the null request" : "request " + digest_name(claim.digest);
-  return name_of(claim.replica) + " " + verb + " " + request + " in view " +
+// Returns `n2 prepared "put k0 = 7" in view 0`.
+std::string claim_text(const Claim& claim, const char* verb, const RequestNames& requests) {
+  return name_of(claim.replica) + " " + verb + " " + requests.of(claim.digest) + " in view " +
          std::to_string(claim.view);
 }
 
@@ -34,8 +33,9 @@ std::string conflict_text(uint64_t sequence, const std::string& first, const std
   return "as number " + std::to_string(sequence) + ", " + first + ", but " + second;
 }
 
-std::string conflict_text(uint64_t sequence, const char* verb, const Claim& a, const Claim& b) {
-  return conflict_text(sequence, claim_text(a, verb), claim_text(b, verb));
+std::string conflict_text(uint64_t sequence, const char* verb, const Claim& a, const Claim& b,
+                          const RequestNames& requests) {
+  return conflict_text(sequence, claim_text(a, verb, requests), claim_text(b, verb, requests));
 }
 
 struct Validity : Hears<Validity, PrePrepared> {
@@ -49,7 +49,8 @@ struct Validity : Hears<Validity, PrePrepared> {
   }
   void on(const PrePrepared& fact, const FactEvent& at, Report& report) {
     if (fact.digest == kNullDigest || invoked.contains(fact.operation)) return;
-    const std::string accepted = claim_text(claim_of(fact, at), "accepted");
+    const std::string accepted = name_of(at.node) + " accepted request " +
+                                 digest_name(fact.digest) + " in view " + std::to_string(fact.view);
     report.violated(name(), conflict_text(fact.sequence, accepted, "no client has made it"), at);
   }
 
@@ -57,47 +58,54 @@ struct Validity : Hears<Validity, PrePrepared> {
   BOOST_DESCRIBE_CLASS(Validity, (), (invoked), (), ())
 };
 
-struct AcceptOnce : Hears<AcceptOnce, PrePrepared> {
+struct AcceptOnce : NamesRequests<AcceptOnce, PrePrepared> {
   static constexpr PropertyText kText{
       "accept_once", "an honest replica accepts one request for each view and sequence number"};
+
+  explicit AcceptOnce(const ClusterPlan& plan) : requests(plan) {}
 
   void on(const PrePrepared& fact, const FactEvent& at, Report& report) {
     const Claim now = claim_of(fact, at);
     for (const Claim& old : accepted[fact.sequence]) {
       if (old.replica != now.replica || old.view != now.view || old.digest == now.digest) continue;
-      report.violated(name(), conflict_text(fact.sequence, "accepted", old, now), at);
+      report.violated(name(), conflict_text(fact.sequence, "accepted", old, now, requests), at);
     }
     accepted[fact.sequence].push_back(now);
   }
 
   Claims accepted;
-  BOOST_DESCRIBE_CLASS(AcceptOnce, (), (accepted), (), ())
+  RequestNames requests;
+  BOOST_DESCRIBE_CLASS(AcceptOnce, (), (accepted, requests), (), ())
 };
 
-struct PreparedAgreement : Hears<PreparedAgreement, Prepared> {
+struct PreparedAgreement : NamesRequests<PreparedAgreement, Prepared> {
   static constexpr PropertyText kText{
       "prepared_agreement",
       "within a view, honest replicas prepare the same request for each sequence number"};
+
+  explicit PreparedAgreement(const ClusterPlan& plan) : requests(plan) {}
 
   void on(const Prepared& fact, const FactEvent& at, Report& report) {
     const Claim now = claim_of(fact, at);
     for (const Claim& old : prepared[fact.sequence]) {
       if (old.view != now.view || old.digest == now.digest) continue;
-      report.violated(name(), conflict_text(fact.sequence, "prepared", old, now), at);
+      report.violated(name(), conflict_text(fact.sequence, "prepared", old, now, requests), at);
     }
     prepared[fact.sequence].push_back(now);
   }
 
   Claims prepared;
-  BOOST_DESCRIBE_CLASS(PreparedAgreement, (), (prepared), (), ())
+  RequestNames requests;
+  BOOST_DESCRIBE_CLASS(PreparedAgreement, (), (prepared, requests), (), ())
 };
 
 // In the paper's terms, committed-local implies committed.
-struct CommitQuorum : Hears<CommitQuorum, Prepared, Committed> {
+struct CommitQuorum : NamesRequests<CommitQuorum, Prepared, Committed> {
   static constexpr PropertyText kText{
       "commit_quorum", "a committed request has prepared at f + 1 or more honest replicas"};
 
-  explicit CommitQuorum(const ClusterPlan& plan) : needed(max_faulty(plan.servers) + 1) {}
+  explicit CommitQuorum(const ClusterPlan& plan)
+      : needed(max_faulty(plan.servers) + 1), requests(plan) {}
 
   void on(const Prepared& fact, const FactEvent& at, Report& /*report*/) {
     prepared[fact.sequence].push_back(claim_of(fact, at));
@@ -108,7 +116,7 @@ struct CommitQuorum : Hears<CommitQuorum, Prepared, Committed> {
       if (claim.view == fact.view && claim.digest == fact.digest) replicas.add(claim.replica);
     }
     if (replicas.count() >= needed) return;
-    const std::string committed = claim_text(claim_of(fact, at), "committed");
+    const std::string committed = claim_text(claim_of(fact, at), "committed", requests);
     const std::string shortage = "it had prepared at " + std::to_string(replicas.count()) +
                                  " of the " + std::to_string(needed) + " honest replicas needed";
     report.violated(name(), conflict_text(fact.sequence, committed, shortage), at);
@@ -116,13 +124,16 @@ struct CommitQuorum : Hears<CommitQuorum, Prepared, Committed> {
 
   uint32_t needed;
   Claims prepared;
-  BOOST_DESCRIBE_CLASS(CommitQuorum, (), (needed, prepared), (), ())
+  RequestNames requests;
+  BOOST_DESCRIBE_CLASS(CommitQuorum, (), (needed, prepared, requests), (), ())
 };
 
-struct ViewsKeepCommits : Hears<ViewsKeepCommits, PrePrepared, Committed> {
+struct ViewsKeepCommits : NamesRequests<ViewsKeepCommits, PrePrepared, Committed> {
   static constexpr PropertyText kText{
       "views_keep_commits",
       "in later views, no honest replica accepts another request for a committed sequence number"};
+
+  explicit ViewsKeepCommits(const ClusterPlan& plan) : requests(plan) {}
 
   void on(const PrePrepared& fact, const FactEvent& at, Report& report) {
     const Claim& now = accepted[fact.sequence].emplace_back(claim_of(fact, at));
@@ -135,29 +146,33 @@ struct ViewsKeepCommits : Hears<ViewsKeepCommits, PrePrepared, Committed> {
   void check(uint64_t sequence, const Claim& commit, const Claim& accept, const FactEvent& at,
              Report& report) const {
     if (accept.view <= commit.view || accept.digest == commit.digest) return;
-    const std::string reason =
-        conflict_text(sequence, claim_text(commit, "committed"), claim_text(accept, "accepted"));
+    const std::string reason = conflict_text(sequence, claim_text(commit, "committed", requests),
+                                             claim_text(accept, "accepted", requests));
     report.violated(name(), reason, at);
   }
 
   Claims accepted;
   Claims committed;
-  BOOST_DESCRIBE_CLASS(ViewsKeepCommits, (), (accepted, committed), (), ())
+  RequestNames requests;
+  BOOST_DESCRIBE_CLASS(ViewsKeepCommits, (), (accepted, committed, requests), (), ())
 };
 
-struct Agreement : Hears<Agreement, Committed> {
+struct Agreement : NamesRequests<Agreement, Committed> {
   static constexpr PropertyText kText{
       "agreement", "honest replicas commit the same request for each sequence number"};
+
+  explicit Agreement(const ClusterPlan& plan) : requests(plan) {}
 
   void on(const Committed& fact, const FactEvent& at, Report& report) {
     const Claim now = claim_of(fact, at);
     const Claim& old = first.emplace(fact.sequence, now).first->second;
     if (old.digest == now.digest) return;
-    report.violated(name(), conflict_text(fact.sequence, "committed", old, now), at);
+    report.violated(name(), conflict_text(fact.sequence, "committed", old, now, requests), at);
   }
 
   std::map<uint64_t, Claim> first;
-  BOOST_DESCRIBE_CLASS(Agreement, (), (first), (), ())
+  RequestNames requests;
+  BOOST_DESCRIBE_CLASS(Agreement, (), (first, requests), (), ())
 };
 
 struct CheckpointAgreement : Hears<CheckpointAgreement, CheckpointTaken, StateFetched> {

@@ -1,5 +1,6 @@
 #include "protocols/pbft/registration.h"
 
+#include "protocols/pbft/display.h"
 #include "protocols/pbft/properties.h"
 #include "protocols/pbft/replica.h"
 
@@ -132,6 +133,7 @@ void register_protocol(Registry& registry) {
        .main = R"(^(role|view|last_executed|stable\.sequence|store\.values)\b)",
        .routine = "is_timer_running|timeouts",
        .items = {{"values", "k"}, {"log", "number "}}}};
+  declare_log<Replica>(protocol, shown_log);
   protocol.is_replaceable = true;
   add_safety_properties(protocol);
   kv::add_byzantine_clients(protocol, kv::FirstAttempt::leader);

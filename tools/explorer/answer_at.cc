@@ -48,8 +48,9 @@ void write_disk(const Durable& disk, JsonWriter& out) {
 
 }  // namespace
 
-void write_node(const World& world, NodeId node, const Names& names, std::string& text, JsonUse use,
-                ProgramDetail detail) {
+void write_node(const World& world, NodeId node, const OpenedRun& run, std::string& text,
+                JsonUse use, ProgramDetail detail) {
+  const Names& names = run.names();
   const GroupNames inside(world.groups(), world.groups().of(node), use);
   JsonWriter out(text, &inside, kLongest);
   out.begin_object();
@@ -65,6 +66,7 @@ void write_node(const World& world, NodeId node, const Names& names, std::string
   const NodeTable& table = world.table(node);
   const bool omits = detail == ProgramDetail::omitted && program != nullptr;
   (omits ? table.inner_table(node) : table).write_json(world.slot(node), out);
+  run.logs().write(world, node, out);
   if (!world.is_up(node) && world.groups().subject() == TestSubject::protocol) {
     if (const Durable* disk = world.disk_contents(node)) write_disk(*disk, out);
   }
@@ -96,7 +98,7 @@ void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& te
     if (only != nullptr && !only->contains(node)) {
       text += "null";
     } else {
-      write_node(world, node, names, text, use);
+      write_node(world, node, run, text, use);
     }
   }
   run.truth().seek(step);

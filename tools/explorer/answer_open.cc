@@ -28,6 +28,7 @@ void write_nodes(const OpenedRun& run, JsonWriter& out) {
     out.field("role", groups.is_server(node) ? "server" : "client");
     if (groups.size() > 1) out.field("group", groups[group].name);
     out.field("protocol", run.protocol(group).name);
+    if (groups.is_server(node) && run.logs().has_log(group)) out.field("has_log", true);
     out.end_object();
   }
   out.end_array();
@@ -205,6 +206,7 @@ void write_opened(OpenedRun& run, const std::string& seed_token, std::string& te
   write_nodes(run, out);
   out.field("words", run.columns().words());
   out.field("leading_roles", leading_roles_of(run.protocol(0)));
+  out.field("roles", run.truth().role_names());
   write_key_names(run, out);
   if (const auto lines = input_lines(scenario.tree, run.protocol(0)); !lines.empty())
     out.field("input", lines);

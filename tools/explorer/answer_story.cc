@@ -3,11 +3,13 @@
 #include <set>
 
 #include "tools/explorer/answers.h"
+#include "tools/explorer/rejections.h"
 
 namespace ordain::explorer {
 namespace {
 
 constexpr uint64_t kFew = 16;  // a fact that is more frequent weighs little
+constexpr size_t kMostRejections = 2'000;
 
 // Ends the timeline of a run without a violation.
 Moment verdict_moment(OpenedRun& run) {
@@ -23,6 +25,13 @@ Moment verdict_moment(OpenedRun& run) {
   return out;
 }
 
+void insert_moment(Moment moment, std::vector<Moment>& moments) {
+  const auto behind =
+      std::upper_bound(moments.begin(), moments.end(), moment.event,
+                       [](uint64_t event, const Moment& other) { return event < other.event; });
+  moments.insert(behind, std::move(moment));
+}
+
 }  // namespace
 
 void write_story(OpenedRun& run, std::string& text, uint32_t first_step) {
@@ -30,7 +39,13 @@ void write_story(OpenedRun& run, std::string& text, uint32_t first_step) {
   const uint32_t last = run.timeline().steps();
   std::set<std::string> keys;
   std::vector<const std::string*> folds(run.result().events);
+  Rejections rejections;
+  std::vector<Moment> rejected;
   run.timeline().replay(std::min(first_step, last), last, [&](const World& world, uint32_t step) {
+    if (rejected.size() < kMostRejections) {
+      if (std::optional<Moment> moment = rejections.take(world, step, run.names()))
+        rejected.push_back(std::move(*moment));
+    }
     for (const TraceEvent& event : world.trace().events()) {
       events.take(event, step);
       if (event.kind == EventKind::fact)
@@ -47,12 +62,12 @@ void write_story(OpenedRun& run, std::string& text, uint32_t first_step) {
     // A frequent milestone, such as a deadlock's victim, still shows the first few times.
     if (!event.is_major || ++milestones[event.topic] > kFew) moments.back().weight = 1;
   }
-  for (const Violation& violation : run.result().violations) {
-    const auto behind =
-        std::upper_bound(moments.begin(), moments.end(), violation.event,
-                         [](uint64_t event, const Moment& moment) { return event < moment.event; });
-    moments.insert(behind, moment_of(violation, run.step_of(violation.event)));
+  for (Moment& moment : rejected) {
+    if (rejected.size() > kFew) moment.weight = 1;
+    insert_moment(std::move(moment), moments);
   }
+  for (const Violation& violation : run.result().violations)
+    insert_moment(moment_of(violation, run.step_of(violation.event)), moments);
   if (run.result().violations.empty()) moments.push_back(verdict_moment(run));
   JsonWriter out(text);
   out.begin_object();

@@ -38,7 +38,7 @@ void write_changes(OpenedRun& run, uint32_t first, uint32_t last,
 void write_at(OpenedRun& run, const World& world, uint32_t step, std::string& out,
               const std::set<NodeId>* only, JsonUse use = JsonUse::data);
 // Appends one item of write_at's "nodes".
-void write_node(const World& world, NodeId node, const Names& names, std::string& out,
+void write_node(const World& world, NodeId node, const OpenedRun& run, std::string& out,
                 JsonUse use = JsonUse::data, ProgramDetail detail = ProgramDetail::shown);
 // Writes write_at's member "requests", if the world has a story.
 void write_requests(const World& world, JsonWriter& out);

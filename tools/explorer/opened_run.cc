@@ -29,6 +29,7 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
       narrator_(scenario_, registry, names_),
       columns_(names_),
       truth_(registry, scenario_, names_),
+      logs_(registry, scenario_),
       timeline_(
           spec_, seed,
           [&, asks = may_be_in_vain(scenario_)](const World& world, uint32_t step) {

@@ -9,6 +9,7 @@
 #include "sim/run/timeline.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/scenario.h"
+#include "tools/explorer/declared_logs.h"
 #include "tools/explorer/event_columns.h"
 #include "tools/explorer/moment.h"
 #include "tools/explorer/truth.h"
@@ -42,6 +43,7 @@ class OpenedRun {
   FactPhrases phrases() const { return fact_phrases(scenario_, registry_); }
   const EventColumns& columns() const { return columns_; }
   Truth& truth() { return truth_; }
+  const DeclaredLogs& logs() const { return logs_; }
   Timeline& timeline() { return timeline_; }
   const Timeline& timeline() const { return timeline_; }
   const RunResult& result() const { return timeline_.result(); }
@@ -59,6 +61,7 @@ class OpenedRun {
   EventColumns columns_;
   Heeded heeded_;
   Truth truth_;
+  DeclaredLogs logs_;
   Timeline timeline_;
   uint32_t nodes_ = 0;
   std::vector<Problem> warnings_;

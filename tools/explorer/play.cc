@@ -159,8 +159,9 @@ void Play::take(const World& stepped, uint32_t step) {
   for (const TraceEvent& event : stepped.trace().events()) {
     news_.nodes.insert(event.node);
     messages_.take(event);
-    if (std::optional<Moment> moment = moments_.take(event, step))
-      news_.moments.push_back(std::move(*moment));
+  }
+  for (Moment& moment : moments_.take_step(stepped, step)) {
+    news_.moments.push_back(std::move(moment));
     if (news_.moments.size() > kMostNewMoments) news_.moments.pop_front();
   }
 }
@@ -191,14 +192,10 @@ std::optional<Time> Play::next_moment() {
   PlayedMoments moments = moments_;
   Trace& trace = ahead.world().trace();
   uint32_t step = run_.timeline().steps() + 1;
-  const auto is_shown = [&](const TraceEvent& event) {
-    return moments.take(event, step).has_value();
-  };
   ahead.set_end(now() + kLongestWait);
   for (trace.forget_events(); ahead.step_before_end(); trace.forget_events(), ++step) {
     // A scenario may end within an instant, and advance() needs a later time.
-    if (ahead.phase() == Run::Phase::ended ||
-        std::any_of(trace.events().begin(), trace.events().end(), is_shown))
+    if (ahead.phase() == Run::Phase::ended || !moments.take_step(ahead.world(), step).empty())
       return std::max(ahead.world().now(), now() + nanoseconds(1));
   }
   return std::nullopt;

@@ -1,8 +1,11 @@
 // Selects the events that a played run lists, and at which "Next event" stops.
 #pragma once
 
+#include <map>
+
 #include "sim/run/export/repeated_facts.h"
 #include "tools/explorer/opened_run.h"
+#include "tools/explorer/rejections.h"
 
 namespace ordain::explorer {
 
@@ -10,13 +13,18 @@ class PlayedMoments {
  public:
   explicit PlayedMoments(const OpenedRun& run) : run_(run) {}
 
-  // Call it for all events, in their order.
-  std::optional<Moment> take(const TraceEvent& event, uint32_t step);
+  // Call it after each step, in their order.
+  std::vector<Moment> take_step(const World& world, uint32_t step);
 
  private:
+  std::optional<Moment> take(const TraceEvent& event, uint32_t step);
+  void learn_labels(const World& world, NodeId node);
+
   const OpenedRun& run_;
   RepeatedFacts repeats_;
-  uint32_t start_step_ = 0;  // the latest in which a node started
+  Rejections rejections_;
+  std::map<std::string, std::string> labels_;  // of the entries of declared logs, by their ids
+  uint32_t start_step_ = 0;                    // the latest in which a node started
 };
 
 }  // namespace ordain::explorer

@@ -85,7 +85,7 @@ class RecordedSteps {
   void take_node(const World& world, NodeId node, uint32_t step) {
     std::string now;
     const bool is_late = step + kInspectedSteps >= run_.timeline().steps();
-    write_node(world, node, run_.names(), now, JsonUse::data,
+    write_node(world, node, run_, now, JsonUse::data,
                is_late ? ProgramDetail::shown : ProgramDetail::omitted);
     compared_ += now.size();
     if (now.size() > most_bytes_ / 4 / run_.nodes()) {

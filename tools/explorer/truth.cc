@@ -10,6 +10,7 @@ namespace ordain::explorer {
 namespace {
 
 constexpr size_t kMostStatements = 2'000;  // in one response
+constexpr size_t kMostRoleNames = 24;
 
 }  // namespace
 
@@ -81,8 +82,10 @@ void Truth::update_role(NodeId server) {
   const RoleSpan* now = role_spans_->current(server);
   if (known && now != nullptr && known->role == now->name) return;
   if (known) changes_.push_back({step_, std::exchange(known, nullptr)});
-  if (now != nullptr)
-    known = begin({0, names_.groups().of(server), server, time_, {}, {}, now->name, now->leads});
+  if (now == nullptr) return;
+  known = begin({0, names_.groups().of(server), server, time_, {}, {}, now->name, now->leads});
+  if (role_names_.size() < kMostRoleNames && std::ranges::count(role_names_, now->name) == 0)
+    role_names_.push_back(now->name);
 }
 
 Truth::Key Truth::key_of(const Fact& said, NodeId node) const {

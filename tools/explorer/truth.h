@@ -30,6 +30,8 @@ class Truth final : private Statements {
   bool seek(uint32_t step);
   // Appends a JSON list of the latest statements, the oldest first.
   void write(std::string& text) const;
+  // Returns the roles that servers have had, in the order of their first appearance.
+  const std::vector<std::string>& role_names() const { return role_names_; }
   // Frees the memory of the steps before the selected one.
   void forget_past();
 
@@ -77,6 +79,8 @@ class Truth final : private Statements {
   std::map<Key, Shared> holding_;
   std::map<Key, NodeId> volatile_;  // those that end with a crash of this node
   std::map<NodeId, Shared> roles_;  // of every server; null without a role
+
+  std::vector<std::string> role_names_;
 
   std::vector<Change> changes_;
   size_t applied_ = 0;  // to `selected_`

@@ -26,6 +26,15 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.slip = mutator;
 }
 
+void detail::declare_log_reader(Protocol& protocol,
+                                std::function<LogReader(const ClusterPlan&)> make) {
+  protocol.truth = [rule = protocol.truth, own = std::move(make)](const ClusterPlan& plan,
+                                                                  Statements& initial) {
+    if (auto* readers = dynamic_cast<LogReaders*>(&initial)) readers->add_log_reader(own(plan));
+    return rule ? rule(plan, initial) : TruthRule();
+  };
+}
+
 void detail::add_invariant_entry(Protocol& protocol, const InvariantText& text,
                                  InvariantCheck check) {
   const auto make = [text, own = std::move(check)](const ClusterPlan& plan) {

@@ -79,6 +79,7 @@
 //   declare_blocked(&B::id, &E::id)   A node is blocked from fact B until the matching fact E.
 //   truth                        Derives what is true at a step, such as a chosen value, from the
 //                                facts so far. The explorer shows it (sim/check/statements.h).
+//   declare_log<Server>(...)     The explorer draws the servers' logs as a grid; see below.
 //   core                         Returns how many healthy servers progress needs; default: a
 //                                majority. The liveness phase stops the others.
 //   can_progress                 Returns whether the servers in a std::vector<NodeId> suffice.
@@ -123,6 +124,7 @@
 #include "sim/core/told.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
+#include "sim/scenario/declared_log.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
@@ -252,6 +254,30 @@ template <class Check>
 void add_eventual_invariant(Protocol& protocol, const InvariantText& text, Check check,
                             Duration holds_for = {}) {
   detail::add_eventual_entry(protocol, text, detail::invariant_check(text, check), holds_for);
+}
+
+// Declares the log of each Server, which the explorer draws as a grid with a row for each server.
+// `slots(server, plan)` returns a std::vector<LogSlot> (sim/scenario/declared_log.h), in any order
+// and with any gaps. It runs only for a run that is shown, and not in `live`. Call this after
+// setting `truth`, which it extends.
+//
+//   declare_log<Server>(protocol, [](const Server& server, const ClusterPlan&) {
+//     std::vector<LogSlot> slots;
+//     for (const auto& [index, entry] : server.log)
+//       slots.push_back({.index = index, .label = entry.text, .committed = index <=
+//       server.commit});
+//     return slots;
+//   });
+template <class Server, class Slots>
+void declare_log(Protocol& protocol, Slots slots) {
+  detail::declare_log_reader(protocol, [slots](const ClusterPlan& plan) -> detail::LogReader {
+    return [slots, plan](const NodeTable& table,
+                         uint32_t slot) -> std::optional<std::vector<LogSlot>> {
+      const auto* servers = dynamic_cast<const TypedNodes<Server>*>(&table);
+      if (servers == nullptr) return std::nullopt;
+      return slots(servers->node(slot), plan);
+    };
+  });
 }
 
 // Adds a coverage probe that counts the facts of type F. The texts must be string literals.
