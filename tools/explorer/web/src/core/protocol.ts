@@ -36,6 +36,7 @@ export interface Opened {
   key_names?: Record<string, string>; // a story's words, by the keys' numbers
   value_names?: string[]; // and those that it uses as values
   leading_roles?: string[]; // of its first protocol; recordings of earlier releases lack this
+  roles?: string[]; // that servers have had, in the order of their first appearance; likewise
   input?: string[]; // the lines of the text that a story submits with a job
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];
@@ -68,6 +69,7 @@ export interface Node {
   role: 'server' | 'client';
   group?: string; // "shard2", in worlds of several groups
   protocol: string; // that it runs
+  has_log?: boolean; // its protocol declares one
 }
 export interface Violation {
   property: string; // "leader_completeness"
@@ -226,7 +228,19 @@ export interface NodeAt {
   in_handler?: boolean; // a program's handler goes on in a later step
   state: Json; // its described fields; of long lists the end, see lists.ts
   timers: Timer[];
+  log?: {slots: LogSlot[]; left_out?: number}; // if it is declared; of a long one, the end
   disk?: {type: string; fields: Json}[]; // of a node that is down: the last durable records of each area
+}
+export interface LogSlot { // sim/scenario/declared_log.h
+  index: number;
+  label: string;
+  term: number;
+  phase?: string;
+  committed?: boolean;
+  votes?: number;
+  quorum?: number;
+  id?: string;
+  compacted?: boolean;
 }
 export interface Timer {
   timer: string;

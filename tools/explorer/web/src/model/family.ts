@@ -82,8 +82,8 @@ export interface Family<Picture = unknown> {
   stateFields?(node: NodeAt): StateField[]; // all, the most informative first
   opensWhole?: boolean; // the timeline first shows the whole run
   step?(event: TraceEvent): string | undefined; // one step as a sentence; absent: as the trace says it
-  // For the table of logs: what a cell's number is, and whether a leader's log comes with `progress`.
-  log?: {of(state: Json): Log; number: string; progress?: boolean; settled?: string}; // `settled` replaces "committed"
+  // For the grid of logs. `number` says what a cell's text is, if not a label, and `settled` replaces "committed".
+  log?: {of(node: NodeAt): Log; number?: string; settled?: string};
   pictures?: {name: string; view: Picture}[]; // of the shown moment; the first opens beside the cluster
   controller?: string; // a playground's server that has no data, and takes no requests
   services?: string[]; // drawn as clients, but send no requests

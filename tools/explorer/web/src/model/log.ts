@@ -1,16 +1,17 @@
-// A server's log, as the table of logs draws it.
+// A server's log, as the grid draws it.
 export interface LogEntry {
   tone: number;
-  text: string; // of its cell: the term or ballot in which it was written
-  caption?: string; // its command, short enough for the cell: "x=red"
+  text: string; // the first line of its cell: its term, or a declared label
+  caption?: string; // the second: its command, or a declared phase
+  votes?: {counted: number; needed: number}; // towards the next phase
+  committed: boolean; // as far as this server knows
   id: string; // two entries that have it in common are the same
-  says(): string; // what it does: "put k1 = 7, of term 2"
+  says(): string; // what it does: "put k1 = 7, term 2"
 }
 export interface Log {
-  first: number; // index of entries[0]
-  entries: (LogEntry | undefined)[]; // none: a gap
+  entries: Map<number, LogEntry>; // by index, in increasing order
   compacted?: number; // a snapshot replaces the entries up to this index
-  committed: number; // as far as this server knows
+  omitted?: number; // the core has left out the entries up to this index
   progress?: {[server: string]: Progress}; // of a leader
   voters?: string[][]; // it needs a majority of each list
 }
@@ -18,3 +19,5 @@ export interface Progress {
   next_index: number;
   match_index: number;
 }
+
+export const lastIndexOf = ({entries, compacted = 0}: Log): number => Math.max(compacted, ...entries.keys());

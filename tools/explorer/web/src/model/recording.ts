@@ -52,7 +52,8 @@ export class Recording {
   source(violations: Violation[] = [], undecided?: string): Source {
     const events = this.events.length, verdict = violations.length ? 'violation' : undecided ? 'undecided' : 'pass';
     const opened: Opened = {
-      ...this.twin, digest: '', verdict, expected: !violations.length, undecided, violations, warnings: [],
+      ...this.twin, nodes: this.twin.nodes.map(node => ({...node, has_log: false})), // processes report only their states
+      digest: '', verdict, expected: !violations.length, undecided, violations, warnings: [],
       steps: events, events, end_ns: this.time, words: this.words,
     };
     return {

@@ -8,6 +8,7 @@ import Clients from './history/Clients.svelte';
 import {jobs} from './jobs';
 import {multiPaxos} from './multi_paxos';
 import {paxos} from './paxos';
+import {pbftFor} from './pbft';
 import {placement} from './placement';
 import {programFor} from './program';
 import {raft} from './raft';
@@ -30,7 +31,8 @@ export const ownFamilyOf = (protocol: string) => kFamilies.find(f => f.protocols
 export function familyOf(protocol: string, run?: Run): Family {
   if (run && ['maelstrom', 'cluster'].includes(protocol)) return programFor(run);
   if (run && isRaftLibrary(run)) return raftLibraryFor(run);
-  return (run?.opened.recording?.custom ? undefined : ownFamilyOf(protocol)) ?? genericFor(run);
+  if (run?.opened.recording?.custom) return genericFor(run);
+  return ownFamilyOf(protocol) ?? (protocol === 'pbft' ? pbftFor(run) : genericFor(run));
 }
 // In the order of their buttons; the first is shown until the reader chooses.
 export function timeViewsOf(family: Family, run: Run, messages: TimeView): TimeView[] {

@@ -1,10 +1,19 @@
 // Turns the user's edits of a message into a story's entry.
-import type {Entry, InFlight} from '../../core/play_protocol';
+import type {EditableField, Entry, InFlight} from '../../core/play_protocol';
 
 export type Edits = {[path: string]: string | null | undefined}; // null removes the field
 
 export const isInRemoved = (path: string, edits: Edits): boolean =>
   Object.keys(edits).some(outer => edits[outer] === null && path.startsWith(`${outer}.`));
+
+const kFewFields = 4;
+
+// Splits a message's fields into those that the editor shows at once, and the rest. The first are the
+// message's own, without its signature, and the keys and values inside it.
+export function leadingFields(fields: EditableField[]): [EditableField[], EditableField[]] {
+  const leads = ({path}: EditableField) => fields.length <= kFewFields || (path.includes('.') ? /\.(key|value)$/.test(path) : path !== 'signed_by');
+  return [fields.filter(leads), fields.filter(field => !leads(field))];
+}
 
 const changedFields = ({fields = []}: InFlight, edits: Edits) =>
   fields.filter(({path, value}) => edits[path] !== undefined && edits[path] !== value && !isInRemoved(path, edits));

@@ -1,9 +1,11 @@
 // The view of a protocol that has none of its own. It is made for each run, from the run's message types
-// and states. Colour is the view number, term or epoch, if the state has one.
-import {type At, kKinds, type Json, type NodeAt} from '../../core/protocol';
+// and states. Colour is the view number, term or epoch, if the state has one, and otherwise the role.
+import {type At, kKinds, type Json, type NodeAt, type Opened} from '../../core/protocol';
 import type {Run} from '../../model/run';
 import {roleOf} from '../../model/truth';
 import type {Family, Fields, LaneLook, Legend, NodeLook} from '../family';
+import {declaredLog} from '../log/declared';
+import Logs from '../log/Logs.svelte';
 import {Asked} from '../picture/asked';
 import {badgesOf, wordsOf} from './badges';
 import {fieldsOf, membersOfState, type Path, rankFields} from './fields';
@@ -21,30 +23,38 @@ const kRoleFields = kRoles.flatMap(spellings), kEpochFields = kEpochs.flatMap(sp
 
 const letters = (role: string) => role.toLowerCase().replace(/[ _]/g, '');
 
-function summary(fields: Fields, leading: string[]) {
+type Roles = Pick<Opened, 'roles' | 'leading_roles'>;
+
+// The roles take the colours in the order of their first appearance.
+function toneOfRole(role: string, {roles = []}: Roles): number {
+  return roles.map(letters).indexOf(letters(role)) + 1;
+}
+
+function summary(fields: Fields, known: Roles) {
   const isWord = (value?: Json) => typeof value === 'string' && /^\p{L}\w{0,23}$/u.test(value);
   const roleKey = kRoleFields.find(name => isWord(fields[name]));
   const epochKey = kEpochFields.find(name => Number.isInteger(fields[name]) && Number(fields[name]) >= 0);
   const role = roleKey ? capital(wordsOf(String(fields[roleKey])).join(' ').toLowerCase()) : '';
   return {
-    roleKey, epochKey, role, leads: leading.map(letters).includes(letters(role)), unsettled: kUnsettled.test(role),
-    tone: epochKey ? Number(fields[epochKey]) : 0,
+    roleKey, epochKey, role, leads: !!known.leading_roles?.map(letters).includes(letters(role)), unsettled: kUnsettled.test(role),
+    tone: epochKey ? Number(fields[epochKey]) : toneOfRole(role, known),
     label: epochKey && `${wordsOf(epochKey).find(word => word !== 'current')!.toLowerCase()} ${fields[epochKey]}`,
   };
 }
 
-function lane(fields: Fields, leading: string[]): LaneLook {
-  const {role, leads, unsettled, tone, label} = summary(fields, leading);
+function lane(fields: Fields, known: Roles): LaneLook {
+  const {role, leads, unsettled, tone, label} = summary(fields, known);
   if (leads) return {shape: 'bar', tone, label: label ? `${role}, ${label}` : role, short: label};
   return {shape: unsettled ? 'dashed' : 'line', tone};
 }
 
 // The core's role has priority over a field with a customary name.
-function node({node: name, state}: NodeAt, at: At, paths: Path[], leading: string[]): NodeLook {
-  const {roleKey, epochKey, unsettled, tone, label, ...own} = summary(membersOfState(state), leading), stated = roleOf(at, name);
+function node({node: name, state}: NodeAt, at: At, paths: Path[], known: Roles): NodeLook {
+  const {roleKey, epochKey, unsettled, label, ...own} = summary(membersOfState(state), known), stated = roleOf(at, name);
   const role = stated && roleKey !== 'role' ? capital(stated.text.replaceAll('_', ' ')) : own.role, leads = stated ? !!stated.leads : own.leads;
   const inside = label && label.length <= 10 ? label : undefined; // more does not fit into the circle
   const fields = fieldsOf(state, paths).filter(({key}) => !(key === roleKey && role === own.role) && !(inside && key === epochKey));
+  const tone = stated && !epochKey ? toneOfRole(stated.text, known) : own.tone;
   return {shape: leads ? 'full' : unsettled ? 'dashed' : 'ring', tone, role, label: inside, fields};
 }
 
@@ -66,7 +76,8 @@ async function sample({source, lastStep}: Run): Promise<NodeAt[]> {
 }
 
 export function genericFor(run?: Run): Family {
-  const types = run ? messageTypes(run) : [], badges = badgesOf(types), leading = run?.opened.leading_roles ?? [];
+  const types = run ? messageTypes(run) : [], badges = badgesOf(types), known: Roles = run?.opened ?? {};
+  const hasLog = !!run?.opened.nodes.some(server => server.has_log);
   const badge = (type: string): Legend => {
     const text = badges.get(type) ?? '?';
     return {shape: text.length > 2 ? 'wide cell' : 'hollow cell', text, says: type};
@@ -80,11 +91,12 @@ export function genericFor(run?: Run): Family {
     name: 'Any protocol',
     protocols: [],
     fields: [...kRoleFields, ...kEpochFields],
-    node: (of, at) => node(of, at, paths(of), leading),
+    node: (of, at) => node(of, at, paths(of), known),
     message: ({type = 'Message', text}) => ({...badge(type), loud: true, legend: type, says: withBody(type, text)}),
     facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, whole}) => [capital(name), whole]))],
-    lane: fields => lane(fields, leading),
+    lane: fields => lane(fields, known),
     stateFields,
+    ...(hasLog && {log: {of: server => declaredLog(server)}, pictures: [{name: 'Logs', view: Logs}]}),
     opensWhole: true,
   };
 }

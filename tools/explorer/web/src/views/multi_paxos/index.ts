@@ -2,8 +2,8 @@
 import {lengthOf, listOf} from '../../core/lists';
 import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
+import Logs from '../log/Logs.svelte';
 import {nameOf, toneOf} from '../paxos/ballots';
-import Logs from '../raft/Logs.svelte';
 import {captionOf, says} from '../raft/log';
 import type {Log} from '../../model/log';
 
@@ -56,16 +56,16 @@ function message({type = '', payload}: TraceEvent): MessageLook {
 }
 
 // What is executed is chosen; an entry behind that has been accepted here, and nobody else may know of it.
-function logOf(state: Json): Log {
+function logOf({state}: NodeAt): Log {
   const s = state as Fields, slots = listOf(s.log).items as (Fields | null)[]; // null is a gap
   const entries = slots.filter(entry => entry !== null);
-  const first = entries.length ? Number(entries[0].slot) - slots.indexOf(entries[0]) : Number(s.slot_out), out: Log['entries'] = [];
+  const first = entries.length ? Number(entries[0].slot) - slots.indexOf(entries[0]) : Number(s.slot_out), out: Log['entries'] = new Map();
   for (const {ballot, slot, value} of entries) {
     const {round, node} = ballotOf(ballot);
-    out[Number(slot) - first] = {tone: toneOf(node), text: String(round), caption: captionOf(value as Fields), id: JSON.stringify(value),
-      says: () => `${says(value as Fields)}, ballot ${called({round, node})}`};
+    out.set(Number(slot), {tone: toneOf(node), text: String(round), caption: captionOf(value as Fields), id: JSON.stringify(value),
+      committed: Number(slot) < Number(s.slot_out), says: () => `${says(value as Fields)}, ballot ${called({round, node})}`});
   }
-  return {first, entries: out, committed: Number(s.slot_out) - 1};
+  return {entries: out, compacted: first - 1};
 }
 
 function facts({state}: NodeAt): [string, string][] {

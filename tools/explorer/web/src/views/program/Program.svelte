@@ -4,7 +4,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import Tabs from '../../ui/panel/Tabs.svelte';
   import type {Fields} from '../family';
-  import Logs from '../raft/Logs.svelte';
+  import Logs from '../log/Logs.svelte';
   import Reports from './Reports.svelte';
   import {reportedVariables} from './variables';
   import Variables from './Variables.svelte';

@@ -2,8 +2,9 @@
 // alike; its number is always written, too.
 import {lengthOf} from '../../core/lists';
 import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
+import {lastIndexOf} from '../../model/log';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
-import Logs from './Logs.svelte';
+import Logs from '../log/Logs.svelte';
 import {logOf, votersOf} from './log';
 import {step} from './steps';
 
@@ -65,12 +66,12 @@ function message({type, payload}: TraceEvent): MessageLook {
 }
 
 function facts({state}: NodeAt): [string, string][] {
-  const s = state as Fields, log = logOf(state), orNone = (n: Json) => (n ? String(n) : 'none');
+  const s = state as Fields, orNone = (n: Json) => (n ? String(n) : 'none');
   return [
     ['Term', String(s.current_term)],
     ['Voted for', orNone(s.voted_for)],
     ['Follows', s.role === 'follower' ? orNone(s.leader) : 'none'],
-    ['Last log index', String(log.first + log.entries.length - 1)],
+    ['Last log index', String(lastIndexOf(logOf({state})))],
     ['Commit index', String(s.commit_index)],
   ];
 }
@@ -80,7 +81,7 @@ export const raft: Family = {
   protocols: ['raft'],
   fields: ['role', 'current_term'],
   node, lane, message, facts, step,
-  log: {of: logOf, number: 'term', progress: true},
+  log: {of: logOf, number: 'term'},
   timer: 'election',
   isSpare: ({state}) => isNonVoter(state as Fields),
   pictures: [{name: 'Logs', view: Logs}],

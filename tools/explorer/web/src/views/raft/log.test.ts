@@ -13,5 +13,5 @@ test.each([
   ['', ''],
 ])('the cell of a program\'s entry %s reads "%s"', (entry, caption) => {
   useStoryWords({key_names: {0: 'x'}, value_names: ['red']});
-  expect(logOf({log: {base: 0, entries: [{term: 1, entry}]}}).entries[0]?.caption).toBe(caption);
+  expect(logOf({state: {log: {base: 0, entries: [{term: 1, entry}]}}}).entries.get(1)?.caption).toBe(caption);
 });

@@ -1,22 +1,22 @@
 // A server's log as its state describes it, whole or behind a snapshot.
 import {lengthOf, listOf} from '../../core/lists';
 import {keyName, withValueWords} from '../../model/key_names';
-import type {Json} from '../../core/protocol';
+import type {NodeAt} from '../../core/protocol';
 import type {Log} from '../../model/log';
 import type {Fields} from '../family';
 
-export function logOf(state: Json): Log {
-  const s = (state ?? {}) as Fields, log = s.log as Json[] | Fields | null, committed = Number(s.commit_index ?? 0);
+export function logOf({state}: Pick<NodeAt, 'state'>): Log {
+  const s = (state ?? {}) as Fields, log = s.log as Fields[] | Fields | null, committed = Number(s.commit_index ?? 0);
   const whole = Array.isArray(log) ? {entries: log, base: (s.snapshot as Fields | null)?.last_index ?? 0} : (log ?? {}) as Fields;
   const {before, items} = listOf(whole.entries);
-  const entries = (items as Fields[]).map(e => ({
-    tone: Number(e.term), text: String(e.term), id: String(e.term),
+  const compacted = Number(whole.base ?? whole.base_index ?? 0), first = compacted + before + 1;
+  const entries = new Map((items as Fields[]).map((e, i) => [first + i, {
+    tone: Number(e.term), text: String(e.term), id: String(e.term), committed: first + i <= committed,
     caption: typeof e.entry === 'string' ? reportedCaption(e.entry) : lengthOf((e.configuration as Fields | undefined)?.outgoing) ? 'joint' : captionOf(e.command as Fields | undefined),
     says: () => `${typeof e.entry === 'string' ? withValueWords(e.entry) : e.entry ?? says(e.command as Fields | undefined)}, term ${e.term}`,
-  }));
-  const compacted = Number(whole.base ?? whole.base_index ?? 0);
+  }]));
   const progress = s.role === 'leader' ? (s.progress as unknown as Log['progress']) : undefined;
-  return {first: compacted + before + 1, entries, compacted, committed, progress, voters: votersOf(s)};
+  return {entries, compacted, omitted: first - 1, progress, voters: votersOf(s)};
 }
 
 // Returns two lists during joint consensus, the old one first.
@@ -58,13 +58,4 @@ export function says(command: Fields | undefined): string {
   if (what === 'none') return 'no-op (a new leader\u2019s first entry)';
   if (what === 'get' || what === 'read') return `${what} ${keyName(key)}`;
   return what === 'cas' ? `compare-and-set ${keyName(key)} from ${value} to ${next}` : `${what} ${keyName(key)} = ${next || value}`;
-}
-
-// The entry that was committed at each index, by whoever says so first.
-export function clashes(logs: Log[]): Map<number, string> {
-  const out = new Map<number, string>();
-  for (const {first, entries, committed} of logs)
-    for (const [i, entry] of entries.entries())
-      if (entry && first + i <= committed && !out.has(first + i)) out.set(first + i, entry.id);
-  return out;
 }
