@@ -36,6 +36,7 @@ export interface MessageLook {
   tone?: Tone; // absent: as its sender is drawn
   loud: boolean; // one that matters; the others are thin lines
   says: string; // "asks for a vote"
+  content?: string; // tells it from others of its type: "number 1: x = red"
 }
 export interface LaneLook {
   shape: 'line' | 'dashed' | 'bar';

@@ -28,6 +28,11 @@
   const message = $derived(explorer.messages.find(m => m.event === focus.message));
   let delay = $state(Math.max(1, Math.round((focus.run!.flights.delay * 5) / 1e6))); // ms
 
+  // Tells messages of one type apart, as they are after any lie.
+  function contentOf(number: number): string {
+    const event = explorer.flying.find(flight => flight.message === number)?.event, content = event && explorer.family.message(event).content;
+    return content ? ` (${content})` : '';
+  }
   const linkTo = (other: string) => explorer.shown.filter(name => name === other || name === focus.node) as Link;
   const lacksClient = $derived(focus.run!.opened.protocol === 'raft' && !explorer.groups.length && !offer.actions.some(action => action.takes_to));
   async function addClient(server: string) {
@@ -63,7 +68,7 @@
     {const own = $derived(explorer.messages.filter(({from}) => from === node.node).slice(0, 2 * kMostMessages))}
     <p>{node.node} is Byzantine. {own.length ? 'Edit a message:' : 'Pause when it has a message in flight, and select that message to edit it.'}</p>
     <div class="row">
-      {#each own as {event, type, to} (event)}<button class="act" onclick={() => focus.choose({message: event})}>{type} to {to}</button>{/each}
+      {#each own as {event, type, to} (event)}<button class="act" onclick={() => focus.choose({message: event})}>{type} to {to}{contentOf(event)}</button>{/each}
     </div>
   {/if}
   {#if canAct && explorer.shown.length > 1}
@@ -92,7 +97,7 @@
   <h2>Link between {focus.link.join(' and ')}</h2>
   {@render row(linkChoices(focus.link, focus.at!.cuts, !explorer.live))}
   {#each explorer.messages.filter(m => focus.link?.includes(m.from) && focus.link.includes(m.to)).slice(0, kMostMessages) as one (one.event)}
-    {@render row(messageChoices(one), `${one.type} to ${one.to}`)}
+    {@render row(messageChoices(one), `${one.type} to ${one.to}${contentOf(one.event)}`)}
   {/each}
 {:else if sent}
   <h2>{sent.type} <span>from {sent.node} to {sent.peer}</span></h2>
@@ -108,7 +113,7 @@
   {const editable = $derived(canAct && message?.fields?.length ? message : undefined)}
   {#if !editable}<p class="fields">{sent.text}</p>{/if}
   {#each deviationsOf(focus.run!, sent.event, focus.step) as deviation (deviation.event)}<p class="lie">{deviationText(deviation)}</p>{/each}
-  {#if editable}<Lie message={editable} {act} />{/if}
+  {#if editable}<Lie message={editable} at={focus.at!} {act} />{/if}
 {/if}
 {#if explorer.changeable && !canAct}<p>The run stops here. Go back to act.</p>{/if}
 

@@ -5,6 +5,7 @@
   import {list} from '../../model/changes';
   import {isBlocked} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
+  import {repliesText} from '../../model/replies';
   import type {MessageLook} from '../../model/family';
   import {partition} from '../../model/faults';
   import ClusterClient from './ClusterClient.svelte';
@@ -116,13 +117,15 @@
     {#if explorer.clients.length}
       <g role="list" aria-label="Clients">
         {#each explorer.clients as name (name)}
+          {const latest = $derived(focus.at!.requests?.find(({node}) => node === name))}
           <ClusterClient
             {name}
             place={ring.places.get(name)!}
             size={ring.client}
             controls={controlsOf(name)}
             isService={explorer.family.services?.includes(name)}
-            latest={focus.at!.requests?.find(({node}) => node === name)}
+            {latest}
+            replies={latest && repliesText(focus.at!, latest)}
             chosen={focus.node === name}
             choose={() => choose({node: name})}
           />

@@ -13,10 +13,11 @@
     controls?: NodeControls;
     isService?: boolean;
     latest?: NodeRequest;
+    replies?: string; // see repliesText
     chosen: boolean;
     choose: () => void;
   }
-  const {name, place, size, controls, isService, latest, chosen, choose}: Props = $props();
+  const {name, place, size, controls, isService, latest, replies, chosen, choose}: Props = $props();
   const kLetter = 10.5; // the usual width of a large character
 
   let textHeight = $state(0);
@@ -25,7 +26,7 @@
   const request = $derived(latest?.to ? `${latest.text} via ${latest.to}` : latest?.text);
   const values = $derived(latest?.items?.map(item => item.replaceAll(' ', '\u00a0')).join(', '));
   const result = $derived(!values ? latest?.result : latest!.result === 'ok' ? values : `${latest!.result}, ${values}`);
-  const source = $derived(latest?.server ? ` from ${latest.server}` : '');
+  const source = $derived(replies ? ` ${replies}` : latest?.server ? ` from ${latest.server}` : '');
   const isLong = $derived(!!label && kLetter * Math.max(request?.length ?? 0, `→ ${result}${source}`.length) > label.width);
 </script>
 
@@ -46,7 +47,7 @@
           {#if !latest}<span class="quiet">{controls?.operator ? 'Operator' : isService ? 'Service' : 'Client'}</span>
           {:else}
             <span>{request}</span>
-            {#if latest.result === undefined}<span class="quiet">waiting…</span>
+            {#if latest.result === undefined}<span class="quiet">{replies ?? 'waiting…'}</span>
             {:else}<span class={['result', {failed: !latest.ok}]}>→ <strong>{result}</strong>{source}</span>{/if}
           {/if}
         </p>

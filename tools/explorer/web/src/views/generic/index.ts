@@ -25,9 +25,14 @@ const letters = (role: string) => role.toLowerCase().replace(/[ _]/g, '');
 
 type Roles = Pick<Opened, 'roles' | 'leading_roles'>;
 
-// The roles take the colours in the order of their first appearance.
-function toneOfRole(role: string, {roles = []}: Roles): number {
-  return roles.map(letters).indexOf(letters(role)) + 1;
+const isLeading = (role: string, {leading_roles: leading = []}: Roles) => leading.map(letters).includes(letters(role));
+
+// As on a failure's page: leading roles have the first colour, and the others take the rest in the order
+// of their first appearance. A single other role stays grey.
+function toneOfRole(role: string, known: Roles): number {
+  if (isLeading(role, known)) return 1;
+  const others = (known.roles ?? []).filter(name => !isLeading(name, known)).map(letters), rank = others.indexOf(letters(role));
+  return rank < 0 || others.length === 1 ? 0 : 2 + (rank % 5);
 }
 
 function summary(fields: Fields, known: Roles) {
@@ -36,7 +41,7 @@ function summary(fields: Fields, known: Roles) {
   const epochKey = kEpochFields.find(name => Number.isInteger(fields[name]) && Number(fields[name]) >= 0);
   const role = roleKey ? capital(wordsOf(String(fields[roleKey])).join(' ').toLowerCase()) : '';
   return {
-    roleKey, epochKey, role, leads: !!known.leading_roles?.map(letters).includes(letters(role)), unsettled: kUnsettled.test(role),
+    roleKey, epochKey, role, leads: isLeading(role, known), unsettled: kUnsettled.test(role),
     tone: epochKey ? Number(fields[epochKey]) : toneOfRole(role, known),
     label: epochKey && `${wordsOf(epochKey).find(word => word !== 'current')!.toLowerCase()} ${fields[epochKey]}`,
   };

@@ -122,7 +122,7 @@
 </div>
 
 <style>
-  .logs { flex: 1; min-width: 0; display: flex; flex-direction: column; padding-right: 8px; font-size: var(--font-size); line-height: var(--line); }
+  .logs { flex: 1 0 auto; min-width: 0; display: flex; flex-direction: column; padding-right: 8px; font-size: var(--font-size); line-height: var(--line); }
   .rows { flex: 1; display: grid; grid-auto-rows: minmax(var(--least), 1fr); }
   .row { display: grid; grid-template: minmax(0, 1fr) / var(--name) minmax(0, 1fr); align-items: center; }
   /* The size of the text follows from that of the rows, so it must not change them. */

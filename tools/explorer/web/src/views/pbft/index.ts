@@ -29,15 +29,15 @@ const requestText = (request?: Fields | null) => (request ? says(request.command
 function message({type = '', payload}: TraceEvent): MessageLook {
   const p = (payload ?? {}) as Fields, tone = p.view === undefined ? undefined : toneOf(p);
   // A recording omits the body of a large message.
-  const loud = (shape: MessageLook['shape'], text: string, detail: () => string): MessageLook =>
-    ({shape, text, tone, loud: true, legend: type, says: payload ? `${type} ${detail()}` : type});
+  const loud = (shape: MessageLook['shape'], text: string | undefined, content: string): MessageLook =>
+    ({shape, text, tone, loud: true, legend: type, ...(payload ? {says: `${type} (${content})`, content} : {says: type})});
   switch (type) {
-    case 'PrePrepare': return loud('cell', 'PP', () => `${p.sequence}: ${requestText(p.request as Fields | null)}`);
-    case 'Prepare': return loud('hollow cell', 'P', () => String(p.sequence));
-    case 'Commit': return loud('cell', 'C', () => String(p.sequence));
-    case 'ViewChange': return loud('ask', '?', () => `for view ${p.view}`);
-    case 'NewView': return loud('cell', 'NV', () => String(p.view));
-    case 'Request': return {shape: 'square', tone: 0, loud: true, legend: type, says: payload ? `Request: ${requestText(p)}` : type};
+    case 'PrePrepare': return loud('cell', 'PP', `number ${p.sequence}: ${requestText(p.request as Fields | null)}`);
+    case 'Prepare': return loud('hollow cell', 'P', `number ${p.sequence}`);
+    case 'Commit': return loud('cell', 'C', `number ${p.sequence}`);
+    case 'ViewChange': return loud('ask', '?', `view ${p.view}`);
+    case 'NewView': return loud('cell', 'NV', `view ${p.view}`);
+    case 'Request': return {...loud('square', undefined, requestText(p)), tone: 0};
     case 'Reply': return {shape: 'hollow square', tone: 0, loud: true, says: type};
     default: return {shape: type === 'Status' ? 'dot' : 'hollow dot', tone, loud: false, says: type};
   }
