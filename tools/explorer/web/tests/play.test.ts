@@ -77,7 +77,7 @@ it('edits the message of a Byzantine server by keyboard, and keeps the lie in th
   await entries(2);
   await press('Step');
   await button(/^n1, /).press('Enter');
-  await button('PrePrepare to n4').press('Enter');
+  await button(/^PrePrepare to n4 \(number 1: x = \w+\)$/).press('Enter');
   const field = (name: string) => page.getByRole('textbox', {name, exact: true});
   await field('view').fill('soon');
   await page.keyboard.press('Enter');

@@ -74,11 +74,11 @@ it('names only replica groups as owners if the controller is replicated', async 
   expect([...new Set(owners)]).toEqual(['shard1', 'shard2', 'shard3']);
 });
 
-it('shows the last ten entries of a log, and offers the earlier ones', async () => {
+it('shows the last entries of a log, and offers the earlier ones', async () => {
   const puts = Array.from({length: 12}, (_, i) => ({at: `${500 + 100 * i}ms`, put: {x: i + 1}}));
   const {pictures} = await (await play('raft', '2s', puts))(2000);
-  expect(pictures).toContain('Earlier 4–13 of 13');
-  expect(new Set(pictures.match(/x=\d+/g)).size).toBe(10);
+  expect(pictures).toContain('Earlier 6–13 of 13');
+  expect(new Set(pictures.match(/x=\d+/g)).size).toBe(8);
 });
 
 it('draws a key as a hint exactly if its server is not among the next servers clockwise', async () => {
