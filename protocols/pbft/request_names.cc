@@ -23,7 +23,8 @@ std::string RequestNames::of(uint64_t digest) const {
     return "request " + digest_name(digest);
   const std::string text = request_text(invoked_.at(operation->second));
   const auto reads_alike = [&](const auto& other) { return request_text(other.second) == text; };
-  const bool is_clear = has_story_ && std::ranges::count_if(invoked_, reads_alike) == 1;
+  const bool is_clear =
+      has_story_ && std::count_if(invoked_.begin(), invoked_.end(), reads_alike) == 1;
   return '"' + text + '"' + (is_clear ? "" : " (" + digest_name(digest) + ")");
 }
 

@@ -84,7 +84,8 @@ void Truth::update_role(NodeId server) {
   if (known) changes_.push_back({step_, std::exchange(known, nullptr)});
   if (now == nullptr) return;
   known = begin({0, names_.groups().of(server), server, time_, {}, {}, now->name, now->leads});
-  if (role_names_.size() < kMostRoleNames && std::ranges::count(role_names_, now->name) == 0)
+  if (role_names_.size() < kMostRoleNames &&
+      std::count(role_names_.begin(), role_names_.end(), now->name) == 0)
     role_names_.push_back(now->name);
 }
 
