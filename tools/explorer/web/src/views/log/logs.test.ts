@@ -55,7 +55,7 @@ it('marks an honest server’s conflicting commit, and the liars', async () => {
 
 it('strikes out the entry of an isolated leader once another is committed at its index', async () => {
   const events = [
-    {at: '1ms', fire: {node: 'n1', timer: 'election'}}, {at: '500ms', partition: {isolate: 'n1'}}, {at: '500ms', put: {x: 1}, to: 'n1'},
+    {at: '1ms', fire: 'election', node: 'n1'}, {at: '500ms', partition: {isolate: 'n1'}}, {at: '500ms', put: {x: 1}, to: 'n1'},
   ];
   const at = await open('playgrounds/raft', {duration: '2s', events});
   expect((await at(520)).html).toMatch(/class="cell open[^>]*title="entry 2: put x = 1/);
