@@ -4,6 +4,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/loader.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/varied_settings.h"
@@ -60,6 +61,41 @@ class RangeBuilder {
       add_settings_of_groups();
     }
     return ranges_;
+  }
+
+  // Returns nothing unless these are the kv clients, and the swarm varies their workload.
+  std::optional<Value> reading_clients(const Scenario& drawn) const {
+    constexpr uint32_t kMostClients = 7;
+    const Value* ranges = scenario_.tree.at_pointer("/swarm/config");
+    if (ranges == nullptr || ranges->find("/clients") == nullptr) return std::nullopt;
+    for (const char* key : {"reads", "cas", "sticky", "timeout", "attempts"}) {
+      if (!is_unchosen_option(key)) return std::nullopt;
+    }
+    Value out = *scenario_.tree.find("clients");
+    const Value* sampled = drawn.tree.find("clients");
+    for (size_t i = 0; i < sampled->keys.size(); ++i) {
+      const std::string& key = sampled->keys[i].name;
+      if (has_range("/clients/" + key)) out.set(key, sampled->items[i]);
+    }
+    const Value* own = out.find("timeout");
+    const Value& timeout = own != nullptr ? *own : option("timeout")->fallback;
+    const Duration usual = parse_duration(timeout.text).value_or(Duration{});
+    const Value changes = Value::object()
+                              .with("reads", Value::string("80%"))
+                              .with("cas", Value::string("0%"))
+                              .with("keys", Value::number(1))
+                              .with("sticky", Value::boolean(false))
+                              .with("attempts", Value::number(1))
+                              .with("timeout", Codec<Duration>::write(usual / 6))
+                              .with("think", Value::strings({"0ms", format_duration(usual / 10)}))
+                              .with("operations", Value::number(1000));
+    for (size_t i = 0; i < changes.keys.size(); ++i) {
+      if (is_unchosen_option(changes.keys[i].name)) out.set(changes.keys[i].name, changes.items[i]);
+    }
+    if (is_open("/clients/count") && !is_set("/regions")) {
+      out.set("count", Value::number(std::min(drawn.groups.back().plan.servers, kMostClients)));
+    }
+    return out;
   }
 
  private:
@@ -152,14 +188,17 @@ class RangeBuilder {
     return protocol_.check_config || config == nullptr || has_only_times_and_switches(*config);
   }
 
+  const Field* option(const std::string& key) const {
+    for (const WorkloadEntry& entry : protocol_.workloads) {
+      if (entry.name == plan_.workload && entry.options) return entry.options->find(key);
+    }
+    return nullptr;
+  }
   bool is_free_option(const std::string& key) const {
-    if (is_set("/clients/" + key)) return false;
-    return key == "operations" ||
-           std::any_of(protocol_.workloads.begin(), protocol_.workloads.end(),
-                       [&](const WorkloadEntry& entry) {
-                         return entry.name == plan_.workload && entry.options &&
-                                entry.options->find(key) != nullptr;
-                       });
+    return !is_set("/clients/" + key) && (key == "operations" || option(key) != nullptr);
+  }
+  bool is_unchosen_option(const std::string& key) const {
+    return is_free_option(key) && !has_range("/clients/" + key);
   }
 
   // A later write can hide damage: it replaces a lost value, or makes a replica catch up. The first
@@ -272,6 +311,26 @@ bool has_timing_demands(const Scenario& scenario, const Registry& registry) {
 Value default_ranges(const Scenario& scenario, const Value& written, const Registry& registry,
                      CommonTolerance& common) {
   return RangeBuilder(scenario, written, registry, common).build();
+}
+
+std::vector<std::string> reading_clients(const Scenario& scenario, const Scenario& drawn,
+                                         const Registry& registry) {
+  // A longer run, or one at another time scale, would outlast the clients' operations.
+  if (!scenario.unexpanded || drawn.duration != scenario.duration) return {};
+  if (!why_nothing_is_checked(drawn, registry, false).empty()) return {};
+  CommonTolerance before;
+  before.restrict_to(drawn, registry);
+  const std::optional<Value> clients =
+      RangeBuilder(scenario, *scenario.unexpanded, registry, before).reading_clients(drawn);
+  if (!clients) return {};
+  std::vector<std::string> out{"/clients=" + write_value_inline(*clients), "/liveness=false"};
+  CommonTolerance after;
+  try {
+    after.restrict_to(read_scenario(drawn.tree, drawn.source, registry, out), registry);
+  } catch (const InputError&) {  // a rule names another client, or a mutant needs other ones
+    return {};
+  }
+  return after.covers(before) ? out : std::vector<std::string>{};
 }
 
 }  // namespace ordain::default_swarm

@@ -14,4 +14,12 @@ Value default_ranges(const Scenario& scenario, const Value& written, const Regis
 // Returns whether a property has limits that hold only for the scenario's own settings and length.
 bool has_timing_demands(const Scenario& scenario, const Registry& registry);
 
+// Returns the `--set` options that make a run's clients keep reading during an outage, or nothing
+// if the default swarm may not choose them. `drawn` is a sample of `scenario`.
+//
+// Each client stays with one server, mostly reads, and soon gives an operation up. Such a load can
+// leave any backlog, so the run checks only safety.
+std::vector<std::string> reading_clients(const Scenario& scenario, const Scenario& drawn,
+                                         const Registry& registry);
+
 }  // namespace ordain::default_swarm

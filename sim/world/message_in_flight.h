@@ -22,11 +22,15 @@ struct MessageInFlight {
 
 // It applies to the message and to its copies.
 struct MessageChange {
-  enum class Kind : uint8_t { drop, hold, release };
+  enum class Kind : uint8_t { drop, hold, release, repeat };
 
   Kind kind = Kind::drop;
   NodeId from, to;
   uint64_t number = 0;
+  // repeat: the message need not be in flight any more, and a copy of it arrives at this time.
+  Payload payload{};
+  uint16_t channel = 0;
+  Time arrival{};
 };
 
 }  // namespace ordain

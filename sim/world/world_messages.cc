@@ -3,6 +3,7 @@
 #include "sim/base/strings.h"
 #include "sim/world/message_in_flight.h"
 #include "sim/world/parts/message_faults.h"
+#include "sim/world/parts/message_triggers.h"
 #include "sim/world/stopped_drop.h"
 #include "sim/world/world.h"
 #include "sim/world/world_observer.h"
@@ -76,6 +77,18 @@ void World::release_held() {
 
 void World::change_message(const MessageChange& change) {
   using Kind = MessageChange::Kind;
+  if (change.kind == Kind::repeat) {
+    const bool is_awaited = message_triggers_ && message_triggers_->has_rules();
+    const Pending original{.payload = change.payload,
+                           .number = change.number,
+                           .time = now(),
+                           .node = change.to,
+                           .from = change.from,
+                           .flags = is_awaited ? kAwaited : uint8_t{0},
+                           .channel = change.channel};
+    transport_.duplicate(env_, original, change.arrival - now());
+    return;
+  }
   const auto is_meant = [&](const Pending& message) {
     return (message.flags & kArrived) == 0 &&
            detail::name_in_flight(message) == std::tie(change.from, change.to, change.number);

@@ -1,4 +1,4 @@
-// Old behaviours of long runs in campaigns; see sim/base/quirks.h.
+// Old behaviours of campaigns; see sim/base/quirks.h.
 #pragma once
 
 #include "sim/base/rule_versions.h"
@@ -13,6 +13,8 @@ inline constexpr Quirk unpaced_clients = ended_by("0.12");
 inline constexpr Quirk slow_runs_hang = ended_by("0.12");
 // --until-failure stops at the first undecided run, so a shard's report has no later runs.
 inline constexpr Quirk undecided_run_ends_search = ended_by("0.12");
+// No run has echoes or reading clients. A seed token says itself whether its run has them.
+inline constexpr Quirk no_echoes_or_readers = ended_by("0.13");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -62,11 +62,11 @@ BlockSize usual_block_size(const std::vector<CampaignScenario>& scenarios, const
 class Campaign {
  public:
   Campaign(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
-           const CampaignOptions& options, std::optional<BlockSize> saved_size)
-      : registry_(registry), options_(options), start_(WallClock::now()) {
+           const CampaignOptions& options, const SavedCampaign& saved)
+      : registry_(registry), options_(options), rules_(saved.rules()), start_(WallClock::now()) {
     const StrategyEntry* entry = find_strategy(options.strategy);
     SIM_ASSERT(entry != nullptr);
-    block_size_ = saved_size.value_or(usual_block_size(scenarios, registry, *entry));
+    block_size_ = saved.block_size.value_or(usual_block_size(scenarios, registry, *entry));
     for (const CampaignScenario& each : scenarios) {
       Track& track = tracks_.emplace_back(tracks_.size(), each, *entry);
       track.system = system_range(scenarios, track.number);
@@ -130,6 +130,7 @@ class Campaign {
     out.always_verifies = options_.verifies_all;
     out.entry = &track.entry;
     out.needs_token = track.given.role != ScenarioRole::main;
+    out.campaign_rules = rules_;
     if (index == 0) out.watch = options_.first_run;
     return out;
   }
@@ -155,6 +156,7 @@ class Campaign {
 
   const Registry& registry_;
   const CampaignOptions& options_;
+  EngineRules rules_;  // of the engine that began the campaign
   WallClock::time_point start_;
   TimeLimit limit_;  // of the current stage
   BlockSize block_size_ = BlockSize::many_runs;
@@ -458,7 +460,7 @@ CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
   if (options.strategy == kDefaultStrategy && saved.strategy == "portfolio") {
     continued.strategy = "portfolio";
   }
-  CampaignOutcome out = Campaign(scenarios, registry, continued, saved.block_size).run();
+  CampaignOutcome out = Campaign(scenarios, registry, continued, saved).run();
   settle_systems(scenarios, out);
   return out;
 }

@@ -26,21 +26,65 @@ struct TimingDemands {
   bool speed = false;
 };
 
+bool changes_clients(const RunSummary& run) {
+  return std::any_of(run.settings.begin(), run.settings.end(),
+                     [](const std::string& setting) { return setting.starts_with("/clients="); });
+}
+
+// Replaces what the swarm has sampled for the clients.
+std::vector<std::string> with_readers(std::vector<std::string> drawn) {
+  std::erase_if(drawn, [](const std::string& one) { return one.starts_with("clients"); });
+  drawn.emplace_back("reading clients");
+  return drawn;
+}
+
+PreparedRun with_settings(const Scenario& drawn, const std::vector<std::string>& settings,
+                          const Registry& registry) {
+  Value tree = drawn.tree;
+  apply_settings(tree, settings);
+  return prepare_run(read_scenario(std::move(tree), drawn.source, registry), registry, drawn.seed);
+}
+
 }  // namespace
 
-GuidedRun::GuidedRun(const RunOrder& order)
+GuidedRun::GuidedRun(const RunOrder& order, std::optional<Overrides> echoes)
     : order_(order), start_{order.index, order.seed, &setting_, &order.scenario} {
   *start_.tape = order.tape;
+  start_.campaign_rules = order.campaign_rules;
   order.strategy.begin(start_);
   PreparedRun prepared = prepare_run(order.scenario, order.registry, start_.seed);
   scenario_ = std::move(prepared.scenario);
   spec_ = std::move(prepared.spec);
   const TimingDemands demands(spec_);
   leaves_picks_ = demands.progress;
-  if (!demands.progress && !demands.speed) aims_ = order.strategy.aim(scenario_, order.registry);
+  if (!demands.progress && !demands.speed) {
+    change_workload();
+    aims_ = order.strategy.aim(scenario_, order.registry);
+  }
+  if (echoes) {
+    echoes_ = std::move(*echoes);
+  } else {
+    trial_ = order.strategy.echoes();
+  }
   if (aims_ != nullptr) aims_->change(spec_);
   setting_ = {spec_.group().servers, spec_.network};
   if (aims_ == nullptr && order.strategy.answers_after_start()) draw_network();
+}
+
+void GuidedRun::change_workload() {
+  workload_ = order_.strategy.workload(scenario_, order_.registry);
+  if (workload_.empty()) return;
+  PreparedRun changed = with_settings(scenario_, workload_, order_.registry);
+  changed.scenario.drawn = with_readers(std::move(scenario_.drawn));
+  scenario_ = std::move(changed.scenario);
+  spec_ = std::move(changed.spec);
+}
+
+std::vector<std::string> GuidedRun::settings() const {
+  std::vector<std::string> out = workload_;
+  if (aims_ == nullptr) return out;
+  for (std::string& setting : aims_->settings()) out.push_back(std::move(setting));
+  return out;
 }
 
 void GuidedRun::add_listeners(RunSpec& spec) {
@@ -60,19 +104,26 @@ JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   if (aims_ != nullptr && note) {
     for (const auto& [site, value] : aims_->switched_off()) note(site, value);
   }
-  Steering steering{&guide, order_.strategy.wants_deliveries(), aims_ != nullptr};
+  if (!echoes_.empty()) guide.set_answers(echoes_);
+  Steering steering{&guide, order_.strategy.wants_deliveries() || is_trial(), aims_ != nullptr};
   steering.add_listeners = [this](RunSpec& spec) { add_listeners(spec); };
-  steering.on_start = [this](World& world) {
+  steering.on_start = [&](World& world) {
     setting_.started_network = &world.network();
-    if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
+    if (is_trial())
+      guide.set_observer([this, &world](const auto& event) { trial_->observe(event, world); });
+    if (!order_.strategy.answers_after_start() && echoes_.empty())
+      world.choices().set_strategy(nullptr);
     // The overrides of aims serve only to sample the swarm.
     if (aims_ != nullptr && scenario_.overrides.empty()) world.choices().set_overrides(nullptr);
   };
   Overrides skips;
   const Guide::Note on_skip =
       note_skip ? note_skip : [&](const Site& site, uint64_t value) { skips[site] = value; };
-  if (aims_ != nullptr) {
-    steering.before_step = [&](World& world) { aims_->before_step(world, on_skip); };
+  if (aims_ != nullptr || is_trial()) {
+    steering.before_step = [&](World& world) {
+      if (aims_ != nullptr) aims_->before_step(world, on_skip);
+      if (is_trial()) trial_->before_step(world, note);
+    };
   }
   StepKinds kinds(aims_ != nullptr ? aims_->step_listener() : nullptr);
   Evidence occurred;
@@ -105,27 +156,37 @@ void GuidedRun::draw_network() {
   draw_swarm(spec_.swarm, choices, setting_.network, disk, clocks, faults);
 }
 
-WatchedRun run_watched(const RunOrder& order, const RunWatch& watch) {
-  Overrides answered;
-  GuidedRun guided(order);
-  auto [result, summary] =
-      guided.run([&](const Site& site, uint64_t value) { answered[site] = value; }, {}, watch);
-  summary.answered = std::move(answered);
-  if (AimedFaults* aims = guided.aims()) {
-    aims->keep_fired(result);
-    summary.settings = aims->settings();
-  }
-  return {guided.scenario(), std::move(result), std::move(summary)};
+Overrides chosen_echoes(const RunOrder& order, const RunWatch& watch) {
+  RunWatch blind;
+  blind.stop = watch.stop;
+  GuidedRun trial(order);
+  trial.run({}, {}, blind);
+  return trial.echoes();
 }
 
-void write_choices(Value& tree, const PreparedRun& prepared, const RunSummary& run) {
+WatchedRun run_watched(const RunOrder& order, const RunWatch& watch) {
+  std::optional<GuidedRun> guided(std::in_place, order);
+  if (guided->is_trial()) guided.emplace(order, chosen_echoes(order, watch));
+  Overrides answered;
+  auto [result, summary] =
+      guided->run([&](const Site& site, uint64_t value) { answered[site] = value; }, {}, watch);
+  summary.answered = std::move(answered);
+  if (AimedFaults* aims = guided->aims()) aims->keep_fired(result);
+  summary.settings = guided->settings();
+  return {guided->scenario(), std::move(result), std::move(summary)};
+}
+
+void write_choices(Value& tree, const PreparedRun& prepared, const Registry& registry,
+                   const RunSummary& run) {
   apply_settings(tree, run.settings);
   Overrides overrides = run.answered;
   overrides.insert(prepared.scenario.overrides.begin(), prepared.scenario.overrides.end());
-  if (!overrides.empty()) {
-    const SiteNames names(make_cast(prepared.spec));
-    tree.set("overrides", write_overrides(overrides, names));
-  }
+  if (overrides.empty()) return;
+  const SiteNames names(
+      changes_clients(run)
+          ? make_cast(with_settings(prepared.scenario, run.settings, registry).spec)
+          : make_cast(prepared.spec));
+  tree.set("overrides", write_overrides(overrides, names));
 }
 
 Scenario with_choices(Scenario scenario, const Registry& registry, const RunSummary& run) {
@@ -135,9 +196,10 @@ Scenario with_choices(Scenario scenario, const Registry& registry, const RunSumm
   Value tree = with_known_inputs(prepared.scenario.tree);
   tree.erase("reach");  // it describes a campaign, and this is one run
   tree.set("seed", Value::string("0x" + hex64(run.seed())));
-  write_choices(tree, prepared, run);
+  write_choices(tree, prepared, registry, run);
   Scenario out = read_scenario(std::move(tree), scenario.source, registry);
   out.drawn = prepared.scenario.drawn;
+  if (changes_clients(run)) out.drawn = with_readers(std::move(out.drawn));
   return out;
 }
 

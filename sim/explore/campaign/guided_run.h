@@ -3,6 +3,7 @@
 
 #include "sim/explore/campaign/watched_run.h"
 #include "sim/explore/strategy/aimed_faults.h"
+#include "sim/explore/strategy/echoes.h"
 #include "sim/explore/strategy/guide.h"
 #include "sim/scenario/prepared_run.h"
 
@@ -10,13 +11,20 @@ namespace ordain {
 
 class GuidedRun {
  public:
-  explicit GuidedRun(const RunOrder& order);
+  // With the `echoes` of a trial run, this is its repetition.
+  explicit GuidedRun(const RunOrder& order, std::optional<Overrides> echoes = {});
   GuidedRun(const GuidedRun&) = delete;
 
   uint64_t seed() const { return start_.seed; }
   const Scenario& scenario() const { return scenario_; }
   AimedFaults* aims() const { return aims_; }  // null: the strategy adds no faults
   std::string tape() const { return start_.tape->rest(); }
+  // How the strategy has changed the seed's scenario so far, as `--set` options.
+  std::vector<std::string> settings() const;
+
+  // A trial run chooses echoes (echoes.h). No repro has its digest, so it must not be reported.
+  bool is_trial() const { return trial_ != nullptr; }
+  const Overrides& echoes() const { return trial_->choices(); }  // of a trial run
 
   // `note` is told of the strategy's answers, and `note_skip` of the aims that must not fire.
   // Call it only once.
@@ -24,6 +32,7 @@ class GuidedRun {
                 const RunWatch& watch = {});
 
  private:
+  void change_workload();
   void draw_network();
   void add_listeners(RunSpec& spec);
 
@@ -34,11 +43,18 @@ class GuidedRun {
   RunSpec spec_;
   CoverageLog log_;
   bool leaves_picks_ = false;
+  std::vector<std::string> workload_;
   AimedFaults* aims_ = nullptr;
+  Echoes* trial_ = nullptr;
+  Overrides echoes_;  // of a repetition
 };
 
-// Adds the strategy's faults and answers to the tree of the seed's prepared run.
-void write_choices(Value& tree, const PreparedRun& prepared, const RunSummary& run);
+// Makes the order's trial run, which ends at its first violation. Of `watch`, only `stop` applies.
+Overrides chosen_echoes(const RunOrder& order, const RunWatch& watch);
+
+// Adds the strategy's settings and answers to the tree of the seed's prepared run.
+void write_choices(Value& tree, const PreparedRun& prepared, const Registry& registry,
+                   const RunSummary& run);
 
 // Returns a scenario whose own seed repeats the run without its strategy.
 Scenario with_choices(Scenario scenario, const Registry& registry, const RunSummary& run);

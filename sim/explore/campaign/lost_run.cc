@@ -99,9 +99,9 @@ std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits l
     };
     GuidedRun guided(order);
     if (AimedFaults* aims = guided.aims()) {
-      aims->on_new_aim([&, aims] {
+      aims->on_new_aim([&] {
         out.number(kSettingsNote);
-        out.list(aims->settings(), [&](const std::string& setting) { out.text(setting); });
+        out.list(guided.settings(), [&](const std::string& setting) { out.text(setting); });
         save();
       });
     }

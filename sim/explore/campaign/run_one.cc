@@ -20,7 +20,7 @@ constexpr const char* kOtherDigest = "a second run had a different digest";
 
 // The same run without the strategy: same digest, or where the two come apart.
 void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summary) {
-  RunSpec spec = prepare_run(order.scenario, order.registry, guided.seed()).spec;
+  RunSpec spec = make_run_spec(guided.scenario(), order.registry);
   if (guided.aims() != nullptr) guided.aims()->change(spec);
   spec.overrides = overrides_with(spec, summary.answered);
   // Copies of one started program agree even if two starts of it do not.
@@ -47,14 +47,29 @@ bool may_defer_check(const RunOrder& order) {
          !order.registry.find(order.scenario.protocol)->runs_programs;
 }
 
+bool needs_choices(const RunOrder& order, const RunSummary& summary) {
+  return summary.verdict != Verdict::pass || order.always_verifies ||
+         order.index % kVerifyEach == kVerifyEach - 1;
+}
+
+// Returns the summary of a trial run (echoes.h) that passed, and need not be repeated.
+std::optional<RunSummary> passed_trial(GuidedRun& trial, const RunOrder& order) {
+  if (order.watch != nullptr) return std::nullopt;
+  std::optional<check::lin::DeferredCheck> deferred;
+  if (may_defer_check(order)) deferred.emplace();
+  RunSummary out = trial.run({}).summary;
+  if (needs_choices(order, out) || (deferred && !deferred->is_confirmed())) return std::nullopt;
+  return out;
+}
+
 // Returns the run's verified summary. If it defers the check of its history and that check does not
 // pass, it returns only the digest, and the run must be repeated.
-std::variant<RunSummary, Digest128> attempt_run(const RunOrder& order, bool defers_check) {
+std::variant<RunSummary, Digest128> attempt_run(GuidedRun& guided, const RunOrder& order,
+                                                bool defers_check) {
   std::vector<std::pair<Site, uint64_t>> answered;
   const Guide::Note note = [&](const Site& site, uint64_t value) {
     answered.emplace_back(site, value);
   };
-  GuidedRun guided(order);
   // A strategy that answers for each message repeats the few runs whose answers are needed. One
   // that aims gives few answers, and a second beginning would replace its aims.
   const bool repeats = order.strategy.answers_after_start() && guided.aims() == nullptr;
@@ -65,15 +80,12 @@ std::variant<RunSummary, Digest128> attempt_run(const RunOrder& order, bool defe
   if (deferred && !deferred->is_confirmed()) return judged.summary.digest;
   deferred.reset();
   RunSummary summary = std::move(judged.summary);
+  if (!needs_choices(order, summary)) return summary;
   const bool failed = summary.verdict != Verdict::pass;
-  if (!failed && !order.always_verifies && order.index % kVerifyEach != kVerifyEach - 1)
-    return summary;
   if (repeats) GuidedRun(order).run(note);  // the same beginning gives the same answers
   for (const auto& [site, value] : answered) summary.answered[site] = value;
-  if (AimedFaults* aims = guided.aims()) {
-    aims->keep_fired(judged.result);
-    summary.settings = aims->settings();
-  }
+  if (AimedFaults* aims = guided.aims()) aims->keep_fired(judged.result);
+  summary.settings = guided.settings();
   if (order.always_verifies || order.verifies_violation || summary.violations.empty())
     verify_run(guided, order, summary);
   if (order.entry != nullptr && (summary.has_choices() || order.needs_token) &&
@@ -90,9 +102,16 @@ std::variant<RunSummary, Digest128> attempt_run(const RunOrder& order, bool defe
 }  // namespace
 
 RunSummary run_one(const RunOrder& order) {
-  std::variant<RunSummary, Digest128> first = attempt_run(order, may_defer_check(order));
+  GuidedRun guided(order);
+  if (guided.is_trial()) {
+    if (std::optional<RunSummary> passed = passed_trial(guided, order)) return std::move(*passed);
+    GuidedRun repetition(order, chosen_echoes(order, order.watch ? *order.watch : RunWatch{}));
+    return std::get<RunSummary>(attempt_run(repetition, order, false));
+  }
+  std::variant<RunSummary, Digest128> first = attempt_run(guided, order, may_defer_check(order));
   if (RunSummary* summary = std::get_if<RunSummary>(&first)) return std::move(*summary);
-  RunSummary out = std::get<RunSummary>(attempt_run(order, false));
+  GuidedRun second(order);
+  RunSummary out = std::get<RunSummary>(attempt_run(second, order, false));
   // Only a violation ends a run earlier. Otherwise a nondeterministic failure would be lost.
   if (out.violations.empty() && out.digest != std::get<Digest128>(first) &&
       out.divergence.empty()) {
@@ -111,8 +130,7 @@ std::string token_of_run(const RunOrder& order, const std::optional<WorkerLimits
 uint64_t seed_of_run(const RunOrder& order) { return GuidedRun(order).seed(); }
 
 std::vector<std::string> settings_of_run(const RunOrder& order) {
-  const GuidedRun guided(order);
-  return guided.aims() != nullptr ? guided.aims()->settings() : std::vector<std::string>{};
+  return GuidedRun(order).settings();
 }
 
 void note_answers(const RunOrder& order, const std::function<void(const Site&, uint64_t)>& note) {
@@ -128,7 +146,7 @@ Value make_campaign_repro(const Scenario& original, const Registry& registry,
   const PreparedRun prepared = prepare_run(as_run, registry, summary.seed());
   const Scenario& scenario = prepared.scenario;
   Value tree = make_repro(scenario, result_of(summary), fingerprint);
-  write_choices(tree, prepared, summary);
+  write_choices(tree, prepared, registry, summary);
   Value& repro = *tree.find("repro");
   if (!summary.engine.empty()) repro.set("engine", Value::string(summary.engine));
   if (!is_lost(summary)) return tree;

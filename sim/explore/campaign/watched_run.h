@@ -12,7 +12,7 @@ struct WatchedRun {
   RunSummary summary;  // suffices for make_campaign_repro, even if the run passed
 };
 
-// Unlike run_one, this never repeats the run.
+// Unlike run_one, this does not verify the run. `watch` does not see a trial run (echoes.h).
 WatchedRun run_watched(const RunOrder& order, const RunWatch& watch);
 
 }  // namespace ordain

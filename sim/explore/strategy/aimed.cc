@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/explore/strategy/step_aims.h"
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/default_ranges.h"
 #include "sim/scenario/drawn_nodes.h"
 #include "sim/scenario/time_scales.h"
 
@@ -22,6 +24,9 @@ constexpr uint64_t kMostReports = 1'000'000;
 constexpr uint64_t kSmallClusters = 60, kLateCopies = 60, kHarshestSettings = 50;
 constexpr uint64_t kShortRuns = 40, kShortRunsOfLargerClusters = 75;
 constexpr uint64_t kShortRunsForProgress = 20, kLosslessRuns = 40, kDriftingRuns = 60;
+constexpr uint64_t kEchoesAmongLateCopies = 30, kReadingClients = 10;
+// Most bugs show in a campaign's first runs, whose counterexamples are simpler without these two.
+constexpr uint64_t kFirstRunWithEchoesOrReaders = 16;
 // Among the kinds that draw_swarm() enables:
 constexpr std::array<uint32_t, 4> kLossyKinds{1, 3, 4, 7};
 constexpr uint32_t kDriftKind = 23;
@@ -218,20 +223,45 @@ class AimDrawer {
 
 }  // namespace
 
+// The tape has 0 for a usual run, 10 for a plain one, and otherwise 11 and the two additions. A
+// token of an engine without them ends before the second 1.
+void Aimed::choose_kind_of_run(const RunStart& start) {
+  const bool is_plain = plain_every_ != 0 && start.index % plain_every_ == 0;
+  const Scenario* scenario = start.scenario;
+  const bool may_add = !is_plain && start.index >= kFirstRunWithEchoesOrReaders &&
+                       scenario != nullptr && !scenario->story && scenario->overrides.empty() &&
+                       !scenario->rules().has(quirk::no_echoes_or_readers) &&
+                       !start.campaign_rules.has(quirk::no_echoes_or_readers);
+  AimDice dice(derive_key(key_, 9));
+  const bool echoes = may_add && dice.percent(kEchoesAmongLateCopies);
+  const bool readers = may_add && dice.percent(kReadingClients);
+  const bool is_unusual = tape_->flag(is_plain || echoes || readers);
+  const bool adds = is_unusual && tape_->flag(!is_plain);
+  plain_ = is_unusual && !adds;
+  wants_echoes_ = adds && tape_->flag(echoes);
+  wants_readers_ = adds && tape_->flag(readers);
+}
+
 void Aimed::begin(RunStart& start) {
   key_ = derive_key(mix64(start.seed), name_tag("aimed"));
   tape_ = start.tape;
-  plain_ = tape_->flag(plain_every_ != 0 && start.index % plain_every_ == 0);
+  choose_kind_of_run(start);
   divisor_ = 1;
   harshest_ = favours_progress_ = lossless_ = drifts_ = false;
   faults_.reset();
   copies_.reset();
+  echoes_.reset();
   setting_ = start.setting;
   undrawn_ = start.scenario;
   if (!plain_ && start.scenario != nullptr &&
       AimDice(derive_key(key_, 5)).percent(kSmallClusters)) {
     start.seed = seed_of_small_cluster(*start.scenario, start.seed);
   }
+}
+
+std::vector<std::string> Aimed::workload(const Scenario& scenario, const Registry& registry) const {
+  if (!wants_readers_ || undrawn_ == nullptr) return {};
+  return default_swarm::reading_clients(*undrawn_, scenario, registry);
 }
 
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
@@ -252,8 +282,12 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   // Steady losses keep a cluster from its rarer states, whereas drift costs no progress.
   lossless_ = favours_progress_ && dice.percent(kLosslessRuns);
   drifts_ = favours_progress_ && dice.percent(kDriftingRuns);
-  if (dice.percent(kLateCopies) && LateCopies::are_possible(scenario)) {
-    copies_.emplace(scenario.swarm, derive_key(key_, 6));
+  const CopyTiming timing =
+      wants_echoes_ && favours_progress_ ? CopyTiming::aimed : CopyTiming::sampled;
+  if (dice.percent(kLateCopies) && LateCopies::are_possible(scenario, timing)) {
+    copies_.emplace(scenario.swarm, derive_key(key_, 6), timing);
+    if (timing == CopyTiming::aimed)
+      echoes_.emplace(derive_key(key_, 10), LateCopies::tail_between_servers(scenario));
   }
   AimPlan plan{
       fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, scenario.duration};
@@ -305,7 +339,7 @@ bool Aimed::is_enabled(const FaultSource& source, const Scenario& scenario) cons
 bool Aimed::answer(const Site& site, uint64_t bound, uint64_t& value) {
   if (plain_) return false;
   if (site.stream == Stream::link) {
-    const Network* network = copies_ ? setting_->started_network : nullptr;
+    const Network* network = answers_after_start() ? setting_->started_network : nullptr;
     return network != nullptr && copies_->answer(site, *network, value);
   }
   if (site.stream == Stream::clock && (harshest_ || drifts_) && bound > 2) {

@@ -9,12 +9,14 @@
 //
 // Runs also differ in their length, the size of their cluster, how many of the swarm's kinds of
 // fault they enable and how harshly, and in late copies of messages (late_copies.h). These
-// variations need no facts.
+// variations need no facts. Some runs aim their late copies at facts (echoes.h), and some have
+// clients that keep reading during an outage (default_ranges.h).
 #pragma once
 
 #include <optional>
 
 #include "sim/explore/strategy/aimed_faults.h"
+#include "sim/explore/strategy/echoes.h"
 #include "sim/explore/strategy/late_copies.h"
 #include "sim/explore/strategy/strategy.h"
 
@@ -28,11 +30,15 @@ class Aimed final : public SearchStrategy {
   void begin(RunStart& start) override;
   AimedFaults* aim(const Scenario& scenario, const Registry& registry) override;
   bool answer(const Site& site, uint64_t bound, uint64_t& value) override;
-  bool answers_after_start() const override { return copies_.has_value(); }
+  bool answers_after_start() const override { return copies_ && !echoes_; }
+  std::vector<std::string> workload(const Scenario& scenario,
+                                    const Registry& registry) const override;
+  Echoes* echoes() override { return echoes_ ? &*echoes_ : nullptr; }
   void learn(const Learned& learned) override;
   std::vector<uint64_t> plan() const override;
 
  private:
+  void choose_kind_of_run(const RunStart& start);
   bool answer_swarm(const Site& site, uint64_t bound, uint64_t& value) const;
   bool enables(uint32_t kind, bool drawn) const;
   bool is_enabled(const FaultSource& source, const Scenario& scenario) const;
@@ -43,6 +49,7 @@ class Aimed final : public SearchStrategy {
   uint64_t key_ = 0;
   std::shared_ptr<StrategyTape> tape_ = std::make_shared<StrategyTape>();
   bool plain_ = false;
+  bool wants_echoes_ = false, wants_readers_ = false;
   int64_t divisor_ = 1;            // of its duration
   bool harshest_ = false;          // the swarm's settings are at the ends of their ranges
   bool favours_progress_ = false;  // false for programs, and under the rules of older engines
@@ -51,6 +58,7 @@ class Aimed final : public SearchStrategy {
   const RunSetting* setting_ = nullptr;
   std::optional<AimedFaults> faults_;
   std::optional<LateCopies> copies_;
+  std::optional<Echoes> echoes_;  // they take the place of the copies that `copies_` would sample
   const Scenario* undrawn_ = nullptr;  // as it was before the swarm's draw
   bool is_long_ = false;
 };

@@ -25,6 +25,12 @@ class Guide final : public Strategy {
   void leave_picks() { leaves_picks_ = true; }
   // Told of each answer that differs from the generator's.
   void set_note(Note note) { note_ = std::move(note); }
+  // These answers precede the strategy's. They must outlive this object.
+  void set_answers(const Overrides& answers) { answers_ = &answers; }
+  // Is shown each event of the trace that it follows.
+  void set_observer(std::function<void(const TraceEvent&)> observer) {
+    observer_ = std::move(observer);
+  }
 
   // The trace of the run, which is recorded, for a strategy that wants to know of deliveries.
   void follow(Trace& trace) { trace_ = &trace; }
@@ -41,7 +47,7 @@ class Guide final : public Strategy {
     catch_up();
     if (fixed_ && fixed_->count(site) > 0) return false;
     uint64_t answer = value;
-    if (!search_.answer(site, bound, answer)) return false;
+    if (!is_given(site, answer) && !search_.answer(site, bound, answer)) return false;
     if (leaves_picks_ && site.stream == Stream::node) return false;
     if (bound != 0 && answer >= bound) answer = bound - 1;
     if (note_ && answer != value) note_(site, answer);
@@ -50,11 +56,19 @@ class Guide final : public Strategy {
   }
 
  private:
+  bool is_given(const Site& site, uint64_t& value) const {
+    if (answers_ == nullptr) return false;
+    const auto given = answers_->find(site);
+    if (given != answers_->end()) value = given->second;
+    return given != answers_->end();
+  }
+
   void catch_up() {
     if (trace_ == nullptr) return;
     for (; seen_ < trace_->events().size(); ++seen_) {
       const TraceEvent& event = trace_->events()[seen_];
       if (event.kind == EventKind::deliver) search_.delivered(event.peer, event.node, event.a);
+      if (observer_) observer_(event);
     }
   }
 
@@ -62,6 +76,8 @@ class Guide final : public Strategy {
   std::shared_ptr<const Overrides> fixed_;
   CoverageLog& coverage_;
   Note note_;
+  const Overrides* answers_ = nullptr;
+  std::function<void(const TraceEvent&)> observer_;
   bool leaves_picks_ = false;
   Trace* trace_ = nullptr;
   size_t seen_ = 0;

@@ -9,13 +9,20 @@
 
 namespace ordain {
 
+// Whether answer() samples the copies' delays, or they are aimed at facts (echoes.h).
+enum class CopyTiming : uint8_t { sampled, aimed };
+
 class LateCopies {
  public:
   // Whether the scenario or its swarm has both duplicates and a long tail.
-  static bool are_possible(const Scenario& scenario);
+  static bool are_possible(const Scenario& scenario, CopyTiming timing);
+  // Returns the longest delay that the scenario allows between servers at any time, or 0. A rule
+  // whose faults overlap may fire at any time (fault_source.h).
+  static Duration tail_between_servers(const Scenario& scenario);
 
   // `swarm` outlives this object.
-  LateCopies(const SwarmSpec& swarm, uint64_t key) : swarm_(&swarm), key_(key) {}
+  LateCopies(const SwarmSpec& swarm, uint64_t key, CopyTiming timing)
+      : swarm_(&swarm), key_(key), timing_(timing) {}
 
   // Whether this kind of the swarm provides the duplicates or the tail.
   bool need(uint32_t kind) const;
@@ -25,6 +32,7 @@ class LateCopies {
  private:
   const SwarmSpec* swarm_;
   uint64_t key_;
+  CopyTiming timing_;
   uint64_t added_ = 0;  // copies
 };
 

@@ -7,12 +7,6 @@
 namespace ordain {
 namespace {
 
-uint64_t payload_tag(const Payload& payload) {
-  const MessageType* type = payload.type();
-  if (type == nullptr) return 0;
-  return type->name_of != nullptr ? name_tag(payload.name()) : type->tag;
-}
-
 // An adapted library declares nothing. It gets a timer and a pick even if it needs neither.
 bool has_declarations(const NodeTable& table) {
   return table.message_shapes().data() != kMessageShapes<void>.data();
@@ -32,6 +26,12 @@ void count_picks(World& world, NodeId node, Evidence& out) {
 }
 
 }  // namespace
+
+uint64_t payload_tag(const Payload& payload) {
+  const MessageType* type = payload.type();
+  if (type == nullptr) return 0;
+  return type->name_of != nullptr ? name_tag(payload.name()) : type->tag;
+}
 
 uint64_t write_tag(const Effect& write) {
   return payload_tag(write.payload) + (uint64_t{write.name} << 8) +

@@ -46,6 +46,8 @@ class StepKinds final : public StepObserver {
   uint64_t steps_ = 0;
 };
 
+// Is equal for two messages or records of the same type.
+uint64_t payload_tag(const Payload& payload);
 // Is equal for two writes of the same operation, area and type.
 uint64_t write_tag(const Effect& write);
 

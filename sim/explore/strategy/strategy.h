@@ -1,7 +1,8 @@
 // A search strategy: who answers the choices of a campaign's runs in place of the generator.
 //
 //   begin(start)        a run begins
-//   aim(scenario, ...)  its settings are drawn, and the strategy may add faults to it
+//   workload(...)       its settings are drawn, and the strategy may change its clients
+//   aim(scenario, ...)  the strategy may add faults to it
 //   answer(site, ...)   one of its choices is to be made (from sim/core/choice.h)
 //   learn(learned)      what came of a run, told in the order of the campaign's runs
 //
@@ -23,6 +24,7 @@
 namespace ordain {
 
 class AimedFaults;
+class Echoes;
 class Network;
 class Registry;
 struct Scenario;
@@ -43,6 +45,7 @@ struct RunStart {
   const Scenario* scenario = nullptr;   // before its ranges are drawn
   // Every use of `index` or of learned state must pass through it, in begin() or aim().
   std::shared_ptr<StrategyTape> tape = std::make_shared<StrategyTape>();
+  EngineRules campaign_rules{};  // of the engine that began the campaign; needs the tape too
 };
 
 // An abstract state of the cluster that a run has come through (coverage.h), and how many of the
@@ -81,6 +84,13 @@ class SearchStrategy : public Strategy {
   }
   // If false, it is asked only until the nodes have started, and the run is faster.
   virtual bool answers_after_start() const { return true; }
+  // Returns how it changes the clients of the run begun last, as `--set` options.
+  virtual std::vector<std::string> workload(const Scenario& /*scenario*/,
+                                            const Registry& /*registry*/) const {
+    return {};
+  }
+  // Returns what chooses that run's echoes (echoes.h), or null. It is valid as long as aim()'s.
+  virtual Echoes* echoes() { return nullptr; }
 };
 
 struct StrategyEntry {

@@ -1,0 +1,173 @@
+// What a campaign adds to some runs: echoes (echoes.h) and reading clients (default_ranges.h).
+#include <gtest/gtest.h>
+
+#include <map>
+#include <span>
+#include <tuple>
+
+#include "protocols/builtin.h"
+#include "sim/explore/campaign/guided_run.h"
+#include "sim/explore/campaign/seed_token.h"
+
+namespace ordain {
+namespace {
+
+constexpr uint64_t kFirstRunWithAdditions = 16;
+
+Scenario raft_under(const std::string& swarm, std::vector<std::string> settings = {}) {
+  settings.insert(settings.begin(), "/swarm=" + swarm);
+  return load_scenario(R"({"name": "t", "protocol": "raft", "nodes": 3, "duration": "1s"})",
+                       "t.json", builtin_registry(), settings);
+}
+
+// Its links duplicate, and delay a message by at most 400 ms.
+Scenario raft_with_tail(std::vector<std::string> settings = {}) {
+  settings.insert(settings.begin(), {R"(/clients={"count": 1, "operations": 5})",
+                                     R"(/network={"duplicate": "1%", "delay": {"bimodal":
+                      {"fast": ["1ms", "5ms"], "slow": ["50ms", "400ms"], "ratio": "1%"}}})"});
+  return raft_under(R"({"faults": [{"every": ["200ms", "500ms"], "crash": "leader", "for": "50ms"},
+      {"every": ["200ms", "500ms"], "hold": {"from": "any", "to": "all"}, "for": "50ms"}]})",
+                    settings);
+}
+
+class DefaultRuns {
+ public:
+  explicit DefaultRuns(Scenario scenario, EngineRules rules = {})
+      : scenario_(std::move(scenario)), rules_(rules) {}
+
+  RunOrder order(uint64_t index) const {
+    RunOrder out{scenario_, builtin_registry(), *strategy_, index, index + 1};
+    out.entry = strategies().data();
+    out.campaign_rules = rules_;
+    return out;
+  }
+  // These two return the indexes among the first 100 runs.
+  std::vector<uint64_t> with_echoes() const {
+    return select([](const GuidedRun& run) { return run.is_trial(); });
+  }
+  std::vector<uint64_t> with_readers() const {
+    return select([](const GuidedRun& run) {
+      return run.scenario().tree.at_pointer("/clients/attempts") != nullptr &&
+             run.scenario().tree.at_pointer("/clients/attempts")->text == "1";
+    });
+  }
+
+  // Returns the run's trace, after checking that its token and its repro give the same run.
+  std::vector<TraceEvent> replayed(uint64_t index) const {
+    RunOrder verified = order(index);
+    verified.always_verifies = true;
+    const RunSummary counted = run_one(verified);
+    EXPECT_TRUE(counted.verified) << counted.divergence;
+    const TokenRun token(scenario_, builtin_registry(),
+                         read_seed_token(token_of_run(order(index), {})));
+    const Scenario saved =
+        load_scenario(write_scenario(token.scenario().tree), "saved.json", builtin_registry());
+    RunOptions traced;
+    traced.record_trace = true;
+    RunResult result = prepare_run(saved, builtin_registry()).run(traced);
+    EXPECT_EQ(result.digest, counted.digest) << "run " << index;
+    return std::move(result.trace);
+  }
+
+ private:
+  std::vector<uint64_t> select(const std::function<bool(const GuidedRun&)>& has) const {
+    std::vector<uint64_t> out;
+    for (uint64_t index = 0; index < 100; ++index) {
+      const RunOrder ordered = order(index);
+      if (has(GuidedRun(ordered))) out.push_back(index);
+    }
+    return out;
+  }
+
+  Scenario scenario_;
+  EngineRules rules_;
+  std::unique_ptr<SearchStrategy> strategy_ = strategies().front().make();
+};
+
+TEST(Echoes, AreOldMessagesThatFollowAFactOrARequestWithinTheLimitsOfTheirLink) {
+  const DefaultRuns runs(raft_with_tail());
+  const std::vector<uint64_t> indexes = runs.with_echoes();
+  ASSERT_GE(indexes.size(), 5U);
+  EXPECT_GE(indexes.front(), kFirstRunWithAdditions);
+  uint64_t echoes = 0;
+  for (const uint64_t index : std::span(indexes).first(5)) {
+    std::map<NodeId, Time> latest_occasion;
+    std::map<std::tuple<NodeId, NodeId, uint64_t>, Time> sent;
+    for (const TraceEvent& event : runs.replayed(index)) {
+      if (event.kind == EventKind::fact || event.kind == EventKind::send)
+        latest_occasion[event.node] = event.time;
+      if (event.kind == EventKind::send) sent[{event.node, event.peer, event.a}] = event.time;
+      if (event.kind == EventKind::duplicate) {
+        EXPECT_LE(event.b, 400'000'000U);
+      }
+      if (event.kind != EventKind::deliver || event.b == 0) continue;
+      const bool is_old =
+          event.time - sent.at({event.peer, event.node, event.a}) > milliseconds(50);
+      if (is_old && event.time - latest_occasion[event.node] <= microseconds(10)) ++echoes;
+    }
+  }
+  EXPECT_GE(echoes, 10U);
+}
+
+TEST(Echoes, NeedALinkThatDuplicatesAndReorders) {
+  EXPECT_TRUE(DefaultRuns(raft_with_tail({"/network/duplicate=0%"})).with_echoes().empty());
+  EXPECT_TRUE(DefaultRuns(raft_with_tail({"/network/delay=5ms"})).with_echoes().empty());
+  for (const char* without : {"duplication", "long_delays"}) {
+    const std::string swarm =
+        R"({"base": "default", "without": [")" + std::string(without) + "\"]}";
+    EXPECT_TRUE(DefaultRuns(raft_under(swarm)).with_echoes().empty()) << without;
+  }
+  const DefaultRuns fifo(raft_with_tail({"/network/fifo=true"}));
+  const RunOrder order = fifo.order(fifo.with_echoes().at(0));
+  GuidedRun trial(order);
+  trial.run({});
+  EXPECT_TRUE(trial.echoes().empty());
+}
+
+TEST(ReadingClients, KeepReadingFromAnIsolatedServer) {
+  const DefaultRuns runs(raft_under(R"({"base": "default", "only": ["duplicate"]})",
+                                    {"/nodes=5", R"(/faults=[{"at": "500ms", "partition":
+                                     {"one_way": {"from": "n5", "to": "all"}}}])"}));
+  const std::vector<uint64_t> indexes = runs.with_readers();
+  ASSERT_FALSE(indexes.empty());
+  EXPECT_GE(indexes.front(), kFirstRunWithAdditions);
+  std::map<NodeId, Time> latest_request;  // by server
+  Duration longest_gap;
+  for (const TraceEvent& event : runs.replayed(indexes.front())) {
+    if (event.kind != EventKind::send || event.payload.name() != "Request") continue;
+    longest_gap = std::max(longest_gap, event.time - latest_request[event.peer]);
+    latest_request[event.peer] = event.time;
+  }
+  ASSERT_EQ(latest_request.size(), 5U);
+  for (const auto& [server, time] : latest_request) EXPECT_GT(time, Time{} + milliseconds(900));
+  EXPECT_LT(longest_gap, milliseconds(100));
+}
+
+TEST(ReadingClients, LeaveWhatTheScenarioHasChosen) {
+  for (const char* chosen : {"/clients/reads=10%", "/clients/timeout=1s", "/clients/sticky=true",
+                             R"(/swarm/without=["workloads"])", "/clients/workload=lock"}) {
+    EXPECT_TRUE(DefaultRuns(raft_under(R"({"base": "default"})", {chosen})).with_readers().empty())
+        << chosen;
+  }
+  EXPECT_TRUE(DefaultRuns(raft_with_tail()).with_readers().empty());  // it has its own swarm
+  const DefaultRuns runs(raft_under("default", {R"(/clients={"count": 2, "keys": 3})"}));
+  const RunOrder order = runs.order(runs.with_readers().at(0));
+  const GuidedRun run(order);
+  EXPECT_EQ(run.scenario().group().plan.clients, 2U);
+  EXPECT_EQ(run.scenario().tree.at_pointer("/clients/keys")->text, "3");
+}
+
+TEST(EchoesAndReaders, AreLeftOutOfOldCampaignsAndStories) {
+  const DefaultRuns usual(raft_under("default"));
+  EXPECT_FALSE(usual.with_echoes().empty());
+  EXPECT_FALSE(usual.with_readers().empty());
+  const auto has_neither = [](const DefaultRuns& runs) {
+    return runs.with_echoes().empty() && runs.with_readers().empty();
+  };
+  EXPECT_TRUE(has_neither(DefaultRuns(raft_under("default"), EngineRules::of_engine("0.12"))));
+  EXPECT_TRUE(has_neither(DefaultRuns(raft_under("default", {R"(/fault_semantics="0.12")"}))));
+  EXPECT_TRUE(has_neither(DefaultRuns(raft_under("default", {R"(/events=[{"put": {"x": 1}}])"}))));
+}
+
+}  // namespace
+}  // namespace ordain
