@@ -121,7 +121,10 @@ TEST(Swarms, HaveVeryLateMessages) {
   const std::vector<std::string> files = swarm_files();
   EXPECT_GE(files.size(), 32u);
   for (const std::string& file : files) {
-    const std::vector<FaultRule> rules = test::load(file).swarm.rules;
+    const Scenario swarm = test::load(file);
+    // The default swarm has the delays that its protocol tolerates (swarm_pairs_slow_test.cc).
+    if (swarm.unexpanded && swarm.unexpanded->at_pointer("/swarm/faults") == nullptr) continue;
+    const std::vector<FaultRule>& rules = swarm.swarm.rules;
     const std::filesystem::path path(file);
     const std::string name = (path.parent_path().filename() / path.stem()).string();
     EXPECT_NE(std::any_of(rules.begin(), rules.end(), delays_very_long), kExceptions.contains(name))
