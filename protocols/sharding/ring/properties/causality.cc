@@ -19,9 +19,15 @@ void Causality::on_operation(const OpRecord& record) {
   }
   if (op.phase != OpPhase::ok) return;
   std::vector<int64_t>& newest = acknowledged_[op.key];
-  if (any_covers(newest, op.value, op.key)) return;
-  std::erase_if(newest, [&](int64_t other) { return covers(op.value, other, op.key); });
-  newest.push_back(op.value);
+  const Write* write = find(op.value, op.key);
+  std::vector<int64_t> kept;
+  for (const int64_t value : newest) {
+    const Write* other = find(value, op.key);
+    if (covers(other, write)) return;
+    if (!covers(write, other)) kept.push_back(value);
+  }
+  kept.push_back(op.value);
+  newest = std::move(kept);
 }
 
 void Causality::found(NodeId client, uint64_t key, int64_t value) {
@@ -42,16 +48,29 @@ const Causality::Write* Causality::find(int64_t value, uint64_t key) const {
   return write != writes_.end() && write->first.first == value ? &write->second : nullptr;
 }
 
+std::vector<const Causality::Write*> Causality::find_all(const std::vector<int64_t>& values,
+                                                         uint64_t key) const {
+  std::vector<const Write*> out;
+  out.reserve(values.size());
+  for (const int64_t value : values) out.push_back(find(value, key));
+  return out;
+}
+
 bool Causality::covers(int64_t one, int64_t other, uint64_t key) const {
-  const Write* later = find(one, key);
-  const Write* earlier = find(other, key);
+  return covers(find(one, key), find(other, key));
+}
+
+bool Causality::covers(const Write* later, const Write* earlier) {
   return later != nullptr && earlier != nullptr &&
          later->clock.of(earlier->writer) >= earlier->count;
 }
 
 bool Causality::any_covers(const std::vector<int64_t>& some, int64_t other, uint64_t key) const {
-  return std::any_of(some.begin(), some.end(),
-                     [&](int64_t one) { return covers(one, other, key); });
+  const Write* earlier = find(other, key);
+  if (earlier == nullptr) return false;
+  return std::find(some.begin(), some.end(), other) != some.end() ||
+         std::any_of(some.begin(), some.end(),
+                     [&](int64_t one) { return covers(find(one, key), earlier); });
 }
 
 }  // namespace ordain::ring_store

@@ -32,7 +32,11 @@ class Causality {
     uint64_t count = 0;
     Clock clock;
   };
+  friend class SiblingsConcurrent;
+
+  static bool covers(const Write* later, const Write* earlier);
   const Write* find(int64_t value, uint64_t key) const;
+  std::vector<const Write*> find_all(const std::vector<int64_t>& values, uint64_t key) const;
   Writer writer(NodeId client) const;
 
   std::map<std::pair<int64_t, uint64_t>, Write> writes_;  // by value and key

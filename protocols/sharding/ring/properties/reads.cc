@@ -35,9 +35,12 @@ void SiblingsConcurrent::judge(const Reading& reading, const OpRecord& record, R
       return violated(name(), "a read returns " + text(one, key) + ", which was never written",
                       record, report, "invented");
   }
-  for (const int64_t one : reading.found) {
-    for (const int64_t other : reading.found) {
-      if (one == other || !causality.covers(one, other, key)) continue;
+  if (reading.found.size() < 2) return;
+  const auto writes = causality.find_all(reading.found, key);
+  for (size_t i = 0; i < writes.size(); ++i) {
+    for (size_t j = 0; j < writes.size(); ++j) {
+      const int64_t one = reading.found[i], other = reading.found[j];
+      if (one == other || !Causality::covers(writes[i], writes[j])) continue;
       return violated(name(),
                       "a read returns " + text(other, key) + " as a sibling of " +
                           std::to_string(one) + ", which had superseded it",
