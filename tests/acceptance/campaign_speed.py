@@ -2,10 +2,12 @@
 """Compares the CPU time of `fuzz SYSTEM --jobs 1` with that of a baseline program.
 
 Both programs run the same seeds at the same time, so that other load affects them equally. The
-geometric mean over the eight systems must not regress.
+geometric mean over the eight systems must not regress, nor may a campaign whose clients contend for
+one key. The aim for the latter is a third of the baseline's time.
 """
 import argparse
 import collections
+import json
 import os
 import pathlib
 import statistics
@@ -18,6 +20,9 @@ from regression import MOST_GROWTH, keeps_costs
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
 PLOTS = 45
 MOST_GROWTH_OF_STORIES = 1.1
+HOT_KEY = {"protocol": "raft", "nodes": 3, "swarm": "default",
+           "clients": {"count": 4, "keys": 1, "reads": "80%", "timeout": "50ms",
+                       "think": ["0ms", "30ms"], "operations": 1000}}
 
 
 def cpu_seconds(process, statuses):
@@ -51,11 +56,22 @@ def story_campaigns(baseline, folder):
     return out
 
 
-def measure(options, campaigns):
+def hot_key_growth(options, folder):
+    path = folder / "hot_key.json"
+    path.write_text(json.dumps(HOT_KEY), encoding="utf-8")
+    ratio = growth(options, ["fuzz", str(path)])
+    print(f"one hot key {ratio:.2f} (the aim is at most 0.33)")
+    return ratio
+
+
+def measure(options, campaigns, folder):
     ratios = {system: statistics.geometric_mean(growth(options, words) for words in commands)
               for system, commands in campaigns.items()}
     print(", ".join(f"{system} {ratio:.2f}" for system, ratio in ratios.items()))
-    return {"the geometric mean": statistics.geometric_mean(ratios.values())}
+    out = {"the geometric mean": statistics.geometric_mean(ratios.values())}
+    if not options.stories:
+        out["one hot key"] = hot_key_growth(options, folder)
+    return out
 
 
 def main():
@@ -66,11 +82,12 @@ def main():
     parser.add_argument("--stories", action="store_true", help="run generated stories instead")
     options = parser.parse_args()
     campaigns, most = {system: [["fuzz", system]] for system in SYSTEMS}, MOST_GROWTH
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
         if options.stories:
-            campaigns = story_campaigns(options.baseline, pathlib.Path(folder))
+            campaigns = story_campaigns(options.baseline, folder)
             most = MOST_GROWTH_OF_STORIES
-        return 0 if keeps_costs(lambda: measure(options, campaigns), most) else 1
+        return 0 if keeps_costs(lambda: measure(options, campaigns, folder), most) else 1
 
 
 if __name__ == "__main__":
