@@ -1,6 +1,15 @@
 #include "tools/cli/fuzz_notices.h"
 
+#include <utility>
+
 namespace ordain::cli {
+namespace {
+
+std::string seed_option_of(const RunSummary& run) {
+  return run.token.empty() ? std::to_string(run.seed()) : run.token;
+}
+
+}  // namespace
 
 std::string FailureNotices::violation_and_file(const api::SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
@@ -10,10 +19,14 @@ std::string FailureNotices::violation_and_file(const api::SavedFailure& saved) {
       announced_.try_emplace({saved.scenario, failure.first.index()}, fingerprint).first;
   if (run->second != fingerprint) return "";
   const bool is_new = !saved.repro.empty() && named_.insert(saved.repro).second;
-  return failure.violation.property + " is violated with seed " +
-         (failure.first.token.empty() ? std::to_string(failure.first.seed())
-                                      : failure.first.token) +
+  return failure.violation.property + " is violated with seed " + seed_option_of(failure.first) +
          "\n" + (is_new ? "  saved as " + saved.repro + "\n" : "");
+}
+
+std::string FailureNotices::first_storm(const api::SavedFailure& saved) {
+  const RunSummary& run = saved.failure.first;
+  if (!run.is_storm || std::exchange(has_shown_storm_, true)) return "";
+  return "found: a message storm with seed " + seed_option_of(run) + "\n";
 }
 
 std::string FailureNotices::while_searching(const api::SavedFailure& saved) {

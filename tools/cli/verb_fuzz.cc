@@ -125,10 +125,12 @@ api::FuzzOutcome FuzzVerb::run() const {
     options.repros.on_saved = [&](const api::SavedFailure& saved) {
       display.note(notices.before_reruns(saved));
     };
-    options.repros.on_found = [&](const api::SavedFailure& saved) {
-      if (!campaign.until_failure) display.note(notices.while_searching(saved));
-    };
   }
+  options.repros.on_found = [&](const api::SavedFailure& saved) {
+    std::string text = notices.first_storm(saved);
+    if (program.names_programs() && !campaign.until_failure) text += notices.while_searching(saved);
+    if (!text.empty() && !end.output.quiet) display.note(text);
+  };
   return api::fuzz_request(bound_registry(), paths, request, inputs, options, scope);
 }
 

@@ -15,6 +15,7 @@
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/scenario_track.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/time_limit.h"
@@ -71,6 +72,7 @@ class Campaign {
       Track& track = tracks_.emplace_back(tracks_.size(), each, *entry);
       track.system = system_range(scenarios, track.number);
       track.runs = runs_of_role(each.role, options.runs);
+      storms_.add_scenario(track.system, each.role);
     }
     if (!options.resume.empty()) open_resume_file(resume_head(scenarios, options));
     if (!options.report.empty()) open_report(shard_head(scenarios, options, block_size_));
@@ -147,6 +149,7 @@ class Campaign {
   SeriesRun make_run(const Track& track, uint64_t index) const;
   RunPlace workers_for(Track& track, const std::vector<uint64_t>& runs);
   void announce(Track& track, const Tally& tally) const;
+  void announce(Track& track, const RunSummary& summary) const;
   void note_run(Track& track, RunSummary& summary, bool record);
   void know(const BlockReport& block);
   void end_block(Track& track);
@@ -162,6 +165,7 @@ class Campaign {
   BlockSize block_size_ = BlockSize::many_runs;
   int64_t batch_began_ms_ = 0;
   std::vector<Track> tracks_;
+  StormCount storms_;
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
   std::string trouble_;
   uint64_t resumed_runs_ = 0;
@@ -242,6 +246,12 @@ void Campaign::announce(Track& track, const Tally& tally) const {
   }
 }
 
+void Campaign::announce(Track& track, const RunSummary& summary) const {
+  Tally alone(track.scenario);
+  alone.add(summary);
+  announce(track, alone);
+}
+
 // Returns the next runs that do not depend on each other. It skips the blocks of other shards, and
 // those that were run before.
 std::vector<uint64_t> Campaign::next_runs(const Track& track) const {
@@ -263,6 +273,11 @@ std::vector<uint64_t> Campaign::next_runs(const Track& track) const {
 }
 
 bool Campaign::is_done(const Track& track) const {
+  if (!storms_.is_empty()) {
+    const std::vector<uint64_t> runs = next_runs(track);
+    if (!runs.empty() && storms_.excludes(track.number, block_of(runs.front(), block_size_).number))
+      return true;
+  }
   if (track.done || !stops_early(track)) return track.done;
   for (size_t i = track.system.first; i < track.system.end; ++i) {
     if (has_violation(tracks_[i].tally.outcome())) return true;
@@ -329,9 +344,7 @@ RunPlace Campaign::workers_for(Track& track, const std::vector<uint64_t>& runs) 
   if (protocol(track).runs_programs) {  // a batch takes minutes, so each run is recorded at once
     how.on_arrival = [&](const RunSummary& summary) {
       remember(resume_, "");
-      Tally alone(track.scenario);
-      alone.add(summary);
-      announce(track, alone);
+      announce(track, summary);
     };
   }
   return in_workers(std::move(how));
@@ -353,6 +366,7 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     track.has_gap |= i != counted++;
     track.abandoned.erase(runs[i]);
     note_run(track, made.summary, !track.has_gap);
+    if (made.summary.is_storm) announce(track, made.summary);
   };
   series.is_done = [&] { return is_done(track); };
   series.is_closing = [&] { return limit_.has_ended(TimeLimit::Work::new_runs); };
@@ -388,13 +402,15 @@ void Campaign::know(const BlockReport& block) {
   note_hashes(block.program);
   track.tally.add(block.outcome);
   track.reported.insert(block.block);
+  storms_.add(track.number, block.block, block.outcome);
 }
 
 // The block is done, or as much of it as will be. One with a gap is reported only where nobody
 // knows how many runs there are to be.
 void Campaign::end_block(Track& track) {
+  const uint64_t number = block_of(track.next - 1, block_size_).number;
+  storms_.add(track.number, number, track.block.outcome());
   if (report_ && (!track.has_gap || options_.runs == 0)) {
-    const uint64_t number = block_of(track.next - 1, block_size_).number;
     const int64_t wall_ms = track.block_ms + elapsed_ms() - batch_began_ms_;
     remember(report_, encode_block({track.number, number, wall_ms, track.block.finish(),
                                     std::exchange(unsaved_hashes_, {})}));
@@ -428,6 +444,7 @@ void Campaign::note_run(Track& track, RunSummary& summary, bool record) {
     track.to_learn.clear();
   }
   track.done = (track.runs != 0 && track.next >= track.runs) ||
+               storms_in(track.block.outcome()) >= kMostStorms ||
                (stops_early(track) && ends_search(track.block.outcome()));
   if (track.done || track.next == block_of(index, block_size_).end) end_block(track);
 }

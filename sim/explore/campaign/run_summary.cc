@@ -241,6 +241,7 @@ std::string encode_summary(const RunSummary& summary) {
   for (const Violation& each : summary.violations) out.number(is_sanitizer_report(each) ? 1 : 0);
   write_story_account(out, summary.evidence.story);
   out.counts(summary.evidence.fault_kinds);
+  out.number(summary.is_storm ? 1 : 0);
   return out.take();
 }
 
@@ -284,6 +285,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   }
   read_story_account(in, out.evidence.story);
   if (!in.at_end()) out.evidence.fault_kinds = in.counts();
+  if (!in.at_end()) out.is_storm = in.number() != 0;
   return out;
 }
 

@@ -54,6 +54,9 @@ struct RunSummary {
   std::string undecided_signature{};  // empty for a lost run, and in older files
   bool can_shrink_undecided = false;
   LossContext loss_context = LossContext::none;
+  // It was given up for a message storm. Records before engine 0.13 lack this, so their storms do
+  // not end a campaign.
+  bool is_storm = false;
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }

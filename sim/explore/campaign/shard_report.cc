@@ -12,6 +12,7 @@
 #include "sim/explore/campaign/account_wire.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
+#include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/wire.h"
@@ -167,6 +168,9 @@ void Shards::add_in_order(const MergedCampaign& merged, SystemRange system,
   std::set<std::tuple<bool, uint64_t, size_t>> open;  // whether it runs last, run, scenario
   for (size_t i = system.first; i < system.end; ++i)
     open.emplace(merged.scenarios[i].role == ScenarioRole::mutant_scenario, 0, i);
+  StormCount storms;
+  for (size_t i = 0; i < system.end; ++i)
+    storms.add_scenario(system_range(merged.scenarios, i), merged.scenarios[i].role);
   bool is_violated = false;
   while (!open.empty()) {
     const auto [is_last, run, i] = open.extract(open.begin()).value();
@@ -176,10 +180,12 @@ void Shards::add_in_order(const MergedCampaign& merged, SystemRange system,
         (is_violated || ends_search(tallies[i].outcome())))
       continue;
     const Block block = block_of(run, merged.outcome.block_size);
+    if (storms.excludes(i, block.number)) continue;
     const auto found = blocks_.find({i, block.number});
     if (found == blocks_.end())
       missing({static_cast<uint32_t>((block.number + i) % of_), of_}, "has not finished");
     tallies[i].add(found->second);
+    storms.add(i, block.number, found->second);
     is_violated |= has_violation(found->second);
     open.emplace(is_last, block.end, i);
   }

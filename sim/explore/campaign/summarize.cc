@@ -165,6 +165,7 @@ RunSummary summarize(const Scenario& scenario, const RunResult& result, bool aim
   out.undecided_by = undecided_rule(result);
   if (result.verdict == Verdict::undecided) out.undecided_signature = undecided_signature(result);
   out.can_shrink_undecided = shrinkable_label(result).has_value();
+  out.is_storm = result.undecided_cause.kind == UndecidedKind::message_limit;
   out.violations = result.violations;
   out.digest = result.digest;
   out.counts = {result.events, result.struck.size(), result.operations.invoked,

@@ -4,7 +4,9 @@
 #include <set>
 #include <span>
 
+#include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/tally.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
@@ -23,6 +25,18 @@ void settle_system(std::span<ScenarioOutcome> outcomes) {
     each.reach_missed = false;
     each.as_expected = each.failures.empty();
   }
+}
+
+void note_storms(std::span<ScenarioOutcome> outcomes) {
+  uint64_t storms = 0;
+  ScenarioOutcome* last = nullptr;
+  for (ScenarioOutcome& each : outcomes) {
+    storms += storms_in(each);
+    if (storms_in(each) > 0) last = &each;
+  }
+  if (last == nullptr || storms < kMostStorms) return;
+  last->objections.push_back(
+      {VerdictRule::limits, "the campaign stopped after " + count(storms, "message storm")});
 }
 
 }  // namespace
@@ -48,8 +62,9 @@ uint64_t runs_of_role(ScenarioRole role, uint64_t main_runs) {
 
 void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
   for (const SystemRange& range : system_ranges(scenarios)) {
-    if (range.size() > 1)
-      settle_system(std::span(outcome.scenarios).subspan(range.first, range.size()));
+    const auto outcomes = std::span(outcome.scenarios).subspan(range.first, range.size());
+    if (range.size() > 1) settle_system(outcomes);
+    note_storms(outcomes);
   }
 }
 

@@ -174,3 +174,24 @@ case_run_at_a_limit_repeats() {
     [[ $(<stdout) != *'does not replay'* ]]
   done
 }
+
+# A message storm is announced, and three end all swarms, whatever the jobs, shards and restarts.
+case_storms_end_the_campaign() { # slow
+  . ./setup.sh
+  swarm swarm_all '"nodes": 5, "duration": "20s", "limits": {"messages": 1},
+    "network": {"delay": "60ms"}'
+  swarm swarm_joint '"nodes": 2, "duration": "430ms"'
+  fuzz 4 -j 1 --resume saved
+  ran 'raft=128 raft_all=[3-9]'
+  whole=$(runs)
+  holds "[f['count'] for f in r['failures']] == [3]"
+  grep -q 'stopped after 3 message storms' stdout
+  [ "$(grep -c '^found: a message storm with seed' stderr)" = 1 ]
+  fuzz 4 -j 1 --resume saved
+  ran "$whole"
+  fuzz 4 -j 2
+  ran "$whole"
+  for k in 0 1 1; do fuzz 0 --shard $k/2 --report reports/; done
+  exits 4 "$ORDAIN" merge reports --no-shrink --format json
+  ran "$whole"
+}
