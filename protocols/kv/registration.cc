@@ -4,11 +4,13 @@
 
 #include "protocols/kv/actions.h"
 #include "protocols/kv/bank.h"
+#include "protocols/kv/client.h"
 #include "protocols/kv/fencing.h"
 #include "protocols/kv/linearizable.h"
 #include "protocols/kv/operations_complete.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/scenario/disabled_timers.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/properties.h"
 
@@ -16,6 +18,18 @@ namespace ordain::kv {
 namespace {
 
 using ClientTable = Table<ClientConfig>;
+
+struct SharedClientTable final : ClientTable, DeclaresDisabledTimers {
+  explicit SharedClientTable(const ClientTable& table) : ClientTable(table) {}
+  std::vector<std::string_view> disabled_timers(const ClusterPlan& plan) const override {
+    if (client_config(plan).keep_alive.ns > 0) return {};
+    return {enum_name(ClientTimer::keep_alive)};
+  }
+};
+
+std::shared_ptr<const AnyTable> share(const ClientTable& table) {
+  return std::make_shared<const SharedClientTable>(table);
+}
 
 // Whether a client sends an operation again that was not answered. One without sessions must not:
 // it could be carried out twice.
@@ -107,14 +121,14 @@ WorkloadEntry kv_workload(bool on_machine) {
   ClientTable table("kv");
   with_keys(with_registers(table), "number of keys");
   if (on_machine) with_sessions(with_transactions(table));
-  return {"kv", "get, put and compare-and-set over a few keys", table.share(), register_actions()};
+  return {"kv", "get, put and compare-and-set over a few keys", share(table), register_actions()};
 }
 
 WorkloadEntry register_workload(bool on_machine) {
   ClientTable table("register");
   with_registers(table);
   if (on_machine) with_sessions(table);
-  return {"register", "read, write and compare-and-set of one register", table.share(),
+  return {"register", "read, write and compare-and-set of one register", share(table),
           register_actions()};
 }
 
@@ -129,14 +143,14 @@ WorkloadEntry lock_workload() {
              "time after which an unreleased lock expires, by the leaders' clocks; 0: never")
       .at_least(Duration{});
   with_sessions(with_keys(with_pace(table), "number of locks"));
-  return {"lock", "acquire a lock, write with its fencing token, and release it", table.share()};
+  return {"lock", "acquire a lock, write with its fencing token, and release it", share(table)};
 }
 
 WorkloadEntry queue_workload() {
   ClientTable table("queue");
   table.field("dequeues", &ClientConfig::reads, "fraction of operations that are dequeues");
   with_sessions(with_keys(with_pace(table), "number of queues"));
-  return {"queue", "enqueue and dequeue on FIFO queues", table.share()};
+  return {"queue", "enqueue and dequeue on FIFO queues", share(table)};
 }
 
 WorkloadEntry bank_workload(Retries retries) {
@@ -148,7 +162,7 @@ WorkloadEntry bank_workload(Retries retries) {
       .at_most(Transaction::kMaxParts);
   if (retries == Retries::yes) with_sessions(table);
   with_pace(table, retries);
-  return {"bank", "transfers between accounts, and audits of the total balance", table.share()};
+  return {"bank", "transfers between accounts, and audits of the total balance", share(table)};
 }
 
 std::vector<MutantEntry> machine_mutants(const std::string& folder, const std::string& divergence) {
@@ -185,7 +199,7 @@ std::vector<WorkloadEntry> transaction_workloads() {
       .at_most(Transaction::kMaxParts / 2);
   return {bank_workload(Retries::no),
           {"kv", "transactions over a few keys, in which every written value is unique",
-           table.share(), transaction_actions()}};
+           share(table), transaction_actions()}};
 }
 
 ClientConfig client_config(const ClusterPlan& plan) {

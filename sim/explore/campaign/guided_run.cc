@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/disabled_timers.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 
@@ -130,7 +131,11 @@ JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   const auto runs_programs = [](const GroupSpec& group) { return group.runs_programs(); };
   if (std::none_of(spec_.groups.begin(), spec_.groups.end(), runs_programs)) {
     steering.steps = &kinds;
-    steering.after_steps = [&](World& world) { occurred = kinds.evidence(world); };
+    steering.after_steps = [&](World& world) {
+      const ScenarioGroup& group = scenario_.groups.back();
+      const Protocol& protocol = *order_.registry.find(group.protocol);
+      occurred = kinds.evidence(world, disabled_client_timers(protocol, group.plan));
+    };
   }
   JudgedRun out = execute(scenario_, std::move(spec_), watch, steering);
   auto& [result, summary] = out;

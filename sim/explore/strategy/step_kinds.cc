@@ -1,5 +1,6 @@
 #include "sim/explore/strategy/step_kinds.h"
 
+#include "sim/base/strings.h"
 #include "sim/scenario/message_pattern.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/world.h"
@@ -91,7 +92,8 @@ uint32_t StepKinds::matches(const std::string& name, std::optional<uint32_t> aft
   return out;
 }
 
-Evidence StepKinds::evidence(World& world) const {
+Evidence StepKinds::evidence(World& world,
+                             const std::vector<std::string_view>& disabled_timers) const {
   Evidence out;
   out.runs_with_step_counts = 1;
   const NodeTable* previous = nullptr;
@@ -103,7 +105,10 @@ Evidence StepKinds::evidence(World& world) const {
     for (const MessageShape& shape : table.message_shapes()) {
       if (!shape.name.empty()) out.messages.emplace(shape.name, 0);
     }
-    for (std::string& name : timer_names(table)) out.timers.emplace(std::move(name), 0);
+    for (std::string& name : timer_names(table)) {
+      if (world.groups().is_server(node) || !is_listed(name, disabled_timers))
+        out.timers.emplace(std::move(name), 0);
+    }
   }
   for (const CountedKind& kind : kinds_) {
     if (kind.cause == HandlerStep::Cause::message) out.messages[kind.name] = 1;

@@ -35,8 +35,9 @@ class StepKinds final : public StepObserver {
   uint64_t steps() const { return steps_; }
   // Counts the steps so far that match a trigger.
   uint32_t matches(const std::string& name, std::optional<uint32_t> after_writes) const;
-  // Returns which of the world's messages, timers and picks have occurred.
-  Evidence evidence(World& world) const;
+  // Returns which of the world's messages, timers and picks have occurred. The clients'
+  // `disabled_timers` are left out unless they have.
+  Evidence evidence(World& world, const std::vector<std::string_view>& disabled_timers) const;
 
  private:
   Listener listener_;

@@ -26,6 +26,15 @@ case_never_occurred() {
   grep -q 'messages never received: ' stdout
 }
 
+# A timer of the bundled clients is expected to fire only if a setting enables it.
+case_disabled_timer_is_not_listed() {
+  fuzz=("$ORDAIN" fuzz raft/happy_path --runs 2 --jobs 1 --format json)
+  exits 0 "${fuzz[@]}"
+  holds "'keep_alive' not in str(r['scenarios'][0]['never_occurred'])"
+  exits 0 "${fuzz[@]}" --set /clients/keep_alive=1000s
+  holds "'keep_alive' in r['scenarios'][0]['never_occurred']['timers']"
+}
+
 # A campaign lists the messages that only its few long runs had.
 case_rarely_handled() {
   exits 0 "$ORDAIN" fuzz rare_long_runs.json --runs 400
