@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checker_time.h"
 #include "sim/check/lin/deferred_check.h"
+#include "sim/platform/line_counters.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
@@ -38,13 +39,14 @@ void suspend_alarm(bool suspends) {
 void leave_if_past_limit() {
   if (is_past_limit == 0) return;
   own_pulse->left_at_limit = true;
-  _exit(1);
+  leave_worker(*own_pulse, 1);
 }
 
 void publish_step(const RunPosition& position) {
   constexpr auto kOrder = std::memory_order_relaxed;
   own_pulse->steps.store(own_pulse->steps.load(kOrder) + 1, kOrder);
   own_pulse->position = position;
+  if (own_pulse->must_leave.load(kOrder)) leave_worker(*own_pulse, 0);
   leave_if_past_limit();
 }
 
@@ -67,6 +69,13 @@ void start_worker_alarm(Duration limit, WorkerPulse& pulse) {
 void stop_worker_alarm() {
   suspend_alarm(true);
   leave_if_past_limit();  // the signal may have disturbed the work
+}
+
+void leave_worker(WorkerPulse& pulse, int status) {
+  suspend_alarm(true);
+  pulse.is_leaving = true;
+  platform::save_line_counters();
+  _exit(status);
 }
 
 WorkResult slow_work(Duration limit, const WorkerPulse& pulse) {

@@ -25,6 +25,7 @@
 #include "sim/explore/campaign/worker_alarm.h"
 #include "sim/explore/campaign/worker_death.h"
 #include "sim/explore/campaign/worker_watch.h"
+#include "sim/platform/line_counters.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/run_ahead.h"
 
@@ -57,6 +58,18 @@ void write_all(int pipe, const std::string& bytes) {
     if (wrote < 0 && errno == EINTR) continue;
     if (wrote <= 0) _exit(1);  // the campaign is gone
     done += static_cast<size_t>(wrote);
+  }
+}
+
+// Gives a worker time to reach its next step, and to save its line counters there.
+void ask_to_leave(WorkerPulse& pulse, int answers) {
+  constexpr int kWaitsForStep = 2'000, kWaitsForSaving = 60'000;  // of a millisecond each
+  pulse.must_leave = true;
+  std::array<char, 65536> ignored{};
+  for (int waits = 0; waits < (pulse.is_leaving ? kWaitsForSaving : kWaitsForStep); ++waits) {
+    const ssize_t got = ::read(answers, ignored.data(), ignored.size());
+    if (got == 0) return;
+    if (got < 0) usleep(1000);
   }
 }
 
@@ -178,9 +191,10 @@ void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   worker.complaints = platform::make_anonymous_file();
   shared_->at[slot] = retry;
   shared_->pulses[slot].left_at_limit = false;
+  shared_->pulses[slot].is_leaving = false;
   shared_->handlers[slot] = {};
   worker.steps = shared_->pulses[slot].steps;
-  worker.pid = fork();
+  worker.pid = platform::fork_with_line_counters();
   if (worker.pid < 0) throw std::runtime_error("cannot start a worker process");
   if (worker.pid == 0) {
     close(pipe[0]);
@@ -209,7 +223,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   for (;;) {
     uint32_t number = shared_->at[worker.slot];
     if (number == kNone) number = take_number();
-    if (number == kNone) _exit(0);
+    if (number == kNone) leave_worker(shared_->pulses[worker.slot], 0);
     shared_->at[worker.slot] = number;
     start_worker_alarm(limits_.time, shared_->pulses[worker.slot]);
     WireWriter message;
@@ -224,7 +238,8 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
     stop_worker_alarm();
     write_all(pipe, message.take());
     shared_->at[worker.slot] = kNone;
-    if (repeats_crash) _exit(0);  // the next worker runs at full speed
+    // The next worker runs at full speed.
+    if (repeats_crash) leave_worker(shared_->pulses[worker.slot], 0);
   }
 }
 
@@ -354,6 +369,7 @@ void Pool::bury(Worker& worker) {
 
 void Pool::end(Worker& worker) {
   if (worker.pid <= 0) return;
+  if (platform::has_line_counters()) ask_to_leave(shared_->pulses[worker.slot], worker.answers);
   kill(worker.pid, SIGKILL);
   while (waitpid(worker.pid, nullptr, 0) < 0 && errno == EINTR) {
   }
