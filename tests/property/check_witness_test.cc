@@ -29,6 +29,21 @@ lin::Object whole(const History& history) {
   return out;
 }
 
+void add_unanswered(History& history, const char* f, const Value& argument) {
+  Operation& op = history.operations.emplace_back();
+  op.process = op.invoke = history.events++;
+  op.f = f;
+  op.argument = argument;
+}
+
+void add_read(History& history, int64_t result) {
+  add_unanswered(history, "read", Value());
+  Operation& op = history.operations.back();
+  op.outcome = Outcome::Ok;
+  op.result = Value(result);
+  op.complete = history.events++;
+}
+
 // Tries every sequence of distinct operations that begins with `order`.
 bool has_witness(const History& history, const Spec& spec, std::vector<uint32_t>& order) {
   if (lin::is_witness(history, whole(history).operations, order, spec)) return true;
@@ -60,17 +75,15 @@ TEST(CheckWitnessTest, SomeOrderIsValidExactlyIfTheHistoryIsLinearizable) {
 
 TEST(CheckWitnessTest, NoOperationTakesEffectTwiceOrAfterFailing) {
   History history;
-  history.events = 4;
-  history.operations = {
-      {.process = 1, .f = "add", .argument = Value(1), .invoke = 0},
-      {.f = "read", .result = Value(2), .outcome = Outcome::Ok, .invoke = 1, .complete = 3}};
+  add_unanswered(history, "add", Value(1));
+  add_read(history, 2);
   const std::unique_ptr<Spec> spec = make_spec(Model::Counter, Value());
   EXPECT_FALSE(lin::is_witness(history, {0, 1}, {0, 0, 1}, *spec));
   history.operations[1].result = Value(1);
   EXPECT_TRUE(lin::is_witness(history, {0, 1}, {0, 1}, *spec));
   EXPECT_FALSE(lin::is_witness(history, {1}, {0, 1}, *spec));
   history.operations[0].outcome = Outcome::Failed;
-  history.operations[0].complete = 2;
+  history.operations[0].complete = history.events++;
   EXPECT_FALSE(lin::is_witness(history, {0, 1}, {0, 1}, *spec));
 }
 
@@ -100,21 +113,10 @@ TEST(CheckWitnessTest, AChainOfUnansweredRetriesExplainsARead) {
   constexpr int64_t kValues = 30;
   History history;
   for (int copy = 0; copy < 100; ++copy) {  // more than the search has room for
-    for (int64_t from = 0; from < kValues; ++from) {
-      const Value pair = Value::vector({Value(from), Value((from + 1) % kValues)});
-      history.operations.push_back(
-          {.process = history.events, .f = "cas", .argument = pair, .invoke = history.events});
-      ++history.events;
-    }
+    for (int64_t from = 0; from < kValues; ++from)
+      add_unanswered(history, "cas", Value::vector({Value(from), Value((from + 1) % kValues)}));
   }
-  for (const int64_t value : {29, 3, 2, 17}) {
-    history.operations.push_back({.f = "read",
-                                  .result = Value(value),
-                                  .outcome = Outcome::Ok,
-                                  .invoke = history.events,
-                                  .complete = history.events + 1});
-    history.events += 2;
-  }
+  for (const int64_t value : {29, 3, 2, 17}) add_read(history, value);
   lin::Options options;
   options.initial = Value(0);
   EXPECT_EQ(lin::check(history, options).verdict, lin::Verdict::Linearizable);

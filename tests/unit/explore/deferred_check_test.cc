@@ -13,6 +13,7 @@
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/scenario/add_nodes.h"
 #include "tests/support/paths.h"
+#include "tests/support/process.h"
 #include "tests/support/samples.h"
 
 namespace ordain {
@@ -72,7 +73,8 @@ struct Reader {
     if (!ctx.config().has_budget) {  // the search has a choice, so it needs steps
       for (const OpPhase phase : {OpPhase::invoke, OpPhase::indeterminate}) {
         for (const uint64_t number : {8U, 9U})
-          ctx.operation({.phase = phase, .function = Function::write, .number = number});
+          ctx.operation(
+              {.phase = phase, .function = Function::write, .number = number, .body = {}});
       }
       return complete(Function::read, 0, ctx);
     }
@@ -81,7 +83,8 @@ struct Reader {
     complete(Function::read, is_stale ? 0 : 7, ctx);
   }
   void report(OpPhase phase, Function function, int64_t value, Ctx& ctx) const {
-    ctx.operation({.phase = phase, .function = function, .number = turn, .value = value});
+    ctx.operation(
+        {.phase = phase, .function = function, .number = turn, .value = value, .body = {}});
   }
   void complete(Function function, int64_t value, Ctx& ctx) const {
     report(OpPhase::invoke, function, value, ctx);
