@@ -25,6 +25,10 @@ it('leads from the index to a failure, which works by keyboard and on a phone', 
     expect(drawing).toContain('leader');
     expect(drawing).not.toMatch(/NaN|Infinity|undefined/);
   }
+  const roles = await page.locator('.chart .role, .chart .leader').evaluateAll(all =>
+    all.map(({textContent, attributes}) => [textContent, (attributes.getNamedItem('stroke') ?? attributes.getNamedItem('fill'))!.value]));
+  expect(Object.fromEntries(roles)).toEqual({leader: 'var(--t1)', follower: 'var(--t2)', candidate: 'var(--t3)'});
+  expect(await page.locator('.chart .name').allTextContents()).toContain('RequestVote');
   const current = () => page.locator('#log [aria-current]').allTextContents(), atFailure = await current();
   await page.locator('#witnesses').press('Home');
   expect(await current()).not.toEqual(atFailure);

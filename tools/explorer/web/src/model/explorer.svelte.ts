@@ -8,6 +8,7 @@ import type {Place} from './address';
 import {coalesced} from './coalesced';
 import {type CutSpan, loadCuts} from './cuts';
 import type {Details} from './details.svelte';
+import {DiagramView} from './diagram_view.svelte';
 import type {Scene} from './episode';
 import {type Advance, asFailed, Experiment, type Plan} from './experiment.svelte';
 import type {Family, NodeLook, Shown} from './family';
@@ -35,6 +36,7 @@ export class Explorer {
   readonly editor: Editor = new Editor(this);
   readonly zoom = new Zoom(this.focus);
   readonly logical = new ClockView();
+  readonly diagram = new DiagramView();
   lanes = $state.raw<Lanes>(new Map());
   cuts = $state.raw<CutSpan[]>([]);
   readonly family: Family<Picture> = $derived.by(() => this.familyOf(this.focus.run?.opened.protocol ?? '', this.focus.run ?? undefined));
@@ -136,6 +138,13 @@ export class Explorer {
   toggleHonest(): void {
     this.focus.honest = !this.focus.honest;
     this.zoom.fit();
+  }
+  // Zooms the message diagram and the pictures over time. Without a factor, both return to their overview.
+  zoomBy(factor?: number): void {
+    if (factor === undefined) this.zoom.fit();
+    else this.zoom.by(factor);
+    if (factor === undefined) this.diagram.reset();
+    else if (!this.focus.honest) this.diagram.zoomBy(factor);
   }
   // The first step that a message of this one led to.
   effectOf(step: number): number | undefined {
@@ -246,6 +255,7 @@ export class Explorer {
     const first = violation ? run.timeOf(Math.min(violation.step, run.lastStep)) : this.isPlayground || experiment.story.length ? end : run.start;
     experiment.failed = null;
     this.player.idle = this.logical.event = undefined;
+    this.diagram.reset();
     if (isNew) void this.player.stop();
     if (!hasGrown) this.spares = this.isPlayground ? sparesAt(await run.source.at(0), this.familyOf(run.opened.protocol, run)) : [];
     await focus.enter(run, time ?? first, end);

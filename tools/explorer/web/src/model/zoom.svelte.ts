@@ -27,6 +27,7 @@ export class Zoom {
   }
   // The window keeps its size, and leaves room for what will happen.
   private grow(isNewRun: boolean): void {
+    if (!isNewRun && this.wasWhole && this.focus.honest) return this.fit();
     this.set(this.from, isNewRun ? kWhileGrowing * this.focus.run!.flights.delay : this.to - this.from);
     this.follow();
   }

@@ -9,11 +9,11 @@ import States from '../views/generic/States.svelte';
 // Returns the cluster, then the picture that tells most of this run, then the others.
 export function picturesOf({family, focus}: Explorer): NamedPicture[] {
   const run = focus.run!, own: NamedPicture[] = (family.pictures ?? []).map(one => ({...one, kind: 'state'}));
-  if (family.stateFields) own.push({name: 'States', kind: 'state', view: States});
   const leading: NamedPicture[] = [], others: NamedPicture[] = [];
   for (const {name, view, leads} of timeViewsOf(family, run, {name: 'Messages', view: Timeline})) {
     const kind = view === Timeline ? 'messages' : family.lanes?.some(lane => lane.view === view) ? 'timeline' : 'clients';
     (leads?.(run) ? leading : others).push({name, kind, view});
   }
+  (family.stateFields ? own : others).push({name: 'States', kind: 'state', view: States});
   return [{name: 'Cluster', kind: 'cluster', view: Board}, ...leading, ...own, ...others];
 }

@@ -8,7 +8,8 @@
   import {partingOf, sharedAxis} from '../model/parting';
   import type {Version} from '../model/play/versions.svelte';
   import {Zoom} from '../model/zoom.svelte';
-  import PhysicalTime from './PhysicalTime.svelte';
+  import Diagram from './Diagram.svelte';
+  import {diagramOf} from './picture';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus, zoom, experiment} = explorer;
@@ -62,19 +63,19 @@
       </select>
       <span><button onclick={() => explorer.editor.load(beside.plan, beside.until, focus.time)}>Switch to this run</button></span>
     </h2>
-    <PhysicalTime explorer={other} mark={parting} />
+    <Diagram explorer={other} diagram={diagramOf(other)} {parting} />
     <h2>
       Current run
       {#if parting === undefined}<span>the runs are identical</span>
       {:else}<span>the runs diverge at <button onclick={() => focus.toTime(parting)}>{seconds(parting)}</button></span>{/if}
     </h2>
-    <PhysicalTime {explorer} mark={parting} />
+    <Diagram {explorer} diagram={diagramOf(explorer)} {parting} />
   {/if}
 </div>
 
 <style>
-  .both { --map: 126px; min-height: 300px; }
-  h2 { height: 24px; display: flex; align-items: center; white-space: nowrap; }
+  .both { flex: 1 1 0; display: flex; flex-direction: column; }
+  h2 { flex: none; font-size: 15px; height: 24px; display: flex; align-items: center; white-space: nowrap; }
   select { font: inherit; color: inherit; background: none; border: 0; max-width: 60%; padding: 0; height: 24px; }
   select:only-child { appearance: none; }
   span { font-weight: 400; margin-left: 10px; }

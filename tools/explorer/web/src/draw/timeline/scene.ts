@@ -4,7 +4,6 @@ import type {CutSpan} from '../../model/cuts';
 import type {Details} from '../../model/details.svelte';
 import type {Lanes} from '../../model/lanes';
 import type {Run} from '../../model/run';
-import type {Exchange} from '../../model/trace';
 import type {Palette} from '../palette';
 import type {Family} from '../../model/family';
 
@@ -21,9 +20,6 @@ export interface Scene {
   width: number;
   height: number;
   palette: Palette;
-  near: Exchange | null; // the rest is pale
-  chosen: number | null; // a message
-  mark?: number; // ns: where this run and another one part
 }
 
 export const kTop = 46; // room for the axis
@@ -56,16 +52,5 @@ export class Layout {
   }
   node(y: number): string | undefined {
     return y < kTop ? undefined : this.scene.rows[Math.floor((y - kTop) / this.row)];
-  }
-  // Pixels that a usual message takes.
-  get reach(): number {
-    const {run, from, to} = this.scene;
-    return (run.flights.delay / (to - from)) * (this.right - this.left);
-  }
-  // First and last event that can be seen, with those messages that began a little before.
-  events(): [number, number] {
-    const {flights, columns} = this.scene.run;
-    const first = flights.before(this.time(this.left) - 1) + 1, last = flights.before(this.time(this.right));
-    return [first, Math.min(last, columns.time.length - 1)];
   }
 }

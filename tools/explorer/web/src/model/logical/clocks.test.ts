@@ -1,9 +1,10 @@
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
+import {Columns} from '../../../../../report/pages/diagram/axes.js';
 import {coreInNode, runOf, textOf} from '../../core/in_node';
 import {columnsOf} from '../../core/columns';
 import type {TraceEvent} from '../../core/protocol';
-import {Grid} from '../../draw/timeline/logical_grid';
+import {clockPoints} from '../../draw/diagram/clocks';
 import {kSystems} from '../play/systems';
 import {loadRun, Run} from '../run';
 import {simulate} from '../source';
@@ -62,14 +63,12 @@ function compareWithGraph(run: Run, graph: Vertex[]): void {
   }
 }
 
-// Each event can be scrolled to and selected, and stands to the right of its causes.
+// Each event has a place of its own, to the right of its causes.
 function checkLayout(run: Run): void {
-  const diagram = new Diagram(run, 'vector');
-  const misplaced = diagram.clocks.events.filter(event => {
-    const grid = new Grid(diagram, 950, 300, event.column), x = grid.x(event.column);
-    const overlaps = [event.previous, event.send].some(cause => cause && grid.x(cause.column) + grid.halfWidth(cause) >= x - grid.halfWidth(event));
-    return overlaps || x > grid.width || grid.eventAt(x, grid.y(event.node)) !== event;
-  });
+  const diagram = new Diagram(run, 'vector'), {events} = diagram.clocks, {points} = new Columns(clockPoints(diagram, events[0].number));
+  const columns = new Map(points.map(({event, column}) => [event, column!])), drawn = events.slice(0, points.length);
+  expect(points.map(({event}) => event)).toEqual(drawn.map(({number}) => number));
+  const misplaced = drawn.filter(event => [event.previous, event.send].some(cause => cause && columns.get(cause.number)! >= columns.get(event.number)!));
   expect(misplaced.map(event => event.number)).toEqual([]);
 }
 

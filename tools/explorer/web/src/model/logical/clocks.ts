@@ -11,6 +11,7 @@
 //
 // The ShiViz export (sim/core/vector_clock.h) has the same order, but counts every line of the trace.
 // These clocks need only the columns, because a recording has no core to ask.
+import {countWhile} from '../../../../../report/pages/diagram/chart.js';
 import {type Columns, kKinds, kNever, kNobody} from '../../core/protocol';
 import type {Run} from '../run';
 
@@ -24,7 +25,6 @@ export interface LogicalEvent {
   kind: 'send' | 'receive' | 'timer' | 'crash' | 'restart';
   lamport: number;
   vector: number[]; // by the numbers of the nodes
-  column: number; // in the diagram: after its causes, and not before any event of an earlier time
   previous?: LogicalEvent; // at the same node
   send?: LogicalEvent; // of a receive
   messages?: number[]; // of a send: their numbers in the trace
@@ -37,17 +37,6 @@ export function relation(event: LogicalEvent, selected: LogicalEvent): Relation 
   if (event === selected) return 'selected';
   if (event.vector[event.node] <= selected.vector[event.node]) return 'past';
   return selected.vector[selected.node] <= event.vector[selected.node] ? 'future' : 'concurrent';
-}
-
-// Counts by bisection. Requires that the events that pass the test come first.
-export function countWhile(events: LogicalEvent[], test: (event: LogicalEvent) => boolean): number {
-  let low = 0, high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (test(events[middle])) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 function kindOf({kind, node, peer, step}: Columns, i: number): LogicalEvent['kind'] | undefined {
@@ -65,9 +54,7 @@ function kindOf({kind, node, peer, step}: Columns, i: number): LogicalEvent['kin
 export class Clocks {
   readonly events: LogicalEvent[] = []; // in the order of the trace
   readonly byNode: LogicalEvent[][];
-  readonly times: number[] = []; // ns, of each column's first event
   read = 0; // lines of the trace
-  private latest = {time: 0, firstColumn: 0};
 
   constructor(nodes: number) {
     this.byNode = Array.from({length: nodes}, () => []);
@@ -92,13 +79,8 @@ export class Clocks {
     const vector = this.byNode.map((_, n) => Math.max(previous?.vector[n] ?? 0, send?.vector[n] ?? 0));
     ++vector[node];
 
-    const time = columns.time[number];
-    if (time > this.latest.time) this.latest = {time, firstColumn: this.times.length - 1};
-    const column = Math.max(this.latest.firstColumn - 1, previous?.column ?? -1, send?.column ?? -1) + 1;
-    this.times[column] ??= time;
-
     const messages = kind === 'send' ? [number] : undefined;
-    const event: LogicalEvent = {number, step, node, kind, lamport, vector, column, previous, send, messages, receives: messages && []};
+    const event: LogicalEvent = {number, step, node, kind, lamport, vector, previous, send, messages, receives: messages && []};
     send?.receives!.push(event);
     this.events.push(event);
     this.byNode[node].push(event);

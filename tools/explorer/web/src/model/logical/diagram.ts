@@ -1,35 +1,22 @@
 // The events that the diagram of logical time shows, their labels, and the ways between them.
+import {countWhile} from '../../../../../report/pages/diagram/chart.js';
 import type {Run} from '../run';
-import {type Clocks, clocksOf, countWhile, type LogicalEvent, relation} from './clocks';
+import {type Clocks, clocksOf, type LogicalEvent, relation} from './clocks';
 import type {ClockKind} from './view.svelte';
 
 export class Diagram {
   readonly clocks: Clocks;
   readonly rows: number[]; // all servers, and the clients that have events; also the entries of a vector
-  readonly columns: number;
 
   // Steps after `lastStep` are hidden.
   constructor(readonly run: Run, readonly kind: ClockKind, readonly lastStep = Infinity) {
     this.clocks = clocksOf(run);
-    this.rows = run.opened.nodes.flatMap(({role}, node) => (role === 'server' || this.upTo(node, Infinity) ? [node] : []));
-    this.columns = this.columnsUntil(lastStep);
+    this.rows = run.opened.nodes.flatMap(({role}, node) => (role === 'server' || this.count(node, () => true) ? [node] : []));
   }
 
   shows(event: LogicalEvent): boolean {
     return event.step <= this.lastStep;
   }
-  columnsUntil(step: number): number {
-    return Math.max(-1, ...this.rows.map(node => this.last(node, event => event.step <= step)?.column ?? -1)) + 1;
-  }
-  // The node's last event in or before the column.
-  upTo(node: number, column: number): LogicalEvent | undefined {
-    return this.last(node, event => event.column <= column);
-  }
-  between(firstColumn: number, lastColumn: number): LogicalEvent[] {
-    return this.rows.flatMap(node => this.clocks.byNode[node].slice(
-      this.count(node, event => event.column < firstColumn), this.count(node, event => event.column <= lastColumn)));
-  }
-
   // The event with this number if it is shown, else the first event of the latest step that has any.
   selection(number: number | undefined, step: number): LogicalEvent | undefined {
     const {events} = this.clocks;
@@ -38,17 +25,10 @@ export class Diagram {
     const latest = events[countWhile(events, event => event.step <= step) - 1];
     return latest && events[countWhile(events, event => event.step < latest.step)];
   }
-  next({node, column}: LogicalEvent): LogicalEvent | undefined {
-    return this.after(node, column);
-  }
-  // The nearest event in the next row above (-1) or below (1) that has any.
-  across({node, column}: LogicalEvent, way: 1 | -1): LogicalEvent | undefined {
-    for (let row = this.rows.indexOf(node) + way; row in this.rows; row += way) {
-      const left = this.upTo(this.rows[row], column), right = this.after(this.rows[row], column);
-      if (left && right) return column - left.column <= right.column - column ? left : right;
-      if (left ?? right) return left ?? right;
-    }
-    return undefined;
+  // A node's own entry of a vector counts its events.
+  next({node, vector}: LogicalEvent): LogicalEvent | undefined {
+    const found = this.clocks.byNode[node][vector[node]];
+    return found && this.shows(found) ? found : undefined;
   }
 
   // Each row has its past first, then its concurrent events, and then its future.
@@ -69,15 +49,10 @@ export class Diagram {
     const tick = this.kind === 'lamport' ? '1' : this.vectorText(node => Number(node === event.node));
     return `${start} + ${tick} = ${this.label(event)}`;
   }
-  // A receive needs none, because its arrow leads back to the send.
-  caption({kind, messages}: LogicalEvent): string {
-    if (messages) return [...new Set(messages.map(message => this.word(message)))].join(', ');
-    return kind === 'receive' ? '' : kind;
-  }
   sentence(event: LogicalEvent): string {
     const {run} = this, name = run.name(event.node), peer = (number: number) => run.name(run.columns.peer[number]);
     switch (event.kind) {
-      case 'send': return `${name} sends ${this.caption(event)} to ${[...new Set(event.messages!.map(peer))].join(', ')}`;
+      case 'send': return `${name} sends ${[...new Set(event.messages!.map(message => this.word(message)))].join(', ')} to ${[...new Set(event.messages!.map(peer))].join(', ')}`;
       case 'receive': return `${name} receives ${this.word(event.number)} from ${peer(event.number)}`;
       case 'timer': return `${name}’s ${this.word(event.number)} timer fires`;
       case 'crash': return `${name} crashes`;
@@ -93,12 +68,5 @@ export class Diagram {
   }
   private count(node: number, test: (event: LogicalEvent) => boolean): number {
     return countWhile(this.clocks.byNode[node], event => this.shows(event) && test(event));
-  }
-  private last(node: number, test: (event: LogicalEvent) => boolean): LogicalEvent | undefined {
-    return this.clocks.byNode[node][this.count(node, test) - 1];
-  }
-  private after(node: number, column: number): LogicalEvent | undefined {
-    const found = this.clocks.byNode[node][this.count(node, event => event.column <= column)];
-    return found && this.shows(found) ? found : undefined;
   }
 }

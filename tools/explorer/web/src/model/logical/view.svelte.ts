@@ -4,9 +4,8 @@ import type {Place} from '../address';
 export type ClockKind = 'lamport' | 'vector';
 
 export class ClockView {
-  kind = $state<ClockKind>(); // none: the diagram is drawn to the scale of time
+  kind = $state<ClockKind>(); // none: the diagram has no clocks
   event = $state<number>(); // its number in the trace; none: the selection follows the current step
-  centre = $state(0); // the column to which the diagram is scrolled
 
   get place(): Pick<Place, 'clocks' | 'event'> {
     return {clocks: this.kind, event: this.event};

@@ -19,7 +19,7 @@ export function clockKeys({player, editor}: Explorer): Command[] {
 }
 
 export function runKeys(explorer: Explorer, help: () => void): Command[] {
-  const {focus, player, zoom, editor} = explorer;
+  const {focus, player, editor} = explorer;
   const step = (to: number | undefined) => void (to !== undefined && to >= 0 && player.toStep(to));
   const jump = (time: number) => void player.stop().then(() => (time ? focus.toTime(time) : focus.toStep(0)));
   const node = () => focus.at!.nodes.find(n => n.node === explorer.subject)!;
@@ -39,10 +39,10 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
     {keys: ['v'], says: 'go to the violation', run: () => step(focus.run!.opened.violations[0]?.step)},
     {keys: ['c'], says: 'highlight this step\u2019s message exchange', run: () => void (explorer.traced = !explorer.traced)},
     {keys: ['h'], says: 'hide future events', run: () => void (explorer.hidesFuture = !explorer.hidesFuture)},
-    {keys: ['t'], says: 'compress idle time, or show it to scale', run: () => explorer.toggleHonest()},
-    {keys: ['+', '='], says: 'zoom in', run: () => zoom.by(1.6)},
-    {keys: ['-'], says: 'zoom out', run: () => zoom.by(1 / 1.6)},
-    {keys: ['0'], says: 'fit the whole run', run: () => zoom.fit()},
+    {keys: ['t'], says: 'show time to scale, or stop that', run: () => explorer.toggleHonest()},
+    {keys: ['+', '='], says: 'zoom in', run: () => explorer.zoomBy(1.6)},
+    {keys: ['-'], says: 'zoom out', run: () => explorer.zoomBy(1 / 1.6)},
+    {keys: ['0'], says: 'reset the zoom', run: () => explorer.zoomBy()},
     {keys: [...'123456789'], label: '1 to 9', says: 'select that server', run: key => focus.choose({node: explorer.shown[Number(key) - 1]})},
     {keys: ['n'], says: 'select the next server', run: () => void explorer.chooseNext('node')},
     {keys: ['m'], says: 'select the next message in flight', run: () => void explorer.chooseNext('message')},

@@ -1,75 +1,78 @@
-<!-- The servers' states side by side. What the current step changed is marked. -->
+<!-- The servers' states side by side. What the current step, or a program's whole handler, changed is marked. -->
 <script lang="ts">
-  import type {At} from '../../core/protocol';
+  import '../../../../../report/pages/states/table.css';
+  import {type Server, tableHtml} from '../../../../../report/pages/states/table.js';
+  import {programState} from '../../../../../report/pages/states/values.js';
+  import type {At, NodeAt} from '../../core/protocol';
   import {inGroup} from '../../model/changes';
+  import {coalesced} from '../../model/coalesced';
   import type {Explorer} from '../../model/explorer.svelte';
-  import Tree from '../../ui/panel/Tree.svelte';
-  import {short} from './fields';
-  import {differ} from '../../model/family';
+  import type {Fields} from '../family';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
-  const kMostRows = 16, kMostColumns = 5, kMostStatements = 8;
-  const kRowLength = 180; // characters; a container that exceeds its share is described by its size
+  const kMostColumns = 5, kMostStatements = 8;
+  const kRowLength = 150; // characters
+  const isProgram = $derived(explorer.family.protocols.includes('maelstrom'));
+  let showsAll = $state(false);
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the table adds to it while it is derived
+  const leading = new Set<string>();
 
+  // A protocol's states with names and units. The previous ones stay until they arrive.
+  let named = $state.raw<{of: unknown; states: At[]}>();
+  const load = coalesced(async () => {
+    const {run, at, before} = focus;
+    named = await Promise.all([at!, before!].map(({step}) => run!.source.at(step, true))).then(states => ({of: run!.details, states}), () => undefined);
+  });
+  $effect(() => {
+    void [focus.at, focus.before];
+    if (!isProgram) void load();
+  });
+
+  // A timer's row counts down, and is not marked as changed. U+FDD0 keeps its text unquoted.
+  function statesOf(now: NodeAt, before: NodeAt): Server['states'] {
+    if (!isProgram) return [now.state, before.state ?? now.state, now.state];
+    const timers = Object.entries(Object.groupBy(now.timers, ({timer}) => timer)).sort(([a], [b]) => a.localeCompare(b)).map(([name, all = []]) => {
+      const left = Math.max(0, Math.min(...all.map(({due_ns}) => due_ns)) - focus.time);
+      return [`timer ${name}`, `\ufdd0in ${Math.ceil(left / 1e6)} ms${all.length > 1 ? ` (+${all.length - 1})` : ''}`];
+    });
+    return [now, before, now].map(({state}) => ({...Object.fromEntries(timers), ...programState(state), '(timers)': undefined}));
+  }
   // Of many servers, the page of columns that holds the selected one.
   const first = $derived(Math.floor(Math.max(0, explorer.shown.indexOf(explorer.subject)) / kMostColumns) * kMostColumns);
   const columns = $derived(explorer.shown.slice(first, first + kMostColumns).map(name => {
-    const find = (at: At) => at.nodes.find(n => n.node === name)!;
-    const fields = (at: At) => new Map(explorer.family.stateFields!(find(at)).map(field => [field.key, field]));
-    return {name, up: find(focus.at!).up, byzantine: find(focus.at!).byzantine, now: fields(focus.at!), before: fields(focus.before!)};
+    const earlier = (name === focus.run!.nodeOf(focus.step) && focus.beforeHandler) || focus.before!;
+    const both = !isProgram && named?.of === focus.run!.details ? named.states : [focus.at!, earlier];
+    const [now, before] = both.map(({nodes}) => nodes.find(n => n.node === name)!);
+    const problem = isProgram && (now.state as Fields | null)?.variables; // a string says why the server has none
+    return {
+      name: inGroup(name), up: now.up, remark: now.byzantine && now.up ? 'Byzantine' : undefined,
+      states: statesOf(now, before), problem: typeof problem === 'string' ? problem : undefined,
+    };
   }));
-  const rows = $derived([...new Map(columns.flatMap(({now}) => [...now.values()].map(({key, name}) => [key, name])))]);
-  // If not all rows fit, those in which the servers differ have priority.
-  const differs = (key: string) => Number(columns.some(({now}) => differ(now.get(key), columns[0].now.get(key))));
-  const kept = $derived(rows.map(([key]) => key).sort((a, b) => differs(b) - differs(a)).slice(0, kMostRows));
-  const statements = $derived(focus.at!.truth.filter(({is}) => is !== 'role').slice(-kMostStatements));
-  let unfolded = $state(false);
+  const known = $derived(columns.filter(({states, problem}) => states[0] !== null && !problem));
+  const table = $derived(tableHtml(known, {leading, isProgram, showsAll, longest: kRowLength / known.length}));
+  const statements = $derived(explorer.family.stateFields ? focus.at!.truth.filter(({is}) => is !== 'role').slice(-kMostStatements) : []);
 </script>
 
-{#if rows.length}
-  <table aria-label="State of the servers">
-    <thead>
-      <tr>
-        <th scope="col">Field</th>
-        {#each columns as {name, up, byzantine} (name)}<th scope="col" class={{down: !up}}>{inGroup(name)}{up ? '' : ' (down)'}{#if byzantine}<small>Byzantine</small>{/if}</th>{/each}
-      </tr>
-    </thead>
-    <tbody>
-      {#each rows.filter(([key]) => kept.includes(key)) as [key, title] (key)}
-        <tr>
-          <th scope="row">{title}</th>
-          {#each columns as {name, up, now, before} (name)}
-            {const changed = $derived(differ(now.get(key), before.get(key)))}
-            {const text = $derived(now.has(key) ? short(now.get(key)!.value, kRowLength / columns.length) : '')}
-            <td class={{down: !up}} title={changed ? `was ${before.get(key)!.whole}` : now.get(key)?.whole}>
-              {#if changed}<mark>{text}</mark>{:else}{text}{/if}
-            </td>
-          {/each}
-        </tr>
-      {/each}
-    </tbody>
-  </table>
-  <details bind:open={unfolded}>
-    <summary>All fields of the selected server</summary>
-    {#if unfolded}<Tree {explorer} />{/if}
-  </details>
-{/if}
-{#if statements.length}
-  <h2>True at this step</h2>
-  {#each statements as {node, text}, i (i)}<p>{node ? `${node}: ` : ''}{text}</p>{/each}
-{/if}
+<div class="all">
+  <!-- eslint-disable-next-line svelte/no-at-html-tags -- tableHtml escapes all text -->
+  {@html table}
+  {#each columns as {name, problem} (name)}{#if problem}<p>{name}: {problem}</p>{/if}{/each}
+  {#if table}<button class="tool" aria-pressed={showsAll} onclick={() => (showsAll = !showsAll)}>All items and whole values</button>
+  {:else}<p>The servers show no state.</p>{/if}
+  {#if statements.length}
+    <h2>True at this step</h2>
+    {#each statements as {node, text}, i (i)}<p>{node ? `${node}: ` : ''}{text}</p>{/each}
+  {/if}
+</div>
 
 <style>
-  table { width: 100%; table-layout: fixed; border-collapse: collapse; font-size: 13px; line-height: 17px; }
-  th, td { padding: 4px; text-align: right; vertical-align: top; overflow-wrap: anywhere; }
-  thead th:first-child { width: 27%; padding-left: 0; text-align: left; }
-  tbody tr { border-top: 1px solid var(--line); }
-  tbody th { padding-left: 0; text-align: left; font-weight: 400; color: var(--ink-2); }
-  small { display: flex; justify-content: end; white-space: nowrap; font-size: 12px; font-weight: 400; color: var(--fault); }
-  .down { color: var(--ink-3); }
-  mark { background: var(--ink); color: var(--bg); font-weight: 600; border-radius: 4px; padding: 1px 4px; margin-right: -4px; box-decoration-break: clone; }
-  h2 { margin-top: 10px; }
-  summary { cursor: pointer; line-height: 24px; }
-  p, summary { font-size: 13px; color: var(--ink-2); }
+  .all { flex: none; container-type: inline-size; font-size: 16px; }
+  .all :global(table) { font-size: clamp(14px, 2.7cqw, 18px); line-height: 1.25; }
+  .all :global(thead th) { top: -6px; }
+  .all :global(thead th:first-child) { width: 26%; }
+  button { margin-top: 4px; font-size: 14px; }
+  h2 { margin-top: 10px; font-size: 14px; }
+  p { color: var(--ink-2); }
 </style>

@@ -39,7 +39,7 @@
   const scene: Scene = $derived({
     run: focus.run!, details: explorer.details!, family: explorer.family, lanes: new Map(), cuts: explorer.cuts,
     rows, axis: axis ?? focus.axis, from: from ?? zoom.from, to: to ?? zoom.to, width, height,
-    palette: theme.palette, near: null, chosen: null,
+    palette: theme.palette,
   });
   const layout = $derived(new Layout(scene));
 

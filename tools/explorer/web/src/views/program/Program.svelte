@@ -4,15 +4,14 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import Tabs from '../../ui/panel/Tabs.svelte';
   import type {Fields} from '../family';
+  import States from '../generic/States.svelte';
   import Logs from '../log/Logs.svelte';
   import Reports from './Reports.svelte';
-  import {reportedVariables} from './variables';
-  import Variables from './Variables.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const fields = $derived(explorer.focus.at!.nodes.find(n => n.node === explorer.subject)?.state as Fields | undefined);
   const lines = $derived(listOf(fields?.last_log_lines).items);
-  const hasVariables = $derived(explorer.focus.at!.nodes.some(reportedVariables));
+  const hasVariables = $derived(explorer.focus.at!.nodes.some(({state}) => (state as Fields | null)?.variables));
   const tabs = $derived([{name: 'variables', title: 'Variables'}, {name: 'reports', title: `${explorer.family.log ? 'Logs' : 'Facts'} and output`}]);
   let tab = $state('variables');
 </script>
@@ -26,7 +25,7 @@
 
 {#if hasVariables}
   <Tabs {tabs} chosen={tab} choose={name => (tab = name)}>
-    {#if tab === 'variables'}<Variables {explorer} />{:else}{@render reports()}{/if}
+    {#if tab === 'variables'}<States {explorer} />{:else}{@render reports()}{/if}
   </Tabs>
 {:else}{@render reports()}{/if}
 
