@@ -138,7 +138,7 @@ it('blocks two-phase commit in few actions', async () => {
 
 it('lets a primary lie in few actions', async () => {
   await play('PBFT');
-  await press(/^n1, /, 'Make Byzantine', /^n1, /, 'Send', 'Step', /^n1, /, /^PrePrepare.* to n4/);
+  await press(/^n1, /, 'Make Byzantine', /^n1, /, 'Send', 'Step', /^n1, /, /^PrePrepare to n4/);
   await fill('request.command.value', 'teal');
   await press(/^Send/, '+1 s');
   await happened(/value=teal \(truth: /);

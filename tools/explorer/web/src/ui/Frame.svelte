@@ -24,7 +24,7 @@
   }
 </script>
 
-<div class={['frame', kind, {filling: isFilling}]}>
+<div class={['frame', {filling: isFilling}]}>
   <div class={['bar', {bare: isBare}]}>
     {#if pictures.length > 1}
       <select class="act" aria-label="Picture" value={name} onchange={change} onpointerdown={() => (isByPointer = true)} onkeydown={() => (isByPointer = false)}>
