@@ -10,7 +10,6 @@ too few changes are detected.
 import argparse
 import json
 import os
-import random
 import re
 import shlex
 import subprocess
@@ -20,7 +19,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from mutation_sites import rewritten, sites_of
+from mutation_sites import in_drawn_order, rewritten, sites_of, texts_of
 
 # The folders of each system, with the name that fuzzes them. They belong to one library.
 SYSTEMS = {
@@ -100,11 +99,10 @@ def fuzz(options, work, name, number):
 
 
 def describe(options, site):
-    source = site.path.read_text()
-    line = source.count("\n", 0, site.start) + 1
-    old, new = (" ".join(text.split()) for text in (source[site.start:site.end], site.new))
+    line = site.path.read_text().count("\n", 0, site.start) + 1
+    old, new = texts_of(site)
     return (f"{site.path.relative_to(options.source)}:{line}\n    {site.kind}: {old}"
-            + (f"\n    to:    {new}" if site.kind == "shift" else ""))
+            f"\n    to: {new}")
 
 
 def measure(options, system, work):
@@ -116,8 +114,7 @@ def measure(options, system, work):
     if options.syntax_only:
         compile_library(options.build, library, sites, work, "-fsyntax-only")
         return Counter(site.kind for site in sites)
-    random.Random(f"{options.seed} {system}").shuffle(sites)
-    sites = sites[:options.mutants]
+    sites = in_drawn_order(sites, f"{options.seed} {system}")[:options.mutants]
     objects = compile_library(options.build, library, sites, work)
     link(options.build, library, objects, work / "ordain")
     names = [folders[site.path.parent] for site in sites]

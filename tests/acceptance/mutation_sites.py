@@ -4,8 +4,9 @@ A handler is a function with a parameter `ctx`, or another method of its class i
 This reads text in the project's format, and does not look for statements inside lambdas.
 """
 
+import hashlib
 import re
-from collections import namedtuple
+from collections import Counter, namedtuple
 
 # `new` replaces text[start:end], which is a statement if `kind` is "drop", and else a condition.
 Site = namedtuple("Site", "path start end kind new")
@@ -108,6 +109,23 @@ def sites_of(path):
     owners = {owner(head) for head in heads if re.search(r" ctx\b", head[2])}
     return [site for head in heads if owner(head) in owners
             for site in Handler(path, source, code, head).sites]
+
+
+def texts_of(site: Site) -> tuple[str, str]:
+    """Returns the original text and its replacement, each on one line."""
+    old = site.path.read_text()[site.start:site.end]
+    return " ".join(old.split()), " ".join(site.new.split())
+
+
+def in_drawn_order(sites: list[Site], seed: str) -> list[Site]:
+    """Orders the sites by a hash of their text, so that edits elsewhere do not change a draw."""
+    seen: Counter[tuple[str, ...]] = Counter()
+    ranks = {}
+    for site in sites:
+        text = (site.path.parent.name, site.path.name, *texts_of(site))
+        seen[text] += 1  # tells equal statements in a file apart
+        ranks[site] = hashlib.sha256(repr((seed, text, seen[text])).encode()).digest()
+    return sorted(sites, key=ranks.__getitem__)
 
 
 def rewritten(path, sites):

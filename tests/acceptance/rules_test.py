@@ -5,8 +5,10 @@ import tempfile
 import unittest
 from collections import Counter
 from pathlib import Path
+from types import SimpleNamespace
 
-from mechanical_mutants import detects_enough
+from mechanical_mutants import describe, detects_enough
+from mutation_sites import in_drawn_order, sites_of, texts_of
 from regression import keeps_costs
 from rotation import sample
 
@@ -20,6 +22,27 @@ class Rules(unittest.TestCase):
             samples = [sample(items, part, 12 + i) for i in range(min(part, size))]
             self.assertTrue(all(samples))
             self.assertCountEqual(sum(samples, []), items)
+
+    def test_a_draw_of_mutants_survives_edits_elsewhere(self) -> None:
+        def draw(first: int, seed: str) -> list[tuple[str, str]]:
+            body = "".join(f"  count{i} += 1;\n" for i in range(first, 30))
+            path.write_text("void Server::on(Ctx& ctx) {\n" + body + "}\n")
+            return [texts_of(site) for site in in_drawn_order(sites_of(path), seed)]
+
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder, "server.cc")
+            before, after = draw(0, "1"), draw(5, "1")
+            self.assertEqual(len(after), 25)
+            self.assertEqual([each for each in before if each in after], after)
+            self.assertNotEqual(draw(0, "2"), before)
+
+    def test_a_mutant_is_described_with_its_replacement(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder, "server.cc")
+            path.write_text("void Server::on(Ctx& ctx) {\n  if (late) return take(ctx);\n}\n")
+            texts = [describe(SimpleNamespace(source=folder), site) for site in sites_of(path)]
+        self.assertEqual(texts, ["server.cc:2\n    negate: late\n    to: !(late)",
+                                 "server.cc:2\n    drop: return take(ctx);\n    to: return;"])
 
     def test_only_a_cost_that_is_too_high_in_each_round_fails(self):
         def passes(*rounds):
