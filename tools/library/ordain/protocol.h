@@ -59,6 +59,14 @@
 //
 // GENERIC CHECKS
 //
+// The first two are invariants over facts. Their rules and modifiers are in
+// sim/scenario/monotonic_check.h and sim/scenario/quorum_check.h.
+//
+//   add_monotonic_check(protocol, {name, about}, &Voted::term)
+//                                                         The field never decreases at a node.
+//   add_quorum_check(protocol, {name, about}, &Elected::term, &Voted::term)
+//                                                         The first fact needs the second one, with
+//                                                         an equal field, from a majority.
 //   add_idle_check(protocol, is_message_of<Ping, Pong>)   An idle cluster sends only these.
 //   add_log_bound<Server>(protocol, Area::log, bound)     Its logs have at most bound(server, plan)
 //                                                         records on disk.
@@ -125,10 +133,12 @@
 #include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/declared_log.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 #include "sim/scenario/protocol.h"
+#include "sim/scenario/quorum_check.h"
 #include "sim/scenario/work_checks.h"
 // IWYU pragma: end_exports
 
