@@ -34,6 +34,7 @@ void register_protocol(ordain::Registry& registry) {
 
   kv::add_clients(protocol);  // with the properties linearizable and operations_complete
   ordain::add_property<CommittedOnce>(protocol);
+  ordain::add_fact<Voted>(protocol);
   ordain::add_fact(protocol, [](const Committed& fact) {
     return "commits version " + std::to_string(fact.version) + " in round " +
            std::to_string(fact.round);
@@ -41,6 +42,12 @@ void register_protocol(ordain::Registry& registry) {
   ordain::add_mutant(protocol, Mutant::forgets_disk,
                      {.about = "a restarted server forgets what it has promised and accepted",
                       .violates = "committed_once"});
+
+  // Two invariants that need no class.
+  ordain::add_monotonic_check(protocol, {"vote_monotonic", "no server votes in an earlier round"},
+                              &Voted::round);
+  ordain::add_quorum_check(protocol, {"commit_quorum", "a majority has voted in a commit's round"},
+                           &Committed::round, &Voted::round);
 
   // Stories can ask for it, beside the clients' put, get and cas. The playground gets a button.
   ordain::add_action(protocol.actions,
