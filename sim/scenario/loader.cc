@@ -324,6 +324,7 @@ void Loader::read_properties() {
       if (is_new && is_chosen(added.name)) group.properties.push_back(added.name);
     }
   }
+  withhold_newer_properties(out_, registry_, out_.rules());
 }
 
 void Loader::read_property(const At& at) {

@@ -9,6 +9,7 @@
 #include "sim/scenario/additions.h"
 #include "sim/scenario/byzantine_properties.h"
 #include "sim/scenario/continuation.h"
+#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
@@ -229,6 +230,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
 
 PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint64_t seed) {
   std::optional<Scenario> drawn = draw_ranges(scenario, registry, seed);
+  if (drawn) withhold_as_in(scenario, *drawn, registry);
   PreparedRun out{drawn ? std::move(*drawn) : Scenario(scenario), {}};
   out.scenario.seed = seed;
   decide_disturbance(out.scenario, scenario, registry);
