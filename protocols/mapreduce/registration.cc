@@ -13,6 +13,7 @@
 #include "sim/base/over_budget.h"
 #include "sim/base/text.h"
 #include "sim/scenario/add_nodes.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
@@ -277,6 +278,11 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
                           "separator", "header",   "decimal", "skip",    "columns", "tables"};
   out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/reduces"}};
   out.properties = property_entries();
+  add_monotonic_check(out,
+                      {.name = "round_monotonic",
+                       .about = "the master never returns to an earlier round, even after a crash",
+                       .since = 13},
+                      &TaskStarted::round, &RoundEnded::round, &MasterRecovered::round);
   add_idle_check(out, is_ping, CheckedWhen::on_request);
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.tolerates = Tolerance::everything();

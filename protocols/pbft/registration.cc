@@ -1,6 +1,7 @@
 #include "protocols/pbft/registration.h"
 
 #include "protocols/pbft/display.h"
+#include "protocols/pbft/fact_checks.h"
 #include "protocols/pbft/properties.h"
 #include "protocols/pbft/replica.h"
 
@@ -136,6 +137,7 @@ void register_protocol(Registry& registry) {
   declare_log<Replica>(protocol, shown_log);
   protocol.is_replaceable = true;
   add_safety_properties(protocol);
+  add_fact_checks(protocol);
   kv::add_byzantine_clients(protocol, kv::FirstAttempt::leader);
   add_facts(protocol);
   add_mutants(protocol);

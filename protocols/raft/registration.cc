@@ -18,9 +18,11 @@
 #include "sim/base/quirks/simulator.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 #include "sim/scenario/work_checks.h"
 
 namespace ordain::raft {
@@ -323,6 +325,34 @@ uint64_t most_log_records(const Server& server, const ClusterPlan& plan) {
   return most;
 }
 
+struct Candidacy {
+  uint64_t term = 0;
+  NodeId candidate;
+  friend auto operator<=>(const Candidacy&, const Candidacy&) = default;
+  BOOST_DESCRIBE_CLASS(Candidacy, (), (term, candidate), (), ())
+};
+
+void add_fact_checks(Protocol& raft) {
+  const auto won = [](const Elected& fact, NodeId leader, const ClusterPlan& /*plan*/) {
+    return Candidacy{fact.term, leader};
+  };
+  const auto voted = [](const Voted& fact) { return Candidacy{fact.term, fact.candidate}; };
+  add_quorum_check(
+      raft,
+      {.name = "elected_by_votes",
+       .about = "each vote that a leader has counted was cast for it in its term (5.2)",
+       .since = 13},
+      won, voted)
+      .of([](const Elected& fact) { return RequiredQuorum::all_of(fact.voters); });
+  add_monotonic_check(raft,
+                      {.name = "applied_increases",
+                       .about = "lastApplied only increases, except at a restart (Figure 2)",
+                       .since = 13},
+                      &Applied::index, &SnapshotInstalled::index, &SnapshotLoaded::index)
+      .strictly()
+      .until_restart();
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -339,6 +369,7 @@ void register_protocol(Registry& registry) {
   raft.shrinkable = {{"/admin", true},    {"/requests", true}, {"/snapshot/every"},
                      {"/snapshot/chunk"}, {"/max_batch"},      {"/membership/voters"}};
   add_properties(properties(), setting_of, raft.properties);
+  add_fact_checks(raft);
   raft.truth = committed_entries;
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");

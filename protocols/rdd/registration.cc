@@ -15,6 +15,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
@@ -268,6 +269,12 @@ Protocol protocol(std::string name, const Functions& functions) {
                     {"/program"},
                     {"/random_program"}};
   out.properties = property_entries();
+  add_monotonic_check(out,
+                      {.name = "life_increases",
+                       .about = "each start of the driver has a higher life number",
+                       .since = 13},
+                      &ProgramStarted::life)
+      .strictly();
   add_idle_check(out, is_ping, CheckedWhen::on_request);
   out.mutants = mutant_entries(mutants(), "rdd");
   out.tolerates = Tolerance::everything();

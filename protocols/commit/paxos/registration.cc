@@ -1,5 +1,6 @@
 #include "protocols/commit/paxos/registration.h"
 
+#include "protocols/commit/incarnation_check.h"
 #include "protocols/commit/paxos/facts.h"
 #include "protocols/commit/paxos/mutants.h"
 #include "protocols/commit/paxos/properties.h"
@@ -8,6 +9,7 @@
 #include "protocols/commit/registration.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 
 namespace ordain::paxos_commit {
 namespace {
@@ -70,6 +72,44 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return commit::build<Server>(plan, mutants());
 }
 
+// Chosen does not have the leader's life, so it is left out.
+struct TxnBallot {
+  Txn txn;
+  uint64_t round = 0;
+  NodeId leader;
+  friend auto operator<=>(const TxnBallot&, const TxnBallot&) = default;
+  BOOST_DESCRIBE_CLASS(TxnBallot, (), (txn, round, leader), (), ())
+};
+
+// Round 0 belongs to the participants, and has neither a phase 1 nor a fact Chosen.
+template <class F>
+std::optional<TxnBallot> takeover_ballot(const F& fact) {
+  if (fact.round == 0) return std::nullopt;
+  return TxnBallot{fact.txn, fact.round, fact.leader};
+}
+
+template <class F>
+RequiredQuorum acceptor_quorum(const F& /*fact*/, NodeId /*site*/, const ClusterPlan& plan) {
+  return {quorum_of(plan), NodeBits::first(plan.servers)};
+}
+
+void add_fact_checks(Protocol& protocol) {
+  add_quorum_check(protocol,
+                   {.name = "proposed_by_promises",
+                    .about = "a ballot above 0 is accepted only after a quorum has promised it",
+                    .since = 13},
+                   &takeover_ballot<Accepted>, &takeover_ballot<Promised>)
+      .of(&acceptor_quorum<Accepted>);
+  add_quorum_check(
+      protocol,
+      {.name = "chosen_by_quorum",
+       .about = "a leader announces an outcome only after a quorum has accepted its ballot",
+       .since = 13},
+      &takeover_ballot<Chosen>, &takeover_ballot<Accepted>)
+      .of(&acceptor_quorum<Chosen>);
+  commit::add_incarnation_check(protocol);
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -82,6 +122,7 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.cluster_settings = {"faults", "deadlocks"};
   add_own_properties(out.properties);
+  add_fact_checks(out);
   out.mutants = mutant_entries(mutants(), "paxos_commit");
   for (const FactType* type : fact_types<BallotBegun, Promised, Accepted, Chosen>())
     out.facts.push_back(type);

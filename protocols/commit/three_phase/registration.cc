@@ -1,5 +1,6 @@
 #include "protocols/commit/three_phase/registration.h"
 
+#include "protocols/commit/incarnation_check.h"
 #include "protocols/commit/registration.h"
 #include "protocols/commit/three_phase/facts.h"
 #include "protocols/commit/three_phase/mutants.h"
@@ -9,6 +10,7 @@
 #include "protocols/commit/three_phase/truth.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 #include "sim/scenario/work_checks.h"
 
 namespace ordain::three_phase {
@@ -57,6 +59,42 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return commit::build<Server>(plan, mutants());
 }
 
+std::optional<commit::Txn> yes_vote(const commit::Voted& fact) {
+  return fact.vote == commit::Vote::no ? std::nullopt : std::optional(fact.txn);
+}
+
+std::optional<commit::Txn> commit_decision(const commit::Decided& fact) {
+  return fact.outcome == Outcome::commit ? std::optional(fact.txn) : std::nullopt;
+}
+
+// Without a quorum, a coordinator commits even if every other site is silent.
+std::optional<RequiredQuorum> precommit_quorum(const commit::VotesRequested& fact, NodeId /*site*/,
+                                               const ClusterPlan& plan) {
+  if (termination_of(plan) == Termination::all) return std::nullopt;
+  return RequiredQuorum::majority_of(fact.participants);
+}
+
+void add_fact_checks(Protocol& protocol) {
+  add_quorum_check(protocol,
+                   {.name = "precommit_validity",
+                    .about = "a site pre-commits only after all participants have voted yes",
+                    .since = 13},
+                   &PreCommitted::txn, yes_vote)
+      .of(
+          [](const commit::VotesRequested& fact) {
+            return RequiredQuorum::all_of(fact.participants);
+          },
+          &commit::VotesRequested::txn);
+  add_quorum_check(
+      protocol,
+      {.name = "precommit_quorum",
+       .about = "with quorum termination, a commit needs a majority of pre-committed participants",
+       .since = 13},
+      commit_decision, &PreCommitted::txn)
+      .of(precommit_quorum, &commit::VotesRequested::txn);
+  commit::add_incarnation_check(protocol);
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -69,6 +107,7 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.cluster_settings = {"termination", "deadlocks"};
   out.properties = with_own(std::move(out.properties));
+  add_fact_checks(out);
   out.truth = termination_unblocks;
   add_idle_check(out, commit::is_liveness_poll, CheckedWhen::on_request);
   add_response_check(out);

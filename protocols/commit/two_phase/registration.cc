@@ -1,5 +1,6 @@
 #include "protocols/commit/two_phase/registration.h"
 
+#include "protocols/commit/incarnation_check.h"
 #include "protocols/commit/registration.h"
 #include "protocols/commit/two_phase/mutants.h"
 #include "protocols/commit/two_phase/server.h"
@@ -49,6 +50,7 @@ void register_protocol(Registry& registry) {
   out.paper = "Gray, Notes on Data Base Operating Systems, 1978";
   out.config = config_table();
   out.cluster_settings = {"presumption", "deadlocks"};
+  commit::add_incarnation_check(out);
   add_idle_check(out, commit::is_liveness_poll, CheckedWhen::on_request);
   add_response_check(out);
   out.mutants = mutant_entries(mutants(), "two_phase_commit");

@@ -13,6 +13,7 @@
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 
 namespace ordain::cas_paxos {
 namespace {
@@ -106,6 +107,30 @@ std::vector<PropertyEntry> property_entries() {
   return out;
 }
 
+struct KeyBallot {
+  uint64_t key = 0;
+  Ballot ballot;
+  friend auto operator<=>(const KeyBallot&, const KeyBallot&) = default;
+  BOOST_DESCRIBE_CLASS(KeyBallot, (), (key, ballot), (), ())
+};
+
+template <class F>
+KeyBallot key_ballot(const F& fact) {
+  return {fact.key, fact.ballot};
+}
+
+void add_promise_check(Protocol& cas) {
+  add_quorum_check(cas,
+                   {.name = "proposed_by_promises",
+                    .about = "a state is proposed only after a quorum has promised its ballot",
+                    .since = 13},
+                   &key_ballot<Proposed>, &key_ballot<Promised>)
+      .of([](const Proposed& /*fact*/, NodeId /*proposer*/, const ClusterPlan& plan) {
+        return RequiredQuorum{paxos::planned_quorums<Config>(plan).q1,
+                              NodeBits::first(plan.servers)};
+      });
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -119,6 +144,7 @@ void register_protocol(Registry& registry) {
   cas.cluster_settings = {"q1", "q2"};
   cas.workloads = kv::workloads();
   cas.properties = property_entries();
+  add_promise_check(cas);
   cas.truth = [](const ClusterPlan& plan, Statements&) -> TruthRule {
     return ChosenStates(paxos::planned_quorums<Config>(plan));
   };

@@ -1,5 +1,6 @@
 #include "protocols/paxos/registration.h"
 
+#include "protocols/paxos/ballot_check.h"
 #include "protocols/paxos/client.h"
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/fast/server.h"
@@ -89,6 +90,7 @@ void register_protocol(Registry& registry) {
   fast.workloads = paxos::propose_workloads();
   paxos::add_propose_action(fast);
   fast.properties = paxos::property_entries(setting_of);
+  paxos::add_ballot_check(fast);
   fast.truth = paxos::chosen_values<setting_of>;
   add_probes(paxos::fast_probes(), fast.properties);
   fast.mutants = mutant_entries(mutants(), "fast_paxos");

@@ -14,9 +14,11 @@
 #include "sim/base/quirks/protocols.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 #include "sim/scenario/story_reader.h"
 #include "sim/scenario/work_checks.h"
 
@@ -215,6 +217,38 @@ std::string_view role_of_server(const NodeTable& table, uint32_t slot) {
   return server == nullptr ? "" : enum_name(server->role);
 }
 
+// A server learns its last life from a quorum of the configuration that it knows. After a
+// reconfiguration, that quorum may have missed the life, so only fixed members are checked.
+std::optional<uint64_t> life_among_fixed_members(const Rejoined& fact, NodeId /*server*/,
+                                                 const ClusterPlan& plan) {
+  if (plan.story || !config_of(plan).reconfigure.empty()) return std::nullopt;
+  return fact.life;
+}
+
+void add_fact_checks(Protocol& multi) {
+  // An acceptor reports no new promise for a ballot that it has recovered or rejoined with.
+  add_quorum_check(multi,
+                   {.name = "elected_by_promises",
+                    .about = "each promise that a leader has counted was made for its ballot",
+                    .since = 13},
+                   &Elected::ballot, &Promised::ballot, &Recovered::ballot, &Rejoined::ballot)
+      .of([](const Elected& fact) { return RequiredQuorum::all_of(fact.voters); });
+  add_monotonic_check(multi,
+                      {.name = "ballot_increases",
+                       .about = "a server never reuses a ballot, unless it has lost its disk",
+                       .since = 13},
+                      &ScoutSpawned::round)
+      .strictly();
+  add_monotonic_check(
+      multi,
+      {.name = "life_increases",
+       .about = "while the members are fixed, a server rejoins with a higher life each time",
+       .since = 13},
+      life_among_fixed_members)
+      .strictly()
+      .despite_disk_loss();
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -230,6 +264,7 @@ void register_protocol(Registry& registry) {
   multi.cluster_settings = {"reads", "members", "reconfigure"};
   multi.shrinkable = {{"/reconfigure", true}, {"/snapshot/every"}, {"/max_batch"}};
   add_properties(properties(), setting_of, multi.properties);
+  add_fact_checks(multi);
   multi.truth = [](const ClusterPlan& plan, Statements&) -> TruthRule {
     return ChosenSlots(setting_of(plan));
   };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/paxos/ballot_check.h"
 #include "protocols/paxos/client.h"
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/proposal_summary.h"
@@ -107,6 +108,7 @@ void register_protocol(Registry& registry) {
   paxos.workloads = propose_workloads();
   add_propose_action(paxos);
   paxos.properties = property_entries(setting_of);
+  add_ballot_check(paxos);
   paxos.truth = chosen_values<setting_of>;
   add_idle_check(paxos, is_message_of<Alive, Query>, CheckedWhen::on_request);
   add_response_check(paxos);

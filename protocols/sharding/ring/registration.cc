@@ -17,9 +17,11 @@
 #include "sim/core/declared_numbers.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 #include "sim/scenario/work_checks.h"
 
 namespace ordain::ring_store {
@@ -212,6 +214,51 @@ std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) 
   return "";
 }
 
+// So many of these servers that the others are fewer than `quorum`.
+RequiredQuorum leaving_fewer_than(uint32_t quorum, NodeBits servers) {
+  return {servers.count() + 1 - std::min(quorum, servers.count() + 1), servers};
+}
+
+// The members of a ring are the old members of the next one.
+void add_fact_checks(Protocol& protocol) {
+  const auto next_ring = [](const RingAdopted& fact) { return fact.ring + 1; };
+  add_monotonic_check(
+      protocol,
+      {.name = "ring_monotonic",
+       .about = "a server never returns to an earlier ring, unless it has lost its disk",
+       .since = 13},
+      &RingAdopted::ring);
+  add_quorum_check(
+      protocol,
+      {.name = "takeover_quorum",
+       .about = "a server takes over its keys only when no write quorum of the old ring remains",
+       .since = 13},
+      &TookOver::ring, &RingAdopted::ring)
+      .of(
+          [](const RingAdopted& old, NodeId /*server*/, const ClusterPlan& plan) {
+            return leaving_fewer_than(plan.config_as<Config>().w, old.members);
+          },
+          next_ring);
+  add_quorum_check(protocol,
+                   {.name = "settled_quorum",
+                    .about = "a ring is settled only when no read quorum of the old ring remains",
+                    .since = 13},
+                   &RingSettled::ring, &RingAdopted::ring)
+      .of(
+          [](const RingAdopted& old, NodeId /*server*/, const ClusterPlan& plan) {
+            return leaving_fewer_than(plan.config_as<Config>().r, old.members);
+          },
+          next_ring);
+  add_quorum_check(
+      protocol,
+      {.name = "settled_by_members",
+       .about = "a ring is settled only after all its members have taken over their keys",
+       .since = 13},
+      &RingSettled::ring, &TookOver::ring)
+      .of([](const RingAnnounced& fact) { return RequiredQuorum::all_of(fact.members); },
+          &RingAnnounced::ring);
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -227,6 +274,7 @@ void register_protocol(Registry& registry) {
   out.workloads = {workload()};
   add_actions(out);
   out.properties = property_entries();
+  add_fact_checks(out);
   add_admin_check(out, unfinished_change, CheckedWhen::on_request);
   add_idle_check(out, is_message_of<Gossip, Compare>, CheckedWhen::on_request);
   add_response_check(out);

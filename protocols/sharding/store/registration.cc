@@ -1,5 +1,6 @@
 #include "protocols/sharding/store/registration.h"
 
+#include "protocols/commit/incarnation_check.h"
 #include "protocols/commit/registration.h"
 #include "protocols/replicated/registration.h"
 #include "protocols/sharding/store/actions.h"
@@ -14,8 +15,10 @@
 #include "sim/base/quirks/protocols.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/quorum_check.h"
 #include "sim/scenario/work_checks.h"
 
 namespace ordain::sharded_store {
@@ -146,6 +149,29 @@ std::string unfinished_change(const NodeStates& nodes, const ClusterPlan& plan) 
   return "";
 }
 
+RequiredQuorum all_groups(const ConfigurationSettled& /*fact*/, NodeId controller,
+                          const ClusterPlan& plan) {
+  NodeBits groups = NodeBits::first(plan.servers);
+  groups.remove(controller);
+  return RequiredQuorum::all_of(groups);
+}
+
+void add_fact_checks(Protocol& protocol) {
+  add_monotonic_check(
+      protocol,
+      {.name = "controller_monotonic",
+       .about = "the controller never returns to an earlier configuration, even after a crash",
+       .since = 13},
+      &ConfigurationMade::number, &ConfigurationSettled::number);
+  add_quorum_check(protocol,
+                   {.name = "settled_by_groups",
+                    .about = "a configuration is settled only after every group has adopted it",
+                    .since = 13},
+                   &ConfigurationSettled::number, &ConfigurationTakenUp::number)
+      .of(all_groups);
+  commit::add_incarnation_check(protocol);
+}
+
 }  // namespace
 
 void register_protocol(Registry& registry) {
@@ -158,6 +184,7 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   out.shrinkable = {{"/changes", true}};
   out.properties = with_own(std::move(out.properties));
+  add_fact_checks(out);
   out.truth = [](const ClusterPlan& plan, Statements& initial) -> TruthRule {
     return KeyOwners(config_of(plan).first_placement(), plan.servers, initial);
   };
