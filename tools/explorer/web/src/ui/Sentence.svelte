@@ -25,7 +25,7 @@
 
 <style>
   .sentence { flex: none; min-height: 82px; }
-  .when { float: right; margin-left: 20px; font-size: 18px; line-height: 34px; color: var(--ink-3); font-variant-numeric: tabular-nums; }
+  .when { float: right; margin-left: 20px; font-size: 18px; line-height: 28px; padding-top: 3px; color: var(--ink-3); font-variant-numeric: tabular-nums; }
   .bad { color: var(--fault); font-weight: 600; display: inline-flex; gap: 7px; align-items: center; }
   .say { font-size: 27px; line-height: 34px; font-weight: 600; letter-spacing: -0.01em; }
   .long { font-size: 21px; line-height: 28px; padding: 3px 0; }
