@@ -2,7 +2,7 @@
 import {readFileSync} from 'node:fs';
 import {beforeAll, expect, it} from 'vitest';
 import {CoreModule} from '../../core/core';
-import type {History, Moment} from '../../core/protocol';
+import type {History} from '../../core/protocol';
 import type {Core} from '../../core/questions';
 import {transactionsOf} from '../../views/commit/transactions';
 import {knownAt} from '../../views/history/order';
