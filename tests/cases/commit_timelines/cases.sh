@@ -39,8 +39,9 @@ case_session_of_two_clients() {
 
 # A coordinator that is the only participant is not said to send itself a Prepare.
 case_single_participant() {
-  "$ORDAIN" run "$SCENARIOS"/two_phase_commit/deadlocks.json --verbose | tr -s '\n ' ' ' >text
-  grep -qE '(n[0-9]) starts the vote on t[0-9.]+, whose only participant is \1' text ||
-    fail 'no transaction has a single participant'
-  if grep -qE '(n[0-9]) sends Prepare for t[0-9.]+ to \1 ' text; then fail 'it sends to itself'; fi
+  "$ORDAIN" run "$SCENARIOS"/playgrounds/two_phase_commit.json --timeline \
+    --set '/events=[{"transaction": {"write": {"x": 1}}}]' | tr -s '\n ' ' ' >text
+  grep -qE '(n[0-9]) starts the vote on t1, whose only participant is \1' text ||
+    fail 'the vote is not shown'
+  if grep -qE 'sends Prepare' text; then fail 'it sends to itself'; fi
 }
