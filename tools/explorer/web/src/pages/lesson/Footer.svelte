@@ -11,7 +11,7 @@
 </script>
 
 <nav aria-label="Parts">
-  <button class="act" disabled={part === 0} onclick={() => reading.show(part - 1)}>Back</button>
+  <button class="act" disabled={part === 0} onclick={() => reading.show(part - 1)}>Previous</button>
   {#if part < lesson.parts.length - 1}
     <button class={['act', {strong: !reading.isOpen(part)}]} onclick={() => reading.show(part + 1)}>Next</button>
   {:else}
@@ -22,7 +22,7 @@
     {/await}
   {/if}
   <span>{part + 1} of {lesson.parts.length}</span>
-  <CopyLink address={() => writeLessonState(reading.state)} />
+  {#if !reading.presenting}<CopyLink address={() => writeLessonState(reading.state)} />{/if}
 </nav>
 
 <style>

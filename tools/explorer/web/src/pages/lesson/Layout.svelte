@@ -13,9 +13,11 @@
   import Part from './Part.svelte';
   import Pictures from './Pictures.svelte';
   import Summary from './Summary.svelte';
+  import Tools from './Tools.svelte';
 
   const {reading, library}: {reading: Reading; library: Library} = $props();
   const {lesson, presenting, teaching} = $derived(reading);
+  let filling = $state<number>();
   onMount(fillWindow);
   const following = $derived(lessonsOf(library).then(all => all.find((_, i) => all[i - 1]?.file === reading.file)));
 
@@ -34,13 +36,10 @@
 <svelte:head><title>{lesson.title} – Ordain</title></svelte:head>
 <svelte:window onkeydown={event => handle(event, commands)} />
 
-<div class={['page', {presenting}]}>
-  <Header>
-    <a class="tool all" href="#/">Lessons</a>
-    {#snippet tools()}
-      <button class="tool" aria-pressed={teaching} onclick={() => (reading.teaching = !teaching)}>For teachers</button>
-      <button class="tool" aria-pressed={presenting} title="Show one part at a time (p)" onclick={() => (reading.presenting = !presenting)}>Present</button>
-    {/snippet}
+<div class={['page', {presenting, filled: filling !== undefined}]}>
+  <Header isBare={presenting}>
+    {#if presenting}<span class="all" aria-hidden="true">{lesson.title}</span>{:else}<a class="tool all" href="#/">Lessons</a>{/if}
+    {#snippet tools()}<Tools {reading} {library} />{/snippet}
   </Header>
   <main>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -54,7 +53,7 @@
       {#if !presenting}<Summary {reading} {library} />{/if}
     </article>
     <Footer {reading} {following} />
-    <Pictures {reading} {library} />
+    <Pictures {reading} bind:filling />
   </main>
 </div>
 
@@ -70,8 +69,11 @@
   .parts { margin-top: 20px; border-left: 2px solid var(--line); }
   a { text-decoration: none; }
 
-  .presenting main { grid-template-columns: clamp(340px, 36%, 760px) minmax(0, 1fr); }
-  .presenting article { display: flex; flex-direction: column; padding: 20px clamp(24px, 3 * var(--vw), 56px); }
+  .page > :global(header) { min-height: 44px; }
+
+  .presenting main { grid-template-columns: clamp(340px, 35%, 760px) minmax(0, 1fr); }
+  .presenting .all { font-size: 16px; font-weight: 600; }
+  .presenting article { display: flex; flex-direction: column; padding: 12px 24px 12px var(--gap); }
   .presenting .idea { display: none; }
   .presenting .parts { border: 0; margin: auto 0; }
 
@@ -85,6 +87,8 @@
     .parts { margin-top: 10px; }
   }
   @media (max-width: 479px) { .all { display: none; } }
+  .filled > :global(header), .filled article, .filled main > :global(nav) { display: none; }
+  .filled main { grid-template: 'run' minmax(0, 1fr) / minmax(0, 1fr); padding-left: var(--gap); }
   /* Too low to share, as when magnified: the whole page scrolls. */
   @media (max-width: 899px) and (max-height: 600px) {
     .page { height: auto; }
