@@ -13,8 +13,8 @@
 namespace ordain::explorer {
 
 // The pictures of a run. `diagram` is another word for `cluster`.
-BOOST_DEFINE_ENUM_CLASS(LessonView, cluster, state, messages, timeline, clients, lamport, vector,
-                        diagram)
+BOOST_DEFINE_ENUM_CLASS(LessonView, cluster, state, summary, messages, timeline, clients, lamport,
+                        vector, diagram)
 
 struct LessonRun {
   Place place;

@@ -388,7 +388,7 @@ export interface LessonPart {
   title: string;
   text: string; // Markdown
   run: number;
-  show: ('cluster' | 'state' | 'messages' | 'timeline' | 'clients' | 'lamport' | 'vector')[]; // one or two pictures
+  show: ('cluster' | 'state' | 'summary' | 'messages' | 'timeline' | 'clients' | 'lamport' | 'vector')[]; // one or two pictures
   begin: LessonPlace; // what the text speaks of
   end: LessonPlace; // where its question is decided; else as `begin`
   question?: LessonQuestion;

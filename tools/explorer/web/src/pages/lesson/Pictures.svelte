@@ -23,6 +23,7 @@
 
   $effect.pre(() => {
     explorer.lens = ''; // the reader's choice lasts for one part
+    explorer.diagram.reset();
     explorer.logical.show(reading.current.show.find(word => word === 'lamport' || word === 'vector'));
   });
   $effect.pre(() => void (explorer.hidesFuture = reading.hidesFuture));

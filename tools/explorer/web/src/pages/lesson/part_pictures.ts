@@ -4,8 +4,9 @@ import type {NamedPicture} from '../../ui/named_picture';
 
 // Returns the pictures that the part names. The message diagram replaces one that the run lacks.
 export function namedPictures(show: LessonPart['show'], all: NamedPicture[]): NamedPicture[] {
-  const first = (kind: string) => all.find(picture => picture.kind === kind);
-  return [...new Set(show.map(word => first(word) ?? first('messages')!))];
+  const ofKind = (kind: string) => all.filter(picture => picture.kind === kind);
+  const find = (word: string) => (word === 'summary' ? ofKind('state')[1] : ofKind(word)[0]);
+  return [...new Set(show.map(word => find(word) ?? find('messages')))];
 }
 
 // Returns what each frame offers: its own picture, and in the last frame also all that have none.
