@@ -40,6 +40,7 @@
  * @property {'line' | 'bar' | 'dashed' | 'down' | 'band'} shape
  * @property {Color} color
  * @property {string} [text]
+ * @property {string} [short]  replaces a text that does not fit
  * @property {string} [title]
  * @property {string} [kind]  its CSS class
  * @property {boolean} [urgent]  its text is placed before the names of messages

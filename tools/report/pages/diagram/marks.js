@@ -42,13 +42,14 @@ export function drawSpans(drawing) {
 }
 
 /** @type {(drawing: Drawing, stretch: Stretch) => void} */
-export function nameSpan({sheet, frame, y}, {span: {text, row, shape, color, urgent, title}, left, right}) {
+export function nameSpan({sheet, frame, y}, {span: {text, short, row, shape, color, urgent, title}, left, right}) {
   const {small: size, measure} = frame;
-  for (const shown of text ? LENGTHS.map(most => cut(text, most)) : []) {
+  const choices = !text ? [] : urgent ? LENGTHS.map(most => cut(text, most)) : [cut(text, LENGTHS[0]), ...short ? [short] : []];
+  for (const shown of choices) {
     const half = measure(shown, size, true) / 2 + 4, count = Math.floor((right - left - 2 * half) / size) + 1;
-    const places = Array.from({length: Math.max(count, urgent ? 1 : 0)}, (_, i) => left + half + i * size);
-    const all = (urgent || shape === 'bar' ? [-1, 1] : [-1]).flatMap(side => places.map(x => /** @type {[number, number]} */ ([x, y(row) + side * size * 1.05])));
-    if (sheet.label(shown, all, {size, color, bold: true, title}) || !urgent) return;
+    const places = Array.from({length: Math.max(count, urgent ? 1 : 0)}, (_, i) => Math.min(frame.width, left + half + i * size));
+    const all = (urgent || shape === 'bar' ? [-1, 1] : [-1]).flatMap(side => places.map(x => /** @type {[number, number]} */ ([x, y(row) + side * size * (urgent ? 1.2 : 1.05)])));
+    if (sheet.label(shown, all, {size, color, bold: true, title})) return;
   }
 }
 

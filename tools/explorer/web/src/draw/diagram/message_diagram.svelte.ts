@@ -99,8 +99,9 @@ export class MessageDiagram {
   }
   // Moves the columns to the left, and keeps them there while the current step is in sight.
   scroll(pixels: number): void {
-    const {diagram, zoom} = this.explorer, {points, count} = this.columns, {first, pitch} = this.viewport;
-    if (this.isToScale) return pixels ? zoom.pan((pixels / this.frame.room) * (zoom.to - zoom.from)) : undefined;
+    const {diagram, zoom} = this.explorer;
+    if (this.isToScale) return zoom.pan((pixels / this.frame.room) * (zoom.to - zoom.from));
+    const {points, count} = this.columns, {first, pitch} = this.viewport;
     const edge = Math.max(0, Math.min(first + pixels / pitch, Math.max(first, count + 0.5 - this.frame.room / pitch)));
     const point = points.find(({column}) => column! >= edge) ?? points.at(-1);
     if (point) diagram.pin = {event: point.event, time: point.time, row: point.row, offset: edge - point.column!, pitch: pitch / diagram.zoom};
@@ -118,12 +119,14 @@ export class MessageDiagram {
   }
 
   private readonly traced = $derived.by(() => (this.explorer.traced ? exchange(this.run, this.explorer.focus.step) : undefined));
-  private lookOf({event, from, to, folded}: Arrow): ArrowLook {
-    const {traced, run: {columns: {step}, details}, explorer: {family, focus}} = this, sent = folded ? undefined : details.get(event);
-    const isOnChain = to && traced?.chain.has(step[from.event]) && traced.chain.has(step[to.event]);
-    const weight = focus.message === event || isOnChain ? 'strong' : traced && !traced.all.has(step[from.event]) ? 'faint' : undefined;
-    const tone = sent && family.message(sent).tone;
-    return {weight, title: sent?.text, color: focus.message === event ? 'ink' : tone ? toneName(tone) : undefined};
+  private get lookOf(): (arrow: Arrow) => ArrowLook {
+    const {traced, run: {columns: {step}, details}, explorer: {family, focus: {message}}} = this;
+    return ({event, from, to, folded}) => {
+      const sent = folded ? undefined : details.get(event), tone = sent && family.message(sent).tone;
+      const isOnChain = to && traced?.chain.has(step[from.event]) && traced.chain.has(step[to.event]);
+      const weight = message === event || isOnChain ? 'strong' : traced && !traced.all.has(step[from.event]) ? 'faint' : undefined;
+      return {weight, title: sent?.text, color: message === event ? 'ink' : tone ? toneName(tone) : undefined};
+    };
   }
 
   readonly layout = $derived.by(() => {
@@ -131,6 +134,6 @@ export class MessageDiagram {
     const now = {event: this.lastEvent, time: focus.time}, known = clocks && !hidden ? {event: Infinity, time: Infinity} : now;
     const spans = clocks ? [] : spansBetween(rows, lanes, cuts, this.isToScale ? this.timeAt(0) : points[0]?.time ?? 0, now.time);
     const rules = parting === undefined ? [] : [{at: {event: 0, time: parting}, text: 'diverges', color: 'ink' as const}];
-    return layOut({chart: {rows, points, spans, rules}, frame, axis, now, known, lookOf: clocks ? pathLook : arrow => this.lookOf(arrow)});
+    return layOut({chart: {rows, points, spans, rules}, frame, axis, now, known, lookOf: clocks ? pathLook : this.lookOf});
   });
 }

@@ -14,8 +14,8 @@ async function secondInto(system: string): Promise<Explorer> {
   return explorer;
 }
 
-// Returns the texts of one kind that are in sight.
-function shown(explorer: Explorer, kind: 'name' | 'mark' | 'row'): string[] {
+// Returns the texts of the shapes of one kind that are in sight.
+function shown(explorer: Explorer, kind: 'name' | 'mark' | 'row' | 'fold'): string[] {
   const diagram = Object.assign(new MessageDiagram(explorer, (text, size) => text.length * size * 0.6), {width: 590, height: 400});
   return diagram.layout.shapes.filter(({attributes}) => attributes.class === kind).map(({text}) => text!);
 }
@@ -41,6 +41,7 @@ it('shows the crash of Raft’s leader and the election one second later', async
   await explorer.player.skip(1e9);
   expect(shown(explorer, 'mark')).toEqual(expect.arrayContaining(['crashes', 'elected']));
   expect(shown(explorer, 'name')).toEqual(expect.arrayContaining(['RequestVote', 'RequestVoteReply', 'AppendEntries']));
+  expect(shown(explorer, 'fold')).not.toEqual([]);
   explorer.diagram.unfolded = true;
-  expect(shown(explorer, 'name')).not.toContain('RequestVoteReply');
+  expect(shown(explorer, 'fold')).toEqual([]);
 });

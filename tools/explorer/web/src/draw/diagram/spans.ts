@@ -15,7 +15,7 @@ export function spansBetween(rows: string[], lanes: Lanes, cuts: CutSpan[], from
     const all = lanes.get(name) ?? [], first = Math.max(0, countWhile(all, ({start}) => start <= from) - 1);
     return all.slice(first, countWhile(all, ({start}) => start <= to)).map(({start, look}, i): Span => ({
       row, from: endOf(start), to: endOf(all[first + i + 1]?.start ?? Infinity), shape: look?.shape ?? 'down',
-      color: toneName(look?.tone ?? 0), text: look?.shape === 'bar' ? look.label : undefined,
+      color: toneName(look?.tone ?? 0), text: look?.shape === 'bar' ? look.label : undefined, short: look?.short,
     }));
   });
   return [...bands, ...lives];

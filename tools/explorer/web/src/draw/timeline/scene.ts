@@ -1,17 +1,11 @@
 // What the time line is drawn from, and where things lie in it: a row for each node, time to the right.
 import type {Axis} from '../../model/axis';
 import type {CutSpan} from '../../model/cuts';
-import type {Details} from '../../model/details.svelte';
-import type {Lanes} from '../../model/lanes';
 import type {Run} from '../../model/run';
 import type {Palette} from '../palette';
-import type {Family} from '../../model/family';
 
 export interface Scene {
   run: Run;
-  details: Details;
-  family: Family;
-  lanes: Lanes;
   cuts: CutSpan[];
   rows: string[]; // names of the nodes, from top to bottom
   axis: Axis;

@@ -37,7 +37,7 @@
     return {x: x / magnified, y: y / magnified};
   }
   const scene: Scene = $derived({
-    run: focus.run!, details: explorer.details!, family: explorer.family, lanes: new Map(), cuts: explorer.cuts,
+    run: focus.run!, cuts: explorer.cuts,
     rows, axis: axis ?? focus.axis, from: from ?? zoom.from, to: to ?? zoom.to, width, height,
     palette: theme.palette,
   });
