@@ -27,7 +27,6 @@
     ...healChoices(focus.at!.cuts),
     ...(explorer.options.messages.some(message => message.held) ? [{label: 'Release all', entry: {release: 'all'}}] : []),
   ]);
-  const isUntouched = $derived(canAct && explorer.isPlayground && !editor.own.length);
 
   const lookKey = $derived(`${focus.step} ${focus.time < focus.end}`);
   $effect(() => void (lookKey && untrack(() => explorer.lookAround())));
@@ -77,7 +76,6 @@
       {#if explorer.live}<Hand {explorer} />{/if}
     {:else if explorer.live}<p>The processes have exited. You can still inspect their events.</p>
     {:else if explorer.changeable}<p>The run stops at this {experiment.now.stopped!.cause}. Go back to try something else.</p>{/if}
-    {#if isUntouched}<p>Click a server, a client or a message.</p>{/if}
     {#if !(explorer.changeable && explorer.isStopped)}<InFlight {explorer} />{/if}
   </div>
   {#key selected}

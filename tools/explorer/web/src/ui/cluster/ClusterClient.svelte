@@ -67,6 +67,7 @@
   .left { text-align: right; }
   div:not(.long) span { display: inline-block; }
   .quiet, .result { color: var(--ink-2); }
+  span + .quiet::before { content: '→ '; }
   strong { color: var(--ink); font-weight: 700; }
   .failed strong { color: var(--fault); }
 </style>

@@ -29,7 +29,7 @@
   const kLeastRow = 17, kTallestRow = 2; // where the page limits the height; times the usual one
   // The picture is drawn with text of 12 units, and magnified as far as its box allows.
   const magnified = $derived(Math.max(1, Math.min(
-    Math.max(4 / 3, pixelWidth / 760), pixelWidth / 400, pixelHeight / (kTop + 6 + rows.length * row * 0.75))));
+    Math.max(4 / 3, pixelWidth / 760), pixelWidth / 400, pixelHeight / (kTop + 6 + rows.length * row))));
   const width = $derived(pixelWidth / magnified), height = $derived(pixelHeight / magnified);
   const heightFor = (each: number) => `${kTop + 6 + rows.length * each}px`;
   function pointIn(event: PointerEvent) {
