@@ -10,7 +10,7 @@
 // The rule: no node reports a value below the last one that it has reported in any of the fields.
 //
 // - The last value outlives a crash, so report the fact after the write that makes it durable. It
-//   is forgotten at each restart of a node whose disk a fault has damaged.
+//   is forgotten at each restart of a node whose disk a fault has damaged, except in `ordain live`.
 // - Each server of a replica group is checked by itself, since a deposed leader reports late.
 // - A Byzantine server is not checked.
 //

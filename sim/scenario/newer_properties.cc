@@ -97,6 +97,10 @@ void withhold_newer_properties(Scenario& scenario, const Registry& registry, Eng
                           });
 }
 
+void withhold_from_live_run(Scenario& scenario, const Registry& registry) {
+  withhold_newer_properties(scenario, registry, EngineRules::of_engine("0.12"));
+}
+
 void withhold_as_in(const Scenario& swarm, Scenario& drawn, const Registry& registry) {
   const auto is_left_out = [&](const PropertyEntry& property, const ScenarioGroup& group) {
     return std::any_of(swarm.groups.begin(), swarm.groups.end(), [&](const ScenarioGroup& own) {

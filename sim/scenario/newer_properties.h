@@ -26,6 +26,9 @@ bool is_withheld(const PropertyEntry& property, const Scenario& scenario, const 
                  EngineRules rules);
 // Removes those properties from the scenario's groups.
 void withhold_newer_properties(Scenario& scenario, const Registry& registry, EngineRules rules);
+// Does the same for real processes. The bundled invariants of 0.13 rely on the simulator, which
+// knows each lost disk and reports the facts of every write that survives a crash.
+void withhold_from_live_run(Scenario& scenario, const Registry& registry);
 // Removes from a swarm's drawn scenario what was withheld from the swarm itself.
 void withhold_as_in(const Scenario& swarm, Scenario& drawn, const Registry& registry);
 

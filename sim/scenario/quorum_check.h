@@ -13,7 +13,8 @@
 // - A Byzantine server counts for every subject, since its facts are unknown.
 // - Report a supporting fact right after its write, and before the reply. It then precedes the
 //   claim, also if the write survives a crash. If a node can reply from recovered state that it has
-//   never reported, as the new leader of a replica group can, list its recovery fact too.
+//   never reported, list its recovery fact too. That can happen to the new leader of a replica
+//   group, and to a process of `ordain live` that was killed between a write and its fact.
 //
 // The result has a modifier for other quorums. `quorum` is a function of a fact, like a field, that
 // returns a RequiredQuorum:

@@ -4,6 +4,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/request.h"
 #include "tests/support/scenarios.h"
@@ -172,6 +173,14 @@ TEST(BundledFactChecks, AreWithheldFromWhatPredatesThem) {
     EXPECT_FALSE(is_checked(older)) << older;
     EXPECT_TRUE(is_checked(older + R"(, "properties": ["all", "elected_by_votes"])")) << older;
   }
+}
+
+TEST(BundledFactChecks, AreWithheldFromLiveRuns) {
+  Scenario scenario = load_scenario(cluster("pbft", 4), "test", builtin_registry());
+  EXPECT_TRUE(is_listed("commit_certificate", scenario.group().properties));
+  withhold_from_live_run(scenario, builtin_registry());
+  EXPECT_FALSE(is_listed("commit_certificate", scenario.group().properties));
+  EXPECT_TRUE(is_listed("commit_quorum", scenario.group().properties));
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/byzantine_text.h"
+#include "sim/scenario/newer_properties.h"
 #include "tools/api/requests.h"
 #include "tools/cli/options.h"
 #include "tools/cli/output_errors.h"
@@ -218,7 +219,8 @@ int LiveVerb::execute() const {
   const ScenarioOptions repeatable = scenario.repeatable(loaded);
   if (repeatable.path != scenario.path) loaded = load_scenario_file(repeatable.path);
   const uint64_t drawn = seed.empty() ? loaded.seed : parse_seed(seed);
-  const Scenario one = api::prepare(builtin_registry(), loaded, drawn).scenario;
+  Scenario one = api::prepare(builtin_registry(), loaded, drawn).scenario;
+  withhold_from_live_run(one, builtin_registry());
   if (!as.empty()) return live::be_node(one, builtin_registry());
   catch_all_signals();
   return play(repeatable, one, drawn);
