@@ -15,7 +15,6 @@
   const kRowLength = 150; // characters
   const isProgram = $derived(explorer.family.protocols.includes('maelstrom'));
   let showsAll = $state(false);
-  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the table adds to it while it is derived
   const leading = new Set<string>();
 
   // A protocol's states with names and units. The previous ones stay until they arrive.
