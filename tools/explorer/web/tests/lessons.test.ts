@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, downloaded, kProgram, kRoot, Reader, settled} from './browser';
+import {barriers, downloaded, kProgram, kRoot, openDetails, Reader, settled, showPicture} from './browser';
 
 const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 844};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
@@ -76,8 +76,7 @@ it.each(kLessons)('%s: on a projector, its questions come out as it says, and Ne
     }
     expect(await page.getByRole('alert').count()).toBe(0);
     const next = part < parts ? button('Next') : link(name === kLessons.at(-1) ? 'All lessons' : 'Next lesson');
-    const picture = title.startsWith('Challenge') ? '.seen > .stage' : '.line > :first-child'; // an unplayed challenge has no timeline
-    expect([await inSight(next), await inSight(page.locator(picture))]).toEqual([true, true]);
+    expect([await inSight(next), await inSight(page.locator('[data-picture]').last())]).toEqual([true, true]);
     if (part < parts) await next.click();
   }
 });
@@ -89,14 +88,15 @@ it.each(process.env.ORDAIN_THOROUGH ? kLessons : ['figure_8', 'lineage'])('%s: P
       const picture = await button('Next').evaluate(async (next: HTMLElement) => {
         next.click();
         await Promise.resolve(); // the text has changed, and the core has not answered yet
-        return getComputedStyle(document.querySelector('.seen')!).visibility;
+        return getComputedStyle(document.querySelector('.frames')!).visibility;
       });
       expect(picture).toBe(part.includes('```json run') ? 'hidden' : 'visible');
     }
     await loaded();
-    const cut = await page.locator('article, .run, .below').evaluateAll(all =>
+    const cut = await page.locator('article, .run, [data-picture]').evaluateAll(all =>
       all.filter(one => one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1).map(one => one.className));
     expect(cut, `part ${i + 1}`).toEqual([]);
+    expect(await page.locator('header :is(a, button), nav :is(a, button), .run > .bar :is(button, input, [role=slider])').count()).toBeLessThanOrEqual(12);
   }
 });
 
@@ -109,13 +109,23 @@ it.each([
   await told(/^Correct\./);
 });
 
+it.each([
+  ['election', 1, ['Cluster']], ['logical_time', 4, ['Messages']], ['figure_8', 2, ['Cluster', 'Logs']], ['hashing', 3, ['Placement', 'Loads']],
+])('%s: part %i shows only the pictures that it names', async (name, part, pictures) => {
+  await lesson(name, part);
+  await loaded();
+  expect(await page.locator('[data-picture]').evaluateAll(all => all.map(one => (one as HTMLElement).dataset.picture))).toEqual(pictures);
+  await button(/^Fill the window/).last().click();
+  expect([await page.locator('article').isVisible(), await page.locator('[data-picture]').count()]).toEqual([false, 1]);
+});
+
 it('keeps every picture on a phone, and the play bar covers no question in Present', async () => {
   await lesson('figure_8', 5, kPhone);
   expect([await inSight(page.locator('.logs .row').last()), await inSight(button('Next'))]).toEqual([true, true]);
-  await button('Diagram').click();
+  await showPicture(page, 'Cluster');
   expect(await inSight(button(/^n3,/))).toBe(true);
-  await button('Messages').click();
-  expect(await inSight(page.locator('.line canvas').last())).toBe(true);
+  await showPicture(page, 'Messages');
+  expect(await inSight(page.getByRole('application'))).toBe(true);
   await button('Present').click();
   expect(await page.locator('article section:visible').count()).toBe(1);
   for (const viewport of [kPhone, kProjector]) {
@@ -156,6 +166,7 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await told(/^Correct\./);
 
   await link('Explore').click();
+  await openDetails(page);
   await page.getByRole('region', {name: 'Your story'}).getByRole('button', {name: /^Remove: Crash n1/}).waitFor();
   await page.goBack();
   await told(/^Correct\./);
@@ -170,8 +181,8 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await button('Next').click();
   await page.getByText('1 of 4 answers correct').waitFor();
 
-  await button('Back').click();
-  await button('Back').click();
+  await button('Previous').click();
+  await button('Previous').click();
   await loaded();
   await button(/^Check this step/).click();
   await told('It has not happened yet.');
@@ -214,7 +225,7 @@ it('lets a student solve a challenge in the playground, and records it beside th
     await page.getByRole('dialog', {name: 'Actions'}).waitFor({state: 'detached'});
   };
   await act(/^n5, /, 'Crash');
-  await act(/^put/i, 'Send');
+  await act(/^c1\b/, 'Put…', 'Send');
   await button(/^c1, (?!idle)/).waitFor();
   await page.keyboard.press('s');
   await button('c1, idle').waitFor();
@@ -264,10 +275,11 @@ it('compares 2PC with 3PC, and the ring with hash mod N, from the lessons and wi
   await page.getByText('Every read fits').waitFor();
 });
 
-it('labels the keys of the ring, and selects a server on it', async () => {
+it('labels the keys of the ring, and reaches a server through the cluster', async () => {
   await lesson('hashing', 1);
   await page.locator('svg text', {hasText: 'lamport'}).waitFor();
-  await page.locator('.ring svg text', {hasText: /^n3$/}).first().click();
+  await showPicture(page, 'Cluster');
+  await button(/^n3\b/).click();
   await button('Crash').waitFor();
 });
 
