@@ -29,7 +29,7 @@ const kRuns = [
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
   'ring_store/hinted_handoff', 'raft/swarm',
   ...(kThorough ? [
-    'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
+    'pbft/view_change', 'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
     'three_phase_commit/swarm', 'three_phase_commit/partition', 'paxos_commit/swarm', 'ring_store/swarm_moves', 'ring_store/given_keys',
     'sharded_store/swarm_moves', 'sharded_store/groups', 'mapreduce/swarm', 'mapreduce/page_rank', 'rdd/swarm', 'rdd/iterations',
   ] : []),
