@@ -6,8 +6,9 @@ must print the quoted output. A run of programs depends on their runtime, so the
 such a tutorial is compared line by line, without its numbers. Each saved file that the output
 names must exist, and no shrunk one may have more than 60 steps.
 
-The name first_screens stands for the opening example of every other page, and systems for the
-pages of the eight systems.
+Three names stand for several pages, each in a folder of its own: systems for the eight systems,
+guides for every other guide, and first_screens for the opening examples of the reference. A file
+name such as faults.md stands for that page. Commands that must not run belong in a `bash` block.
 """
 import json
 import os
@@ -43,19 +44,35 @@ TUTORIALS = {
     "teaching": ([DOCS / "teaching.md"], missing_lines),
     "writing_labs": ([DOCS / "writing-labs.md"], missing_lines),
 }
-WITHOUT_EXAMPLE = {"flags", "results", "bugs-found", "architecture"}
+REFERENCE = {
+    "architecture", "bugs-found", "building", "byzantine", "campaigns", "cli", "cluster-files",
+    "compatibility", "experiments", "exploration", "explorer", "facts", "failures", "flags",
+    "histories", "labs", "limits", "protocols", "results", "runner", "scenarios", "server-verdicts",
+    "troubleshooting", "verdicts", "workloads",
+}
 SCREEN_LINES = 40
 MOST_STEPS = 60
 
 
+def first_screen(path):
+    """Returns the page up to the end of its first quoted output, if that fits on a screen."""
+    screen = re.match(r"(?s).*?```sh\n.*?```text\n.*?```", path.read_text())
+    return screen[0] if screen and screen[0].count("\n") < SCREEN_LINES else None
+
+
 def first_screens():
-    """Yields each page that is no tutorial, up to the end of its first quoted output."""
+    """Returns the opening example of each reference page that has one."""
+    screens = (first_screen(path) for path in sorted(DOCS.glob("*.md")) if path.stem in REFERENCE)
+    return [screen for screen in screens if screen]
+
+
+def guides():
+    """Yields each page that is neither reference nor a named tutorial."""
     tutorials = {path for paths, _ in TUTORIALS.values() for path in paths}
     for path in sorted(set(DOCS.glob("*.md")) - tutorials):
-        if path.stem not in WITHOUT_EXAMPLE:
-            screen = re.match(r"(?s).*?```sh\n.*?```text\n.*?```", path.read_text())
-            assert screen and screen[0].count("\n") < SCREEN_LINES, f"{path} opens with no example"
-            yield screen[0]
+        if path.stem not in REFERENCE:
+            assert first_screen(path), f"{path} opens with no example"
+            yield path.read_text()
 
 
 def blocks(pages, language):
@@ -139,6 +156,10 @@ def main():
     program, tutorial = sys.argv[1:]
     if tutorial == "first_screens":
         return max(check(program, [page], missing_lines) for page in first_screens())
+    if tutorial == "guides":
+        return max(check(program, [page], missing_lines) for page in guides())
+    if tutorial.endswith(".md"):
+        return check(program, [(DOCS / tutorial).read_text()], missing_lines)
     if tutorial == "systems":
         return max(check(program, [path.read_text()], missing_blocks)
                    for path in DOCS.glob("systems/*.md"))
