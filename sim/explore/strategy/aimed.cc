@@ -287,7 +287,7 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   if (dice.percent(kLateCopies) && LateCopies::are_possible(scenario, timing)) {
     copies_.emplace(scenario.swarm, derive_key(key_, 6), timing);
     if (timing == CopyTiming::aimed)
-      echoes_.emplace(derive_key(key_, 10), LateCopies::tail_between_servers(scenario));
+      echoes_.emplace(derive_key(key_, 10), LateCopies::tail_between_servers(scenario, registry));
   }
   AimPlan plan{
       fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, scenario.duration};

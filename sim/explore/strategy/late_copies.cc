@@ -5,6 +5,7 @@
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/explore/strategy/fault_source.h"
 #include "sim/explore/strategy/reach.h"
+#include "sim/scenario/time_scales.h"
 
 namespace ordain {
 namespace {
@@ -46,8 +47,9 @@ Duration lasting_tail(const FaultRule& rule) {
 
 }  // namespace
 
-Duration LateCopies::tail_between_servers(const Scenario& scenario) {
+Duration LateCopies::tail_between_servers(const Scenario& scenario, const Registry& registry) {
   Duration out;
+  if (default_swarm::assumes_synchrony(scenario, registry)) return out;
   for (const FaultRule& rule : scenario.faults) out = std::max(out, lasting_tail(rule));
   if (scenario.swarm.chance.zero()) return out;
   for (const FaultRule& rule : scenario.swarm.rules) out = std::max(out, lasting_tail(rule));

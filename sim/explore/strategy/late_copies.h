@@ -17,8 +17,9 @@ class LateCopies {
   // Whether the scenario or its swarm has both duplicates and a long tail.
   static bool are_possible(const Scenario& scenario, CopyTiming timing);
   // Returns the longest delay that the scenario allows between servers at any time, or 0. A rule
-  // whose faults overlap may fire at any time (fault_source.h).
-  static Duration tail_between_servers(const Scenario& scenario);
+  // whose faults overlap may fire at any time, unless a protocol assumes synchrony
+  // (fault_source.h).
+  static Duration tail_between_servers(const Scenario& scenario, const Registry& registry);
 
   // `swarm` outlives this object.
   LateCopies(const SwarmSpec& swarm, uint64_t key, CopyTiming timing)

@@ -8,6 +8,7 @@
 #include "protocols/builtin.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/seed_token.h"
+#include "sim/explore/strategy/late_copies.h"
 
 namespace ordain {
 namespace {
@@ -122,6 +123,22 @@ TEST(Echoes, NeedALinkThatDuplicatesAndReorders) {
   GuidedRun trial(order);
   trial.run({});
   EXPECT_TRUE(trial.echoes().empty());
+}
+
+TEST(Echoes, UseARecurringTailAtAnyTimeUnlessTheProtocolAssumesSynchrony) {
+  const auto tail_with = [](const std::vector<std::string>& settings) {
+    const Scenario scenario = load_scenario(
+        R"({"protocol": "three_phase_commit", "nodes": 3, "config": {"termination": "quorum"},
+            "faults": [{"every": "1s", "for": "2s", "link": {"from": "all", "to": "all", "delay":
+              {"bimodal": {"fast": ["1ms", "5ms"], "slow": ["5ms", "3s"], "ratio": "5%"}}}}]})",
+        "t.json", builtin_registry(), settings);
+    return LateCopies::tail_between_servers(scenario, builtin_registry());
+  };
+  EXPECT_EQ(tail_with({}), seconds(3));
+  for (const char* limit : {"/config/termination=all", "/faults/0/for=500ms", "/faults/0/from=2s",
+                            "/faults/0/times=2", "/faults/0/link/to=n1"}) {
+    EXPECT_EQ(tail_with({limit}), Duration{}) << limit;
+  }
 }
 
 TEST(ReadingClients, KeepReadingFromAnIsolatedServer) {
