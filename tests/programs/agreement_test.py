@@ -262,11 +262,11 @@ class Trial:
 
 
 def compare_manual() -> None:
-    page = (HERE.parents[1] / "tools/docs/troubleshooting.md").read_text()
+    page = (HERE.parents[1] / "tools/docs/verdicts.md").read_text()
     documented = re.findall(r"^\| `\w+`[^|]*\| \d+ \|[^|]*\|", page, re.MULTILINE)
     rules = subprocess.check_output([LIBRARY], text=True).splitlines()
     if documented != rules:
-        problems.extend(["the rows of troubleshooting.md must begin with:", *rules])
+        problems.extend(["the rows of verdicts.md must begin with:", *rules])
 
 
 def main() -> None:
