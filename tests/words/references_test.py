@@ -79,7 +79,8 @@ class References(unittest.TestCase):
         header = (ROOT / 'sim/run/engine_version.h').read_text()
         engines = {re.search(r'kEngineVersion = "(.*)"', header)[1],
                    *(folder.name for folder in ROOT.glob('tests/released/[0-9]*'))}
-        listed = re.findall(r'(?m)^\| [\d.]+ \| ([\d.]+) \|', page('compatibility.md'))
+        releases = page('compatibility.md') + (ROOT / 'CHANGELOG.md').read_text()
+        listed = re.findall(r'(?m)^The engine is (\d+\.\d+)', releases)
         self.assertEqual(set(listed), engines)
 
 
