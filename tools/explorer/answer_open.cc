@@ -96,7 +96,8 @@ void write_declared_facts(const OpenedRun& run, JsonWriter& out) {
 // Returns the violation's causes, followed by the violation. A playground's run exists only in its
 // timeline, which also saves repeating the beginning of a long run.
 std::vector<Moment> moments_of(OpenedRun& run, const Violation& violation) {
-  constexpr uint64_t kWindow = 100'000;  // events
+  constexpr uint64_t kWindow = 100'000;       // events
+  constexpr uint32_t kLabelledSteps = 2'000;  // the last ones
   const uint32_t first = run.step_of(violation.event - std::min(violation.event, kWindow));
   const uint32_t last = run.step_of(violation.event);
   const RecordStepsOptions options = step_options(run.scenario(), run.registry());
@@ -104,8 +105,13 @@ std::vector<Moment> moments_of(OpenedRun& run, const Violation& violation) {
                           options.correct
                               ? mutant_steps(run.spec(), *options.correct, run.seed(), violation)
                               : std::vector<PlantedStep>());
+  EntryLabels labels;
   run.timeline().replay(first, last, [&](const World& world, uint32_t step) {
     collector.take_call(world.trace().events(), {step, step == last});
+    if (last - step >= kLabelledSteps) return;
+    for (const TraceEvent& event : world.trace().events()) {
+      if (event.kind == EventKind::fact) labels.learn(run.logs(), world, event.node);
+    }
   });
   std::vector<TracedStep> steps = collector.finish(violation.time);
   if (options.correct)
@@ -114,7 +120,8 @@ std::vector<Moment> moments_of(OpenedRun& run, const Violation& violation) {
   for (const KeyCause& cause : key_causes(steps, violation, run.names(), options.phrases)) {
     out.push_back({cause.event, run.step_of(cause.event), cause.time, cause.node,
                    enum_name(cause.kind), cause.fact,
-                   cause.text + (cause.has_mutant_effect ? " (the mutant takes effect here)" : ""),
+                   labels.apply(cause.text) +
+                       (cause.has_mutant_effect ? " (the mutant takes effect here)" : ""),
                    cause.explanation, cause.is_major ? 3 : 2});
   }
   out.push_back(moment_of(violation, last));

@@ -74,4 +74,24 @@ void DeclaredLogs::write(const World& world, NodeId node, JsonWriter& out) const
   out.end_object();
 }
 
+// An id that is a number could be any number of a sentence.
+void EntryLabels::learn(const DeclaredLogs& logs, const World& world, NodeId node) {
+  for (LogSlot& slot : logs.of(world, node).value_or(std::vector<LogSlot>())) {
+    if (slot.id.find_first_not_of("0123456789") != slot.id.npos)
+      labels_[slot.id] = std::move(slot.label);
+  }
+}
+
+std::string EntryLabels::apply(const std::string& text) const {
+  std::string out;
+  for (size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = std::min(text.find_first_of(" ,;:", at), text.size());
+    const std::string word = text.substr(at, end - at);
+    const auto label = labels_.find(word);
+    out += label == labels_.end() ? word : '"' + label->second + '"';
+    out += text.substr(end, 1);
+  }
+  return out;
+}
+
 }  // namespace ordain::explorer

@@ -1,7 +1,9 @@
 // Reads the logs that protocols declare (sim/scenario/declared_log.h).
 #pragma once
 
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/scenario/declared_log.h"
@@ -27,6 +29,17 @@ class DeclaredLogs final : public Statements, public detail::LogReaders {
   void add_log_reader(detail::LogReader reader) override;
 
   std::vector<std::vector<detail::LogReader>> readers_;  // by group
+};
+
+// Remembers the labels of entries by their ids, for the sentences of facts.
+class EntryLabels {
+ public:
+  void learn(const DeclaredLogs& logs, const World& world, NodeId node);
+  // Replaces each word that is an id by its label, in quotes.
+  std::string apply(const std::string& text) const;
+
+ private:
+  std::map<std::string, std::string> labels_;
 };
 
 }  // namespace ordain::explorer

@@ -20,19 +20,6 @@ std::string played_detail(const TraceEvent& event, const OpenedRun& run) {
   return predicate.empty() ? "" : names.node(event.node) + " " + predicate;
 }
 
-// Replaces each word that is an id by its label, in quotes.
-std::string with_labels(const std::string& text, const std::map<std::string, std::string>& labels) {
-  std::string out;
-  for (size_t at = 0, end = 0; at < text.size(); at = end + 1) {
-    end = std::min(text.find_first_of(" ,;:", at), text.size());
-    const std::string word = text.substr(at, end - at);
-    const auto label = labels.find(word);
-    out += label == labels.end() ? word : '"' + label->second + '"';
-    out += text.substr(end, 1);
-  }
-  return out;
-}
-
 }  // namespace
 
 std::vector<Moment> PlayedMoments::take_step(const World& world, uint32_t step) {
@@ -41,22 +28,14 @@ std::vector<Moment> PlayedMoments::take_step(const World& world, uint32_t step) 
     std::optional<Moment> moment = take(event, step);
     if (!moment) continue;
     if (event.kind == EventKind::fact) {
-      learn_labels(world, event.node);
-      moment->text = with_labels(moment->text, labels_);
+      labels_.learn(run_.logs(), world, event.node);
+      moment->text = labels_.apply(moment->text);
     }
     out.push_back(std::move(*moment));
   }
   if (std::optional<Moment> moment = rejections_.take(world, step, run_.names()))
     out.push_back(std::move(*moment));
   return out;
-}
-
-// An id that is a number could be any number of a sentence.
-void PlayedMoments::learn_labels(const World& world, NodeId node) {
-  for (LogSlot& slot : run_.logs().of(world, node).value_or(std::vector<LogSlot>())) {
-    if (slot.id.find_first_not_of("0123456789") != slot.id.npos)
-      labels_[slot.id] = std::move(slot.label);
-  }
 }
 
 std::optional<Moment> PlayedMoments::take(const TraceEvent& event, uint32_t step) {

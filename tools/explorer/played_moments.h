@@ -1,8 +1,6 @@
 // Selects the events that a played run lists, and at which "Next event" stops.
 #pragma once
 
-#include <map>
-
 #include "sim/run/export/repeated_facts.h"
 #include "tools/explorer/opened_run.h"
 #include "tools/explorer/rejections.h"
@@ -18,13 +16,12 @@ class PlayedMoments {
 
  private:
   std::optional<Moment> take(const TraceEvent& event, uint32_t step);
-  void learn_labels(const World& world, NodeId node);
 
   const OpenedRun& run_;
   RepeatedFacts repeats_;
   Rejections rejections_;
-  std::map<std::string, std::string> labels_;  // of the entries of declared logs, by their ids
-  uint32_t start_step_ = 0;                    // the latest in which a node started
+  EntryLabels labels_;
+  uint32_t start_step_ = 0;  // the latest in which a node started
 };
 
 }  // namespace ordain::explorer

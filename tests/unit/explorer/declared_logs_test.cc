@@ -151,6 +151,15 @@ TEST(PbftLog, AViolationNamesTheRequestsAsTheStoryDoes) {
             R"(but n4 committed "put x = blue" in view 0)");
 }
 
+TEST(PbftLog, TheCausesOfAViolationNameRequestsByTheirLabels) {
+  PbftStory story("two_liars");
+  std::string text;
+  write_opened(story.run, text);
+  const std::string moments = json::parse(text)["violations"][0]["moments"].dump();
+  EXPECT_NE(moments.find("x = blue\\\" as number 2"), std::string::npos) << moments;
+  EXPECT_EQ(moments.find("request d"), std::string::npos) << moments;
+}
+
 TEST(Rejections, AreOnlyOfForgedMessagesThatHaveNoEffect) {
   std::set<std::string> expected;
   for (const std::string server : {"n2", "n3", "n4"}) {

@@ -1,12 +1,12 @@
 // Which servers' replies agree, for a client that trusts no single server (protocols/kv/voting_client.h).
 import type {At, NodeRequest} from '../core/protocol';
 
-// Returns "from n2 and n3", or "1 of 2 matching replies" while the client waits. Returns undefined for any other client.
+// Returns "from n2 and n3", or "waiting: 1 of 2 matching replies". Returns undefined for any other client.
 export function repliesText({nodes}: At, {node, result, server}: NodeRequest): string | undefined {
   const state = nodes.find(one => one.node === node)?.state as {matching?: {servers?: string[]; needed?: number}} | null | undefined;
   const {servers, needed} = state?.matching ?? {};
   if (!needed || !Array.isArray(servers)) return undefined;
-  if (result === undefined) return `${servers.length} of ${needed} matching replies`;
+  if (result === undefined) return `waiting: ${servers.length} of ${needed} matching replies`;
   if (!server || servers.length < needed) return undefined;
   return `from ${new Intl.ListFormat('en-GB').format(servers)}`;
 }
