@@ -100,6 +100,6 @@ export function excerpt(items) {
   const ranked = [...items.filter(row => row.named).slice(0, MOST_ITEMS - 2), ...items.filter(row => row.changed),
                   ...items.filter((_, i) => items[i - 1]?.named || items[i + 1]?.named || i === differs),
                   ...gap < 0 ? [] : items.slice(Math.max(gap - 1, 0), gap + 2),
-                  ...items.toReversed()];
+                  ...[...items].reverse()];
   return [...new Set(ranked)].slice(0, MOST_ITEMS);
 }

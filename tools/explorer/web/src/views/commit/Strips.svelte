@@ -23,7 +23,7 @@
   function stretch(txn: Transaction, least: number) {
     const run = focus.run!, {flights} = run;
     const until = explorer.hidden ? Math.max(focus.time, txn.begin) : Infinity;
-    const sent = [...messagesOf({run, details: explorer.details!}, txn)]
+    const sent = [...messagesOf({run}, txn)]
       .map(m => [m.time_ns, Math.min(flights.endOf(m.event), run.end)] as const);
     const last = Math.max(least, ...txn.parts.flatMap(p => p.stretches.map(s => s.start)), ...sent.map(([, end]) => end));
     const axis = quietAxis(sent, run.end * 2, flights.delay), margin = flights.delay * kMargin;

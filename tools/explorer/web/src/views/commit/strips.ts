@@ -77,8 +77,8 @@ const kMost = 8000; // events; a transaction that waits for longer shows how it 
 const kAsks = new Set(['Prepare', 'VoteRequest', 'Inquiry', 'StateRequest', 'Claim', 'PreDecision', 'Proposal']);
 const kQuiet = new Set(['Probe', 'Acknowledged', 'Execute', 'Executed', 'RollBack']);
 
-export function* messagesOf({run, details}: Pick<Scene, 'run' | 'details'>, txn: Transaction) {
-  const first = txn.events[0], last = Math.min(txn.events[1], first + kMost);
+export function* messagesOf({run}: Pick<Scene, 'run'>, txn: Transaction) {
+  const {details} = run, first = txn.events[0], last = Math.min(txn.events[1], first + kMost);
   details.want(first, last);
   for (let i = first; i <= last; ++i) {
     if (!run.flights.isMessage(i)) continue;

@@ -7,6 +7,7 @@
   import {inGroup} from '../../model/changes';
   import {coalesced} from '../../model/coalesced';
   import type {Explorer} from '../../model/explorer.svelte';
+  import {groupBy} from '../../model/scenario_list';
   import type {Fields} from '../family';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -31,7 +32,7 @@
   // A timer's row counts down, and is not marked as changed. U+FDD0 keeps its text unquoted.
   function statesOf(now: NodeAt, before: NodeAt): Server['states'] {
     if (!isProgram) return [now.state, before.state ?? now.state, now.state];
-    const timers = Object.entries(Object.groupBy(now.timers, ({timer}) => timer)).sort(([a], [b]) => a.localeCompare(b)).map(([name, all = []]) => {
+    const timers = groupBy(now.timers, ({timer}) => timer).sort(([a], [b]) => a.localeCompare(b)).map(([name, all]) => {
       const left = Math.max(0, Math.min(...all.map(({due_ns}) => due_ns)) - focus.time);
       return [`timer ${name}`, `\ufdd0in ${Math.ceil(left / 1e6)} ms${all.length > 1 ? ` (+${all.length - 1})` : ''}`];
     });
