@@ -1,5 +1,5 @@
 // A user's protocol declares a log and roles, which the page draws when it is served and when it is recorded.
-import {type ChildProcess, execFileSync, spawn} from 'node:child_process';
+import {type ChildProcess, spawn, spawnSync} from 'node:child_process';
 import {existsSync, mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
@@ -50,7 +50,7 @@ describe.skipIf(!existsSync(ledger))('a declared log', () => {
 
   it('is drawn in a recording', async () => {
     const file = join(folder, 'run.html');
-    execFileSync(ledger, ['run', join(scenarios, 'stalled.json'), '--trace', file], {env});
+    expect(spawnSync(ledger, ['run', join(scenarios, 'stalled.json'), '--trace', file], {env}).status).toBe(4); // it has no property
     await expectGrid(await reader.open('', {url: pathToFileURL(file).href}));
   });
 });
