@@ -92,7 +92,7 @@ export function drawFolds({sheet, frame, axis, x, known, inSight}) {
   const half = Math.min(frame.small * 0.75, axis.pitch * 0.45), {top, height, small} = frame;
   for (const fold of axis.folds) {
     const arrows = fold.arrows.filter(({event}) => event <= known.event), middle = x(fold), y = (top + height) / 2;
-    if (!inSight(middle)) continue;
+    if (!inSight(middle) || middle - half < frame.left) continue;
     const counted = `${arrows.length} folded`, names = [...new Set(arrows.map(({name}) => name))];
     const whole = `${counted}: ${names.join(', ')}`, title = arrows.length > 0 ? whole : undefined;
     sheet.back.push({...rectangle({left: middle - half, right: middle + half, top, bottom: height}, 'line', {rx: 4, class: 'fold'}), title});
