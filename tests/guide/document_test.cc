@@ -1,4 +1,4 @@
-// Each block of code in the guide is a verbatim part of a file that is compiled or run.
+// Each block of code in these pages is a verbatim part of a file that is compiled or run.
 #include <gtest/gtest.h>
 
 #include <filesystem>
@@ -21,17 +21,20 @@ TEST(GuideDocument, QuotesWorkingFiles) {
       files += test::read_text(entry.path().string());
     }
   }
-  const std::string guide = test::read_text(root + "tools/docs/writing-a-protocol.md");
-  int quotes = 0;
-  for (const std::string fence : {"```cpp\n", "```json\n"}) {
-    for (size_t at = guide.find(fence); at != std::string::npos; at = guide.find(fence, at)) {
-      at += fence.size();
-      const std::string quote = guide.substr(at, guide.find("```", at) - at);
-      EXPECT_NE(files.find(quote), std::string::npos) << quote;
-      ++quotes;
+  for (const char* name : {"writing-a-protocol.md", "protocols.md"}) {
+    SCOPED_TRACE(name);
+    const std::string page = test::read_text(root + "tools/docs/" + name);
+    int quotes = 0;
+    for (const std::string fence : {"```cpp\n", "```json\n"}) {
+      for (size_t at = page.find(fence); at != std::string::npos; at = page.find(fence, at)) {
+        at += fence.size();
+        const std::string quote = page.substr(at, page.find("```", at) - at);
+        EXPECT_NE(files.find(quote), std::string::npos) << quote;
+        ++quotes;
+      }
     }
+    EXPECT_GE(quotes, 5);
   }
-  EXPECT_GE(quotes, 5);
 }
 
 TEST(ServerTutorial, QuotesTheWholeExampleClient) {
