@@ -80,7 +80,8 @@ it('counts a new candidate’s own vote, and tells compacted entries from missin
     return familyOf('raft').node(node, {step: 1, event: 1, time_ns: 1, nodes: [node], cuts: [], reach: {sides: [], isolated: []}, truth: []}).note;
   };
   expect([[], ['n1'], ['n1', 'n2'], ['n2', 'n3']].map(note)).toEqual(['1 vote, needs 3', '1 vote, needs 3', '2 votes, needs 3', 'syncs its own vote']);
-  expect(logOf({log: [{left_out: 5}, {term: 2}], snapshot: {last_index: 10}})).toMatchObject({compacted: 10, first: 16});
+  const {compacted, entries} = logOf({state: {log: [{left_out: 5}, {term: 2}], snapshot: {last_index: 10}}});
+  expect([compacted, [...entries.keys()]]).toEqual([10, [16]]);
 });
 
 it('finds scenarios by the terms of the field', () => {
