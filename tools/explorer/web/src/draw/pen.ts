@@ -1,4 +1,4 @@
-// What diagrams are drawn with: the same drawing goes to a canvas or into an SVG file.
+// What the pictures on a canvas are drawn with.
 import {scale} from './scale.svelte';
 
 export interface Style {

@@ -3,7 +3,6 @@
   const kFilled = {
     play: 'M4 2.2v11.6L13.5 8z',
     pause: 'M3.5 2.5h3.2v11H3.5zM9.3 2.5h3.2v11H9.3z',
-    first: 'M2 3h1.8v10H2zM14 3v10L5 8z',
     last: 'M12.2 3H14v10h-1.8zM2 3v10l9-5z',
   };
   const kDrawn = {

@@ -5,8 +5,7 @@
   import Diagram from './Diagram.svelte';
   import {diagramOf} from './picture';
 
-  // `plain` hides the options, except for the kind of clock.
-  const {explorer, plain = false}: {explorer: Explorer; plain?: boolean} = $props();
+  const {explorer}: {explorer: Explorer} = $props();
   const {focus, logical} = $derived(explorer);
   const diagram = $derived(diagramOf(explorer));
   const {clocks, selected} = $derived(diagram);
@@ -16,7 +15,7 @@
 </script>
 
 <div class="options">
-  {#if !plain && !explorer.live}
+  {#if !explorer.live}
     <button
       class="tool"
       aria-pressed={!!clocks}
@@ -30,7 +29,7 @@
       <button class="tool" aria-pressed={clocks.kind === 'lamport'} onclick={() => (logical.kind = 'lamport')}>Lamport</button>
       <button class="tool" aria-pressed={clocks.kind === 'vector'} onclick={() => (logical.kind = 'vector')}>Vector</button>
     </div>
-  {:else if !plain}
+  {:else}
     {#if !explorer.live}
       <button class="tool" aria-pressed={focus.honest} title="Space the events by their times (t)" onclick={() => explorer.toggleHonest()}>To scale</button>
     {/if}

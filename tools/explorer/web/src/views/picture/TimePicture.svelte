@@ -84,7 +84,7 @@
 </div>
 
 <style>
-  div { flex: 1 1 auto; width: 100%; max-height: var(--tallest, calc(1.5 * var(--usual))); position: relative; }
+  div { flex: 1 1 auto; width: 100%; max-height: calc(1.5 * var(--usual)); position: relative; }
   canvas { position: absolute; inset: 0; width: 100%; height: 100%; display: block; cursor: crosshair; touch-action: pan-y; }
   canvas:focus-visible { outline: 1.5px solid var(--arc); outline-offset: 3px; }
 </style>
