@@ -59,7 +59,7 @@ function steppedOn({run, at, time, playing}: Scene): Moment | undefined {
 
 function withoutLeader(scene: Scene, episode: Episode): Leading | undefined {
   const {run, time} = scene, {start, news, reactions} = episode, [lost] = start?.kind === 'crash' ? leadersHit(run, start) : [];
-  if (!start || !lost || time === start.time_ns || reactions.length || leadersBeside(scene, lost.node).length) return undefined;
+  if (!start || !lost || scene.family.manyLead || time === start.time_ns || reactions.length || leadersBeside(scene, lost.node).length) return undefined;
   const why = [openingOf(scene, episode, start.time_ns), news && `Then ${withArrow(news)}`, faultsInForce(scene, start), waiting(scene, episode)];
   return {text: `There is no ${lost.text}`, why: joined(why), time};
 }

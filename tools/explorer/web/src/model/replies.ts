@@ -6,7 +6,8 @@ export function repliesText({nodes}: At, {node, result, server}: NodeRequest): s
   const state = nodes.find(one => one.node === node)?.state as {matching?: {servers?: string[]; needed?: number}} | null | undefined;
   const {servers, needed} = state?.matching ?? {};
   if (!needed || !Array.isArray(servers)) return undefined;
-  if (result === undefined) return `waiting: ${servers.length} of ${needed} matching replies`;
+  // A full set belongs to the user's earlier request, while a workload's later one waits.
+  if (result === undefined) return servers.length < needed ? `waiting: ${servers.length} of ${needed} matching replies` : undefined;
   if (!server || servers.length < needed) return undefined;
   return `from ${new Intl.ListFormat('en-GB').format(servers)}`;
 }

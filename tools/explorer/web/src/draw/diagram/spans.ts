@@ -10,7 +10,7 @@ const endOf = (time: number) => ({event: Infinity, time});
 export function spansBetween(rows: string[], lanes: Lanes, cuts: CutSpan[], from: number, to: number): Span[] {
   const bands = cuts.filter(({start, end}) => end >= from && start <= to).flatMap(({start, end, apart}) =>
     apart.flat().filter(name => rows.includes(name)).map((name): Span =>
-      ({row: rows.indexOf(name), from: endOf(start), to: endOf(end), shape: 'band', color: 'fault', title: `${name} is cut off from the majority`})));
+      ({row: rows.indexOf(name), from: endOf(start), to: endOf(end), shape: 'band', color: 'fault', title: `${name} is on a side without a majority`})));
   const lives = rows.flatMap((name, row) => {
     const all = lanes.get(name) ?? [], first = Math.max(0, countWhile(all, ({start}) => start <= from) - 1);
     return all.slice(first, countWhile(all, ({start}) => start <= to)).map(({start, look}, i): Span => ({
