@@ -1,9 +1,11 @@
 // No view reads the future: at a step, the sentence and each picture render the same as in the run that is cut off
-// after that step, with their legends and accessible names. The kinds of pictures in `kWholeRun` are exempt.
+// after that step, with their legends and accessible names. The kinds of pictures in `kWholeRun` also draw
+// later steps. Of those, only the message diagram is compared.
 import {render} from 'svelte/server';
 import {describe, expect, it, vi} from 'vitest';
 import {coreInNode, textOf} from '../core/in_node';
 import {kKinds} from '../core/protocol';
+import {MessageDiagram} from '../draw/diagram/message_diagram.svelte';
 import {change} from '../model/changes';
 import {Explorer, type Picture} from '../model/explorer.svelte';
 import {flyingAt} from '../model/flights';
@@ -27,9 +29,9 @@ const kWholeRun = ['timeline', 'clients', 'messages'];
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
-  'ring_store/hinted_handoff', 'raft/swarm',
+  'ring_store/hinted_handoff', 'raft/swarm', 'pbft/view_change',
   ...(kThorough ? [
-    'pbft/view_change', 'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
+    'paxos/swarm_fast', 'paxos/swarm_cas', 'multi_paxos/swarm', 'two_phase_commit/swarm', 'two_phase_commit/replicated_sites',
     'three_phase_commit/swarm', 'three_phase_commit/partition', 'paxos_commit/swarm', 'ring_store/swarm_moves', 'ring_store/given_keys',
     'sharded_store/swarm_moves', 'sharded_store/groups', 'mapreduce/swarm', 'mapreduce/page_rank', 'rdd/swarm', 'rdd/iterations',
   ] : []),
@@ -106,6 +108,27 @@ describe.each(kRuns)('%s', name => {
     choice.txn = null;
     expect(pictures.size, 'different pictures').toBeGreaterThan(1);
   });
+});
+
+// Which steps the message diagram folds depends on later ones, so it is compared unfolded.
+it('draws the same messages, faults and requests in the message diagram as without its future', async () => {
+  const scenario = textOf('raft/swarm'), whole = await open(scenario, '7', kLongest), {kind, pair, step: stepOf} = whole.run.columns;
+  const drop = kind.findIndex((one, at) => kKinds[one] === 'drop' && stepOf[pair[at]] < stepOf[at] - 1);
+  async function textsAt({core, run}: typeof whole, step: number): Promise<string[]> {
+    const explorer = new Explorer(core, familyOf);
+    explorer.diagram.unfolded = true;
+    await explorer.focus.enter(run, 0);
+    await explorer.focus.toStep(step);
+    for (let event = 0; event < run.opened.events; ++event) await run.details.wait(event);
+    const {shapes} = Object.assign(new MessageDiagram(explorer, (text, size) => text.length * size * 0.6), {width: 1e6, height: 600}).layout;
+    // Whether a fact has a mark depends on how frequent it is in the whole run.
+    const titled = shapes.filter(({title, attributes}) => title && /^(arrow|crash|restart|fault|request)/.test(String(attributes.class)));
+    return titled.map(({title, attributes}) => `${attributes.class}: ${title}`).sort();
+  }
+  const step = stepOf[drop] - 1, before = await textsAt(whole, step);
+  expect(before).toEqual(await textsAt(await open(scenario, '7', whole.run.stepEvent[step + 1]), step));
+  const lost = (texts: string[]) => texts.filter(text => text.startsWith('arrow lost')).length;
+  expect(lost(await textsAt(whole, step + 1))).toBeGreaterThan(lost(before));
 });
 
 it.each(kSystems)('says of nothing that it goes on once $title is idle after a request', async ({system}) => {

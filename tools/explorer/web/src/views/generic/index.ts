@@ -6,7 +6,7 @@ import {roleOf} from '../../model/truth';
 import type {Family, Fields, LaneLook, Legend, NodeLook} from '../family';
 import {declaredLog} from '../log/declared';
 import Logs from '../log/Logs.svelte';
-import {Asked} from '../picture/asked';
+import {Asked, oncePerRun} from '../picture/asked';
 import {badgesOf, wordsOf} from './badges';
 import {fieldsOf, membersOfState, type Path, rankFields} from './fields';
 
@@ -79,6 +79,8 @@ async function sample({source, lastStep}: Run): Promise<NodeAt[]> {
   const steps = Array.from({length: kSamples}, (_, i) => Math.round((lastStep * i) / (kSamples - 1)));
   return (await Promise.all(steps.map(step => source.at(step)))).flatMap(at => at.nodes);
 }
+// The samples cost a replay each, so they are taken only once a view shows the fields.
+const rankedIn = oncePerRun(run => new Asked<Path[] | null>(null, async more => more(rankFields(await sample(run)))));
 
 export function genericFor(run?: Run): Family {
   const types = run ? messageTypes(run) : [], badges = badgesOf(types), known: Roles = run?.opened ?? {};
@@ -87,10 +89,7 @@ export function genericFor(run?: Run): Family {
     const text = badges.get(type) ?? '?';
     return {shape: text.length > 2 ? 'wide cell' : 'hollow cell', text, says: type};
   };
-  const ranked = new Asked<Path[] | null>(null, async more => {
-    if (run) more(rankFields(await sample(run)));
-  });
-  const paths = (of: NodeAt) => ranked.value ?? rankFields([of]);
+  const paths = (of: NodeAt) => (run && rankedIn(run)) ?? rankFields([of]);
   const stateFields = (of: NodeAt) => fieldsOf(of.state, paths(of));
   return {
     name: 'Any protocol',

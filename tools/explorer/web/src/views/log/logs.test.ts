@@ -1,12 +1,14 @@
 // What the grid of logs and PBFT's view say of real runs.
 import type {Component} from 'svelte';
 import {render} from 'svelte/server';
-import {afterAll, expect, it} from 'vitest';
+import {afterAll, expect, it, vi} from 'vitest';
 import {coreInNode, runOf, textOf} from '../../core/in_node';
+import type {At} from '../../core/protocol';
 import {Explorer} from '../../model/explorer.svelte';
 import {useStoryWords} from '../../model/key_names';
 import type {LogEntry} from '../../model/log';
 import {leadingFields} from '../../model/play/lie';
+import {repliesText} from '../../model/replies';
 import Cluster from '../../ui/cluster/Cluster.svelte';
 import {familyOf} from '..';
 import {layoutOf} from './grid';
@@ -71,6 +73,17 @@ it('shows the states of a recording of PBFT that has no logs', async () => {
   for (const node of run.opened.nodes) delete node.has_log;
   expect(familyOf('pbft', run)).toMatchObject({log: undefined, stateFields: expect.any(Function)});
   expect(familyOf('pbft', run).pictures).toBeUndefined();
+});
+
+it('asks the core for no states to make PBFT’s view', async () => {
+  const run = await runOf('pbft/normal_case'), at = vi.spyOn(run.source, 'at');
+  familyOf('pbft', run);
+  expect(at).not.toHaveBeenCalled();
+});
+
+it('does not count the replies to an earlier request for a waiting one', () => {
+  const at = {nodes: [{node: 'c1', state: {matching: {servers: ['n2', 'n3'], needed: 2}}}]} as unknown as At;
+  expect(repliesText(at, {node: 'c1', text: 'get k0', since_ns: 0})).toBeUndefined();
 });
 
 it('gives each of a user’s roles its colour, unless the state has a term', async () => {
