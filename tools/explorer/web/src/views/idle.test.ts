@@ -6,6 +6,7 @@ import {toneName} from '../draw/palette';
 import {Explorer, type Picture} from '../model/explorer.svelte';
 import {useStoryWords} from '../model/key_names';
 import {familyOf} from '.';
+import States from './generic/States.svelte';
 import Parts from './jobs/Parts.svelte';
 import Ballots from './paxos/Ballots.svelte';
 import {factsOf} from './picture/facts';
@@ -45,6 +46,14 @@ it('colours the learners by the learned value, whoever has the latest ballot', a
   // The token --fault is red, and --t1 is blue.
   for (const events of [kDuel, [kDuel[0]]]) expect(await tones(events)).toEqual(Array(3).fill('Learned red fault'));
   expect(await tones([kDuel[1]])).toEqual(Array(3).fill('Learned blue t1'));
+});
+
+it('hides a server’s own name in the table of states, but not its vote for itself', async () => {
+  const {text} = await play('raft', [], {nodes: 1, playground: undefined, expect: undefined});
+  await text(States, 3000); // asks for the initial state
+  await new Promise(loaded => setTimeout(loaded));
+  expect(await text(States, 3000)).toMatch(/voted_ for n1/);
+  expect(await text(States, 3000)).not.toMatch(/ self n1/);
 });
 
 it.each([

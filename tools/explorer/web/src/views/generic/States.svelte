@@ -31,7 +31,8 @@
 
   // A timer's row counts down, and is not marked as changed. U+FDD0 keeps its text unquoted.
   function statesOf(now: NodeAt, before: NodeAt): Server['states'] {
-    if (!isProgram) return [now.state, before.state ?? now.state, now.state];
+    const initial = () => explorer.details.stateAt(0)?.nodes.find(({node}) => node === now.node)?.state;
+    if (!isProgram) return [now.state, before.state ?? now.state, initial() ?? now.state];
     const timers = groupBy(now.timers, ({timer}) => timer).sort(([a], [b]) => a.localeCompare(b)).map(([name, all]) => {
       const left = Math.max(0, Math.min(...all.map(({due_ns}) => due_ns)) - focus.time);
       return [`timer ${name}`, `\ufdd0in ${Math.ceil(left / 1e6)} ms${all.length > 1 ? ` (+${all.length - 1})` : ''}`];
