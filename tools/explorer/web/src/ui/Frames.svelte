@@ -10,9 +10,12 @@
     filling?: number; // the frame that is shown alone; the page hides its own parts meanwhile
   }
   let {explorer, frames, filling = $bindable()}: Props = $props();
+  const alone = $derived(filling === undefined ? undefined : Math.min(filling, frames.length - 1)); // a lesson's next part may have fewer
 
-  function leave({key}: KeyboardEvent) {
-    if (key === 'Escape' && !document.querySelector('dialog[open], [role=dialog]')) filling = undefined;
+  function leave(event: KeyboardEvent) {
+    if (event.key !== 'Escape' || filling === undefined || document.querySelector('dialog[open], [role=dialog]')) return;
+    filling = undefined;
+    event.preventDefault(); // or it would also end a presentation
   }
 </script>
 
@@ -20,8 +23,8 @@
 
 <div class="frames">
   {#each frames as pictures, i (i)}
-    {#if filling === undefined || filling === i || filling >= frames.length}
-      <Frame {explorer} {pictures} chosen={explorer.lens} choose={name => (explorer.lens = name)} isFilling={filling === i} fill={on => (filling = on ? i : undefined)} />
+    {#if (alone ?? i) === i}
+      <Frame {explorer} {pictures} chosen={explorer.lens} choose={name => (explorer.lens = name)} isFilling={alone === i} fill={on => (filling = on ? i : undefined)} />
     {/if}
   {/each}
 </div>

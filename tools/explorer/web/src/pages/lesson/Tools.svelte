@@ -5,6 +5,7 @@
   import type {Reading} from '../../model/lesson.svelte';
   import type {Library} from '../../model/library';
   import {LiveRun} from '../../model/live.svelte';
+  import Speed from '../../ui/Speed.svelte';
 
   const {reading, library}: {reading: Reading; library: Library} = $props();
   const {explorer, presenting, teaching} = $derived(reading);
@@ -17,6 +18,7 @@
   <button class="tool live" title="Run the same servers and clients as real processes on this machine" onclick={() => void new LiveRun(explorer).run()}>Live mode</button>
 {/if}
 {#if !presenting}
+  <span class="speed"><Speed {explorer} /></span>
   {#await packed then text}
     <a class="tool" href={writePlace({text, seed: run.seed, changes: reading.settings.map(change), step: explorer.focus.step})}
       title="Open this run, with your changes, in the full explorer">Explore</a
@@ -28,5 +30,5 @@
 
 <style>
   a { text-decoration: none; }
-  @media (max-width: 479px) { .live { display: none; } }
+  @media (max-width: 479px) { .live, .speed { display: none; } }
 </style>
