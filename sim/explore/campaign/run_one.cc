@@ -105,8 +105,10 @@ RunSummary run_one(const RunOrder& order) {
   GuidedRun guided(order);
   if (guided.is_trial()) {
     if (std::optional<RunSummary> passed = passed_trial(guided, order)) return std::move(*passed);
-    GuidedRun repetition(order, chosen_echoes(order, order.watch ? *order.watch : RunWatch{}));
-    return std::get<RunSummary>(attempt_run(repetition, order, false));
+    RunOrder verified = order;  // or a nondeterministic failure of the trial would be lost
+    verified.always_verifies = true;
+    GuidedRun repetition(verified, chosen_echoes(order, order.watch ? *order.watch : RunWatch{}));
+    return std::get<RunSummary>(attempt_run(repetition, verified, false));
   }
   std::variant<RunSummary, Digest128> first = attempt_run(guided, order, may_defer_check(order));
   if (RunSummary* summary = std::get_if<RunSummary>(&first)) return std::move(*summary);
