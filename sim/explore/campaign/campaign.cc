@@ -6,6 +6,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
+#include "sim/base/quirks/campaigns.h"
 #include "sim/base/text.h"
 #include "sim/core/program.h"
 #include "sim/explore/campaign/campaign_header.h"
@@ -322,6 +323,8 @@ SeriesRun Campaign::make_run(const Track& track, uint64_t index) const {
   const RunOrder ordered = order(track, index);
   SeriesRun out{run_one(ordered)};
   RunSummary& summary = out.summary;
+  // A campaign from before echoes also predates the rule that storms end it.
+  if (rules_.has(quirk::no_echoes_or_readers)) summary.is_storm = false;
   keep_new(summary.learned.coverage, track.seen);
   settle_token(track, summary);
   if (is_saved() && protocol(track).launcher) {
