@@ -8,6 +8,9 @@ import {escaped} from '../markup.js';
 const written = attributes => Object.entries(attributes).filter(([, value]) => value !== undefined)
   .map(([name, value]) => ` ${name}="${escaped(String(value).replace(/(\.\d\d)\d+/g, '$1'))}"`).join('');
 
+// XML forbids most control characters even as references, and half a surrogate pair has no encoding.
+const NOT_XML = /[^\P{Cc}\t\n\r]|[\p{Cs}\ufffe\uffff]/gu;
+
 /** @type {(color: Color) => string} */
 const tokenOf = color => `var(--${color})`;
 
@@ -19,7 +22,8 @@ export function svgOf({shapes, scene: {frame: {width, height}}}, valueOf = token
     `${escaped(text)}${title ? `<title>${escaped(title)}</title>` : ''}</${tag}>`);
   const root = {xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': font,
                 'stroke-linecap': 'round', 'stroke-linejoin': 'round'};
-  return `<svg${written(root)}><rect width="100%" height="100%" fill="${valueOf('bg')}"/>${parts.join('\n')}</svg>\n`;
+  return `<svg${written(root)}><rect width="100%" height="100%" fill="${valueOf('bg')}"/>${parts.join('\n')}</svg>\n`
+    .replace(NOT_XML, '\ufffd');
 }
 
 /** @type {(font: string) => import('./sheet.js').Measure} */
