@@ -1,8 +1,8 @@
 // Splits servers' states into the rows of a table, and chooses those that matter.
-import {isBlank, isKeyedByData, isMap, isNested, leftOut, textOf, withShortNumbers} from './values.js';
+import {isBlank, isKeyedByData, isMap, isNested, leftOut, omittedBy, textOf, withShortNumbers} from './values.js';
 /**
  * @typedef {import('./values.js').Json} Json
- * @typedef {{path: string, field: string, item?: string, values: Json[]}} Field
+ * @typedef {{path: string, field: string, item?: string, size?: number, values: Json[]}} Field  `size` counts omitted items too.
  * @typedef {{now: string, before: string, initial: string}} Cell
  * @typedef {Field & {cells: Cell[], changed: boolean, differs: boolean, named: boolean}} Row
  * @typedef {{collection: string, prefix: string, member: string, first: number, offset: string}} ItemName
@@ -22,11 +22,12 @@ function itemName({prefix, member, first, offset}, item, key, position, state) {
 
 // Splits the same field of several states into rows, so that equal keys and positions line up.
 /** @type {(field: Field, states: Json[], context: Context) => Field[]} */
-function split({path, field, item, values}, states, context) {
+function split({path, field, item, size, values}, states, context) {
   const {layout, isProgram} = context;
   const nested = values.filter(isNested), name = layout?.items.find(({collection}) => collection === field.split('.').at(-1));
-  const isList = nested.some(value => Array.isArray(value) || (isProgram && path && isKeyedByData(value)));
-  const whole = [{path: path || 'state', field, item, values}];
+  const isCut = isProgram && path && nested.some(value => Object.entries(value).some(omittedBy));
+  const isList = isCut || nested.some(value => Array.isArray(value) || (isProgram && path && isKeyedByData(value)));
+  const whole = [{path: path || 'state', field, item, size, values}];
   if (nested.length === 0 || values.some(value => value && !isNested(value))) return whole;
   const hasMainPart = !layout?.main.test(field) && nested.some(value =>
     Object.keys(value).some(key => layout?.main.test(`${field}.${key}`)));
@@ -41,12 +42,15 @@ function split({path, field, item, values}, states, context) {
       return [name ? itemName(name, part, key, i, states[column]) : textOf(hasKeys ? key : before + i), part];
     }));
   });
+  const sizes = isCut ? parts.map(part => [...part].reduce((sum, member) => sum + (omittedBy(member) || 1), 0)) : [];
+  if (isCut) for (const part of parts) for (const [key] of [...part].filter(omittedBy)) part.delete(key);
   const keys = [...new Set(parts.flatMap(part => [...part.keys()]))];
   if (isList) keys.sort(new Intl.Collator('en', {numeric: true}).compare);
   return keys.flatMap(key => split({
     path: isList ? `${path}[${key}]` : `${path}${path && '.'}${key}`,
     field: isList ? field : `${field}${field && '.'}${key}`,
     item: isList ? key : item,
+    size: Math.max(0, ...sizes.filter((_, column) => column % 3 === 0)),
     values: parts.map(part => part.get(key)),
   }, states, context));
 }

@@ -60,8 +60,9 @@ export function tableHtml(servers, options) {
   const body = fieldsInOrder(rows.map(row => ({...row, differs: row.differs && !isOwnName(row)})), leading).flatMap(field => {
     const items = rows.filter(row => row.field === field);
     const shown = new Set(showsAll || all.length <= SMALL_STATE ? items.slice(-MOST_ROWS) : excerpt(items));
-    const more = `<tr><td class="more" colspan="${servers.length + 1}">(${shown.size} of ${items.length} items)</td></tr>`;
-    return [...items.filter(row => shown.has(row)).map(row => rowHtml(row, servers, options)), shown.size < items.length ? more : ''];
+    const total = Math.max(items.length, items[0].size ?? 0);
+    const more = `<tr><td class="more" colspan="${servers.length + 1}">(${shown.size} of ${total} items)</td></tr>`;
+    return [...items.filter(row => shown.has(row)).map(row => rowHtml(row, servers, options)), shown.size < total ? more : ''];
   });
   const names = servers.map(({name, up, remark = up ? '' : 'down'}) => `<th scope="col">${escaped(remark ? `${name} (${remark})` : name)}</th>`);
   return `<table class="states"><thead><tr><th scope="col">field</th>${names.join('')}</tr></thead><tbody>${body.join('')}</tbody></table>`;

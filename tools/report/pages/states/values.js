@@ -20,6 +20,12 @@ export const isMap = (list, isProgram) => !isProgram && list.every(item => Array
 /** @type {(list: Json[]) => number} */
 export const leftOut = list => Number(list[0]?.left_out ?? 0);
 
+// A lab's library that cuts a container short puts the number of the omitted members in their place.
+// Returns that number if this member is such a marker, and otherwise 0.
+/** @type {(member: [string, Json]) => number} */
+export const omittedBy = ([key, item]) =>
+  (typeof item === 'string' ? Number(/^(?:\d+ )?\.{3} (\d+) more$/.exec(`${key} ${item}`)?.[1] ?? 0) : 0);
+
 // A program writes its maps and its records as objects. Only the former are shown in part.
 /** @type {(value: Json) => boolean} */
 export const isKeyedByData = value => Object.keys(value).every(key => /[^a-z_]/i.test(key)) && Object.keys(value).length > 0;

@@ -30,6 +30,14 @@ it('numbers the items of a list whose beginning is left out', () => {
   expect(rows.slice(-2)).toEqual([['log[929]', 'entry'], ['(8 of 30 items)']]);
 });
 
+it('counts the members that a library has omitted', () => {
+  const entry = [1, 'a command of some length'], text = '[1, "a command of some length"]';
+  const now = {list: {'...': '500 more', 500: entry}, set: [entry, '... 70 more'], map: {key: entry, '...': '2 more'}};
+  expect(rowsOf([[now]], {isProgram: true})).toEqual([
+    ['list[500]', text], ['(1 of 501 items)'], ['set[0]', text], ['(1 of 71 items)'], ['map[key]', text], ['(1 of 3 items)'],
+  ]);
+});
+
 it('tells a program’s string from a number, shows names for numbers, and escapes markup', () => {
   expect(rowsOf([[{key: '1'}], [{key: 1}]], {isProgram: true})).toEqual([['key', '"1"', '1']]);
   expect(rowsOf([[{values: [['\ufdd0x', '<b>']]}]])).toEqual([['values', '[x: &#60;b&#62;]']]);
