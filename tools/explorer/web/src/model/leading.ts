@@ -5,6 +5,7 @@ import {list, seconds, span} from './changes';
 import {isBlocked, sidesAt} from './cuts';
 import {causalPast, type Episode, episodeAt, isRequest, kHold, type Scene, takesLead} from './episode';
 import type {Said} from './family';
+import {matchedResultText} from './replies';
 import type {Run} from './run';
 import {inSentence, prose, sentence, title, violated} from './story';
 import {isolatedBy, leadersHit, statesAround} from './victims';
@@ -60,7 +61,7 @@ function steppedOn({run, at, time, playing}: Scene): Moment | undefined {
 function withoutLeader(scene: Scene, episode: Episode): Leading | undefined {
   const {run, time} = scene, {start, news, reactions} = episode, [lost] = start?.kind === 'crash' ? leadersHit(run, start) : [];
   if (!start || !lost || scene.family.manyLead || time === start.time_ns || reactions.length || leadersBeside(scene, lost.node).length) return undefined;
-  const why = [openingOf(scene, episode, start.time_ns), news && `Then ${withArrow(news)}`, faultsInForce(scene, start), waiting(scene, episode)];
+  const why = [openingOf(scene, episode, start.time_ns), news && `Then ${withArrow(scene, news)}`, faultsInForce(scene, start), waiting(scene, episode)];
   return {text: `There is no ${lost.text}`, why: joined(why), time};
 }
 
@@ -81,8 +82,8 @@ function whyOf(scene: Scene, episode: Episode, now: Moment): string {
   const earlier = hasSteps ? stepsTo(run, now, episode) : [], later = isPlayground && opening && !now.why ? stepsAfter(now, episode) : [];
   const parts = {
     opening,
-    earlier: chain(opening ? 'Then' : 'Before that,', earlier),
-    later: chain('Afterwards,', later),
+    earlier: chain(scene, opening ? 'Then' : 'Before that,', earlier),
+    later: chain(scene, 'Afterwards,', later),
     faults: faultsInForce(scene, isStart || opening ? start : undefined, !!opening),
     leaders: leadersNow(scene, now, episode),
     waiting: isStart && isRequest(now, at) ? undefined : waiting(scene, episode),
@@ -93,7 +94,8 @@ function whyOf(scene: Scene, episode: Episode, now: Moment): string {
   const isIdle = isPlayground && at.requests?.every(({result}) => result !== undefined) !== false;
   return joined(Object.values(parts)) || (isIdle ? 'No request is waiting.' : '');
 }
-const chain = (word: string, moments: Moment[]) => (moments.length ? `${word} ${moments.map(withArrow).join(', and ')}` : undefined);
+const chain = (scene: Scene, word: string, moments: Moment[]) =>
+  (moments.length ? `${word} ${moments.map(moment => withArrow(scene, moment)).join(', and ')}` : undefined);
 
 // The first kinds of facts in the causal past of `now`, each by its latest occurrence, preferably at the same node.
 function stepsTo(run: Run, now: Moment, {events}: Episode): Moment[] {
@@ -116,9 +118,10 @@ function openingOf(scene: Scene, {start, isUsers}: Episode, time: number): strin
 }
 
 function textOf(scene: Scene, moment: Moment): string {
-  return sentence(moment.kind === 'crash' || moment.kind === 'partition' ? faultText(scene, moment) : withArrow(moment));
+  return sentence(moment.kind === 'crash' || moment.kind === 'partition' ? faultText(scene, moment) : withArrow(scene, moment));
 }
-const withArrow = ({kind, text}: Moment) => (kind === 'log' ? text.replace(' -> ', ' → ') : text);
+const withArrow = ({at}: Scene, moment: Moment) =>
+  matchedResultText(at, moment) ?? (moment.kind === 'log' ? moment.text.replace(' -> ', ' → ') : moment.text);
 
 // "the leader n5 crashes", "n1 and n2 are isolated"
 function faultText({run, unused}: Scene, fault: Moment): string {

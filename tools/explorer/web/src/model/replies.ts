@@ -1,5 +1,6 @@
-// Which servers' replies agree, for a client that trusts no single server (protocols/kv/voting_client.h).
-import type {At, NodeRequest} from '../core/protocol';
+// A request and its result in words. A client that trusts no single server (protocols/kv/voting_client.h)
+// has its result from all servers whose replies agree.
+import type {At, Moment, NodeRequest} from '../core/protocol';
 
 // Returns "from n2 and n3", or "waiting: 1 of 2 matching replies". Returns undefined for any other client.
 export function repliesText({nodes}: At, {node, result, server}: NodeRequest): string | undefined {
@@ -10,4 +11,31 @@ export function repliesText({nodes}: At, {node, result, server}: NodeRequest): s
   if (result === undefined) return servers.length < needed ? `waiting: ${servers.length} of ${needed} matching replies` : undefined;
   if (!server || servers.length < needed) return undefined;
   return `from ${new Intl.ListFormat('en-GB').format(servers)}`;
+}
+
+export interface RequestWords {
+  request: string; // "put x = 1 via n2"
+  result?: string; // absent while the node waits
+  source: string; // " from n2", or nothing
+  waiting: string; // in place of the result
+}
+
+export function requestWords(at: At, latest: NodeRequest): RequestWords {
+  const {text, to, items, result, server} = latest, replies = repliesText(at, latest);
+  const values = items?.map(item => item.replaceAll(' ', '\u00a0')).join(', ');
+  return {
+    request: to ? `${text} via ${to}` : text,
+    result: !values ? result : result === 'ok' ? values : `${result}, ${values}`,
+    source: replies ? ` ${replies}` : server ? ` from ${server}` : '',
+    waiting: replies ?? 'waiting…',
+  };
+}
+
+// The story names one server as the source of a result. Returns the moment's text with all whose replies
+// match, if it is the result of such a client's latest request.
+export function matchedResultText(at: At, {kind, node, time_ns}: Moment): string | undefined {
+  const latest = at.requests?.find(one => one.node === node && one.end_ns === time_ns);
+  if (kind !== 'log' || !latest || !repliesText(at, latest)) return undefined;
+  const {result, source} = requestWords(at, latest);
+  return `${node}: ${latest.text} → ${result}${source} (matching replies)`;
 }

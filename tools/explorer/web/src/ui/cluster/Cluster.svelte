@@ -5,7 +5,7 @@
   import {list} from '../../model/changes';
   import {isBlocked} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
-  import {repliesText} from '../../model/replies';
+  import {requestWords} from '../../model/replies';
   import type {MessageLook} from '../../model/family';
   import {partition} from '../../model/faults';
   import ClusterClient from './ClusterClient.svelte';
@@ -125,7 +125,7 @@
             controls={controlsOf(name)}
             isService={explorer.family.services?.includes(name)}
             {latest}
-            replies={latest && repliesText(focus.at!, latest)}
+            words={latest && requestWords(focus.at!, latest)}
             chosen={focus.node === name}
             choose={() => choose({node: name})}
           />

@@ -4,6 +4,7 @@
   import type {NodeRequest} from '../../core/protocol';
   import type {Size} from '../../draw/cluster/labels';
   import type {Place} from '../../draw/cluster/layout';
+  import type {RequestWords} from '../../model/replies';
   import {asButton} from './button';
 
   interface Props {
@@ -13,20 +14,17 @@
     controls?: NodeControls;
     isService?: boolean;
     latest?: NodeRequest;
-    replies?: string; // see repliesText
+    words?: RequestWords; // of `latest`
     chosen: boolean;
     choose: () => void;
   }
-  const {name, place, size, controls, isService, latest, replies, chosen, choose}: Props = $props();
+  const {name, place, size, controls, isService, latest, words, chosen, choose}: Props = $props();
   const kLetter = 10.5; // the usual width of a large character
 
   let textHeight = $state(0);
   const {x, y, label} = $derived(place);
   const waits = $derived(!!controls?.busy_with || (!!latest && latest.result === undefined));
-  const request = $derived(latest?.to ? `${latest.text} via ${latest.to}` : latest?.text);
-  const values = $derived(latest?.items?.map(item => item.replaceAll(' ', '\u00a0')).join(', '));
-  const result = $derived(!values ? latest?.result : latest!.result === 'ok' ? values : `${latest!.result}, ${values}`);
-  const source = $derived(replies ? ` ${replies}` : latest?.server ? ` from ${latest.server}` : '');
+  const {request, result, source, waiting}: Partial<RequestWords> = $derived(words ?? {});
   const isLong = $derived(!!label && kLetter * Math.max(request?.length ?? 0, `→ ${result}${source}`.length) > label.width);
 </script>
 
@@ -47,7 +45,7 @@
           {#if !latest}<span class="quiet">{controls?.operator ? 'Operator' : isService ? 'Service' : 'Client'}</span>
           {:else}
             <span>{request}</span>
-            {#if latest.result === undefined}<span class="quiet">{replies ?? 'waiting…'}</span>
+            {#if latest.result === undefined}<span class="quiet">{waiting}</span>
             {:else}<span class={['result', {failed: !latest.ok}]}>→ <strong>{result}</strong>{source}</span>{/if}
           {/if}
         </p>

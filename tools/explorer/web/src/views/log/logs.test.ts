@@ -6,6 +6,7 @@ import {coreInNode, runOf, textOf} from '../../core/in_node';
 import type {At} from '../../core/protocol';
 import {Explorer} from '../../model/explorer.svelte';
 import {useStoryWords} from '../../model/key_names';
+import {leading} from '../../model/leading';
 import type {LogEntry} from '../../model/log';
 import {leadingFields} from '../../model/play/lie';
 import {repliesText} from '../../model/replies';
@@ -38,6 +39,12 @@ it('shows PBFT’s phases and quorums, and the replies that agree', async () => 
   expect(cluster).toContain('0 of 2 matching replies');
   expect(cluster.match(/Primary|Backup/g)).toEqual(['Primary', 'Backup', 'Backup', 'Backup']);
   expect((await at(60)).cluster).toMatch(/→ ok from n\d and n\d/);
+});
+
+it('names the same matching replies in the large sentence as beside the client', async () => {
+  const {explorer, cluster} = await (await open('playgrounds/pbft', {duration: '100ms', events: [{at: '1ms', put: {x: 'red'}}]}))(60);
+  const {text, why} = leading(explorer.scene);
+  expect(`${text} ${why}`).toContain(`c1: put x = red ${/→ ok from n\d and n\d/.exec(cluster)![0]} (matching replies)`);
 });
 
 it('names a request in a playground’s events by its words, and reports a rejected forgery', async () => {
