@@ -6,6 +6,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import {type Choice, isolateChoices, type Link, linkChoices, messageChoices, processChoices, timerChoices} from '../../model/faults';
   import {deviationsOf, deviationText} from '../../model/flights';
+  import {requestWords} from '../../model/replies';
   import Choices from '../Choices.svelte';
   import Lie from './Lie.svelte';
   import Requests from './Requests.svelte';
@@ -23,6 +24,7 @@
   const canAct = $derived(explorer.changeable && !explorer.isStopped);
   const node = $derived(focus.at!.nodes.find(n => n.node === focus.node));
   const controls = $derived(options.controls.find(c => c.node === focus.node));
+  const latest = $derived(focus.at!.requests?.find(one => one.node === focus.node));
   const cancel = $derived(controls?.busy_with ? [{label: `Cancel ${controls.busy_with}`, entry: {cancel: controls.node}}] : []);
   const sent = $derived(focus.message === null ? undefined : explorer.details.get(focus.message));
   const message = $derived(explorer.messages.find(m => m.event === focus.message));
@@ -61,8 +63,17 @@
   {/if}
 {/snippet}
 
+<!-- The cluster has no room for this beside a server, or among many clients. -->
+{#snippet latestRequest()}
+  {#if latest}
+    {const words = $derived(requestWords(focus.at!, latest))}
+    <p class="latest">{words.request} → {#if words.result === undefined}{words.waiting}{:else}<b>{words.result}</b>{words.source}{/if}</p>
+  {/if}
+{/snippet}
+
 {#if node && explorer.shown.includes(node.node)}
   <h2>{node.node} <span>{node.up ? explorer.look(node)?.role : focus.run!.whyDown(node.node, focus.step)}</span></h2>
+  {@render latestRequest()}
   {@render row([...serverChoices(node), ...timerChoices(controls?.timers), ...cancel])}
   {#if node.byzantine && canAct}
     {const own = $derived(explorer.messages.filter(({from}) => from === node.node).slice(0, 2 * kMostMessages))}
@@ -91,6 +102,7 @@
   {/if}
 {:else if node}
   <h2>{node.node} <span>{controls?.operator ? 'Operator, who changes the cluster' : 'Client'}</span></h2>
+  {@render latestRequest()}
   {@render row(cancel)}
   {#if canAct && !explorer.live}<Requests {explorer} {act} client={node.node} />{/if}
 {:else if focus.link}
@@ -128,6 +140,7 @@
   .links .tool { padding: 0; text-decoration: underline; }
   dt, p, .links { color: var(--ink-2); }
   dd { text-align: right; overflow-wrap: anywhere; }
+  .latest { overflow-wrap: anywhere; }
   .lie { color: var(--fault); overflow-wrap: anywhere; }
   .fields { font: 14px/19px var(--mono); overflow-wrap: anywhere; }
 </style>

@@ -3,8 +3,10 @@ import {render} from 'svelte/server';
 import {expect, it} from 'vitest';
 import {coreInNode, textOf} from '../../core/in_node';
 import {Explorer} from '../../model/explorer.svelte';
+import {entryOf} from '../../model/play/requests';
 import {familyOf} from '../../views';
 import Board from './Board.svelte';
+import Menu from './Menu.svelte';
 
 async function play(system: string, events: object[]) {
   const explorer = new Explorer(await coreInNode(), familyOf);
@@ -43,4 +45,19 @@ it('leaves an unused spare out of a partition, and draws it once it crashes', as
   expect((await at(100)).text).toContain('Partition: n1 | n2 n3 n4 n5');
   expect((await at(100)).text).not.toContain('n6');
   expect((await at(500)).text).toContain('n6 Crashed');
+});
+
+it.each(['raft', 'mapreduce'])('shows the latest request of %s and its result in the menu of its node', async system => {
+  const explorer = new Explorer(await coreInNode(), familyOf), {focus, player} = explorer;
+  await explorer.open({scenario: textOf(`playgrounds/${system}`), changes: []});
+  const [action] = explorer.experiment.offer.actions;
+  await explorer.editor.act(entryOf(action, action.arguments.map(({example}) => example)));
+  const menu = () => render(Menu, {props: {explorer, act() {}, divide() {}}}).body.replace(/<[^>]*>/g, '');
+  await player.skip(1e6);
+  const [{node, text}] = focus.at!.requests!;
+  focus.choose({node});
+  expect(menu()).toContain(`${text} → waiting…`);
+  await player.skip(2e9);
+  const [{result, items}] = focus.at!.requests!;
+  expect(menu().replaceAll('\u00a0', ' ')).toContain(`${text} → ${items?.[0] ?? result}`);
 });
