@@ -1,6 +1,8 @@
 // No view reads the future: at a step, the sentence and each picture render the same as in the run that is cut off
-// after that step, with their legends and accessible names. The kinds of pictures in `kWholeRun` also draw
-// later steps. Of those, only the message diagram is compared.
+// after that step, with their legends and accessible names, and so do the drawer's tabs. The pictures over time draw
+// later steps on purpose, so they are compared with the future hidden, and without their canvas, which covers it.
+// The drawer's verdict and its tab "Why it failed" judge the whole run, and the user's story lists its later
+// entries. These may speak of later steps, and are not compared.
 import {render} from 'svelte/server';
 import {describe, expect, it, vi} from 'vitest';
 import {coreInNode, textOf} from '../core/in_node';
@@ -15,6 +17,10 @@ import {kSystems} from '../model/play/systems';
 import {loadRun} from '../model/run';
 import {simulate} from '../model/source';
 import {picturesOf} from '../pages/run_pictures';
+import Branch from '../ui/panel/Branch.svelte';
+import Log from '../ui/panel/Log.svelte';
+import Step from '../ui/panel/Step.svelte';
+import Tree from '../ui/panel/Tree.svelte';
 import Sentence from '../ui/Sentence.svelte';
 import {familyOf} from '.';
 import {choice} from './commit/chosen.svelte';
@@ -25,7 +31,6 @@ vi.hoisted(() => vi.stubGlobal('addEventListener', () => {})); // a picture list
 
 const kThorough = !!process.env.ORDAIN_THOROUGH;
 const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? 3 : 1, kLongest = kThorough ? 12_000 : 3_000; // events
-const kWholeRun = ['timeline', 'clients', 'messages'];
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
@@ -53,24 +58,41 @@ async function loaded<T>(draw: () => T): Promise<T> {
   }
   return draw();
 }
-// Returns the HTML of the sentence and of each picture, by its name.
-function pageOf(explorer: Explorer): {[name: string]: string[]} {
-  const html = (view: Picture) => render(view, {props: {explorer}}).body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
-  const pictures = picturesOf(explorer).filter(({kind}) => !kWholeRun.includes(kind));
-  return Object.fromEntries([{name: 'sentence', view: Sentence}, ...pictures].map(({name, view}) => [name, html(view)]));
+const tagsOf = ({body}: {body: string}) => body.replace(/<!--.*?-->/g, '').split(/(?=<)/);
+const htmlOf = (explorer: Explorer, views: {name: string; view: Picture}[]) =>
+  Object.fromEntries(views.map(({name, view}) => [name, tagsOf(render(view, {props: {explorer}}))]));
+const picturesOfKinds = (explorer: Explorer, ...kinds: string[]) => picturesOf(explorer).filter(({kind}) => kinds.includes(kind));
+
+// Returns the HTML of the sentence and of each picture of the moment, by its name.
+const pageOf = (explorer: Explorer) =>
+  htmlOf(explorer, [{name: 'sentence', view: Sentence}, ...picturesOfKinds(explorer, 'cluster', 'state')]);
+
+// The same for the drawer's tabs and the pictures over time. A canvas has room for the rows of the whole run,
+// and an event's emphasis depends on how frequent it is in the whole run.
+function restOf(explorer: Explorer): {[name: string]: string[]} {
+  const tabs = [{name: 'Events', view: Log}, {name: 'This step', view: Step}, {name: 'State', view: Tree}];
+  return Object.fromEntries(Object.entries(htmlOf(explorer, [...tabs, ...picturesOfKinds(explorer, 'timeline', 'clients')]))
+    .map(([name, tags]) => [name, tags.map(tag => tag.replace(/ style="[^"]*"|(?<=class="event) key/g, ''))]));
 }
 
 // Returns all that the page shows of the step. `crash` is the time of one that stands for a user's.
 async function viewsAt({core, plan, run}: Awaited<ReturnType<typeof open>>, step: number, crash?: number) {
   const explorer = new Explorer(core, familyOf), {focus} = explorer;
-  Object.assign(explorer, {readOnly: true}).experiment.plan = plan;
+  Object.assign(explorer, {readOnly: true, hidesFuture: true}).experiment.plan = plan;
   await focus.enter(run, 0);
   await focus.toStep(step);
   // A message's position depends on when it will arrive.
   Object.defineProperty(explorer, 'flying', {get: () => flyingAt(run, focus, []).map(flight => ({...flight, share: 0.75}))});
+  // The core knows when a message is due, even if the run is cut off before that.
+  const messages = run.flights.during(focus.time, step).map(event => ({event, due_ns: focus.time + event}));
+  Object.defineProperties(explorer, {options: {value: {...explorer.options, messages}}, messages: {value: []}});
+  // The tab "State" loads this in an effect, which does not run here.
+  const {state} = (await run.source.at(step, true)).nodes.find(({node}) => node === explorer.subject)!;
   const {family, scene} = explorer, {at} = scene, action = crash === undefined ? undefined : {time: crash, text: ''};
   return loaded(() => ({
     page: pageOf(explorer),
+    rest: restOf(explorer),
+    state: tagsOf(render(Branch, {props: {value: state, before: undefined}})),
     panel: at.nodes.filter(({node}) => explorer.shown.includes(node)).map(node => family.facts(node, at)),
     whilePlaying: [leading({...scene, playing: true}), leading({...scene, playing: true, action})],
     at,
@@ -99,7 +121,10 @@ describe.each(kRuns)('%s', name => {
       Object.assign(cut.run.flights, {delay: whole.run.flights.delay});
       const crash = facts.findLast(fact => fact.kind === 'crash' && fact.event <= event)?.time_ns;
       const views = await viewsAt(whole, step, crash);
-      expect.soft(views, `step ${step}`).toEqual(await viewsAt(cut, step, crash));
+      const expected = await viewsAt(cut, step, crash);
+      // A run is offered this picture only if it has an operation.
+      expected.rest.Clients ??= views.rest.Clients?.filter(tag => /No client operations yet|^<\/p>/.test(tag));
+      expect.soft(views, `step ${step}`).toEqual(expected);
       pictures.add(JSON.stringify({...views.page, sentence: null, Cluster: null}));
       // Numbers for transactions, story words and nanoseconds are this long.
       const text = [Object.values({...views.page, States: []}), views.panel].flat(3).join('').replace(/ (d|style|transform|x|y)="[^"]*"/g, '');

@@ -1,6 +1,7 @@
-<!-- What is under way here, in the order in which it will happen. Any of it can be made to happen next. -->
+<!-- What is under way here, in the order in which it is due. Any of it can be made to happen next. -->
 <script lang="ts">
   import {arrive} from '../../model/changes';
+  import {isBlocked} from '../../model/cuts';
   import type {Explorer} from '../../model/explorer.svelte';
   import {soonest} from '../../model/soonest';
 
@@ -16,13 +17,16 @@
       next: () => explorer.editor.act(t.entry),
     }))));
   const messages = $derived.by(() => {
-    const {flights, columns} = focus.run!, out: Coming[] = [];
+    const {flights, columns} = focus.run!, {nodes, cuts} = focus.at!, out: Coming[] = [];
+    const dueTimes = new Map(explorer.options.messages.map(({event, held, due_ns}) => [event, held ? undefined : due_ns]));
     for (const sent of flights.during(focus.time, focus.step)) {
       const event = explorer.details.get(sent);
-      if (!event || flights.isLost(sent) || !explorer.shown.includes(focus.run!.name(columns.peer[sent]))) continue;
-      const text = `${event.peer} receives ${explorer.family.message(event).says} from ${event.node}`;
+      if (!event || flights.isLost(sent, focus.step) || !explorer.shown.includes(focus.run!.name(columns.peer[sent]))) continue;
+      const message = `${explorer.family.message(event).says} from ${event.node}`, due = dueTimes.get(sent) ?? -1;
+      const isReachable = nodes.some(({node, up}) => up && node === event.peer) && !isBlocked(cuts, event.node!, event.peer!);
+      const text = isReachable ? `${event.peer} receives ${message}` : `${message} is due at ${event.peer}`;
       const next = event.kind === 'send' && event.override && !focus.run!.growth ? () => letArrive(sent, event.override!) : undefined;
-      out.push({time: flights.endOf(sent), text, next});
+      out.push({time: due >= focus.time ? due : flights.endOf(sent), text, next});
     }
     return out;
   });

@@ -14,7 +14,7 @@
   const {focus} = explorer;
   const known = $derived(transactionsIn(focus.run!));
   const soFar = $derived(shownAt(focus as Shown));
-  const txn = $derived(soFar ? known.all.find(({id}) => id === soFar.id) : known.all[0]);
+  const txn = $derived(soFar ? known.all.find(({id}) => id === soFar.id) : explorer.hidden ? undefined : known.all[0]);
   const kMargin = 2, kEnd = 0.09; // usual messages' delays around it; room for the outcome, of the whole
 
   // As far as something happens to it; while it waits, as far as the present. A hidden future gets

@@ -18,7 +18,7 @@
   const history = $derived(historyOf(focus.run!));
   const known = $derived(history && explorer.hidden ? knownAt(history, focus.run!.stepEvent[focus.step + 1]) : history);
   const failing = $derived(known?.operations.find(o => o.number === known.failing));
-  const keys = $derived(history ? keysOf(history).slice(0, kKeys) : []);
+  const keys = $derived(known ? keysOf(known).slice(0, kKeys) : []);
   const key = $derived(chosen ?? failing?.key ?? keys[0] ?? '');
   const all = $derived(known && orderOf(known, key, focus.run!.end));
   const misfit = $derived(all?.operations.find(o => o.operation === failing));

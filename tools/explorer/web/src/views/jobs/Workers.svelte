@@ -27,7 +27,7 @@
   axis={Axis.honest(focus.run!.end)}
   {from}
   to={Math.min(focus.run!.end, from + length) || focus.run!.end}
-  says="Task attempts on each worker over time, {job.attempts.length} in total."
+  says="Task attempts on each worker over time."
   draw={(pen, scene, at) => drawWorkers(pen, scene, at, job, focus.time)}
   names={(pen, scene, at) => drawNames(pen, scene, at, job, focus.time, isDown)}
 />

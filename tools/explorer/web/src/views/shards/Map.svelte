@@ -53,7 +53,7 @@
   axis={focus.run!.honest}
   from={0}
   to={Math.min(focus.run!.honest.length, (explorer.hidden && focus.time * 1.15) || Infinity)}
-  says="The replica group that serves each key over time. Configuration changes: {shards.changes.length}."
+  says="The replica group that serves each key over time."
   {draw}
   {names}
 />
