@@ -75,6 +75,13 @@ export function rankFields(samples: NodeAt[]): Path[] {
   return found.sort((a, b) => a.cost - b.cost).map(({path}) => path);
 }
 
+// Puts the fields in their earlier order, and new ones last. A struct and its members count as the same field.
+export function inOrderOf(earlier: Path[], paths: Path[]): Path[] {
+  const isRelated = (a: Path, b: Path) => a.slice(0, b.length).every((name, i) => name === b[i]);
+  const placeOf = (path: Path) => [...earlier, path].findIndex(other => isRelated(path, other));
+  return [...paths].sort((a, b) => placeOf(a) - placeOf(b));
+}
+
 // Returns those of the fields that the state has.
 export function fieldsOf(state: Json, paths: Path[]): StateField[] {
   return paths.flatMap(path => {

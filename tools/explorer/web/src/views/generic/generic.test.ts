@@ -1,5 +1,8 @@
 import {expect, it} from 'vitest';
 import type {Json, NodeAt} from '../../core/protocol';
+import {runOf} from '../../core/in_node';
+import {Run} from '../../model/run';
+import {genericFor} from '.';
 import {badgesOf} from './badges';
 import {fieldsOf, rankFields, short} from './fields';
 import {differ} from '../../model/family';
@@ -35,6 +38,19 @@ it('ranks changing scalars first, then containers, flags, times and constants', 
     'durable view: 7', 'status: normal', 'log: 7 items', 'clients: 1 item', 'durable recovering: true',
     'deadline: 5000000007', 'replicas: 3', 'self: n1',
   ]);
+});
+
+it('keeps the order of the fields when a run grows, and puts a new one last', async () => {
+  const {source, columns, story} = await runOf('ping/happy'), start = await source.at(0);
+  async function keysOf(stateAt: (step: number) => Json): Promise<string[]> {
+    const grown = {...source, opened: {...source.opened, name: 'growing'}, at: async (step: number) => ({...start, nodes: [at('n1', stateAt(step))]})};
+    const family = genericFor(new Run(grown, columns, story)), keys = () => family.stateFields!(at('n1', stateAt(1))).map(({key}) => key);
+    keys();
+    await new Promise(sampled => setTimeout(sampled));
+    return keys();
+  }
+  expect(await keysOf(step => ({a: 0, b: step, c: null}))).toEqual(['b', 'a', 'c']);
+  expect(await keysOf(step => ({d: step, a: step, b: step, c: {e: step}}))).toEqual(['b', 'a', 'c.e', 'd']);
 });
 
 it('notices a change inside a container of the same size', () => {

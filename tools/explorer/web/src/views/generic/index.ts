@@ -8,7 +8,7 @@ import {declaredLog} from '../log/declared';
 import Logs from '../log/Logs.svelte';
 import {Asked, oncePerRun} from '../picture/asked';
 import {badgesOf, wordsOf} from './badges';
-import {fieldsOf, membersOfState, type Path, rankFields} from './fields';
+import {fieldsOf, inOrderOf, membersOfState, type Path, rankFields} from './fields';
 
 // Customary names of fields. They only choose shapes and colours.
 const kRoles = ['role', 'status', 'state', 'mode', 'phase'];
@@ -80,7 +80,15 @@ async function sample({source, lastStep}: Run): Promise<NodeAt[]> {
   return (await Promise.all(steps.map(step => source.at(step)))).flatMap(at => at.nodes);
 }
 // The samples cost a replay each, so they are taken only once a view shows the fields.
-const rankedIn = oncePerRun(run => new Asked<Path[] | null>(null, async more => more(rankFields(await sample(run)))));
+// A run that has grown or was changed is sampled again, for new fields, but keeps its scenario's order.
+const orders = new Map<string, Path[]>();
+const scenarioOf = ({opened}: Run) => `${opened.protocol}/${opened.name}`;
+const orderOf = (run?: Run) => (run && orders.get(scenarioOf(run))) ?? [];
+const rankedIn = oncePerRun(run => new Asked<Path[] | null>(null, async more => {
+  const ranked = rankFields(await sample(run)), paths = inOrderOf(orderOf(run), ranked);
+  orders.set(scenarioOf(run), paths);
+  more(paths);
+}));
 
 export function genericFor(run?: Run): Family {
   const types = run ? messageTypes(run) : [], badges = badgesOf(types), known: Roles = run?.opened ?? {};
@@ -89,7 +97,7 @@ export function genericFor(run?: Run): Family {
     const text = badges.get(type) ?? '?';
     return {shape: text.length > 2 ? 'wide cell' : 'hollow cell', text, says: type};
   };
-  const paths = (of: NodeAt) => (run && rankedIn(run)) ?? rankFields([of]);
+  const paths = (of: NodeAt) => (run && rankedIn(run)) ?? inOrderOf(orderOf(run), rankFields([of]));
   const stateFields = (of: NodeAt) => fieldsOf(of.state, paths(of));
   return {
     name: 'Any protocol',
