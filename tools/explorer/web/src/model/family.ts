@@ -84,7 +84,9 @@ export interface Family<Picture = unknown> {
   opensWhole?: boolean; // the timeline first shows the whole run
   step?(event: TraceEvent): string | undefined; // one step as a sentence; absent: as the trace says it
   // For the grid of logs. `number` says what a cell's text is, if not a label, and `settled` replaces "committed".
-  log?: {of(node: NodeAt): Log; number?: string; settled?: string};
+  // `field` is the one of a state that holds the log.
+  log?: {of(node: NodeAt): Log; number?: string; settled?: string; field?: string};
+  withNames?(state: Fields): Fields; // for the table of states: names the numbers that the core does not
   pictures?: {name: string; view: Picture}[]; // of the shown moment; the first opens beside the cluster
   controller?: string; // a playground's server that has no data, and takes no requests
   services?: string[]; // drawn as clients, but send no requests

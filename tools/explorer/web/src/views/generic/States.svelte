@@ -9,6 +9,7 @@
   import type {Explorer} from '../../model/explorer.svelte';
   import {groupBy} from '../../model/scenario_list';
   import type {Fields} from '../family';
+  import {readableState} from './readable';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
@@ -19,36 +20,43 @@
   const leading = new Set<string>();
 
   // A protocol's states with names and units. The previous ones stay until they arrive.
-  let named = $state.raw<{of: unknown; states: At[]}>();
+  let named = $state.raw<{of: unknown; states: At[]; plain: At[]}>();
   const load = coalesced(async () => {
     const {run, at, before} = focus;
-    named = await Promise.all([at!, before!].map(({step}) => run!.source.at(step, true))).then(states => ({of: run!.details, states}), () => undefined);
+    named = await Promise.all([at!, before!].map(({step}) => run!.source.at(step, true)))
+      .then(states => ({of: run!.details, states, plain: [at!, before!]}), () => undefined);
   });
   $effect(() => {
     void [focus.at, focus.before];
     if (!isProgram) void load();
   });
 
+  const nodeIn = ({nodes}: At, name: string) => nodes.find(({node}) => node === name)!;
+  const earlierOf = (name: string) => (name === focus.run!.nodeOf(focus.step) && focus.beforeHandler) || focus.before!;
+
   // A timer's row counts down, and is not marked as changed. U+FDD0 keeps its text unquoted.
-  function statesOf(now: NodeAt, before: NodeAt): Server['states'] {
-    const initial = () => explorer.details.stateAt(0)?.nodes.find(({node}) => node === now.node)?.state;
-    if (!isProgram) return [now.state, before.state ?? now.state, initial() ?? now.state];
+  function programStates(now: NodeAt, before: NodeAt): Server['states'] {
     const timers = groupBy(now.timers, ({timer}) => timer).sort(([a], [b]) => a.localeCompare(b)).map(([name, all]) => {
       const left = Math.max(0, Math.min(...all.map(({due_ns}) => due_ns)) - focus.time);
       return [`timer ${name}`, `\ufdd0in ${Math.ceil(left / 1e6)} ms${all.length > 1 ? ` (+${all.length - 1})` : ''}`];
     });
     return [now, before, now].map(({state}) => ({...Object.fromEntries(timers), ...programState(state), '(timers)': undefined}));
   }
+  function protocolStates(name: string): Server['states'] {
+    const current = [focus.at!, earlierOf(name)], {states, plain} = named?.of === focus.run!.details ? named : {states: current, plain: current};
+    const read = (at: At, numbers = at) => readableState(explorer.family, nodeIn(numbers, name), nodeIn(at, name).state, showsAll);
+    const now = read(states[0], plain[0]), start = explorer.details.stateAt(0);
+    return [now, read(states[1], plain[1]) ?? now, (start && read(start)) ?? now];
+  }
   // Of many servers, the page of columns that holds the selected one.
   const first = $derived(Math.floor(Math.max(0, explorer.shown.indexOf(explorer.subject)) / kMostColumns) * kMostColumns);
   const columns = $derived(explorer.shown.slice(first, first + kMostColumns).map(name => {
-    const earlier = (name === focus.run!.nodeOf(focus.step) && focus.beforeHandler) || focus.before!;
-    const both = !isProgram && named?.of === focus.run!.details ? named.states : [focus.at!, earlier];
-    const [now, before] = both.map(({nodes}) => nodes.find(n => n.node === name)!);
+    const now = nodeIn(focus.at!, name);
     const problem = isProgram && (now.state as Fields | null)?.variables; // a string says why the server has none
     return {
       name: inGroup(name), up: now.up, remark: now.byzantine && now.up ? 'Byzantine' : undefined,
-      states: statesOf(now, before), problem: typeof problem === 'string' ? problem : undefined,
+      states: isProgram ? programStates(now, nodeIn(earlierOf(name), name)) : protocolStates(name),
+      problem: typeof problem === 'string' ? problem : undefined,
     };
   }));
   const known = $derived(columns.filter(({states, problem}) => states[0] !== null && !problem));

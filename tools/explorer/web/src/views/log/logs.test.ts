@@ -12,6 +12,7 @@ import {leadingFields} from '../../model/play/lie';
 import {repliesText} from '../../model/replies';
 import Cluster from '../../ui/cluster/Cluster.svelte';
 import {familyOf} from '..';
+import States from '../generic/States.svelte';
 import {layoutOf} from './grid';
 import Logs from './Logs.svelte';
 
@@ -26,7 +27,7 @@ async function open(name: string, changes: object = {}) {
   const text = (markup: string) => markup.replace(/(<[^>]*>|\s)+/g, ' ');
   return async (ms: number) => {
     await explorer.focus.enter(explorer.experiment.run!, ms * 1e6);
-    return {explorer, html: html(Logs), grid: text(html(Logs)), cluster: text(html(Cluster))};
+    return {explorer, html: html(Logs), grid: text(html(Logs)), cluster: text(html(Cluster)), states: () => text(html(States))};
   };
 }
 
@@ -45,6 +46,15 @@ it('names the same matching replies in the large sentence as beside the client',
   const {explorer, cluster} = await (await open('playgrounds/pbft', {duration: '100ms', events: [{at: '1ms', put: {x: 'red'}}]}))(60);
   const {text, why} = leading(explorer.scene);
   expect(`${text} ${why}`).toContain(`c1: put x = red ${/→ ok from n\d and n\d/.exec(cluster)![0]} (matching replies)`);
+});
+
+it.each([
+  ['pbft', /store\. ?values \[x: red\].* log \[entry 1: x = red, executed\]/],
+  ['raft', /log ?\[entry 1\] no-op.* log ?\[entry 2\] put \w+ = red, term 1/],
+  ['multi_paxos', /log \[entry 1: put \w+ = red, ballot 1/],
+])('gives the table of %s’s states the indexes and words of the grid', async (system, rows) => {
+  const at = await open(`playgrounds/${system}`, {duration: '800ms', events: [{at: '600ms', put: {x: 'red'}}]});
+  expect((await at(800)).states()).toMatch(rows);
 });
 
 it('names a request in a playground’s events by its words, and reports a rejected forgery', async () => {

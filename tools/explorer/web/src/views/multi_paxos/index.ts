@@ -83,7 +83,7 @@ export const multiPaxos: Family = {
   protocols: ['multi_paxos'],
   fields: ['role', 'promised', 'ballot'],
   node, lane, message, facts,
-  log: {of: logOf, number: 'ballot round', settled: 'chosen'},
+  log: {of: logOf, number: 'ballot round', settled: 'chosen', field: 'log'},
   timer: 'election',
   pictures: [{name: 'Logs', view: Logs}],
 };

@@ -1,5 +1,6 @@
 // PBFT: colour is the view. Its log is a declared one, so the rest is that of the generic view.
-import type {NodeAt, TraceEvent} from '../../core/protocol';
+import type {Json, NodeAt, TraceEvent} from '../../core/protocol';
+import {keyName} from '../../model/key_names';
 import type {Run} from '../../model/run';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
 import {genericFor} from '../generic';
@@ -53,13 +54,21 @@ function facts({state}: NodeAt): [string, string][] {
   ];
 }
 
+// The store's keys are plain numbers.
+function withNames(state: Fields): Fields {
+  const store = state.store as Fields | null | undefined;
+  if (!Array.isArray(store?.values)) return state;
+  const named = (pair: Json) => (Array.isArray(pair) && typeof pair[0] === 'number' ? [keyName(pair[0]), pair[1]] : pair);
+  return {...state, store: {...store, values: store.values.map(named)}};
+}
+
 // Real processes, and recordings of earlier releases, have no declared log.
 export function pbftFor(run?: Run): Family {
   const generic = genericFor(run);
   return {
-    ...generic, name: 'PBFT', protocols: ['pbft'], fields: ['role', 'view'], timer: 'view_change', lane, message,
+    ...generic, name: 'PBFT', protocols: ['pbft'], fields: ['role', 'view'], timer: 'view_change', lane, message, withNames,
     node: (of, at) => (isReplica(of) ? node : generic.node)(of, at),
     facts: (of, at) => (isReplica(of) ? facts : generic.facts)(of, at),
-    log: generic.log && {of: server => declaredLog(server, kFirstTone)},
+    log: generic.log && {of: server => declaredLog(server, kFirstTone), field: 'log'},
   };
 }

@@ -81,7 +81,7 @@ export const raft: Family = {
   protocols: ['raft'],
   fields: ['role', 'current_term'],
   node, lane, message, facts, step,
-  log: {of: logOf, number: 'term'},
+  log: {of: logOf, number: 'term', field: 'log'},
   timer: 'election',
   isSpare: ({state}) => isNonVoter(state as Fields),
   pictures: [{name: 'Logs', view: Logs}],
