@@ -140,7 +140,7 @@ add_test(NAME words.references
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/references_test.py $<TARGET_FILE:ordain>)
 set_tests_properties(words.terms words.self_test words.references Documents.flags
   PROPERTIES LABELS words)
-foreach(tutorial first_pages stories.md faults.md systems programs libraries teaching writing_labs)
+foreach(tutorial first_pages stories.md faults.md checking-histories.md systems programs libraries teaching writing_labs)
   add_test(NAME guide.${tutorial}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guide/tutorials_test.py $<TARGET_FILE:ordain> ${tutorial})
   set_tests_properties(guide.${tutorial} PROPERTIES LABELS guide SKIP_RETURN_CODE 77)

@@ -122,7 +122,8 @@ std::vector<std::string> documents_with_commands() {
     // tests/guide/tutorials_test.py runs these at full length.
     static const std::regex tutorial(
         R"((README|tools/docs/(getting-started|testing-\w+|cpp-api|teaching|writing-labs))"
-        R"(|tools/docs/(stories|faults|comparing|systems/\w+))\.md)");
+        R"(|tools/docs/(stories|faults|comparing|checking-histories|cluster-files|workloads))"
+        R"(|tools/docs/systems/\w+)\.md)");
     if (std::regex_match(document, tutorial)) return true;
     // Their only command starts a program, and is left to `./dev accept tutorials`.
     if (document.ends_with("/runner.md") || document.ends_with("/troubleshooting.md")) return true;

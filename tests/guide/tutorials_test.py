@@ -40,7 +40,8 @@ TUTORIALS = {
     "protocol": ([DOCS / "writing-a-protocol.md"], missing_blocks),
     "libraries": ([DOCS / "cpp-api.md"], missing_blocks),
     "programs": ([DOCS / "testing-programs.md"], missing_lines),
-    "servers": ([DOCS / "testing-servers.md"], missing_lines),
+    "servers": ([DOCS / f"{page}.md" for page in
+                 ("testing-servers", "testing-jobs", "cluster-files", "workloads")], missing_lines),
     "teaching": ([DOCS / "teaching.md"], missing_lines),
     "writing_labs": ([DOCS / "writing-labs.md"], missing_lines),
 }
