@@ -74,13 +74,14 @@ function mostImportant(events: Moment[], reactions: Set<Moment>, start: Moment |
 }
 
 export function episodeAt(scene: Scene): Episode {
-  const {run, at, time, action, isPlayground} = scene;
-  const past = notableUntil(run, at.step, isPlayground ? action?.time ?? 0 : 0);
+  const {run, at, time, action, isPlayground, unused} = scene;
+  const isDrawn = ({fact, node}: Moment) => !fact || !unused.includes(node!);
+  const past = notableUntil(run, at.step, isPlayground ? action?.time ?? 0 : 0).filter(isDrawn);
   const opens = (moment: Moment) => (isFaultOrRecovery(moment) && moment.weight === 3) || isRequest(moment, at);
   const own = action && startOf(action, past, run, at), latest = past.findLast(opens);
   const isUsers = !!own && (time - own.time_ns <= kHold || !latest || latest.event <= own.event);
   const start = isUsers ? own : latest;
-  const reactions = isUsers ? reactionsTo(run, own, at.step) : [];
+  const reactions = isUsers ? reactionsTo(run, own, at.step).filter(isDrawn) : [];
   const since = past.filter(m => (!start || m.event > start.event) && !(isUsers && (isFaultOrRecovery(m) || opens(m))));
   const events = [...new Set([...since, ...reactions])].sort((a, b) => a.event - b.event);
   return {start, isUsers, events, reactions, news: mostImportant(events, new Set(reactions), start, scene)};

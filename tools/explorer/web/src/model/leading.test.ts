@@ -41,7 +41,7 @@ const kCases = [
     fault: /^Blocked for 805 ms \/\/ At 0.546 s, the coordinator #\. n1 and n2 have voted yes/},
   {system: 'three_phase_commit', victim: 'n3', to: 'n3', after: 45, answer: /^Committed after/,
     fault: /^Aborted after \d+ ms \/\/ At 0.546 s, the coordinator #\./},
-  {system: 'ring_store', victim: 'n2', after: 5, answer: /^c1: put x = 1 → ok/, fault: /^n\d suspects n2 \/\/ At 0.506 s, #\..* c1 has waited/},
+  {system: 'ring_store', victim: 'n2', after: 5, answer: /^c1: put x = 1 → ok/, fault: /^n[13] suspects n2 \/\/ At 0.506 s, #\..* c1 has waited/},
   {system: 'sharded_store', victim: 'n2', after: 5, answer: /^c1: put x = 1 → ok/,
     fault: /^(c1 has waited 1.00 s for put x = 1|c1: put x = 1 → ok from n2) \/\/ At 0.506 s, #\./},
   {system: 'mapreduce', victim: 'n2', after: 80, answer: /→ ok with to = 4/, fault: /^n1 marks worker n2 as failed \/\/ At 0.581 s, #\./},

@@ -14,7 +14,7 @@ export function says({run, at}: Shown): Said | undefined {
   if (chosen) {
     const {round, proposer, value} = chosen.fields!, ballot = ballots.find(one => one.round === round && one.proposer === proposer);
     const adopted = ballot?.bound ? ` ${proposer} had to adopt it from ballot ${ballot.bound}.` : '';
-    const why = ballot && `A quorum has accepted it in ballot ${nameOf(ballot)}, so no other value may be chosen.${adopted}`;
+    const why = ballot && `A quorum has accepted this value in ballot ${nameOf(ballot)}, so no other value may be chosen.${adopted}`;
     return {text: `${value} is chosen`, why, time: chosen.since_ns};
   }
   const preempted = new Set(ballots.filter(isRejected).map(({proposer}) => proposer));
