@@ -63,7 +63,7 @@ async function isInView(name: string | RegExp, role: 'button' | 'application' = 
 
 it('keeps a client request over a reload, and undoes changes with Back and Ctrl+Z', async () => {
   await visit(`${kCrash}&step=300&node=n2`);
-  await page.getByTitle(/nextIndex for n/).first().waitFor();
+  await page.getByTitle(/matchIndex for n.*nextIndex/).first().waitFor();
   await showPicture(page, 'Full trace');
   await openDetails(page);
   await put('n2', '1001');
