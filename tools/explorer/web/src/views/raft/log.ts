@@ -55,7 +55,7 @@ function reportedCaption(json: string): string {
 export function says(command: Fields | undefined): string {
   if (!command?.function) return 'configuration change';
   const {function: what, key, value, new_value: next} = command;
-  if (what === 'none') return 'no-op (a new leader\u2019s first entry)';
+  if (what === 'none') return 'no-op';
   if (what === 'get' || what === 'read') return `${what} ${keyName(key)}`;
   return what === 'cas' ? `compare-and-set ${keyName(key)} from ${value} to ${next}` : `${what} ${keyName(key)} = ${next || value}`;
 }
