@@ -11,7 +11,7 @@ import {countWhile, isDrawn} from './chart.js';
  * @property {Point[]} points  those that have a place
  * @property {Fold[]} folds
  * @property {(at: Moment & {column?: number}, row?: number) => number} x  from the left edge, in pixels
- * @property {{x: number, time: number}[]} ticks
+ * @property {{x: number, time: number, until?: number}[]} ticks  `until` is the time of a column's last step
  * @property {number} [pitch]  absent on a scale of time
  */
 
@@ -31,6 +31,8 @@ export class Columns {
   folds = [];
   /** @type {number[]} the time at which each column begins */
   times = [];
+  /** @type {number[]} the time of each column's last step */
+  lastTimes = [];
   /** @type {(Moment & {row?: number, column: number, count: number})[]} points and folds, with the columns so far */
   #places = [];
   /** @type {Map<number, Point>} */
@@ -73,9 +75,9 @@ export class Columns {
   /** @param {Point} point */
   #add(point) {
     const previous = this.#latest.get(point.row), sender = point.received?.from;
-    // A marked step stands under its own time. Others may join the last column of an earlier time.
-    const isMarked = !!(point.mark ?? point.pins) && !point.clock;
-    if (point.time > this.times.at(-1)) this.#floor = Math.max(this.#floor, this.count - (isMarked ? 0 : 1));
+    // A step that is marked or starts an exchange joins no column of an earlier time. Others may join the last.
+    const opens = !!(point.mark ?? point.pins ?? !point.cause) && !point.clock;
+    if (point.time > this.times.at(-1)) this.#floor = Math.max(this.#floor, this.count - (opens ? 0 : 1));
     const joins = previous && !point.apart && !(point.mark && previous.mark && point.mark !== 'fact') &&
       (previous.time === point.time || (point.cause && !point.received && !point.mark));
     point.column = Math.max(this.#floor, (previous?.column ?? -1) + (joins ? 0 : 1),
@@ -102,6 +104,7 @@ export class Columns {
   /** @type {(at: Moment, column: number, row?: number) => void} */
   #place({event, time}, column, row) {
     this.times[column] ??= time;
+    this.lastTimes[column] = time;
     this.#places.push({event, time, row, column, count: this.count});
   }
 }
@@ -123,7 +126,8 @@ export function eventAxis(columns, {first, pitch}, room) {
   /** @type {(column: number) => number} */
   const x = column => (column - first + 0.5) * pitch;
   const begin = Math.max(0, Math.floor(first));
-  const ticks = columns.times.slice(begin, first + room / pitch + 1).map((time, i) => ({x: x(begin + i), time}));
+  const ticks = columns.times.slice(begin, first + room / pitch + 1)
+    .map((time, i) => ({x: x(begin + i), time, until: columns.lastTimes[begin + i]}));
   return {points: columns.points, folds: columns.folds, pitch, ticks, x: (at, row) => x(at.column ?? columns.columnAt(at, row))};
 }
 

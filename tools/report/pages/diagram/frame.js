@@ -15,6 +15,7 @@ import {cut} from '../markup.js';
  * @property {Moment} now
  * @property {Moment} known  Later steps are pale, and have no text and no outcome.
  * @property {(arrow: Arrow) => ArrowLook} [lookOf]
+ * @property {(ns: number) => string} [timeText]  writes a time as the page's clock does
  *
  * @typedef {Scene & {sheet: import('./sheet.js').Sheet, x: import('./axes.js').Axis['x'],
  *                    y: (row: number) => number, inSight: (left: number, right?: number) => boolean}} Drawing

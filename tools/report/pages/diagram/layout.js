@@ -14,14 +14,15 @@ import {path, rectangle, Sheet} from './sheet.js';
 
 const POINT_REACH = 11, LINE_REACH = 6;  // pixels
 
+// A column gets a time and a gridline only if all its steps have that time.
 /** @type {(drawing: Drawing) => void} */
-function drawTimes({sheet, frame, axis, chart, x, now, known, inSight}) {
+function drawTimes({sheet, frame, axis, chart, x, now, known, inSight, timeText = ns => `${seconds(ns)} s`}) {
   const {small: size, top, height, left} = frame, y = size * 0.7, present = x(now);
   /** @type {(at: number) => string} */
   const upright = at => `M${at} ${top - 4}V${height}`;
   if (inSight(present)) {
     sheet.back.push(path(upright(present), 'ink', 1.5, {class: 'now'}));
-    sheet.label(`${seconds(now.time)} s`, [[Math.max(left, present), y]], {size, color: 'ink', bold: true});
+    sheet.label(timeText(now.time), [[Math.max(left, present), y]], {size, color: 'ink', bold: true});
   }
   for (const {at, text, color} of chart.rules.filter(rule => inSight(x(rule.at)))) {
     sheet.back.push(path(upright(x(at)), color, 2, {'stroke-dasharray': '4 4'}));
@@ -29,9 +30,10 @@ function drawTimes({sheet, frame, axis, chart, x, now, known, inSight}) {
   }
   let last = '';
   for (const tick of axis.ticks) {
-    const text = seconds(tick.time), at = left + tick.x;
-    const isWritten = text === last || (text === seconds(now.time) && inSight(present));
-    if (isWritten || tick.time > known.time || !sheet.label(`${text} s`, [[at, y]], {size, color: 'ink-2'})) continue;
+    const text = timeText(tick.time), at = left + tick.x;
+    if (text !== timeText(tick.until ?? tick.time)) continue;
+    const isWritten = text === last || (text === timeText(now.time) && inSight(present));
+    if (isWritten || tick.time > known.time || !sheet.label(text, [[at, y]], {size, color: 'ink-2'})) continue;
     sheet.back.unshift(path(upright(at), 'line', 1));
     last = text;
   }

@@ -57,6 +57,23 @@ it('never folds a request or its consequences', () => {
   expect(ofKind(trace.draw(), 'arrow delivered')).toHaveLength(8);
 });
 
+it('shows a request and its first retry, and folds the further retries', () => {
+  const trace = new Trace();
+  trace.deliver(Object.assign(trace.step(2, 'operation'), {notable: true}), 'Put', 0);
+  for (let i = 0; i < 8; ++i) trace.deliver(trace.step(2, 'timer'), 'Put', 0);
+  const layout = trace.draw();
+  expect(ofKind(layout, 'arrow delivered')).toHaveLength(2);
+  expect(ofKind(layout, 'fold').map(({title}) => title)).toEqual(['7 folded: Put']);
+});
+
+it('writes no time over a column whose steps differ in time, and starts a column for a timer', () => {
+  const trace = new Trace(), first = trace.step(0);
+  for (const row of [1, 2]) trace.deliver(first, 'Ping', row);
+  trace.deliver(trace.step(0, 'timer'), 'Status', 1);
+  const times = trace.draw(Infinity, 1400).shapes.flatMap(({text}) => (text?.endsWith(' s') ? [text] : []));
+  expect(times.sort()).toEqual(['0.000 s', '0.030 s', '0.040 s']);
+});
+
 it('shows a message as in flight until it is lost, and nothing of later steps', () => {
   const trace = new Trace();
   send(trace.step(0), 1, 'Vote', 1).lost = {event: 15, time: 1e7};

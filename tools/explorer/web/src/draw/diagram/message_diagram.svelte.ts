@@ -6,6 +6,7 @@ import {type ArrowLook, frameFor} from '../../../../../report/pages/diagram/fram
 import {layOut} from '../../../../../report/pages/diagram/layout.js';
 import {clockSize} from '../../../../../report/pages/diagram/marks.js';
 import type {Measure} from '../../../../../report/pages/diagram/sheet.js';
+import {seconds} from '../../model/changes';
 import {badges} from '../../model/counterexample';
 import type {Explorer} from '../../model/explorer.svelte';
 import {kMostNodes} from '../../model/logical/clocks';
@@ -134,6 +135,6 @@ export class MessageDiagram {
     const now = {event: this.lastEvent, time: focus.time}, known = clocks && !hidden ? {event: Infinity, time: Infinity} : now;
     const spans = clocks ? [] : spansBetween(rows, lanes, cuts, this.isToScale ? this.timeAt(0) : points[0]?.time ?? 0, now.time);
     const rules = parting === undefined ? [] : [{at: {event: 0, time: parting}, text: 'diverges', color: 'ink' as const}];
-    return layOut({chart: {rows, points, spans, rules}, frame, axis, now, known, lookOf: clocks ? pathLook : this.lookOf});
+    return layOut({chart: {rows, points, spans, rules}, frame, axis, now, known, timeText: seconds, lookOf: clocks ? pathLook : this.lookOf});
   });
 }

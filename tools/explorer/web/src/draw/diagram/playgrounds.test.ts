@@ -1,6 +1,7 @@
 // What the message diagram shows of real runs, at the size of its frame in a window of 1280x720.
 import {expect, it} from 'vitest';
 import {coreInNode, textOf} from '../../core/in_node';
+import {seconds} from '../../model/changes';
 import {Explorer} from '../../model/explorer.svelte';
 import {entryOf} from '../../model/play/requests';
 import {kSystems} from '../../model/play/systems';
@@ -14,10 +15,12 @@ async function secondInto(system: string): Promise<Explorer> {
   return explorer;
 }
 
+const layoutOf = (explorer: Explorer, width = 590) =>
+  Object.assign(new MessageDiagram(explorer, (text, size) => text.length * size * 0.6), {width, height: 400}).layout;
+
 // Returns the texts of the shapes of one kind that are in sight.
 function shown(explorer: Explorer, kind: 'name' | 'mark' | 'row' | 'fold'): string[] {
-  const diagram = Object.assign(new MessageDiagram(explorer, (text, size) => text.length * size * 0.6), {width: 590, height: 400});
-  return diagram.layout.shapes.filter(({attributes}) => attributes.class === kind).map(({text}) => text!);
+  return layoutOf(explorer).shapes.filter(({attributes}) => attributes.class === kind).map(({text}) => text!);
 }
 
 it.each(kSystems.map(({system}) => system))('%s shows a request, its first message and a crash one second later', async system => {
@@ -33,6 +36,21 @@ it.each(kSystems.map(({system}) => system))('%s shows a request, its first messa
   await explorer.editor.act({crash: 'n2'});
   await explorer.player.skip(1e9);
   expect(shown(explorer, 'mark')).toContain('crashes');
+});
+
+it.each(['pbft', 'raft'])('%s has no step under another time, and the clock’s time at the cursor', async system => {
+  const explorer = await secondInto(system), [action] = explorer.experiment.offer.actions;
+  await explorer.editor.act(entryOf(action, action.arguments.map(({example}) => example)));
+  await explorer.player.skip(389.7e6);
+  for (const kind of [undefined, 'lamport'] as const) {
+    explorer.logical.show(kind);
+    const {shapes, scene: {axis, frame}} = layoutOf(explorer, 2400), labels = shapes.filter(({text}) => /^[\d.]+ s$/.test(text ?? ''));
+    const pairs = labels.flatMap(({text, attributes: {x}}) =>
+      axis.points.filter(point => frame.left + axis.x(point) === x).map(({time}) => [text, seconds(time)]));
+    expect(pairs.length).toBeGreaterThan(3);
+    expect(pairs.filter(([label, time]) => label !== time)).toEqual([]);
+    if (!kind) expect(labels[0].text).toBe(seconds(explorer.focus.time));
+  }
 });
 
 it('shows the crash of Raft’s leader and the election one second later', async () => {
