@@ -35,7 +35,9 @@ const kDeliver = kKinds.indexOf('deliver');
 
 export const isRequest = ({kind, weight, node, time_ns}: Moment, at: At): boolean =>
   kind === 'log' && weight === 3 && !!at.requests?.some(one => one.node === node && one.since_ns === time_ns);
-const isFaultOrRecovery = ({kind}: Moment) => !['fact', 'log', 'send', 'violation', 'verdict'].includes(kind);
+// The story has a delivery only if its receiver rejects the message as forged.
+export const isRejection = ({kind}: Moment): boolean => kind === 'deliver';
+const isFaultOrRecovery = ({kind}: Moment) => !['fact', 'log', 'send', 'deliver', 'violation', 'verdict'].includes(kind);
 
 // A fact's weight depends on how often it occurs in the whole run, so its occurrences so far are counted here.
 function notableUntil({story}: Run, step: number, countsFrom: number): Moment[] {

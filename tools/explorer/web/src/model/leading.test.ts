@@ -6,6 +6,7 @@ import {causalPast} from './episode';
 import {Explorer} from './explorer.svelte';
 import {partition} from './faults';
 import {leading} from './leading';
+import {lieEntry} from './play/lie';
 import {entryOf} from './play/requests';
 
 const kSecond = 1e9, kMs = 1e6;
@@ -125,4 +126,28 @@ it('finds the same causal past as vector clocks do', async () => {
     concurrent += i - past.length;
   }
   expect(concurrent).toBeGreaterThan(0);
+});
+
+it('names the rejection of a message that the user has forged', async () => {
+  const explorer = await open('playgrounds/pbft');
+  await explorer.editor.act({byzantine: 'n1'});
+  await request(explorer);
+  await explorer.player.skip(15 * kMs);
+  await explorer.lookAround();
+  const message = explorer.options.messages.find(({from, to}) => from === 'n1' && to === 'n2')!;
+  expect(await explorer.editor.act(lieEntry(message, {'request.command.value': '2'})!)).toBe(true);
+  expect(await read(explorer)).not.toContain('rejects');
+  for (const wait of [10 * kMs, kSecond]) {
+    await explorer.player.skip(wait);
+    expect(await read(explorer)).toContain('n2 rejects a forged PrePrepare from n1');
+  }
+});
+
+it('names all matching replies after the primary has crashed', async () => {
+  const explorer = await open('playgrounds/pbft');
+  await request(explorer);
+  await explorer.player.skip(25 * kMs);
+  await explorer.editor.act({crash: 'n1'});
+  await explorer.player.skip(kSecond);
+  expect(await read(explorer)).toMatch(/ok from n\d and n\d/);
 });

@@ -3,7 +3,7 @@
 import type {At, Moment, Statement} from '../core/protocol';
 import {list, seconds, span} from './changes';
 import {isBlocked, sidesAt} from './cuts';
-import {causalPast, type Episode, episodeAt, isRequest, kHold, type Scene, takesLead} from './episode';
+import {causalPast, type Episode, episodeAt, isRejection, isRequest, kHold, type Scene, takesLead} from './episode';
 import type {Said} from './family';
 import {matchedResultText} from './replies';
 import type {Run} from './run';
@@ -82,6 +82,7 @@ function whyOf(scene: Scene, episode: Episode, now: Moment): string {
   const earlier = hasSteps ? stepsTo(run, now, episode) : [], later = isPlayground && opening && !now.why ? stepsAfter(now, episode) : [];
   const parts = {
     opening,
+    rejection: opening && !isRejection(now) ? episode.events.find(isRejection)?.text : undefined,
     earlier: chain(scene, opening ? 'Then' : 'Before that,', earlier),
     later: chain(scene, 'Afterwards,', later),
     faults: faultsInForce(scene, isStart || opening ? start : undefined, !!opening),
