@@ -16,7 +16,7 @@
 <div class="sentence">
   <p class="when">
     {#if said.violated}<span class="bad"><Icon name="warning" />{said.violated}</span>
-    {:else}{seconds(said.time)}{/if}
+    {:else}at {seconds(said.time)}{/if}
   </p>
   <p class={['say', {long: headline.length > kLongestLarge}]} aria-live={explorer.player.playing ? 'off' : 'polite'}>{together(headline)}</p>
   {#if output.length}<pre>{output.join('\n')}</pre>{/if}
