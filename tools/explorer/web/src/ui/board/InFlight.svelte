@@ -1,20 +1,23 @@
 <!-- The legend of the cluster. It is made from the drawn messages, so that it names each of them. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
+  import {kLostAt} from '../../model/flights';
   import {groupBy} from '../../model/scenario_list';
   import Legend from '../cluster/Legend.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
-  const drawn = $derived(explorer.flying.flatMap(({event, lost}) => (event ? {...explorer.family.message(event), lost} : [])));
-  const entries = $derived(groupBy(drawn, ({says, legend = says, lost}) => `${lost ? 'lost ' : ''}${legend.replace(/^(an?|the) /, '')}`)
-    .map(([says, all]) => ({...all[0], says: all.length > 1 ? `${says} ×${all.length}` : says})));
+  const kCross = {shape: 'lost', text: undefined} as const;
+  const drawn = $derived(explorer.flying.flatMap(({event, lost, share}) =>
+    (event ? {...explorer.family.message(event), ...(lost && share >= kLostAt ? kCross : {})} : [])));
+  const entries = $derived(groupBy(drawn, ({says, legend = says, shape}) => `${shape === 'lost' ? 'lost ' : ''}${legend.replace(/^(an?|the) /, '')}`)
+    .map(([says, all]) => ({...all[0], says, suffix: all.length > 1 ? ` ×${all.length}` : ''})));
 </script>
 
-<p class="in-flight" title={entries.map(({says}) => says).join(', ')}><Legend {entries} /></p>
+<p class="in-flight" title={entries.map(({says, suffix}) => says + suffix).join(', ')}><Legend {entries} /></p>
 
 <style>
   p {
-    flex: 1 1 0; min-width: 0; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: safe end; gap: 0 12px; height: 36px;
+    flex: 1 1 0; min-width: 120px; display: flex; flex-wrap: wrap; align-content: safe center; justify-content: safe end; gap: 0 12px; height: 36px;
     overflow: hidden; font-size: 14px; color: var(--ink-2);
   }
   p > :global(span) { height: 18px; }

@@ -110,7 +110,7 @@
     </g>
   {/if}
   {#if label}
-    <text {...line(0, kRoleLetter * role.length)} font-size="18" font-weight={full || isFaulty || look?.shape === 'dashed' ? 700 : 400}
+    <text {...line(0, kRoleLetter * role.length)} class="role-name" font-size="18" font-weight={full || isFaulty || look?.shape === 'dashed' ? 700 : 400}
       fill={isFaulty ? 'var(--fault)' : full ? tone : 'var(--ink)'}>{role}</text>{' '}
     {#if note && lines > 1}
       <text {...line(heads - 1, kLetter * note.length)} font-size="16" class={['note', {fault: byzantine || cut || slow}]}>{note}</text>
@@ -129,6 +129,7 @@
   .node:focus-visible .halo { stroke: var(--ink); stroke-width: 2; }
   .cross { stroke: var(--fault); stroke-linecap: round; }
   .stopped { stroke: var(--arc); }
+  .role-name, .note { paint-order: stroke; stroke: var(--bg); stroke-width: 6; stroke-linejoin: round; }
   .note { fill: var(--ink-2); }
   .fault { fill: var(--fault); font-weight: 700; }
   .field { font-size: 16px; fill: var(--ink-2); paint-order: stroke; stroke: var(--bg); stroke-width: 3; }
