@@ -10,11 +10,14 @@
   const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
   const errand = new Errand();
   onDestroy(() => void errand.stop());
+  const kMostSeconds = 3600;
   let seconds = $state(10), ended = $state('');
   const opened = $derived(explorer.focus.run!.opened);
 
   async function start(what: What) {
-    ended = '';
+    const isAllowed = Number.isInteger(seconds) && seconds >= 1 && seconds <= kMostSeconds;
+    ended = isAllowed ? '' : `Enter a whole number of seconds from 1 to ${kMostSeconds}.`;
+    if (!isAllowed) return;
     try {
       const plan = what === 'shrink' && opened.resolved ? {scenario: opened.resolved, changes: []} : explorer.experiment.exact;
       const done = await errand.do(what, plan, opened.seed, seconds);
@@ -41,7 +44,7 @@
   {:else}
     <button class="act" onclick={() => start('fuzz')}>Fuzz</button>
     <button class="act" onclick={() => start('explore')}>Explore all schedules</button>
-    <label>for <input type="number" min="1" max="3600" bind:value={seconds} /> s</label>
+    <label>for <input type="number" min="1" max={kMostSeconds} bind:value={seconds} /> s</label>
     {#if opened.violations.length}<button class="act" onclick={() => start('shrink')}>Shrink this failure</button>{/if}
   {/if}
   <span role="status">{errand.running ? errand.progress : ended}</span>
