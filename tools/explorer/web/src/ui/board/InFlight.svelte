@@ -10,10 +10,10 @@
   const drawn = $derived(explorer.flying.flatMap(({event, lost, share}) =>
     (event ? {...explorer.family.message(event), ...(lost && share >= kLostAt ? kCross : {})} : [])));
   const entries = $derived(groupBy(drawn, ({says, legend = says, shape}) => `${shape === 'lost' ? 'lost ' : ''}${legend.replace(/^(an?|the) /, '')}`)
-    .map(([says, all]) => ({...all[0], says, suffix: all.length > 1 ? ` ×${all.length}` : ''})));
+    .map(([says, all]) => ({...all[0], says: all.length > 1 ? `${all.length}× ${says}` : says})));
 </script>
 
-<p class="in-flight" title={entries.map(({says, suffix}) => says + suffix).join(', ')}><Legend {entries} /></p>
+<p class="in-flight" title={entries.map(({says}) => says).join(', ')}><Legend {entries} /></p>
 
 <style>
   p {

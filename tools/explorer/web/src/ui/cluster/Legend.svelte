@@ -3,15 +3,15 @@
   import type {Legend} from '../../model/family';
   import Mark from '../Mark.svelte';
 
-  const {entries}: {entries: (Legend & {suffix?: string})[]} = $props(); // a suffix is never cut off
+  const {entries}: {entries: Legend[]} = $props();
 </script>
 
-{#each entries as {shape, text, says, suffix} (says)}
+{#each entries as {shape, text, says} (says)}
   <span class="entry">
     {const half = $derived(shape === 'wide cell' ? 17 : 12.5)}
     <svg height={text && text.length > 1 ? 21 : 17} viewBox="{-half} -12.5 {2 * half} 25" aria-hidden="true">
       <Mark {shape} {text} tone="var(--ink-2)" scale={shape.includes('dot') || shape.includes('square') ? 1.4 : 0.95} />
-    </svg><span class="meaning">{says}</span>{suffix}
+    </svg><span class="meaning">{says}</span>
   </span>
 {/each}
 
