@@ -23,7 +23,7 @@
 
   $effect.pre(() => void Object.assign(diagram, {width, height, parting}));
   $effect(() => {
-    void [focus.step, selected, logical.kind];
+    void [focus.step, selected, logical.kind, width];
     untrack(() => {
       if (explorer.diagram.pin && !diagram.showsPresent) explorer.diagram.pin = undefined;
     });
@@ -41,7 +41,7 @@
     void focus.toStep(focus.run!.columns.step[event]);
   }
   const move = (to: (from: LogicalEvent) => number | undefined) => () =>
-    select(selected ? (to(selected) ?? selected.number) : clocks!.selection(clocks!.clocks.events[0]?.number, 0)?.number);
+    select(selected ? (to(selected) ?? selected.number) : clocks!.clocks.events.find(event => clocks!.shows(event))?.number);
   const commands = $derived(!clocks ? [] : [
     {keys: ['ArrowLeft'], run: move(from => from.previous?.number)},
     {keys: ['ArrowRight'], run: move(from => clocks.next(from)?.number)},

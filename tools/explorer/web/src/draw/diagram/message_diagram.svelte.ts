@@ -9,6 +9,7 @@ import type {Measure} from '../../../../../report/pages/diagram/sheet.js';
 import {seconds} from '../../model/changes';
 import {badges} from '../../model/counterexample';
 import type {Explorer} from '../../model/explorer.svelte';
+import {deviationsOf} from '../../model/flights';
 import {kMostNodes} from '../../model/logical/clocks';
 import {Diagram} from '../../model/logical/diagram';
 import {exchange} from '../../model/trace';
@@ -36,8 +37,8 @@ export class MessageDiagram {
     return !this.explorer.live && !this.explorer.focus.shared && this.run.opened.nodes.length <= kMostNodes;
   }
   readonly clocks = $derived.by(() => {
-    const {logical: {kind}, hidden, focus} = this.explorer;
-    return kind && this.canShowClocks ? new Diagram(this.run, kind, hidden ? focus.step : Infinity) : undefined;
+    const {logical: {kind}, hidden, focus, servers, shown} = this.explorer, unused = servers.filter(name => !shown.includes(name));
+    return kind && this.canShowClocks ? new Diagram(this.run, kind, hidden ? focus.step : Infinity, unused) : undefined;
   });
   readonly selected = $derived.by(() => this.clocks?.selection(this.explorer.logical.event, this.explorer.focus.step));
   readonly isToScale = $derived.by(() => !this.clocks && (this.explorer.focus.honest || !!this.explorer.focus.shared));
@@ -121,12 +122,13 @@ export class MessageDiagram {
 
   private readonly traced = $derived.by(() => (this.explorer.traced ? exchange(this.run, this.explorer.focus.step) : undefined));
   private get lookOf(): (arrow: Arrow) => ArrowLook {
-    const {traced, run: {columns: {step}, details}, explorer: {family, focus: {message}}} = this;
+    const {traced, run, explorer: {family, focus}} = this, {columns: {step}, details} = run, {message} = focus;
     return ({event, from, to, folded}) => {
       const sent = folded ? undefined : details.get(event), tone = sent && family.message(sent).tone;
       const isOnChain = to && traced?.chain.has(step[from.event]) && traced.chain.has(step[to.event]);
       const weight = message === event || isOnChain ? 'strong' : traced && !traced.all.has(step[from.event]) ? 'faint' : undefined;
-      return {weight, title: sent?.text, color: message === event ? 'ink' : tone ? toneName(tone) : undefined};
+      const color = deviationsOf(run, event, focus.step).length > 0 ? 'fault' : tone ? toneName(tone) : undefined;
+      return {weight, title: sent?.text, color: message === event ? 'ink' : color};
     };
   }
 

@@ -1,6 +1,7 @@
 // What the message diagram shows of real runs, at the size of its frame in a window of 1280x720.
 import {expect, it} from 'vitest';
 import {coreInNode, textOf} from '../../core/in_node';
+import type {Entry} from '../../core/play_protocol';
 import {seconds} from '../../model/changes';
 import {Explorer} from '../../model/explorer.svelte';
 import {entryOf} from '../../model/play/requests';
@@ -51,6 +52,24 @@ it.each(['pbft', 'raft'])('%s has no step under another time, and the clock’s 
     expect(pairs.filter(([label, time]) => label !== time)).toEqual([]);
     if (!kind) expect(labels[0].text).toBe(seconds(explorer.focus.time));
   }
+});
+
+it('gives a spare a row of clocks only once it is used', async () => {
+  const explorer = await secondInto('raft');
+  explorer.logical.show('vector');
+  expect(shown(explorer, 'row')).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+  await explorer.editor.act({crash: 'n6'});
+  expect(shown(explorer, 'row')).toContain('n6');
+});
+
+it('draws only the lie in the colour of faults', async () => {
+  const explorer = await secondInto('pbft');
+  const lie = {message: 'PrePrepare', from: 'n1', to: 'n2', set: {request: {command: {value: 'blue'}}}};
+  const entries: Entry[] = [{byzantine: 'n1'}, {lie}, {put: {x: 'red'}}];
+  for (const entry of entries) expect(await explorer.editor.act(entry)).toBe(true);
+  await explorer.player.skip(1e8);
+  const red = () => layoutOf(explorer).shapes.filter(({attributes, stroke}) => attributes.class === 'arrow delivered' && stroke === 'fault');
+  await expect.poll(() => red().map(({title}) => title)).toEqual([expect.stringContaining('PrePrepare')]);
 });
 
 it('shows the crash of Raft’s leader and the election one second later', async () => {

@@ -6,23 +6,29 @@ import type {ClockKind} from './view.svelte';
 
 export class Diagram {
   readonly clocks: Clocks;
-  readonly rows: number[]; // all servers, and the clients that have events; also the entries of a vector
+  readonly rows: number[]; // the servers, and the clients that have events; also the entries of a vector
+  private readonly omitted: number[] = [];
 
-  // Steps after `lastStep` are hidden.
-  constructor(readonly run: Run, readonly kind: ClockKind, readonly lastStep = Infinity) {
+  // Steps after `lastStep` are hidden. An `unused` node is omitted if all its events are timers, which affect no other clock.
+  constructor(readonly run: Run, readonly kind: ClockKind, readonly lastStep = Infinity, unused: string[] = []) {
     this.clocks = clocksOf(run);
-    this.rows = run.opened.nodes.flatMap(({role}, node) => (role === 'server' || this.count(node, () => true) ? [node] : []));
+    this.omitted = this.clocks.byNode.flatMap((events, node) =>
+      (unused.includes(run.name(node)) && events.every(event => event.kind === 'timer' || !this.shows(event)) ? [node] : []));
+    this.rows = run.opened.nodes.flatMap(({role}, node) => (role === 'server' || this.count(node, () => true) ? [node] : []))
+      .filter(node => !this.omitted.includes(node));
   }
 
   shows(event: LogicalEvent): boolean {
-    return event.step <= this.lastStep;
+    return event.step <= this.lastStep && !this.omitted.includes(event.node);
   }
   // The event with this number if it is shown, else the first event of the latest step that has any.
   selection(number: number | undefined, step: number): LogicalEvent | undefined {
     const {events} = this.clocks;
     const chosen = number === undefined ? undefined : events[countWhile(events, event => event.number < number)];
     if (chosen && chosen.number === number && this.shows(chosen)) return chosen;
-    const latest = events[countWhile(events, event => event.step <= step) - 1];
+    let passed = countWhile(events, event => event.step <= step);
+    while (passed > 0 && this.omitted.includes(events[passed - 1].node)) --passed;
+    const latest = events[passed - 1];
     return latest && events[countWhile(events, event => event.step < latest.step)];
   }
   // A node's own entry of a vector counts its events.
