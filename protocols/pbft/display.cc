@@ -5,9 +5,15 @@
 namespace ordain::bundled_pbft {
 namespace {
 
+// A cell has no room for the verb of a write.
+std::string slot_label(const kv::Command& command) {
+  if (command.function != Function::put && command.function != Function::write)
+    return request_text(command);
+  return "k" + std::to_string(command.key) + " = " + std::to_string(command.value);
+}
+
 LogSlot shown_slot(const PrePrepare& proposal, const char* phase) {
-  std::string label = proposal.request ? request_text(proposal.request->value().command) : "no-op";
-  if (label.starts_with("put ") || label.starts_with("write ")) label.erase(0, label.find(' ') + 1);
+  std::string label = proposal.request ? slot_label(proposal.request->value().command) : "no-op";
   return {.index = proposal.sequence,
           .label = std::move(label),
           .phase = phase,
