@@ -2,18 +2,12 @@
 // which also serves protocols with sites of their own.
 #pragma once
 
-#include "protocols/commit/facts.h"
-#include "sim/scenario/monotonic_check.h"
+namespace ordain {
+struct Protocol;
+}
 
 namespace ordain::commit {
 
-inline void add_incarnation_check(Protocol& protocol) {
-  add_monotonic_check(protocol,
-                      {.name = "incarnation_increases",
-                       .about = "each restart of a site has a higher incarnation number",
-                       .since = 13},
-                      &Recovered::incarnation)
-      .strictly();
-}
+void add_incarnation_check(Protocol& protocol);  // in registration.cc
 
 }  // namespace ordain::commit

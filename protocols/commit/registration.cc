@@ -2,6 +2,7 @@
 
 #include "protocols/commit/deadlock_summary.h"
 #include "protocols/commit/facts.h"
+#include "protocols/commit/incarnation_check.h"
 #include "protocols/commit/messages.h"
 #include "protocols/commit/properties/atomicity.h"
 #include "protocols/commit/properties/goals.h"
@@ -9,6 +10,7 @@
 #include "protocols/commit/state_layout.h"
 #include "protocols/commit/tell.h"
 #include "sim/scenario/actions.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 
@@ -101,6 +103,15 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   out.turns = fact_types<RolledBack, InDoubt, Halted>();
   out.summary = [] { return std::make_unique<DeadlockSummary>(); };
   return out;
+}
+
+void add_incarnation_check(Protocol& protocol) {
+  add_monotonic_check(protocol,
+                      {.name = "incarnation_increases",
+                       .about = "each restart of a site has a higher incarnation number",
+                       .since = 13},
+                      &Recovered::incarnation)
+      .strictly();
 }
 
 }  // namespace ordain::commit

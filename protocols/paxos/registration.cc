@@ -2,6 +2,8 @@
 
 #include <set>
 
+#include "protocols/paxos/ballot_check.h"
+#include "protocols/paxos/facts.h"
 #include "protocols/paxos/properties/all.h"
 #include "protocols/paxos/quorum_summary.h"
 #include "protocols/paxos/vote.h"
@@ -9,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 #include "sim/scenario/actions.h"
+#include "sim/scenario/monotonic_check.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 
@@ -103,6 +106,15 @@ std::string QuorumSummary::preface(const ClusterPlan& plan) const {
          std::to_string(sizes.q1) + (sizes.q1 == 1 ? " promise" : " promises") + ", and then " +
          std::to_string(sizes.q2) + (sizes.q2 == 1 ? " accept" : " accepts") +
          (sizes.fast > 0 ? ", or " + std::to_string(sizes.fast) + " if it is fast." : ".");
+}
+
+void add_ballot_check(Protocol& protocol) {
+  add_monotonic_check(protocol,
+                      {.name = "ballot_increases",
+                       .about = "a proposer never reuses a ballot, even across crashes (2.5)",
+                       .since = 13},
+                      &BallotBegun::ballot)
+      .strictly();
 }
 
 }  // namespace ordain::paxos

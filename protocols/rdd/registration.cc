@@ -244,6 +244,15 @@ bool is_ping(const Payload& message) {
   return message.is<ExecutorReport>() && message.as<ExecutorReport>().results.empty();
 }
 
+void add_life_check(Protocol& protocol) {
+  add_monotonic_check(protocol,
+                      {.name = "life_increases",
+                       .about = "each start of the driver has a higher life number",
+                       .since = 13},
+                      &ProgramStarted::life)
+      .strictly();
+}
+
 }  // namespace
 
 Protocol protocol(std::string name, const Functions& functions) {
@@ -269,12 +278,7 @@ Protocol protocol(std::string name, const Functions& functions) {
                     {"/program"},
                     {"/random_program"}};
   out.properties = property_entries();
-  add_monotonic_check(out,
-                      {.name = "life_increases",
-                       .about = "each start of the driver has a higher life number",
-                       .since = 13},
-                      &ProgramStarted::life)
-      .strictly();
+  add_life_check(out);
   add_idle_check(out, is_ping, CheckedWhen::on_request);
   out.mutants = mutant_entries(mutants(), "rdd");
   out.tolerates = Tolerance::everything();
