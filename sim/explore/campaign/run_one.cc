@@ -20,7 +20,9 @@ constexpr const char* kOtherDigest = "a second run had a different digest";
 
 // The same run without the strategy: same digest, or where the two come apart.
 void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summary) {
-  RunSpec spec = make_run_spec(guided.scenario(), order.registry);
+  // The strategy may have changed the drawn scenario's clients, but never those of a story.
+  const Scenario& scenario = order.scenario.story ? order.scenario : guided.scenario();
+  RunSpec spec = prepare_run(scenario, order.registry, guided.seed()).spec;
   if (guided.aims() != nullptr) guided.aims()->change(spec);
   spec.overrides = overrides_with(spec, summary.answered);
   // Copies of one started program agree even if two starts of it do not.
