@@ -27,7 +27,7 @@ template <class T>
 struct WithoutOptional<std::optional<T>> : std::type_identity<T> {};
 
 template <class Result, class F, class... More>
-auto field_of_function(std::function<Result(F, More...)> function) {
+auto field_of_function(const std::function<Result(F, More...)>& function) {
   using Reported = std::remove_cvref_t<F>;
   using T = typename WithoutOptional<std::remove_cvref_t<Result>>::type;
   constexpr bool kTakesAll =
@@ -112,7 +112,8 @@ std::string field_text(const FactField<T>& field, const T& value) {
 
 // Adds the property P, which is constructed from its rule and the plan.
 template <class P, class Rule>
-void add_rule_entry(Protocol& protocol, const PropertyText& text, std::shared_ptr<Rule> rule) {
+void add_rule_entry(Protocol& protocol, const PropertyText& text,
+                    const std::shared_ptr<Rule>& rule) {
   SIM_ASSERT(text.kind == PropertyKind::always);
   rule->name = text.name;
   const auto make = [rule](const ClusterPlan& plan) { return make_as<Property, P>(rule, plan); };
