@@ -14,9 +14,12 @@ import {path, rectangle, Sheet} from './sheet.js';
 
 const POINT_REACH = 11, LINE_REACH = 6;  // pixels
 
+/** @type {(ns: number) => string} */
+const truncatedTime = ns => `${seconds(ns)} s`;
+
 // A column gets a time and a gridline only if all its steps have that time.
 /** @type {(drawing: Drawing) => void} */
-function drawTimes({sheet, frame, axis, chart, x, now, known, inSight, timeText = ns => `${seconds(ns)} s`}) {
+function drawTimes({sheet, frame, axis, chart, x, now, known, inSight, timeText = truncatedTime}) {
   const {small: size, top, height, left} = frame, y = size * 0.7, present = x(now);
   /** @type {(at: number) => string} */
   const upright = at => `M${at} ${top - 4}V${height}`;
