@@ -213,7 +213,8 @@ Value catalogue(const Registry& registry, const std::string& what) {
 
 bool is_listed_story(const Value& tree) {
   const Value* events = tree.find("events");
-  return events != nullptr && !events->items.empty() && tree.find("repro") == nullptr;
+  return events != nullptr && !events->items.empty() && tree.find("repro") == nullptr &&
+         tree.find("swarm") == nullptr;
 }
 
 }  // namespace ordain::api
