@@ -14,7 +14,7 @@ std::vector<std::string> catalogue_names();  // "protocols", "scenarios", ...
 // requires that `what` is one of catalogue_names()
 Value catalogue(const Registry& registry, const std::string& what);
 
-// Whether lists show a scenario's file as a story. Repros and idle playgrounds are left out.
+// Whether lists show a file as a story. Repros, swarms and idle playgrounds are left out.
 bool is_listed_story(const Value& tree);
 
 }  // namespace ordain::api
