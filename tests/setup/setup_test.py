@@ -287,12 +287,15 @@ class Ci(unittest.TestCase):
 
     def test_a_failed_section_fails_the_run_also_in_the_background(self):
         self.assertEqual(self.run_ci(), (0, "ok"))
-        for name in ("optimised build", "arm64", "sanitizers: compile"):
+        for name in ("optimised build", "arm64", "sanitizers: compile", "etcd"):
             self.assertEqual(self.run_ci(name), (1, "FAILED"))
 
     def test_a_section_that_dies_without_its_row_fails_the_run(self):
-        for name in ("optimised build", "arm64", "sanitizers: compile"):
+        for name in ("optimised build", "arm64", "sanitizers: compile", "etcd"):
             self.assertEqual(self.run_ci(name, failure="exit 1"), (1, "FAILED"))
+
+    def test_a_terminated_run_ends_with_the_summary_so_far(self):
+        self.assertEqual(self.run_ci("slow tests", failure="kill $$"), (130, "ok"))
 
     def test_the_last_line_warns_of_a_slow_run(self):
         self.assertEqual(self.run_ci(minutes=73), (0, "warning:"))
