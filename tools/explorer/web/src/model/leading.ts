@@ -169,7 +169,7 @@ function splitText(run: Run, at: At, unused: string[]): string {
   return `the network is split into ${sides.filter(Boolean).join(' | ')}`;
 }
 
-// Names a request that was sent before the episode or began it. A workload always has later ones under way.
+// Names a request that was sent before the episode or began it. A workload always has later ones pending.
 function waiting({at, time}: Scene, {start}: Episode, longerThan = 0): string | undefined {
   const request = at.requests?.find(({result, since_ns}) =>
     result === undefined && since_ns <= (start?.time_ns ?? -1) && time - since_ns > longerThan);

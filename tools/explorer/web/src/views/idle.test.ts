@@ -37,7 +37,7 @@ it('lets a ballot await promises only while its proposer does', async () => {
   expect(await crashed.text(Ballots, 3000)).toContain('1.n1 abandoned: n1 is down');
 });
 
-it('colours the learners by the learned value, whoever has the latest ballot', async () => {
+it('colours the learners by the learned value, whichever node has the latest ballot', async () => {
   async function tones(events: object[]) {
     const {explorer, text} = await play('paxos', events, {config: {}});
     await text(Ballots, 3000);

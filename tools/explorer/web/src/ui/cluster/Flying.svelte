@@ -1,4 +1,4 @@
-<!-- A message under way. What is lost ends in a red cross. -->
+<!-- A message in flight. A lost one ends in a red cross. -->
 <script lang="ts">
   import {type Ring, way} from '../../draw/cluster/layout';
   import {kSmall} from '../../draw/shapes';

@@ -1,4 +1,4 @@
-<!-- What is under way here, in the order in which it is due. Any of it can be made to happen next. -->
+<!-- The pending events here, in the order in which they are due. The user can make any happen next. -->
 <script lang="ts">
   import {arrive} from '../../model/changes';
   import {isBlocked} from '../../model/cuts';
