@@ -195,3 +195,12 @@ case_storms_end_the_campaign() { # slow
   exits 4 "$ORDAIN" merge reports --no-shrink --format json
   ran "$whole"
 }
+
+# A campaign that release 0.12.0 began, here with one run, keeps its rules and continues past storms.
+case_storms_do_not_end_an_old_campaign() {
+  exits 4 "$ORDAIN" fuzz storm.json --runs 8 -j 1 --no-shrink --format json
+  holds "r['runs'] == 3"
+  exits 4 "$ORDAIN" fuzz storm.json --runs 8 -j 1 --no-shrink --format json \
+    --resume storm_0_12.resume
+  holds "r['runs'] == 8"
+}
