@@ -136,6 +136,15 @@ class Syntax(Project):
         self.assertIn("<><5100>", self.log("leader1")[0])
         self.assertEqual(self.log("setup"), ["released"])
 
+    def test_a_cluster_file_may_have_all_the_servers(self):
+        self.write("Procfile", "client: ./client\n")
+        self.write("cluster.json", json.dumps({"procfile": "Procfile"}))
+        self.assertIn("no line starts a server", self.ordain("validate", ".", status=2))
+        self.write("cluster.json", json.dumps({
+            "procfile": "Procfile", "servers": {"db": {"command": ["./show", "{{name}}"]}}}))
+        self.run_file(".")
+        self.assertIn("<db>", self.log("db")[0])
+
 
 class Loopback(Project):
     def answers(self):

@@ -159,7 +159,8 @@ class ProcfileTranslator {
       port_ = parse_u64(port->text).value_or(kFirstProcfilePort);
   }
 
-  Value translate(const std::string& text, bool needs_client) {
+  // `naming_file` is the cluster file that adds to the lines, or null.
+  Value translate(const std::string& text, const Value* naming_file) {
     const std::vector<TextLine> lines = significant_lines(text);
     if (lines.size() > kMostProcfileLines) {
       throw InputError(path_, Problem{"", "there are too many lines",
@@ -167,12 +168,14 @@ class ProcfileTranslator {
     }
     for (const TextLine& line : lines) add_line(line);
     if (!problems_.empty()) throw InputError(path_, problems_);
-    if (tree_.find("servers")->items.empty()) {
+    const bool has_other_servers =
+        naming_file != nullptr && naming_file->find("servers") != nullptr;
+    if (tree_.find("servers")->items.empty() && !has_other_servers) {
       throw InputError(path_, Problem{"", "no line starts a server", "",
                                       "add one, such as `db: ./server --port 7000`"});
     }
     const bool has_job = tree_.at_pointer("/servers/job") != nullptr;
-    if (needs_client && !has_job && tree_.find("clients") == nullptr) {
+    if (naming_file == nullptr && !has_job && tree_.find("clients") == nullptr) {
       throw InputError(
           path_,
           Problem{"", "no line is named client", "",
@@ -277,7 +280,7 @@ class ProcfileTranslator {
 }  // namespace
 
 Value translate_procfile(const std::string& text, ClusterFile& file) {
-  return ProcfileTranslator(file.path, file).translate(text, true);
+  return ProcfileTranslator(file.path, file).translate(text, nullptr);
 }
 
 Value with_named_procfile(Value tree, ClusterFile& file) {
@@ -286,7 +289,7 @@ Value with_named_procfile(Value tree, ClusterFile& file) {
   const std::string path = (std::filesystem::path(file.folder) / name->text).string();
   const std::string text = read_text_file(path, kMaxFileBytes);
   file.hashes["the Procfile"] = hex64(hash_of(text));
-  Value lines = ProcfileTranslator(path, file).translate(text, false);
+  Value lines = ProcfileTranslator(path, file).translate(text, &tree);
   file.procfile = {(std::filesystem::path(file.path).parent_path() / name->text).string(),
                    name->place, lines};
   set_places(lines, name->place);
