@@ -53,7 +53,7 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   may_stall = start.stalls;
   // With one processor, a runtime such as Go's runs nothing else while a thread is stalled.
-  if (may_stall) processors = 4;
+  if (may_stall || command.has_several_processors) processors = 4;
   pacing.sync_blocks = start.sync_blocks;
   pacing.has_crash_points = start.crash_points;
   disk.has_unwritten_pages = start.has_unwritten_pages;
