@@ -214,6 +214,14 @@ bool Availability::is_retried(const Row& row) const {
              std::min(kOperationsPerAttempt * (row.late_failures + 1), kMostOperations);
 }
 
+// A server may refuse one of two concurrent requests for a key, and the loser may complete last.
+bool Availability::has_lost_conflict(const Row& of_server) const {
+  const check::NamedCall& call = of_server.call();
+  const Row& of_key =
+      rows_.at({Scope::server, 0, of_server.id.server, of_server.id.function, call.key});
+  return call.is_answered && of_key.successes > 0 && of_key.worked_at > of_server.failures.back();
+}
+
 // A request that the server once served is the more telling one.
 std::vector<const Availability::Row*> Availability::refusals() const {
   const auto has_lost_key = [](const Row* each) {
@@ -221,7 +229,8 @@ std::vector<const Availability::Row*> Availability::refusals() const {
   };
   std::vector<const Row*> out;
   for (const Row* each : failing()) {
-    if (each->id.scope != Scope::server || !each->is_lasting()) continue;
+    if (each->id.scope != Scope::server || !each->is_lasting() || has_lost_conflict(*each))
+      continue;
     if (out.empty() || out.back()->id.server != each->id.server ||
         out.back()->id.function != each->id.function) {
       out.push_back(each);
@@ -232,7 +241,7 @@ std::vector<const Availability::Row*> Availability::refusals() const {
   std::map<std::string, Id> others = latest_;
   for (const Row* each : out) others.erase(each->id.server);
   for (const auto& [server, id] : others) {
-    if (failing_.contains(id)) out.push_back(find(id));
+    if (failing_.contains(id) && !has_lost_conflict(*find(id))) out.push_back(find(id));
   }
   return out;
 }

@@ -70,7 +70,8 @@ class Availability {
   // Returns whether the client of the row's last failure will probably make another attempt.
   bool is_retried(const Row& row) const;
   // Returns one lasting row for each server and function that has any. For each other server whose
-  // last operation has failed, that row follows: no client has returned to it.
+  // last operation has failed, that row follows: no client has returned to it. A refusal does not
+  // count if it overlaps a success of the same function and key at that server.
   std::vector<const Row*> refusals() const;
   // Returns the time from which a failure no longer belongs to the whole cluster's recovery.
   std::optional<Time> recovered_at() const { return recovered_at_; }
@@ -98,6 +99,7 @@ class Availability {
   void add_to_servers(const check::Operation& op, const OpRecord& record);
   void add(Row& to, const check::Operation& op, const OpRecord& record);
   void clear_failures(Row& of);
+  bool has_lost_conflict(const Row& of_server) const;
   uint64_t overdue(const Row& function, Time now) const;
 
   PlainRefusal plain_;

@@ -74,6 +74,16 @@ case_refusal_is_quoted() { # slow cpu=60
   exits 0 "$ORDAIN" check store/latest/history.edn
 }
 
+# The clients' final probes write one key at once. The loser of that conflict completes last.
+case_conflict_is_no_refusal() { # cpu=60
+  . ./setup.sh
+  printf '%s\n' 'db: ./server 7000 conflicts' \
+    "client: /usr/bin/python3 -S workload.py RespStore keys=1,failover=False 7000" >Procfile
+  tested 0 --concurrency 2 --time-limit 1 --nemesis none --format json
+  grep -q unavailable store/latest/history.edn
+  holds '"refusals" not in r'
+}
+
 # The client finds a follower's stale values, unless its user has kept it from that server.
 case_follower_is_read() { # slow cpu=60
   . ./setup.sh
