@@ -42,7 +42,8 @@ bool shows_project_file(Machine& machine, const Place& place) {
   if (!S_ISDIR(mode) && !S_ISLNK(mode)) return false;  // such as the socket of a native run
   if (is_in_data_folder(machine, place.path)) return true;
   if (place.path.ends_with("/__pycache__")) return !is_copied_file(machine.mounts, place.path);
-  if (std::count(place.inner.begin(), place.inner.end(), '/') > kDeepestResults) return true;
+  const std::string below = place.path.substr(mount_of(machine.mounts, place.path)->seen.size());
+  if (std::count(below.begin(), below.end(), '/') > kDeepestResults) return true;
   const auto [known, is_new] = machine.project.is_results.try_emplace(place.real);
   if (is_new) {
     known->second = machine.has(quirk::results_known_by_name)

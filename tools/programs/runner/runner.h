@@ -47,6 +47,7 @@ struct Command {
   std::vector<GuestCommand> guests{};
   bool has_several_processors = false;  // as a program whose threads can stall always has
   bool charges_busy_time = false;       // time passes while its threads keep each other busy
+  std::string directory = kHome;        // in which it starts; canonical, and as it sees it
 };
 
 // The program starts with the first step. Throws RunAborted if the runner fails.

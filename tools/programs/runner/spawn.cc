@@ -51,7 +51,7 @@ std::vector<std::string> environment_for(const Command& command, const Machine& 
   std::map<std::string, std::string> values{
       {"PATH", inherited_path(machine)},
       {"HOME", kHome},
-      {"PWD", kHome},
+      {"PWD", command.directory},
       {"TMPDIR", tmp},
       {"USER", command.user_name.empty() ? "node" : command.user_name},
       {"LANG", "C.UTF-8"},
@@ -245,6 +245,7 @@ void spawn(Machine& machine, const Command& command, const std::string& guest) {
   const int id = machine.next_id++;
   Thread& thread = add_process(machine, {.id = id, .group = id, .lender = lender, .guest = guest},
                                Tracee(child));
+  machine.process_of(thread).directory = command.directory;
   machine.process_of(thread).stopped = !command.guests.empty();
   machine.process_of(thread).user = machine.process_of(thread).user_group = machine.first_user();
   constexpr long kOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC;
