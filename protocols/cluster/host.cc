@@ -29,7 +29,7 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
   if (!config.host.checks_assertions) only_log_assertions();
   layout_ = config.layout;
   // The runs that determine a job's result report no failures, and also serve older engines.
-  if (layout_->has_job && !layout_->job_reference) ignore_sanitizers();
+  if (layout_->has_job && !layout_->job_reference && !layout_->is_lone_command) ignore_sanitizers();
   const std::string& model = layout_->check.model;
   awaits_assertion_ = model == check::verdict::kNoModel ||
                       (model.empty() && !config.host.rules.has(quirk::model_required));
@@ -57,7 +57,7 @@ std::vector<std::string> Host::log(const ProgramOutput& output, Stdout use, Ctx&
     if (!is_listed(gap, gaps_)) gaps_.push_back(gap);
     if (gaps_.size() > kGapsKept) gaps_.erase(gaps_.begin());
   }
-  if (layout_->has_procfile_rules) warn_of_adopted_file(output, ctx);
+  if (layout_->has_procfile_rules && !layout_->is_lone_command) warn_of_adopted_file(output, ctx);
   // Within a piece, the order of the two streams is unknown. Errors usually come last.
   std::string text;
   size_t taken = 0;

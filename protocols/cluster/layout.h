@@ -77,6 +77,7 @@ struct Layout {
   bool has_job = false;
   std::shared_ptr<const JobReference> job_reference{};  // null in the runs that determine it
   bool shares_machine = false;                          // the other servers are guests of the job
+  bool is_lone_command = false;  // the job's exit status decides, and it has no reference
 };
 
 }  // namespace ordain::cluster

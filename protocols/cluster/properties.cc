@@ -11,6 +11,7 @@
 #include "protocols/cluster/job.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/known_failures.h"
+#include "protocols/cluster/lone_command.h"
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/recovers.h"
 #include "protocols/cluster/recovery_deadline.h"
@@ -313,6 +314,8 @@ std::vector<PropertyEntry> cluster_properties(const std::shared_ptr<const Layout
   if (layout->has_job) {
     std::vector<PropertyEntry> out = job_properties(layout);
     out.insert(out.end(), {becomes_ready, forbidden_log_property()});
+    if (layout->is_lone_command)
+      out.push_back(reported_by_nodes(kExitsWith0, "the command must exit with 0 in time"));
     return out;
   }
   return {

@@ -154,7 +154,7 @@ void Server::on(const StopProgram& /*stop*/, NodeId /*from*/, Ctx& ctx) {
 
 void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
   if (timer == Timer::boot) return start(ctx);
-  if (timer == Timer::overdue) return job_.on_deadline(host_, ctx.config(), ctx);
+  if (timer == Timer::overdue) return handle_deadline_of_job(ctx);
   if (timer == Timer::final_reads) return job_.request_outputs(ctx.config(), ctx);
   if (timer != Timer::poll) return carry_out(host_.on_timer(key, ctx), ctx);
   if (key == kStableKey) return ctx.fact(ServerStable{});
@@ -255,6 +255,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
   const size_t old_size = rest.size();
   for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
     has_new_text_ = true;
+    if (ctx.config().layout->is_lone_command) command_output_.take(line);
     has_logged_ = has_logged_ || line_contains(line, layout.ready_log, ctx.config());
     std::vector<Fact> facts = log_.read(line, layout, ctx.config(), [&](const std::string& shown) {
       return host_.excuses(shown, ctx);
@@ -275,7 +276,7 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   read_log(output, ctx);
   pass_to_guests(output, ctx);
   if (ctx.config().layout->has_job) job_.note_changes(output, ctx);
-  if (is_job(ctx)) job_.take_output(output);
+  if (is_job(ctx) && !ctx.config().layout->is_lone_command) job_.take_output(output);
   if (output.end != ProgramEnd::running && !host_.was_killed()) handle_exit(output, ctx);
   for (const ProgramOutput::Piece& piece : output.pieces) {
     for (const Packet& packet : piece.packets) {

@@ -7,6 +7,7 @@
 #include "protocols/cluster/host.h"
 #include "protocols/cluster/job.h"
 #include "protocols/cluster/log_facts.h"
+#include "protocols/cluster/lone_command.h"
 #include "sim/core/node_table.h"
 
 namespace ordain::cluster {
@@ -58,12 +59,14 @@ class Server {
   static bool is_job(const Ctx& ctx);
   void start_job(Ctx& ctx);
   void pass_to_guests(const ProgramOutput& output, Ctx& ctx);
+  void handle_deadline_of_job(Ctx& ctx);
   void handle_exit_with_job(const ProgramOutput& output, Ctx& ctx);
   bool has_finished_work(const ProgramOutput& output, Ctx& ctx);
 
   Host host_;
   LogReader log_;
   JobWatch job_;
+  CommandOutput command_output_;  // only of a lone command
   bool awaits_job_start_ = false;
   bool has_served_ = false;  // it has received data since it was ready
   UnfinishedText last_line_;

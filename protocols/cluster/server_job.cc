@@ -16,6 +16,8 @@ void Server::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
 
 void Server::start_job(Ctx& ctx) {
   if (!std::exchange(awaits_job_start_, false)) return;
+  // Unlike the run's duration, this limit is never shrunk.
+  if (ctx.config().layout->is_lone_command) ctx.set_timer(Timer::overdue, ctx.config().recovery);
   if (!ctx.config().layout->shares_machine) return start(ctx);
   started_at_ = ctx.monotonic();
   on(GuestOrder{"", GuestAction::resume}, ctx.self(), ctx);
@@ -51,12 +53,26 @@ void Server::on(const NodeOutputs& outputs, NodeId from, Ctx& ctx) {
 
 void Server::on_liveness_phase(Ctx& ctx) {
   host_.end_stalls(ctx);
-  if (ctx.config().layout->has_job && is_job(ctx))
+  if (ctx.config().layout->has_job && is_job(ctx) && !ctx.config().layout->is_lone_command)
     ctx.set_timer(Timer::overdue, ctx.config().recovery);
+}
+
+void Server::handle_deadline_of_job(Ctx& ctx) {
+  if (!ctx.config().layout->is_lone_command) return job_.on_deadline(host_, ctx.config(), ctx);
+  if (!host_.is_running()) return;
+  command_output_.take(host_.tail().unfinished_line());
+  throw command_output_.overdue(ctx.config().recovery);
 }
 
 // A job must tolerate the failures of its workers, so only its own end and result count.
 void Server::handle_exit_with_job(const ProgramOutput& output, Ctx& ctx) {
+  if (ctx.config().layout->is_lone_command) {
+    if (output.exit_status != 0)
+      throw command_output_.failed_exit(output, ctx.monotonic() - started_at_);
+    host_.stay_idle();
+    ctx.fact_urgent(JobEnded{});
+    return ctx.fact_urgent(JobChecked{});
+  }
   if (is_job(ctx)) {
     host_.stay_idle();
     return job_.on_exit(output, host_, ctx);

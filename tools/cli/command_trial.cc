@@ -115,7 +115,7 @@ bool names_program(const CLI::App& verb) {
   const auto is_given = [&](const char* name) {
     return verb.get_option_no_throw(name) != nullptr && verb.count(name) > 0;
   };
-  return is_given("--bin") || is_given("--cluster");
+  return is_given("--bin") || is_given("--cluster") || is_given("--arg");
 }
 
 std::optional<Problem> try_command(const std::vector<std::string>& arguments) {

@@ -56,6 +56,7 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain test -w g-counter --bin python3 node.py --set /network/loss=5%
   ordain test -w kafka --bin ./node --seed 7 --log-stderr -- --node-option
   ordain test --cluster cluster.json --faults partition,crash --runs 20
+  ordain test --runs 500 -- go test -run Figure8
 )"},
     {"replay", "--why --timeline --state --at --expect-pass --set --bin --cluster", R"(
   ordain run ping/corrupted --save-repro repro.json

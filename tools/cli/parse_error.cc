@@ -126,9 +126,7 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
             .text();
       }
     }
-    return Problem{"", error.what(), "",
-                   "name a Maelstrom node with --bin FILE, or real servers with --cluster FILE"}
-        .text();
+    return Problem{"", error.what(), "", kHowToNameTestedProgram}.text();
   }
   if (const CLI::Option* last = awaits_value(at, arguments.back());
       last != nullptr && last->count() == 0) {

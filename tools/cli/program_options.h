@@ -1,4 +1,5 @@
-// --bin, --driver and --cluster, which name the programs that Ordain runs. No scenario does.
+// --bin, --driver, --cluster and a lone command, which name the programs that Ordain runs. No
+// scenario does.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -12,6 +13,10 @@
 
 namespace ordain::cli {
 
+inline constexpr const char* kHowToNameTestedProgram =
+    "name a Maelstrom node with --bin FILE, real servers with --cluster FILE, or a test command "
+    "after --";
+
 struct ProgramOptions {
   std::string bin;
   std::vector<std::string> arguments;
@@ -20,7 +25,9 @@ struct ProgramOptions {
   std::vector<std::string> variables;
   std::string driver{};
 
-  bool names_programs() const { return !bin.empty() || !cluster.empty(); }
+  // Without --bin, the arguments are a lone command.
+  bool names_command() const { return bin.empty() && !arguments.empty(); }
+  bool names_programs() const { return !bin.empty() || !cluster.empty() || names_command(); }
 };
 
 void add_bin_options(CLI::App& verb, ProgramOptions& options);      // --bin, --arg and --env
@@ -30,7 +37,8 @@ void add_program_options(CLI::App& verb, ProgramOptions& options);  // both, and
 void refuse_program_option(CLI::App& verb, const std::string& reason);
 
 // Rewrites the program's arguments as values of --arg. They are the words after "--", and the words
-// that are neither options nor the subcommand's own files.
+// that are neither options nor the subcommand's own files. Without --bin, only the words after "--"
+// count, and only if the subcommand has all its files.
 std::vector<std::string> with_program_arguments(const CLI::App& app,
                                                 const std::vector<std::string>& words);
 
@@ -61,6 +69,12 @@ class BoundProgram {
 
 // Returns the registry of the BoundProgram, or the built-in one if there is none.
 const Registry& bound_registry();
+// Takes a command that began with command_of(), and moves the words of a lone command behind a
+// final
+// "--". Nothing can be appended to the result.
+std::string with_command_last(std::string command);
+// Returns whether that registry runs a lone command, also from a Procfile.
+bool runs_lone_command();
 // Returns whether that registry runs an earlier build than the one that was just made.
 bool runs_earlier_build();
 

@@ -26,6 +26,8 @@ struct WholeProgram {
   Protocol (*bind_driver)(const Protocol& program, const std::string& path);
   programs::BoundCluster (*bind_cluster)(const std::string& path, const Words& variables,
                                          const SavedProgram& saved);
+  programs::BoundCluster (*bind_command)(const Words& words, const Words& environment,
+                                         const SavedProgram& saved);
   void (*validate_lab)(const std::string& path);
   void (*validate_cluster)(const std::string& path, const Words& variables);
   decltype(&cli::replay_live) replay_live;

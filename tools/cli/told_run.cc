@@ -75,7 +75,7 @@ api::RunOptions RunPrinter::run_options() {
     names_.emplace(names);
     story_.emplace(*names_, phrases_.predicate, palette_, phrases_.shows_messages);
     standstill_.emplace(*names_);
-    if (prints_) write_to(options_.output.people(), header_);
+    if (prints_ && options_.has_header) write_to(options_.output.people(), header_);
   };
   if (prints_ || options_.verbose || files_.wants_events()) {
     out.on_event = [this](const TraceEvent& event) { take(event); };

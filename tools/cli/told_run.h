@@ -30,6 +30,7 @@ struct ToldRunOptions {
   std::string seed_token = {};  // replaces the numeric seed in the header
   bool timeline = false;        // prints the timeline and all statistics instead of the overview
   std::string changes = {};     // the options that may contradict the scenario's description
+  bool has_header = true;
 
   bool is_brief(const Scenario& scenario) const {
     return !verbose && !timeline && !scenario.nodes.is_cluster_file();

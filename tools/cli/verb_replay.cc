@@ -12,6 +12,7 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/stated_bounds.h"
+#include "tools/cli/command_report.h"
 #include "tools/cli/failure_report.h"
 #include "tools/cli/ignored_options.h"
 #include "tools/cli/json_report.h"
@@ -29,6 +30,7 @@
 #include "tools/files/repro_folder.h"
 #include "tools/files/scenario_names.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
 
@@ -38,7 +40,8 @@ namespace {
 constexpr const char* kReplayExamples =
     R"(By default the digest must match. For a repro from an older engine version, or
 of a program on another processor or with other system files, only the violation
-must recur. To check a fix, add --expect-pass.
+must recur. To check a fix, add --expect-pass. The repro of a lone command needs
+that command again, after --.
 
 For a repro of --bin or --cluster, --debug n1 opens that node in a debugger at
 the failure, or --at an event. --verbose prints the events with their numbers,
@@ -73,6 +76,8 @@ struct ReplayVerb {
   Conclusion replay_each(const std::vector<std::string>& repros);
   Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
   void print(const Replayed& replayed, int64_t wall_ms) const;
+  std::string search_command(const Scenario& repro) const;
+  std::string command_text(const Replayed& replayed, const RunReport& report) const;
 };
 
 void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason) {
@@ -108,13 +113,23 @@ std::string saved_text(const Repro& repro) {
   return repro.fingerprint ? "the saved violation of " + repro.property : "the saved run";
 }
 
-// Says so if a saved violation is gone, which is what a user hopes for after a fix.
-std::string passes_now(const api::ReplayOutcome& outcome) {
-  const bool fixed = outcome.repro.fingerprint && !outcome.in_worker &&
-                     other_processor(bound_registry(), outcome.run.scenario).empty() &&
-                     outcome.run.result.verdict == Verdict::pass;
-  return fixed ? "; no property is violated now, which --expect-pass accepts" : "";
+bool has_lost_violation(const api::ReplayOutcome& outcome) {
+  return outcome.repro.fingerprint && !outcome.in_worker &&
+         outcome.run.result.verdict == Verdict::pass;
 }
+
+// Says so if a saved violation is gone, which is what a user hopes for after a fix.
+std::string passes_now(const api::ReplayOutcome& outcome, bool runs_programs) {
+  if (!has_lost_violation(outcome) ||
+      !other_processor(bound_registry(), outcome.run.scenario).empty())
+    return "";
+  return runs_programs ? "; no property is violated now"
+                       : "; no property is violated now, which --expect-pass accepts";
+}
+
+// Even an added log line changes a program's system calls, and so its threads' schedule.
+constexpr const char* kEditIsNoFix =
+    "after any change to a program, its schedule may have changed too, so this pass shows no fix";
 
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
@@ -207,6 +222,33 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   return out;
 }
 
+// The scenario of `ordain test` has the faults that shrinking has removed from its repros.
+std::string ReplayVerb::search_command(const Scenario& repro) const {
+  if (runs_lone_command()) return command_search(repro);
+  const std::filesystem::path folder = std::filesystem::path(scenario.path).parent_path();
+  std::error_code ignored;
+  ScenarioOptions searched = scenario;
+  for (const std::string& path :
+       {original_of(scenario.path), (folder / "scenario.json").string()}) {
+    if (std::filesystem::is_regular_file(path, ignored)) searched.path = path;
+  }
+  return searched.command("fuzz", repro, " --until-failure");
+}
+
+// A lone command has no timeline or statistics that are worth reading.
+std::string ReplayVerb::command_text(const Replayed& replayed, const RunReport& report) const {
+  const api::RunOutcome& run = replayed.outcome.run;
+  const Palette palette = told.output.palette();
+  const std::string& reason = run.violation() ? run.violation()->reason : run.result.undecided;
+  if (reason.empty()) {
+    if (!expect_pass || replayed.outcome.conclusion.passed()) return report.headline;
+    return report.headline + labelled_command(palette, "reproduce", report.replay);
+  }
+  return report.headline + "\n" + command_end_text(run.result.seed, reason, palette) + "\n" +
+         (replayed.stack ? whole_program().stack_lines(*replayed.stack, "", palette) : "") +
+         command_debug_row(scenario.command("replay", run.scenario), palette);
+}
+
 void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const api::ReplayOutcome& outcome = replayed.outcome;
   const api::RunOutcome& run = outcome.run;
@@ -218,6 +260,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
                                run.cause ? scenario.command("run", run.scenario) : "");
   report.conclusion = outcome.conclusion;
   if (auto again = report_trials(outcome, scenario); !again.empty()) report.replay = again;
+  report.replay = with_command_last(report.replay);
   report.timeline = replayed.timeline;
   report.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
   const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
@@ -229,13 +272,18 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     const std::string again = scenario.command("replay", run.scenario);
     report.timeline.insert(0, whole_program().stack_lines(*replayed.stack, again, palette) + "\n");
   }
-  const std::string summary =
+  std::string summary =
       expect_pass
           ? fix_outcome(outcome)
           : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
                                                   : strict_outcome(outcome)) +
-                passes_now(outcome) + version_text(outcome, lenient) +
+                passes_now(outcome, program.names_programs()) + version_text(outcome, lenient) +
                 (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "");
+  const bool needs_search = program.names_programs() && has_lost_violation(outcome) &&
+                            (!expect_pass || outcome.conclusion.passed());
+  if (needs_search) summary += std::string("; ") + kEditIsNoFix;
+  const std::string search =
+      needs_search ? labelled_command(palette, "search", search_command(run.scenario)) : "";
   const bool reproduced = recurs && !expect_pass;
   const std::string line = reproduced
                                ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
@@ -244,8 +292,11 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     if (told.output.quiet) return write_to(stdout, line);
     report.headline =
         (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
-    return write_to(stdout, outcome.in_worker ? report.headline + lost_run_rows(run, palette)
-                                              : report_text(report, palette));
+    if (outcome.in_worker) return write_to(stdout, report.headline + lost_run_rows(run, palette));
+    const bool is_of_command = runs_lone_command() && !told.timeline && !told.why;
+    return write_to(
+        stdout,
+        (is_of_command ? command_text(replayed, report) : report_text(report, palette)) + search);
   }
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
@@ -267,7 +318,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     out.field("wall_ms", wall_ms);
   });
   write_to(stdout, json);
-  write_to(stderr, line);
+  write_to(stderr, line + search);
 }
 
 // An undecided run saves no repro, so any scenario of programs will do.
@@ -381,6 +432,7 @@ Conclusion ReplayVerb::replay_file() const {
     return {};
   }
   ToldRunOptions printing = told;
+  printing.has_header = !runs_lone_command();
   const bool shows_steps = told.output.json() || !(told.output.quiet || told.timeline);
   const bool selects_steps =
       told.is_brief(loaded) && !loaded.story &&

@@ -284,6 +284,25 @@ void add_job_faults(Value& tree, const ClusterDefaults& file, Nemesis nemesis) {
   file.shares_machine ? add_worker_faults(tree, nemesis) : add_nemesis(tree, nemesis);
 }
 
+// A lone command has no other node, and nothing would restart it, so only stalls can test it. They
+// go on until its time limit, which the nodes get as "recovery".
+void add_command_faults(Value& tree, Nemesis nemesis) {
+  for (const SelectedFault& fault : nemesis.faults.all()) {
+    const NemesisKind kind = fault.row->kind;
+    if (kind == NemesisKind::stall || kind == NemesisKind::automatic || kind == NemesisKind::none)
+      continue;
+    refuse_flag(nemesis.faults.flag(), fault.word, "stall, auto or none for a lone command",
+                "for other faults, give each server its own line in a Procfile");
+  }
+  tree.find("config")->set("recovery", duration_value(nemesis.time_limit));
+  tree.find("liveness")
+      ->set("bound", duration_value(std::min(nemesis.time_limit + kRecoveryBound, kMaxDuration)));
+  tree.set("expect", Value::object().with("blocked", Value::boolean(true)));  // no operations
+  const bool stalls = nemesis.faults.has_any({NemesisKind::stall, NemesisKind::automatic});
+  nemesis.faults = {{stalls ? "stall" : "none"}, TestSubject::cluster, {}, FaultOption::faults};
+  add_nemesis(tree, nemesis);
+}
+
 Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   const TestFlags flags = with_cluster_defaults(given, file);
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
@@ -323,7 +342,11 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
   nemesis.rules = given.rules;
   nemesis.start = start;
-  has_job ? add_job_faults(tree, file, nemesis) : add_nemesis(tree, nemesis);
+  if (file.is_lone_command()) {
+    add_command_faults(tree, nemesis);
+  } else {
+    has_job ? add_job_faults(tree, file, nemesis) : add_nemesis(tree, nemesis);
+  }
   return tree;
 }
 

@@ -23,7 +23,8 @@ Scenario TestPlan::load(const Registry& registry) const {
 std::optional<Scenario> TestPlan::settle(const Registry& registry, const Scenario& loaded,
                                          const api::Control& control,
                                          ResultsFolder& results) const {
-  if (cluster && cluster->job == ClusterDefaults::Job::untestable) return loaded;
+  if (cluster && (cluster->job == ClusterDefaults::Job::untestable || cluster->is_lone_command()))
+    return loaded;
   if (cluster && cluster->job == ClusterDefaults::Job::testable) {
     const JobSpan span = measure_job(registry, loaded, control);
     TestPlan measured = *this;

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "protocols/cluster/lone_command.h"
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
@@ -91,9 +92,12 @@ std::vector<api::NodeExcerpt> group_threads(const std::string& node,
 std::vector<api::NodeExcerpt> last_states(PreparedRun prepared, const api::SavedFailure& saved,
                                           const api::Control& control) {
   constexpr size_t kMostProcesses = 3;  // of each server; a debugger takes about a second
+  const Violation& violation = saved.failure.violation;
+  const bool is_overdue = violation.property == cluster::kExitsWith0 &&
+                          violation.time - Time{} >= prepared.scenario.duration;
   const bool is_stuck = saved.failure.is_undecided()
                             ? saved.shrunk.has_value()
-                            : saved.failure.violation.property == "recovers";
+                            : violation.property == "recovers" || is_overdue;
   const Groups& nodes = prepared.scenario.nodes;
   if (!is_stuck || !nodes.is_cluster_file()) return {};
   std::map<std::string, LogDigest> logs;

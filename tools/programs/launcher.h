@@ -35,6 +35,8 @@ struct ProgramCommand {
   ProgramLimits limits{};       // of a cluster's node
   std::string limits_place{};   // see runner::Command
   std::vector<runner::GuestCommand> guests{};
+  std::string directory = runner::kHome;  // of a cluster's node; see runner::Command
+  bool is_lone_command = false;           // it gets several processors, and busy time passes
 };
 
 // Throws InputError if the program is hidden or cannot be executed by its user, or if the runner

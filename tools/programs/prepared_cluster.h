@@ -11,6 +11,9 @@
 
 namespace ordain::programs {
 
+// Longer than the ten minutes after which `go test` gives up, and prints its own stacks.
+inline constexpr Duration kTimeLimitOfCommand = seconds(900);
+
 // The file's settings that become part of the scenario. Flags override most of them.
 struct ClusterDefaults {
   std::string name = "cluster";
@@ -37,12 +40,15 @@ struct ClusterDefaults {
   std::vector<Software> server_programs{};  // named by role
   std::vector<Software> fetched_packages{};
   bool has_earlier_build = false;  // which a saved run has selected
-  // A job is untestable if its runs without faults give no result to compare with.
-  enum class Job : uint8_t { none, testable, untestable };
+  // A job is untestable if its runs without faults give no result to compare with. A lone
+  // command needs none, because its exit status decides.
+  enum class Job : uint8_t { none, testable, untestable, lone_command };
   Job job = Job::none;
   bool shares_machine = false;   // the job's workers run on its machine
   std::string machine_reason{};  // for that choice, as a clause; empty: there was no choice
   uint64_t worker_writes = 0;    // the facts of that name in a run without faults
+
+  bool is_lone_command() const { return job == Job::lone_command; }
 };
 
 struct BoundCluster {

@@ -34,6 +34,7 @@ const WholeProgram kWholeProgramFunctions{
     .bind_program = programs::bind_program,
     .bind_driver = grader::bind_driver,
     .bind_cluster = clusters::bind_cluster,
+    .bind_command = clusters::bind_command,
     .validate_lab = validate_lab,
     .validate_cluster = clusters::check_cluster,
     .replay_live = replay_live,

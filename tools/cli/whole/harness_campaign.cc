@@ -93,6 +93,11 @@ std::optional<SeedReport> TestCommand::describe_in_time(api::FuzzOutcome& campai
 }
 
 SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::string& again) const {
+  const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
+  if (runs_lone_command()) {
+    return {lone_command_report().rows_of_seed(test, fails_always_), json_line(members),
+            warnings_of(test)};
+  }
   const RunResult& result = test.run.result;
   std::string text = stack_paragraphs(test, results_->path(), palette_);
   if (!test.setup.nodes.empty()) text += setup_section(test.setup, palette_) + "\n";
@@ -103,7 +108,6 @@ SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::st
     text += labelled(palette_, "undecided", result.undecided);
   text += workload_lines(test, palette_);
   if (test.run.cause) text += labelled(palette_, "why", test.run.cause->text());
-  const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
   return {text, json_line(members), warnings_of(test)};
 }
 
@@ -162,8 +166,10 @@ int TestCommand::many_runs() {
   const Stopwatch since_first_run;
   api::FuzzOutcome outcome = search(first);
   api::set_seed_commands(outcome, typed_);
+  put_commands_last(outcome);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
+  fails_always_ = runs_lone_command() && fails_always(tally);
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
   warn_of_named_faults(tally.evidence);
   std::optional<SeedReport> shown;
@@ -171,7 +177,8 @@ int TestCommand::many_runs() {
   if (shown) results_->take_files_of(first.folder);
   first.clear();
   if (!shown && !interrupted()) shown = describe_in_time(outcome, since_first_run.ms());
-  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  if (runs_lone_command()) report.conclusion.summary = share_of_failures(report);
   SeedReport seed = shown.value_or(SeedReport{});
   if (seed.json.empty()) {
     const auto& files = options_.files;
@@ -196,8 +203,9 @@ int TestCommand::many_runs() {
   const std::string places =
       software_lines(plan_.cluster, palette_) + write_index(outcome, scope) + results_line() +
       (passed ? untried_lines(scope.untried, scenario_.nodes, palette_) : "");
-  finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
-                             : fuzz_text(report, palette_) + seed.text + places);
+  finish(json, output_.quiet         ? fuzz_quiet_text(report, palette_)
+               : runs_lone_command() ? lone_command_report().of_campaign(report, seed.text)
+                                     : fuzz_text(report, palette_) + seed.text + places);
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });
   return exit_status(report.conclusion.status());
 }

@@ -72,7 +72,8 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
       repros_(options.end.repros),
       display_(output_.quiet || options.log_stderr || options.log_net_send ||
                options.log_net_recv) {
-  repros_.shrink = !options.end.no_shrink;
+  // The run of a lone command has nothing to remove but its stalls.
+  repros_.shrink = !options.end.no_shrink && !(runs_lone_command() && scenario_.faults.empty());
   repros_.shrink_time = shrink_time_of(options.end);
   repros_.workers.jobs = jobs_or_default(options.jobs, options.run_memory_mb);
   repros_.workers.time = run_time_of_test(options.run_time);
@@ -154,6 +155,7 @@ report::TestScope TestCommand::scope_of(const Evidence& evidence) const {
   std::vector<std::string> untried = programs::untried_faults(scenario_, evidence.faults);
   if (plan_.cluster && plan_.cluster->shares_machine)
     untried = programs::worker_faults_among(untried);
+  if (runs_lone_command()) std::erase_if(untried, [](const auto& word) { return word != "stall"; });
   return {std::move(untried), software_summary(plan_.cluster)};
 }
 

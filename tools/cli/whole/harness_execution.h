@@ -10,6 +10,7 @@
 #include "tools/cli/run_many.h"
 #include "tools/cli/story.h"
 #include "tools/cli/whole/harness_command.h"
+#include "tools/cli/whole/lone_command_report.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/clusters/setup_observer.h"
 #include "tools/programs/harness_run.h"
@@ -58,7 +59,8 @@ class TestCommand {
   int exit_status(api::Status status);
   bool is_logged(EventKind kind) const;
   std::string own_seed() const;
-  std::string seed_command() const { return typed_ + " --seed " + own_seed(); }
+  std::string seed_command() const { return with_command_last(typed_ + " --seed " + own_seed()); }
+  LoneCommandReport lone_command_report() const { return {options_, results_->path()}; }
   std::string results_line() const;
   void finish(const std::string& json, const std::string& text);
 
@@ -78,6 +80,7 @@ class TestCommand {
   std::optional<api::ReproFolder> repro_folder_;
   ProgressDisplay display_;
   FailureNotices notices_;
+  bool fails_always_ = false;  // the campaign of a lone command does
   std::optional<Names> names_;
   std::optional<Story> story_;
   programs::SetupObserver setup_;  // of the run that simulate() makes

@@ -128,6 +128,7 @@ int TestCommand::one_run() {
   programs::TestRun test = simulate(scenario_);
   test.setup = setup_.finish(test.run, test.saved);
   for (const std::string& text : warnings_of(test)) write_lines(stderr, "warning", text);
+  test.saved.failure.again = with_command_last(test.saved.failure.again);
   const api::RunOutcome& run = test.run;
   const api::SavedFailure& saved = test.saved;
   if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
@@ -176,6 +177,7 @@ int TestCommand::one_run() {
   if (passed)
     text +=
         untried_lines(scope.untried, scenario_.nodes, palette_) + next_step_line(test, palette_);
+  if (runs_lone_command()) text = lone_command_report().of_run(test, again);
   finish(json, output_.quiet ? quiet_text(report, palette_) : text);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   write_output([&] { junit_.write_junit(run, report.replay); });

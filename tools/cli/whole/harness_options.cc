@@ -3,6 +3,7 @@
 #include <array>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/named_faults.h"
 #include "tools/cli/fault_options.h"
@@ -48,7 +49,8 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
         "the number of nodes: n0, n1, ...; default: n1 to n5");
   list("--nodes,--node,-n", flags.nodes, "NAMES", "run one node for each name");
   value("--nodes-file", flags.nodes_file, "FILE", "run one node for each line");
-  value("--time-limit", flags.time_limit, "SECONDS", "how long clients send, in virtual time");
+  value("--time-limit", flags.time_limit, "SECONDS",
+        "how long clients send, in virtual time; a lone command gets 900");
   value("--rate", flags.rate, "R", "requests per second, of all clients together");
   value("--concurrency", flags.concurrency, "N", "the number of clients; 2n means two per node");
   value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
@@ -133,22 +135,31 @@ void add_test_options(CLI::App& verb, TestOptions& options) {
 
 void settle_test_flags(const CLI::App& verb, TestOptions& options) {
   if (!options.program.names_programs()) {
-    throw InputError("", Problem{"", "--bin or --cluster is required", "",
-                                 "name a Maelstrom node with --bin FILE, or real servers with "
-                                 "--cluster FILE"});
+    throw InputError(
+        "", Problem{"", "--bin, --cluster or a command is required", "", kHowToNameTestedProgram});
   }
   apply_seed_range(options.seeds, options.seed, options.runs);
   if (!options.time.empty()) read_duration("--time", options.time);  // before any program starts
-  if (options.program.cluster.empty()) {
+  if (!options.program.bin.empty()) {
     if (verb.count("--faults-from") == 0) return;
     throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
   }
+  const std::string subject = options.program.names_command() ? "a lone command" : "--cluster";
   const auto refuse = [&](std::initializer_list<const char*> flags, const char* suggestion) {
     for (const char* flag : flags) {
       if (verb.count(flag) == 0) continue;
-      throw InputError(flag, Problem{"", "this flag does not apply to --cluster", "", suggestion});
+      throw InputError(flag, Problem{"", "this flag does not apply to " + subject, "", suggestion});
     }
   };
+  if (options.program.names_command()) {
+    for (const CLI::Option* option : verb.get_options()) {
+      const std::string name = "--" + option->get_single_name();
+      if (option->get_group() != kTestFlagsGroup ||
+          is_listed(name, {"--time-limit", "--faults", "--nemesis", "--set"}))
+        continue;
+      refuse({name.c_str()}, "remove it, or name a Maelstrom node with --bin FILE");
+    }
+  }
   refuse({"--node-count", "--nodes", "--nodes-file"}, "set a role's \"count\" in the cluster file");
   refuse({"--consistency-models"}, "set the \"property\" of the cluster file's \"check\"");
   refuse({"--workload", "--rate", "--topology", "--key-count", "--max-txn-length",

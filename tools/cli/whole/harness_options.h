@@ -45,8 +45,8 @@ struct TestOptions {
 
 void add_test_options(CLI::App& verb, TestOptions& options);
 
-// Requires --bin or --cluster. With --cluster, it refuses the flags of Maelstrom's workloads, and
-// empties those that were not given. Throws InputError.
+// Requires --bin, --cluster or a command. Without --bin, it refuses the flags of Maelstrom's
+// workloads, and empties those that were not given. Throws InputError.
 void settle_test_flags(const CLI::App& verb, TestOptions& options);
 
 // Warns of each option that was given and has no meaning in a simulation.

@@ -12,6 +12,7 @@ namespace {
 constexpr const char* kTestExamples =
     R"(The program reads and writes Maelstrom's JSON messages on its standard streams.
 A cluster file names real servers and their clients, and has its own defaults.
+Without either, the words after -- are a command that passes if it exits with 0.
 The same flags and seed give the same run. A failure is shrunk and saved for
 `ordain replay`. The history, logs and plots are in store/latest; with --runs
 they are those of the first failure, or else of the first seed.
@@ -35,7 +36,8 @@ std::string typed_test_command(const CLI::App& verb) {
 }  // namespace
 
 void add_test_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("test", "Test a Maelstrom node in any language, or a server");
+  CLI::App* verb =
+      app.add_subcommand("test", "Test a Maelstrom node, a server or a flaky test command");
   verb->footer(kTestExamples);
   auto options = std::make_shared<TestOptions>();
   add_test_options(*verb, *options);

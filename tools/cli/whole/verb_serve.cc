@@ -216,6 +216,7 @@ void add_serve_verb(CLI::App& app, int& status) {
                    "write a static folder or one .html file; do not serve")
       ->option_text("PATH");
   add_program_options(*verb, options->program);
+  for (const char* name : {"--arg", "--env"}) verb->get_option(name)->needs("--bin");
   verb->add_option("--workload,-w", options->workload,
                    "open the program as a playground with this workload's requests, such as lin-kv")
       ->needs("--bin")

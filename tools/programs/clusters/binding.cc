@@ -1,6 +1,8 @@
 #include "tools/programs/clusters/binding.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <filesystem>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -17,6 +19,7 @@
 #include "tools/programs/clusters/cache_entry.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/fixed_paths.h"
+#include "tools/programs/clusters/go_tests.h"
 #include "tools/programs/clusters/init_command.h"
 #include "tools/programs/clusters/job_reference.h"
 #include "tools/programs/clusters/log_patterns.h"
@@ -173,6 +176,23 @@ ProgramLimits limits_of_check(ProgramLimits limits) {
   return limits;
 }
 
+// A test may crash its children on purpose. Its HOME is private, so Python needs a variable to find
+// the packages of `pip install --user`. The role's own variables take precedence.
+void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& command) {
+  namespace fs = std::filesystem;
+  command.is_lone_command = true;
+  command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
+  if (file.is_typed_command) command.limits_place = R"(a cluster file with this command as "job")";
+  if (!file.has_procfile_rules || file.mounts.empty()) return;
+  command.directory =
+      (fs::path(file.folder) / file.start_folder / "").lexically_normal().parent_path();
+  const char* home = std::getenv("HOME");
+  if (std::error_code ignored;
+      home != nullptr && fs::exists(fs::path(home) / ".local/lib", ignored))
+    command.environment.insert(command.environment.begin(),
+                               "PYTHONUSERBASE=" + std::string(home) + "/.local");
+}
+
 programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramStart& how) {
   const std::string& id = how.node;
   // Python would otherwise hold back log lines and operations.
@@ -193,6 +213,7 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
     out.limits_place +=
         node->role == &file.clients ? R"('s "clients")" : "'s role " + to_json(node->role->name);
     out.user_name = node->role->user;
+    if (file.is_lone_command()) adapt_to_lone_command(file, out);
     for (const auto& [path, contents] : node->role->files) {
       out.configuration += expand(contents, file, *node) + '\n';
     }
@@ -264,6 +285,7 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
         out.servers.back().procfile_command = expand(role.command, *file, node);
     }
   }
+  out.is_lone_command = file->is_lone_command();
   out.role_names = names_of_roles(*file);
   out.has_procfile_rules = file->has_procfile_rules;
   for (NodeCommand& each : setup_commands(*file)) out.setup.push_back(std::move(each.step));
@@ -319,17 +341,23 @@ cluster::Layout layout_for_all_engines(const std::shared_ptr<const ClusterFile>&
   return out;
 }
 
-}  // namespace
+std::optional<std::string> output_of_job(const ClusterFile& on_host) {
+  const auto file = std::make_shared<const ClusterFile>(with_fixed_paths(on_host));
+  const auto launcher = programs::make_cluster_launcher(commands_of(on_host), {}, {}, {});
+  return output_of_node({file->servers.data(), 1}, layout_of(file, launcher, {}));
+}
 
-programs::BoundCluster bind_cluster(const std::string& path,
-                                    const std::vector<std::string>& variables,
-                                    const SavedProgram& saved) {
-  const auto file = std::make_shared<ClusterFile>(read_cluster_file(path, variables));
+programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
+                                 const std::vector<std::string>& variables,
+                                 const SavedProgram& saved) {
   check_placeholders(*file);
   fetch_packages(*file, saved);
+  const std::optional<GoTest> go_test = GoTest::of(*file);
+  if (go_test) go_test->add_build(*file);
   if (!file->build_command.empty()) build_natively(*file, saved);
   if (file->has_procfile_rules && !file->build_folder.empty()) file->folder = file->build_folder;
   if (!file->cache_leases.empty()) prune_cache();
+  if (go_test) go_test->replace_command(*file, output_of_job);
   check_programs(*file);
   identify_software(*file);
   const auto launcher =
@@ -337,11 +365,28 @@ programs::BoundCluster bind_cluster(const std::string& path,
   cluster::Layout layout = layout_for_all_engines(file, launcher);
   if (layout.has_job) {
     layout.for_older_engine = nullptr;  // none of them had jobs
-    observe_job(*file, layout);
+    if (!layout.is_lone_command) observe_job(*file, layout);
   }
   Protocol protocol = cluster::protocol(std::move(layout));
   protocol.start_script = std::bind_front(start_script, *file, variables, command_of_node);
   return {std::move(protocol), file->defaults};
+}
+
+}  // namespace
+
+programs::BoundCluster bind_cluster(const std::string& path,
+                                    const std::vector<std::string>& variables,
+                                    const SavedProgram& saved) {
+  return bind_file(std::make_shared<ClusterFile>(read_cluster_file(path, variables)), variables,
+                   saved);
+}
+
+programs::BoundCluster bind_command(const std::vector<std::string>& words,
+                                    const std::vector<std::string>& environment,
+                                    const SavedProgram& saved) {
+  const std::vector<std::string> variables =
+      programs::program_command("", {}, environment).environment;
+  return bind_file(std::make_shared<ClusterFile>(file_of_command(words, variables)), {}, saved);
 }
 
 programs::BoundCluster describe_lab_cluster(const std::string& path) {
@@ -392,6 +437,7 @@ void check_cluster(const std::string& path, const std::vector<std::string>& vari
   ClusterFile file = read_cluster_file(path, variables);
   file.build_folder = "/(build)";
   check_placeholders(file);
+  GoTest::of(file);
   if (!file.build_command.empty()) expand(file.build_command, file, {});
   const bool fetches = std::any_of(file.packages.begin(), file.packages.end(),
                                    [](const Package& each) { return !each.source.empty(); });

@@ -18,6 +18,11 @@ programs::BoundCluster bind_cluster(const std::string& path,
                                     const std::vector<std::string>& variables,
                                     const SavedProgram& saved = {});
 
+// Does the same for a lone command. `environment` has the values of --env.
+programs::BoundCluster bind_command(const std::vector<std::string>& words,
+                                    const std::vector<std::string>& environment,
+                                    const SavedProgram& saved);
+
 // Returns a protocol whose scenarios can be read but not run. A lab's cluster file may neither
 // build nor fetch anything, since that would happen as the grader's own user. Throws InputError.
 programs::BoundCluster describe_lab_cluster(const std::string& path);

@@ -202,6 +202,13 @@ class FileReader {
       words.emplace_back("process-kill");
   }
 
+  void make_lone_command(const At& root) {
+    out_.defaults.job = programs::ClusterDefaults::Job::lone_command;
+    if (root.value.find("time_limit") == nullptr)
+      out_.defaults.time_limit = programs::kTimeLimitOfCommand;
+    if (out_.has_procfile_rules) out_.project = out_.folder;
+  }
+
   void read_job(const At& root, const TopFields& top) {
     if (!has_job_) {
       if (top.output.empty() && root.value.find("ordered") == nullptr &&
@@ -218,8 +225,9 @@ class FileReader {
     out_.job_output = top.output;
     if (root.value.find("ordered") != nullptr) out_.is_job_output_ordered = top.ordered;
     if (root.value.find("shared_machine") != nullptr) out_.shares_machine = top.shared_machine;
-    choose_job_faults(root);
     out_.clients.count = 0;
+    if (out_.servers.size() == 1 && top.output.empty()) return make_lone_command(root);
+    choose_job_faults(root);
     out_.defaults.job = programs::ClusterDefaults::Job::testable;
     if (root.value.find("recovery") == nullptr) out_.defaults.recovery = seconds(120);
   }
@@ -412,6 +420,25 @@ ClusterFile read_cluster_file(const std::string& path,
   if (out.has_procfile_rules) out.of_engine_0_11 = read_as_engine_0_11(text, tree, out);
   out.hashes["the cluster file"] = hex64(hash_of(text));
   out.hashes["the values of --var"] = hex64(hash_of(out.variables));
+  return out;
+}
+
+ClusterFile file_of_command(const std::vector<std::string>& words,
+                            const std::vector<std::string>& variables) {
+  std::error_code error;
+  const std::filesystem::path folder = std::filesystem::current_path(error);
+  if (error) {
+    throw InputError("", Problem{"", "the working directory cannot be read: " + error.message(), "",
+                                 "change to the folder of the test"});
+  }
+  ClusterFile out{"the command", folder.string()};
+  out.is_typed_command = true;
+  if (folder.has_filename()) out.defaults.name = folder.filename().string();
+  std::vector<std::string> all = variables;
+  all.insert(all.end(), words.begin(), words.end());
+  const Value tree = translate_command(all, out);
+  FileReader(out).read(At{tree});
+  out.hashes["the command or --env"] = hex64(hash_of(all));
   return out;
 }
 

@@ -127,6 +127,11 @@ struct ClusterFile {
     Place place{};  // of that name, which all values from the Procfile have
     Value tree{};   // with their places in the Procfile
   } procfile{};
+  bool is_typed_command = false;  // there is no file, but only the words after "--"
+  // Of a lone command: `folder` as it was before the build, and where it starts, relative to that.
+  std::string project{}, start_folder{};
+
+  bool is_lone_command() const { return defaults.is_lone_command(); }
 };
 
 // Returns why a job's workers cannot run on its machine, as a clause, or "".
@@ -135,5 +140,10 @@ std::string obstacle_to_shared_machine(const ClusterFile& file);
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in
 // placeholders (placeholders.h) and missing programs.
 ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments);
+
+// Returns the Procfile in the working directory whose only line is `job: WORDS`. Each of
+// `variables` is NAME=VALUE, and so may the first words be. Throws InputError.
+ClusterFile file_of_command(const std::vector<std::string>& words,
+                            const std::vector<std::string>& variables);
 
 }  // namespace ordain::clusters

@@ -32,6 +32,8 @@ std::string program_path(const std::string& name, const ClusterFile& file) {
 }
 
 std::string advice_for_missing(const std::string& name, const ClusterFile& file) {
+  if (name.find(' ') != std::string::npos && file.is_typed_command)
+    return "remove the quotes around the command, or write `sh -c` before them";
   if (name.find(' ') != std::string::npos) return "give each argument as an element of the list";
   const std::string packages = packages_to_install(file);
   if (!packages.empty()) return "install it: sudo apt-get install " + packages;

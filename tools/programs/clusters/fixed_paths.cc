@@ -21,6 +21,29 @@ runner::Mount mount_of_checkout(const std::string& seen, const std::string& real
   return {seen, real, is_shared, !is_shared};
 }
 
+// Returns the outermost repository above or at the folder, or else the top folder of its path.
+std::pair<std::string, bool> top_of_project(const std::string& project) {
+  for (size_t end = 0; end != std::string::npos;) {
+    end = project.find('/', end + 1);
+    std::error_code ignored;
+    const std::string folder = project.substr(0, end);
+    if (std::filesystem::exists(folder + "/.git", ignored)) return {folder, true};
+  }
+  return {project.substr(0, project.find('/', 1)), false};
+}
+
+// A test may read ../testdata, or search its own path for a folder's name, so a lone command gets
+// the folders above its project too. Those above a repository differ between its clones.
+void mount_with_parents(ClusterFile& file) {
+  const auto [top, is_repository] = top_of_project(file.project);
+  const std::string seen_top = runner::kHome + top.substr(top.rfind('/'));
+  const std::string seen = seen_top + file.project.substr(top.size());
+  file.mounts = {{seen, canonical_folder(file.folder), false, true}};
+  if (seen != seen_top)
+    file.mounts.push_back({seen_top, top, !is_repository || top == "/tmp", true});
+  file.folder = file.build_folder = seen;
+}
+
 // A package's name is public, so a value that is part of one is no secret.
 bool selects_package(const ClusterFile& file, const std::string& name, const std::string& value) {
   const auto uses_name = [&](Template entry) {
@@ -43,7 +66,10 @@ ClusterFile with_fixed_paths(ClusterFile file) {
   while (!folder_above(mounts.back().seen).empty()) {
     mounts.push_back({folder_above(mounts.back().seen), folder_above(mounts.back().real), true});
   }
-  if (file.has_procfile_rules) {
+  if (file.project.size() > 1) {
+    file.folder = mounts.front().real;
+    mount_with_parents(file);
+  } else if (file.has_procfile_rules) {
     mounts.front() = {seen, mounts.front().real, false, true};
     file.build_folder = seen;
     if (!file.folder_above_build.empty())

@@ -24,28 +24,50 @@ ProgramStart start_of_init(Node node, const cluster::Layout& layout) {
           .network = std::make_shared<const ProgramNetwork>(std::move(network))};
 }
 
+// Passes each output to `take`, with whether it is the last one, and returns that one.
+ProgramOutput run_alone(const ProgramStart& how, ProgramLauncher& launcher,
+                        const std::function<void(const ProgramOutput&, bool)>& take) {
+  auto [program, output] = launcher.start(how);
+  for (;; output = program->step({output.wake_at, how.wall_offset})) {
+    if (interrupted()) throw Interrupted{};
+    const bool is_last = output.end != ProgramEnd::running || output.wake_at > kLongestInit.ns;
+    take(output, is_last);
+    if (is_last) return output;
+  }
+}
+
 }  // namespace
+
+std::optional<std::string> output_of_node(Node node, const cluster::Layout& layout) {
+  constexpr size_t kMostKeptBytes = size_t{16} << 20;
+  ProgramStart how = start_of_init(node, layout);
+  how.node = node.name();
+  std::string text;
+  const ProgramOutput end = run_alone(how, *layout.launcher, [&](const ProgramOutput& step, bool) {
+    if (text.size() > kMostKeptBytes) return;
+    for (const ProgramOutput::Piece& piece : step.pieces) text += piece.text;
+    text += step.log;
+  });
+  return end.exit_status == 0 ? std::optional(text) : std::nullopt;
+}
 
 std::shared_ptr<const FileImage> run_init(const ClusterFile& file, Node node, const std::string& id,
                                           const cluster::Layout& layout, EngineRules rules) {
   ProgramStart how = start_of_init(node, layout);
   how.node = id;
   how.rules = rules;
-  auto [program, output] = layout.launcher->start(how);
   const auto folder = std::make_shared<FileImage>();
   hosting::StderrTail log("log");
   bool has_sent = false;
-  for (;; output = program->step({output.wake_at, how.wall_offset})) {
-    if (interrupted()) throw Interrupted{};
-    for (const ProgramOutput::Piece& piece : output.pieces) {
+  const auto take = [&](const ProgramOutput& step, bool is_last) {
+    for (const ProgramOutput::Piece& piece : step.pieces) {
       for (const FileChange& change : piece.changes) folder->apply(change);
       log.take(piece.text, false);
       has_sent = has_sent || !piece.packets.empty();
     }
-    const bool is_last = output.end != ProgramEnd::running || output.wake_at > kLongestInit.ns;
-    log.take(output.log, is_last);
-    if (is_last) break;
-  }
+    log.take(step.log, is_last);
+  };
+  const ProgramOutput output = run_alone(how, *layout.launcher, take);
   if (output.exit_status == 0) return folder;
   std::string message = "the init command of " + node.name() + " ";
   message += output.end != ProgramEnd::running

@@ -1,7 +1,8 @@
-// Runs a role's `init` command, whose folder every run then starts with.
+// Runs a command before any run, such as a role's `init`, whose folder every run then starts with.
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "tools/programs/clusters/placeholders.h"
@@ -12,5 +13,8 @@ namespace ordain::clusters {
 // a replay gets the same folder. Throws InputError unless the command exits with 0.
 std::shared_ptr<const FileImage> run_init(const ClusterFile& file, Node node, const std::string& id,
                                           const cluster::Layout& layout, EngineRules rules);
+
+// Runs the node's own command in the same way. Returns all that it prints, if it exits with 0.
+std::optional<std::string> output_of_node(Node node, const cluster::Layout& layout);
 
 }  // namespace ordain::clusters

@@ -255,6 +255,7 @@ InputError mistake_in(const Template& text, const ClusterFile& file, const Probl
     return InputError(path, Problem{std::to_string(place.line), problem.message, problem.allowed,
                                     problem.suggestion});
   };
+  if (file.is_typed_command) return {"", problem};
   if (is_procfile(file.path)) return in_procfile(file.path, text.place);
   const auto& [path, place, tree] = file.procfile;
   if (!path.empty() && text.place.line == place.line && text.place.column == place.column) {

@@ -182,6 +182,16 @@ class ProcfileTranslator {
                   "add one, such as `client: python3 client.py`, or get a "
                   "client with `ordain new . --cluster`; for a batch program, name its line job"});
     }
+    return finished_tree();
+  }
+
+  Value translate_job(const ShellLine& line) {
+    tree_.find("servers")->set("job", invocation_of(line, {}));
+    return finished_tree();
+  }
+
+ private:
+  Value finished_tree() {
     if (!builds_.empty()) {
       const std::string script = "(" + join(builds_, "\n) && (") + "\n)";
       Value build = Value::object().with("command", literal_command({"sh", "-c", script}));
@@ -190,7 +200,6 @@ class ProcfileTranslator {
     return std::move(tree_);
   }
 
- private:
   void refuse(Place place, const std::string& message, const std::string& suggestion) {
     constexpr size_t kMostProblems = 10;
     if (problems_.size() < kMostProblems)
@@ -281,6 +290,23 @@ class ProcfileTranslator {
 
 Value translate_procfile(const std::string& text, ClusterFile& file) {
   return ProcfileTranslator(file.path, file).translate(text, nullptr);
+}
+
+Value translate_command(const std::vector<std::string>& words, ClusterFile& file) {
+  ShellLine line;
+  for (const std::string& word : words) {
+    const size_t name = size_of_variable_name(word);
+    if (line.words.empty() && name > 0 && word.compare(name, 1, "=") == 0) {
+      line.variables.emplace_back(word.substr(0, name), word.substr(name + 1));
+    } else {
+      line.words.push_back(word);
+    }
+  }
+  if (line.words.empty() || line.words.front().empty()) {
+    throw InputError("", Problem{"", "the command after -- names no program", "",
+                                 "write it as in a shell, such as `-- go test -run Election`"});
+  }
+  return ProcfileTranslator(file.path, file).translate_job(line);
 }
 
 Value with_named_procfile(Value tree, ClusterFile& file) {

@@ -1,0 +1,36 @@
+// Judges a lone command, which is a job without other nodes or a declared result. It passes if it
+// exits with 0, so it needs no runs without faults to compare with.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <string_view>
+
+#include "sim/core/node_error.h"
+#include "sim/core/program.h"
+
+namespace ordain::cluster {
+
+inline constexpr const char* kExitsWith0 = "exits_with_0";
+
+// The end of the command's output, from which its failure is described.
+class CommandOutput {
+ public:
+  void take(const std::string& line);
+
+  // Both return the violation of kExitsWith0.
+  NodeError failed_exit(const ProgramOutput& end, Duration runtime) const;
+  NodeError overdue(Duration limit) const;
+
+ private:
+  std::string text() const;
+
+  std::deque<std::string> lines_;
+  uint64_t count_ = 0;
+  // A stack trace of many threads pushes the error that it explains out of `lines_`.
+  std::string last_error_;
+  uint64_t last_error_number_ = 0;  // of its line, from 1
+};
+
+}  // namespace ordain::cluster

@@ -1,0 +1,207 @@
+#include "tools/cli/whole/lone_command_report.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/core/socket_use.h"
+#include "sim/run/export/event_text.h"
+#include "tools/cli/command_report.h"
+#include "tools/cli/failure_report.h"
+#include "tools/cli/result_line.h"
+#include "tools/cli/run_report.h"
+#include "tools/cli/whole/harness_report.h"
+#include "tools/files/typed_command.h"
+
+namespace ordain::cli {
+namespace {
+
+uint64_t runs_that_ended(const ScenarioOutcome& outcome, Verdict verdict) {
+  uint64_t out = 0;
+  for (const DistinctFailure& failure : outcome.failures) {
+    if (failure.first.verdict == verdict && primary_failure(outcome, failure) == nullptr)
+      out += failure.count;
+  }
+  return out;
+}
+
+// Returns "0.4%". The result is never rounded to 0% or to 100%.
+std::string percentage_of_runs(uint64_t part, uint64_t all) {
+  if (part * 2000 < all) return "under 0.1%";
+  const uint64_t tenths =
+      std::min<uint64_t>((part * 1000 + all / 2) / all, part < all ? 999 : 1000);
+  return std::to_string(tenths / 10) + (tenths % 10 == 0 ? "" : "." + std::to_string(tenths % 10)) +
+         "%";
+}
+
+std::string dotted_address(uint32_t address) {
+  std::vector<std::string> parts;
+  for (const int shift : {24, 16, 8, 0}) parts.push_back(std::to_string(address >> shift & 0xFF));
+  return join(parts, ".");
+}
+
+std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette) {
+  std::vector<std::string> hosts;
+  for (const auto& [node, use] : run.sockets) {
+    for (const std::string& name : use->unknown_names) hosts.push_back(shortened(name, 100));
+    for (const auto& [port, has_accepted] : use->destinations) {
+      if (has_accepted) continue;
+      hosts.push_back(
+          (port.address == SocketUse::kLoopback ? "localhost" : dotted_address(port.address)) +
+          ":" + std::to_string(port.number));
+    }
+  }
+  if (hosts.empty()) return "";
+  return labelled(palette, "refused",
+                  some_of(hosts) + "; the command can reach only the servers that it starts");
+}
+
+// Shrinking has removed the other stalls.
+std::string needed_stall_rows(const NumberedSteps& steps, const Palette& palette) {
+  constexpr size_t kMostStalls = 5;
+  std::vector<std::string> stalls;
+  for (const NumberedStep& step : steps.steps) {
+    if (step.kind == EventKind::stall)
+      stalls.push_back("at " + format_seconds(step.time.ns) + ", " + step.text);
+  }
+  std::string out;
+  const size_t first = stalls.size() - std::min(stalls.size(), kMostStalls);
+  if (first > 0) out = labelled(palette, "stalls", "the last of " + std::to_string(stalls.size()));
+  for (size_t i = first; i < stalls.size(); ++i)
+    out += labelled(palette, out.empty() ? "stalls" : "", stalls[i]);
+  return out;
+}
+
+bool has_stall_faults(const Scenario& scenario) { return !scenario.faults.empty(); }
+
+}  // namespace
+
+void put_commands_last(api::FuzzOutcome& outcome) {
+  const auto rewrite = [](DistinctFailure& failure) {
+    failure.again = with_command_last(failure.again);
+    failure.seed_command = with_command_last(failure.seed_command);
+  };
+  for (api::SavedFailure& saved : outcome.failures) rewrite(saved.failure);
+  for (DistinctFailure& failure : outcome.campaign.scenarios.front().failures) rewrite(failure);
+}
+
+bool fails_always(const ScenarioOutcome& outcome) {
+  return outcome.runs > 1 && runs_that_ended(outcome, Verdict::violation) == outcome.runs;
+}
+
+std::string share_of_failures(const FuzzReport& report) {
+  const ScenarioOutcome& outcome = report.outcome.scenarios.front();
+  const uint64_t failed = runs_that_ended(outcome, Verdict::violation);
+  if (failed == 0 || !outcome.nondeterministic.empty()) return report.conclusion.summary;
+  const uint64_t undecided = runs_that_ended(outcome, Verdict::undecided);
+  return (report.outcome.interrupted ? "partial results: " : "") + std::to_string(failed) + " of " +
+         count(outcome.runs, "run") + " failed (" + percentage_of_runs(failed, outcome.runs) + ")" +
+         (undecided == 0 ? "" : "; " + std::to_string(undecided) + " undecided") +
+         report.conclusion.remarks();
+}
+
+LoneCommandReport::LoneCommandReport(const TestOptions& options, std::string results)
+    : options_(options), palette_(options.end.output.palette()), results_(std::move(results)) {}
+
+// Returns the user's command with these flags instead of its seeds and faults.
+std::string LoneCommandReport::test_command(const std::string& flags) const {
+  std::string out = command_of("test") + flags;
+  if (!options_.flags.time_limit.empty())
+    out += " --time-limit " + shell_quoted(options_.flags.time_limit);
+  for (const std::string& setting : options_.settings) out += " --set " + shell_quoted(setting);
+  return with_command_last(out);
+}
+
+std::string LoneCommandReport::log_row(const std::string& folder) const {
+  return folder.empty() ? "" : labelled_command(palette_, "output", folder + "/node-logs/job.log");
+}
+
+std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
+                                            const std::string& again) const {
+  const DistinctFailure& failure = saved.failure;
+  const Violation& shown = saved.steps.empty() ? failure.violation : saved.steps.violation;
+  api::SavedFailure with_stacks = saved;
+  std::erase_if(with_stacks.last_states, [](const auto& each) { return each.kind == "log"; });
+  std::string out = command_end_text(failure.first.seed(), shown.reason, palette_) + "\n" +
+                    last_state_lines(with_stacks, palette_) +
+                    needed_stall_rows(saved.steps, palette_);
+  if (!saved.trouble.empty()) out += labelled(palette_, "warning", saved.trouble);
+  if (saved.repro.empty()) return out + labelled_command(palette_, "reproduce", again);
+  return out + log_row(saved.evidence) + labelled_command(palette_, "reproduce", failure.again) +
+         command_debug_row(command_of("replay") + shell_word(saved.repro), palette_);
+}
+
+std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
+                                            bool shows_refusals) const {
+  const RunResult& result = test.run.result;
+  if (result.verdict == Verdict::pass) {
+    return labelled(palette_, "seed " + std::to_string(result.seed),
+                    "took " + format_seconds(result.virtual_time.ns) + " of virtual time") +
+           log_row(results_);
+  }
+  std::string out = stack_paragraphs(test, "", palette_);
+  for (const std::string& remark : test.remarks) out += labelled(palette_, "warning", remark);
+  if (shows_refusals) out += refused_host_rows(test.run, palette_);
+  return result.verdict == Verdict::undecided ? out + log_row(results_) : out;
+}
+
+std::string LoneCommandReport::of_run(const programs::TestRun& test,
+                                      const std::string& again) const {
+  const api::RunOutcome& run = test.run;
+  const std::string rows = rows_of_seed(test, true);
+  const std::string faults = has_stall_faults(run.scenario) ? " --faults stall" : "";
+  const std::string campaign =
+      labelled_command(palette_, "next", test_command("--runs 100" + faults));
+  if (run.status == api::Status::passed) {
+    return status_line(run.status,
+                       "the command exited with 0 in this one schedule, so it may still be flaky",
+                       palette_) +
+           rows + campaign;
+  }
+  if (const Violation* violation = run.violation()) {
+    api::SavedFailure saved = test.saved;  // an interrupt may have left it empty
+    saved.failure.violation = *violation;
+    return (run.status == api::Status::failed
+                ? status_line(run.status, "the command failed", palette_)
+                : result_line(run.conclusion, palette_)) +
+           "\n" + failure_text(saved, again) + rows + campaign;
+  }
+  if (run.result.undecided.empty()) return result_line(run.conclusion, palette_) + rows;
+  return status_line(run.status, "the command did not finish", palette_) + "\n" +
+         command_end_text(run.result.seed, run.result.undecided, palette_) + "\n" + rows +
+         labelled_command(palette_, "reproduce", again);
+}
+
+std::string LoneCommandReport::of_campaign(const FuzzReport& report,
+                                           const std::string& seed_rows) const {
+  const ScenarioOutcome& outcome = report.outcome.scenarios.front();
+  const bool has_stalls = has_stall_faults(report.scenarios.front().scenario);
+  std::string out = result_line(report.conclusion, palette_);
+  if (fails_always(outcome)) {
+    out += wrapped(palette_,
+                   std::string("Every run failed, so this is no flaky test. Check that the command "
+                               "passes ") +
+                       (has_stalls ? "without stalls." : "outside Ordain."));
+  }
+  const std::vector<const SavedFailure*> failures = primary_failures(report);
+  for (const SavedFailure* saved : failures) {
+    out += "\n" + failure_text(*saved, saved->failure.seed_command);
+    if (failures.size() == 1) continue;
+    out += labelled(palette_, saved->failure.is_undecided() ? "undecided" : "failed",
+                    count(saved->failure.count, "run") + " in this way");
+  }
+  if (!failures.empty()) out += "\n";
+  for (const auto& [seed, what] : outcome.nondeterministic)
+    out += labelled(palette_, "differs", "seed " + std::to_string(seed) + ", " + what);
+  out += labelled(palette_, "ran",
+                  count(outcome.runs, "run") + " in " +
+                      approximate_duration(milliseconds(report.outcome.wall_ms))) +
+         seed_rows;
+  if (!report.conclusion.passed() || has_stalls) return out;
+  return out + labelled(palette_, "not tried", "stalls, which suspend threads to expose races") +
+         labelled_command(
+             palette_, "next",
+             test_command("--runs " + std::to_string(outcome.runs) + " --faults stall"));
+}
+
+}  // namespace ordain::cli

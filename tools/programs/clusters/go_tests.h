@@ -1,0 +1,51 @@
+// Replaces the `go test` of a lone command with the test binaries that the build compiles. Each run
+// would otherwise run the compiler.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/programs/clusters/cluster_file.h"
+
+namespace ordain::clusters {
+
+class GoTest {
+ public:
+  // Runs the file's job once, and returns its output if it exits with 0.
+  using JobRunner = std::function<std::optional<std::string>(const ClusterFile&)>;
+
+  // Returns nothing for any other command. Throws InputError for a flag that cannot work here.
+  static std::optional<GoTest> of(const ClusterFile& file);
+
+  // Appends the compilation to the file's build. Throws InputError if Go is missing.
+  void add_build(ClusterFile& file) const;
+  // After the build, makes the job run the packages that have a selected test. Throws InputError
+  // if there are none.
+  void replace_command(ClusterFile& file, const JobRunner& run) const;
+
+ private:
+  using Words = std::vector<std::string>;
+  struct Binary {
+    std::string path, folder;  // both are relative to the project; the folder is its package's
+  };
+
+  size_t read_flag(const Words& words, size_t at, const ClusterFile& file);
+  std::string build_script(const ClusterFile& file) const;
+  static std::vector<Binary> built_binaries(const ClusterFile& file);
+  static void set_command(ClusterFile& file, const std::vector<Binary>& binaries,
+                          const Words& arguments);
+  bool selects_test(const Binary& binary, ClusterFile file, const JobRunner& run,
+                    Words& all_tests) const;
+
+  std::string go_;
+  Words packages_, build_flags_;
+  Words list_flags_;  // the build flags that decide which packages and files there are
+  Words arguments_;   // of each binary
+  std::string pattern_;
+  bool needs_tests_ = true;  // it has no flag such as -bench
+  bool has_ended_packages_ = false;
+};
+
+}  // namespace ordain::clusters
