@@ -240,7 +240,9 @@ class ProcessLauncher final : public ProgramLauncher {
   Started start_cold(const ProgramStart& how) const {
     // Programs start at different times, since many seed a generator from the clock.
     const bool is_staggered = !how.rules.has(quirk::startup_is_visible);
-    const auto begin = static_cast<int64_t>(is_staggered ? how.seed % (kHeadStart / 2) : 0);
+    auto begin = static_cast<int64_t>(is_staggered ? how.seed % (kHeadStart / 2) : 0);
+    // In the head start, threads take turns and never stall, and a short test would end there.
+    if (command_of_node_ && command_of_node_(how).is_lone_command) begin += kHeadStart + 1;
     Started out{runner::launch(command_for(how), how), {.wake_at = begin}};
     while (out.output.wake_at <= kHeadStart && out.output.end == ProgramEnd::running) {
       append_output(out.output, out.program->step({.now = out.output.wake_at,
