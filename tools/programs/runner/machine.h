@@ -112,6 +112,18 @@ struct EndOfStreamLoop {
   bool is_nap_due = false;
 };
 
+// These two are explained in busy_time.h.
+struct BusyThread {
+  int64_t count = 0;  // since it last rested
+  int64_t unpaid = 0, ran_at = 0;
+};
+
+struct BusyMachine {
+  bool is_charged = false;
+  int64_t count = 0;    // since all threads last rested
+  int64_t charged = 0;  // virtual time, in all
+};
+
 struct Thread {
   Tracee tracee;
   int id = 0, process = 0;
@@ -128,6 +140,7 @@ struct Thread {
   std::optional<std::pair<uint64_t, timespec>> kept_timeout{};
   QueryLoop loop{};
   EndOfStreamLoop end_of_stream{};
+  BusyThread busy{};
   int64_t cpu_time = 0;  // virtual
   bool has_spun = false;
   long last_call = processor::kNoCall;  // at which it has stopped
@@ -317,7 +330,8 @@ struct Machine {
   int64_t stores_reported_at = 0;              // to mapped files
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   bool has_new_result = false;                 // see note_progress()
-  std::set<uint64_t> opened_host_files;        // the hashes of their paths
+  BusyMachine busy;
+  std::set<uint64_t> opened_host_files;  // the hashes of their paths
   std::map<ino_t, ino_t> socket_peers;
   LocalNames local_names;
   std::map<std::pair<int, uint64_t>, AsyncContext> async_contexts;  // by process and id

@@ -12,6 +12,7 @@
 #include "sim/base/quirks/runner.h"
 #include "sim/core/machine_assert.h"
 #include "tools/programs/runner/async_io.h"
+#include "tools/programs/runner/busy_time.h"
 #include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
@@ -68,6 +69,7 @@ void Scheduler::run_until_idle() {
     }
     if (!adjust_monitor_naps(machine_)) break;
   }
+  end_busy_step(machine_);
   if (++machine_.steps % kStepsBetweenChecks != 0) return;
   watchdog_.check_memory();
   watchdog_.check_cpu();
@@ -99,6 +101,7 @@ bool Scheduler::is_ready(const Thread& thread) {
   if (machine_.process_of(thread).stopped) return false;
   if (wait.sync != 0) return wait.sync <= machine_.pacing.syncs_done;
   if (wait.woken || wait.has_ready_file || wait.deadline.at <= machine_.clock.now) return true;
+  if (has_interrupted_busy_nap(machine_, thread)) return true;
   if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
       wait.what == Wait::For::ever) {
     return false;
@@ -125,6 +128,7 @@ Thread* Scheduler::choose() {
 void Scheduler::run(Thread& thread) {
   MACHINE_ASSERT(!thread.gone && !machine_.process_of(thread).status);
   thread.tracee.move_to_cpu(cpu_);
+  begin_busy_turn(machine_, thread);
   publish_clock(machine_, thread);
   if (machine_.may_stall) stalls_.begin_turn(thread);
   count_monitor_round(machine_, thread);
@@ -181,7 +185,7 @@ bool Scheduler::run_to_next_call(Thread& thread) {
 }
 
 bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
-  if (nap_in_query_loop(machine_, thread)) return true;
+  if (nap_for_busy_call(machine_, thread) || nap_in_query_loop(machine_, thread)) return true;
   if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
   // A fault or the end of the run could cut the report short.
   if (machine_.process_of(thread).sanitizer_output.is_in_report()) return false;

@@ -12,6 +12,7 @@
 #include <ctime>
 
 #include "sim/base/quirks/runner.h"
+#include "tools/programs/runner/busy_time.h"
 #include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/query_loops.h"
@@ -199,9 +200,10 @@ int64_t clock_tick(const Machine& machine) {
 void publish_clock(Machine& machine, const Thread& thread) {
   const MachineClock& clock = machine.clock;
   auto& published = machine.process_of(thread).published_clock;
-  const int64_t lag = published && thread.wait.has_exhausted_clock
-                          ? std::min(clock.monotonic() - published->first, vdso::kLongestLag)
-                          : 0;
+  const int64_t lag =
+      published && thread.wait.has_exhausted_clock && !pays_for_work(machine, thread)
+          ? std::min(clock.monotonic() - published->first, vdso::kLongestLag)
+          : 0;
   const std::pair current{clock.monotonic() - lag, clock.wall() - clock.monotonic()};
   if (published == current && lag == 0) return;
   const int64_t node_start = clock.monotonic() - clock.now + ProgramLauncher::kHeadStart;
@@ -351,8 +353,12 @@ Outcome answer_resolution(Call& call) {
 
 Outcome wait_for_clock(Call& call) {
   call.answer(0);
+  const int64_t now = call.machine.clock.now;
+  const int64_t price = charge_clock_readings(call.machine, call.thread);
   nap_for_clock(call);
-  charge_cpu_time(call.machine, call.thread, call.thread.wait.deadline.at - call.machine.clock.now);
+  int64_t& end = call.thread.wait.deadline.at;
+  end = std::max(end, now + price);
+  charge_cpu_time(call.machine, call.thread, end - now);
   return Outcome::suspend;
 }
 

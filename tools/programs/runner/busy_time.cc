@@ -1,0 +1,114 @@
+#include "tools/programs/runner/busy_time.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "tools/programs/runner/signals.h"
+#include "tools/programs/runner/timers.h"
+
+namespace ordain::runner {
+namespace {
+
+// Go's scheduler reads the clock only at some of its switches, so a reading stands for more work.
+constexpr int64_t kCountOfReading = 4;
+// The free count is used up well before the limit on CPU debt, and a user can raise both at once.
+constexpr int64_t kFreeCountPerSecondOfDebt = 8'000;
+constexpr int64_t kFreeCountOfThread = 400;  // after each of its own rests
+// The first price is about what a loop of requests computes for each count, so its CPU debt stops
+// growing. A faster rise would make long but finite work outlast the test's timeout.
+constexpr int64_t kFirstPrice = 60'000, kCountsPerNanosecond = 32;
+constexpr int64_t kShortestBusyNap = 5 * kMillisecond;
+// The scheduler delays a thread for up to 3 ms, and its partner then waits without being idle.
+constexpr int64_t kShortestRestOfThread = 4 * kMillisecond;
+
+// Returns the virtual time that each count costs this thread.
+int64_t price_of_count(const Machine& machine, const Thread& thread) {
+  const auto seconds = static_cast<int64_t>(machine.limits.cpu_debt / kSecond);
+  const int64_t excess = machine.busy.count - seconds * kFreeCountPerSecondOfDebt;
+  if (excess <= 0 || thread.busy.count <= kFreeCountOfThread) return 0;
+  return kFirstPrice + excess / kCountsPerNanosecond;
+}
+
+// The log explains a timeout that the same test would not have on Linux.
+void note_charge(Machine& machine, int64_t time) {
+  const int64_t before = std::exchange(machine.busy.charged, machine.busy.charged + time);
+  if (before >= kSecond || machine.busy.charged < kSecond) return;
+  machine.streams.add_log(
+      "ordain: the command stays busy, so its work now takes virtual time; if it is in no endless "
+      "loop, raise the limit busy_seconds\n");
+}
+
+void add_busy_count(Machine& machine, Thread& thread, int64_t count) {
+  machine.busy.count += count;
+  thread.busy.count += count;
+}
+
+bool waits_of_own_accord(const Thread& thread) { return thread.wait.what != Wait::For::turn; }
+
+// Without one, time cannot end a loop of calls, and the limit on calls reports it sooner.
+bool has_pending_timer(const Machine& machine) {
+  const auto is_set = [](const auto& entry) { return entry.second.deadline.at != kNever; };
+  for (const auto& [id, process] : machine.processes) {
+    if (std::any_of(process.timers.begin(), process.timers.end(), is_set) ||
+        std::any_of(process.timer_files.begin(), process.timer_files.end(), is_set))
+      return true;
+  }
+  return std::any_of(machine.threads.begin(), machine.threads.end(), [](const auto& entry) {
+    const Thread& thread = entry.second;
+    return !thread.gone && waits_of_own_accord(thread) && thread.wait.deadline.at != kNever;
+  });
+}
+
+}  // namespace
+
+void begin_busy_turn(const Machine& machine, Thread& thread) {
+  const int64_t now = machine.clock.now, parked = now - std::exchange(thread.busy.ran_at, now);
+  if (waits_of_own_accord(thread) &&
+      (thread.wait.deadline.at <= now || parked >= kShortestRestOfThread))
+    thread.busy = {.ran_at = now};
+}
+
+bool nap_for_busy_call(Machine& machine, Thread& thread) {
+  if (!machine.busy.is_charged || thread.tracee.registers().call() == processor::kClockExhausted)
+    return false;
+  add_busy_count(machine, thread, 1);
+  thread.busy.unpaid += price_of_count(machine, thread);
+  if (thread.busy.unpaid < kShortestBusyNap) return false;
+  const int64_t nap = std::exchange(thread.busy.unpaid, 0);
+  if (!has_pending_timer(machine)) return false;
+  note_charge(machine, nap);
+  charge_cpu_time(machine, thread, nap);
+  thread.wait.deadline = {machine.clock.now + nap};
+  return true;
+}
+
+int64_t charge_clock_readings(Machine& machine, Thread& thread) {
+  if (!machine.busy.is_charged) return 0;
+  // Any other call has replaced a lagging clock by the current one.
+  const bool lags = thread.only_reads_clock && !pays_for_work(machine, thread);
+  const int64_t span = vdso::kLead + (lags ? vdso::kLongestLag : 0);
+  const int64_t count = span / vdso::kTick * kCountOfReading;
+  const int64_t time = count * price_of_count(machine, thread);
+  add_busy_count(machine, thread, count);
+  note_charge(machine, time);
+  return time;
+}
+
+bool pays_for_work(const Machine& machine, const Thread& thread) {
+  return price_of_count(machine, thread) > 0;
+}
+
+bool has_interrupted_busy_nap(const Machine& machine, const Thread& thread) {
+  return pays_for_work(machine, thread) && !waits_of_own_accord(thread) &&
+         !thread.wait.is_stalled && has_deliverable_signal(thread);
+}
+
+void end_busy_step(Machine& machine) {
+  const auto rests = [](const auto& entry) {
+    return entry.second.gone || waits_of_own_accord(entry.second);
+  };
+  if (machine.busy.count > 0 && std::all_of(machine.threads.begin(), machine.threads.end(), rests))
+    machine.busy.count = 0;
+}
+
+}  // namespace ordain::runner
