@@ -22,26 +22,31 @@ runner::Mount mount_of_checkout(const std::string& seen, const std::string& real
 }
 
 // Returns the outermost repository above or at the folder, or else the top folder of its path.
-std::pair<std::string, bool> top_of_project(const std::string& project) {
+std::string top_of_project(const std::string& project) {
   for (size_t end = 0; end != std::string::npos;) {
     end = project.find('/', end + 1);
     std::error_code ignored;
-    const std::string folder = project.substr(0, end);
-    if (std::filesystem::exists(folder + "/.git", ignored)) return {folder, true};
+    std::string folder = project.substr(0, end);
+    if (std::filesystem::exists(folder + "/.git", ignored)) return folder;
   }
-  return {project.substr(0, project.find('/', 1)), false};
+  return project.substr(0, project.find('/', 1));
 }
 
 // A test may read ../testdata, or search its own path for a folder's name, so a lone command gets
 // the folders above its project too. Those above a repository differ between its clones.
 void mount_with_parents(ClusterFile& file) {
-  const auto [top, is_repository] = top_of_project(file.project);
-  const std::string seen_top = runner::kHome + top.substr(top.rfind('/'));
-  const std::string seen = seen_top + file.project.substr(top.size());
-  file.mounts = {{seen, canonical_folder(file.folder), false, true}};
-  if (seen != seen_top)
-    file.mounts.push_back({seen_top, top, !is_repository || top == "/tmp", true});
-  file.folder = file.build_folder = seen;
+  const std::string& project = file.project;
+  const std::string top = top_of_project(project);
+  const auto seen_of = [&](const std::string& real) {
+    return runner::kHome + real.substr(top.rfind('/'));
+  };
+  file.mounts = {{seen_of(project), canonical_folder(file.folder), false, true}};
+  file.folder = file.build_folder = seen_of(project);
+  if (top == project) return;
+  const bool is_shared = is_listed(top, {"/tmp", "/usr", "/var", "/run", "/data"});
+  file.mounts.push_back({seen_of(top), top, is_shared, true});
+  const std::string below = project.substr(0, project.find('/', top.size() + 1));
+  if (is_shared && below != project) file.mounts.push_back({seen_of(below), below, false, true});
 }
 
 // A package's name is public, so a value that is part of one is no secret.
