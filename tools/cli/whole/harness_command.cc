@@ -79,7 +79,12 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
   repros_.workers.time = run_time_of_test(options.run_time);
   repros_.workers.memory = options.run_memory_mb << 20;
   if (repros_.folder.empty()) repros_.folder = results_->path();
-  if (repros_.folder.empty() && options.is_campaign()) repros_.folder = api::ReproOptions{}.folder;
+  if (repros_.folder.empty() && options.is_campaign()) {
+    repros_.folder = api::ReproOptions{}.folder;
+    // A test runner that searches its folder would see the repros appear, and take another path.
+    if (runs_lone_command())
+      repros_.folder = hidden_repros_.emplace(repros_.folder, scenario_.name).path();
+  }
   if (!options.end.repros.folder.empty()) repro_folder_.emplace(repros_.folder);
   if (options.saved_scenario.empty()) return;
   scenario_file_.emplace("--save-scenario", options.saved_scenario);

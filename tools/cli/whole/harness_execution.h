@@ -78,6 +78,7 @@ class TestCommand {
   std::unique_ptr<programs::ResultsFolder> results_;
   api::ReproOptions repros_;
   std::optional<api::ReproFolder> repro_folder_;
+  std::optional<programs::ResultsFolder> hidden_repros_;  // of a lone command without a store
   ProgressDisplay display_;
   FailureNotices notices_;
   bool fails_always_ = false;  // the campaign of a lone command does

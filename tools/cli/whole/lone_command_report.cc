@@ -195,6 +195,10 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
   if (!failures.empty()) out += "\n";
   for (const auto& [seed, what] : outcome.nondeterministic)
     out += labelled(palette_, "differs", "seed " + std::to_string(seed) + ", " + what);
+  if (!outcome.nondeterministic.empty() && !options_.end.repros.folder.empty()) {
+    out += labelled(palette_, "hint",
+                    "If the command searches its folder, keep the files of --out elsewhere.");
+  }
   out += labelled(palette_, "ran",
                   count(outcome.runs, "run") + " in " +
                       approximate_duration(milliseconds(report.outcome.wall_ms))) +
