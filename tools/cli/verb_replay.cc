@@ -129,7 +129,7 @@ std::string passes_now(const api::ReplayOutcome& outcome, bool runs_programs) {
 
 // Even an added log line changes a program's system calls, and so its threads' schedule.
 constexpr const char* kEditIsNoFix =
-    "after any change to a program, its schedule may have changed too, so this pass shows no fix";
+    "after any change to a program, its schedule may have changed too, so this pass proves no fix";
 
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
@@ -228,9 +228,14 @@ std::string ReplayVerb::search_command(const Scenario& repro) const {
   const std::filesystem::path folder = std::filesystem::path(scenario.path).parent_path();
   std::error_code ignored;
   ScenarioOptions searched = scenario;
-  for (const std::string& path :
-       {original_of(scenario.path), (folder / "scenario.json").string()}) {
-    if (std::filesystem::is_regular_file(path, ignored)) searched.path = path;
+  const auto exists = [&](const std::string& path) {
+    return std::filesystem::is_regular_file(path, ignored);
+  };
+  if (exists(folder / "scenario.json") && exists(folder / "results.json")) {
+    searched.path = folder / "scenario.json";
+  } else {
+    if (exists(original_of(scenario.path))) searched.path = original_of(scenario.path);
+    searched.request.add_settings({R"(/expect={"verdict":"pass"})"});
   }
   return searched.command("fuzz", repro, " --until-failure");
 }
