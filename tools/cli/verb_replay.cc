@@ -30,7 +30,6 @@
 #include "tools/files/repro_folder.h"
 #include "tools/files/scenario_names.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
 
@@ -76,7 +75,6 @@ struct ReplayVerb {
   Conclusion replay_each(const std::vector<std::string>& repros);
   Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
   void print(const Replayed& replayed, int64_t wall_ms) const;
-  std::string search_command(const Scenario& repro) const;
   std::string command_text(const Replayed& replayed, const RunReport& report) const;
 };
 
@@ -222,24 +220,6 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   return out;
 }
 
-// The scenario of `ordain test` has the faults that shrinking has removed from its repros.
-std::string ReplayVerb::search_command(const Scenario& repro) const {
-  if (runs_lone_command()) return command_search(repro);
-  const std::filesystem::path folder = std::filesystem::path(scenario.path).parent_path();
-  std::error_code ignored;
-  ScenarioOptions searched = scenario;
-  const auto exists = [&](const std::string& path) {
-    return std::filesystem::is_regular_file(path, ignored);
-  };
-  if (exists(folder / "scenario.json") && exists(folder / "results.json")) {
-    searched.path = folder / "scenario.json";
-  } else {
-    if (exists(original_of(scenario.path))) searched.path = original_of(scenario.path);
-    searched.request.add_settings({R"(/expect={"verdict":"pass"})"});
-  }
-  return searched.command("fuzz", repro, " --until-failure");
-}
-
 // A lone command has no timeline or statistics that are worth reading.
 std::string ReplayVerb::command_text(const Replayed& replayed, const RunReport& report) const {
   const api::RunOutcome& run = replayed.outcome.run;
@@ -264,8 +244,8 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   RunReport report = report_of(run, scenario.command("replay", run.scenario, mode),
                                run.cause ? scenario.command("run", run.scenario) : "");
   report.conclusion = outcome.conclusion;
-  if (auto again = report_trials(outcome, scenario); !again.empty()) report.replay = again;
-  report.replay = with_command_last(report.replay);
+  const std::string of_trial = report_trials(outcome, scenario);
+  report.replay = with_command_last(of_trial.empty() ? report.replay : of_trial);
   report.timeline = replayed.timeline;
   report.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
   const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
@@ -287,8 +267,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const bool needs_search = program.names_programs() && has_lost_violation(outcome) &&
                             (!expect_pass || outcome.conclusion.passed());
   if (needs_search) summary += std::string("; ") + kEditIsNoFix;
-  const std::string search =
-      needs_search ? labelled_command(palette, "search", search_command(run.scenario)) : "";
+  const std::string search = needs_search ? search_row(scenario, run.scenario, palette) : "";
   const bool reproduced = recurs && !expect_pass;
   const std::string line = reproduced
                                ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"

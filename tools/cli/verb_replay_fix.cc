@@ -8,6 +8,9 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/command_report.h"
+#include "tools/cli/program_options.h"
+#include "tools/cli/result_line.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 
@@ -52,6 +55,24 @@ std::string trial_failure(const api::FixTrial& trial, const api::ReplayOutcome& 
   }
   return property + " is still violated in " + trial_name(trial) +
          ", although the saved schedule passes";
+}
+
+// The scenario of `ordain test` has the faults that shrinking has removed from its repros.
+std::string search_command(const ScenarioOptions& given, const Scenario& repro) {
+  if (runs_lone_command()) return command_search(repro);
+  const std::filesystem::path folder = std::filesystem::path(given.path).parent_path();
+  std::error_code ignored;
+  ScenarioOptions searched = given;
+  const auto exists = [&](const std::string& path) {
+    return std::filesystem::is_regular_file(path, ignored);
+  };
+  if (exists(folder / "scenario.json") && exists(folder / "results.json")) {
+    searched.path = folder / "scenario.json";
+  } else {
+    if (exists(original_of(given.path))) searched.path = original_of(given.path);
+    searched.request.add_settings({R"(/expect={"verdict":"pass"})"});
+  }
+  return searched.command("fuzz", repro, " --until-failure");
 }
 
 }  // namespace
@@ -105,6 +126,11 @@ std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptio
                    ": `" + command + "`");
   }
   return out;
+}
+
+std::string search_row(const ScenarioOptions& given, const Scenario& repro,
+                       const Palette& palette) {
+  return labelled_command(palette, "search", search_command(given, repro));
 }
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {

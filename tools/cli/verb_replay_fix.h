@@ -8,6 +8,7 @@
 
 #include "sim/base/json_writer.h"
 #include "tools/cli/options.h"
+#include "tools/cli/terminal.h"
 
 namespace ordain::cli {
 
@@ -21,5 +22,8 @@ std::string fix_outcome(const api::ReplayOutcome& outcome);
 std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptions& given);
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome);
+
+// Returns the row whose command looks for the failure of a program's repro with other seeds.
+std::string search_row(const ScenarioOptions& given, const Scenario& repro, const Palette& palette);
 
 }  // namespace ordain::cli

@@ -154,7 +154,8 @@ void ShrinkVerb::tell(const api::ShrinkAndSave& done, const std::string& path) c
     text += labelled(palette, "also seen",
                      "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
   }
-  text += labelled_command(palette, "reproduce", command_of("replay") + shell_word(path));
+  text += labelled_command(palette, "reproduce",
+                           with_command_last(command_of("replay") + shell_word(path)));
   if (!output.quiet) text += page_row(interrupted() ? "" : page, palette);
   write_to(output.people(), text);
 }
