@@ -324,12 +324,11 @@ class Endings(Project):
 
     def test_a_job_without_a_working_worker_or_a_result_is_undecided(self):
         for lines, text in (
-                ("job: echo x; ./missing & wait", "has no worker"),
                 ("job: echo 1 >out\nw: false >log", "no worker takes part"),
                 ("job: echo 1 >out\nw: ./missing >log", "w exited with status 127.*not found"),
-                ("job: date; echo 1 >out", r'"output": \["out"\]'),
+                ("job: date; echo 1 >out\nw: sleep 99", r'"output": \["out"\]'),
                 ("job: cat out\nw: [ -e out ] || echo 1 >out", "w writes files and exits before"),
-                ("job: true", "result is empty")):
+                ("job: true\nw: sleep 99", "result is empty")):
             self.assertRegex(self.report(lines, status=4), text)
 
     def test_the_lines_of_a_job_share_a_machine_unless_the_file_forbids_it(self):
@@ -418,7 +417,8 @@ class Endings(Project):
         self.assertIn("Procfile:2: the build", self.report("job: true\nbuild: false", status=2))
 
     def test_an_untestable_job_has_not_recovered(self):
-        self.assertNotIn("recovered", self.report("job: false", "--runs", "2", status=4))
+        self.assertNotIn("recovered",
+                         self.report("job: false\nw: sleep 99", "--runs", "2", status=4))
 
     def test_a_rare_variation_of_a_job_accuses_nobody(self):
         lines = "job: echo $(($(od -An -N1 -tu1 /dev/urandom) < 40)) >out; sleep 1\n"

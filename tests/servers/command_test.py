@@ -1,0 +1,286 @@
+#!/usr/bin/env python3
+"""Tests lone commands: `ordain test -- COMMAND`. Usage: command_test.py ORDAIN"""
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ORDAIN = str(Path(sys.argv.pop(1)).resolve())
+# Takes two seconds, prints a random byte, and fails if that is below its argument.
+FLAKY = """#!/bin/sh
+sleep 2
+byte=$(($(od -An -N1 -tu1 /dev/urandom)))
+echo "the byte is $byte"
+[ $byte -ge "$1" ] || exit 3
+"""
+GO_TESTS = """package raft
+
+import ("flag"; "os"; "testing"; "time")
+
+var size = flag.Int("size", 0, "")
+
+func TestElection(t *testing.T) {
+    t.Run("late", func(t *testing.T) { t.Log("size", *size, flag.Args()) })
+    for _, path := range []string{"raft_test.go", "../go.mod"} {
+        if _, err := os.Stat(path); err != nil { t.Fatal(err) }
+    }
+}
+
+func TestSlow(t *testing.T) { time.Sleep(time.Hour) }
+"""
+
+
+def row(report, label):
+    return re.search(rf"(?m)^{label} +(.*)", report)[1]
+
+
+def flat(report):
+    return " ".join(report.split())
+
+
+class Project(unittest.TestCase):
+    def setUp(self):
+        self.home = Path(tempfile.mkdtemp(prefix="with space ")).resolve()
+        self.addCleanup(shutil.rmtree, self.home)
+        self.folder = self.home / "lab/src/raft"
+        self.write("flaky", FLAKY)
+
+    def write(self, name, text):
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        path.chmod(0o755 if text.startswith("#!") else 0o644)
+
+    def ordain(self, line, status=0):
+        """Runs a command line, with or without its first word, and returns the report."""
+        words = shlex.split(line.removeprefix("ordain "))
+        variables = {"PATH": "/usr/bin:/bin", "HOME": self.home, "COLUMNS": "80", "OWN": "mine",
+                     "GOCACHE": os.environ.get("GOCACHE", f"{Path.home()}/.cache/go-build")}
+        done = subprocess.run([ORDAIN, *words], cwd=self.folder, env=variables, text=True,
+                              check=False, capture_output=True)
+        if "programs cannot run here" in done.stderr:
+            self.skipTest("programs cannot run here")
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stderr if status == 2 else done.stdout
+
+    def output(self, line):
+        """Returns the lines that a passing command prints."""
+        log = self.folder / row(self.ordain(line), "output")
+        lines = [each.partition("s  ")[2] for each in log.read_text().splitlines()]
+        return [each for each in lines if not each.startswith("ordain: ")]
+
+
+class Verdicts(Project):
+    def test_the_failing_share_is_that_of_the_single_seeds(self):
+        bytes_of_seeds = [int(self.output(f"test --seed {seed} -- ./flaky 0")[0].split()[-1])
+                          for seed in range(1, 11)]
+        failing = [byte for byte in bytes_of_seeds if byte < 100]
+        self.assertTrue(0 < len(failing) < 10, bytes_of_seeds)
+        report = self.ordain("test --runs 10 -j 1 -- ./flaky 100", 1)
+        self.assertIn(f"FAILED: {len(failing)} of 10 runs failed ({len(failing)}0%)\n", report)
+        self.assertIn(f"With seed {bytes_of_seeds.index(failing[0]) + 1}, the command exited with "
+                      "status 3", report)
+        self.assertIn(f"\n  the byte is {failing[0]}\n", report)
+        self.assertNotRegex(report, "no flaky test|server|client|workload|cluster")
+        self.write("Procfile", "job: ./flaky 100\n")
+        self.assertEqual(self.ordain("test --runs 10 -j 1 --cluster .", 1).split("\noutput")[0],
+                         report.split("\noutput")[0])
+
+    def test_the_printed_commands_repeat_a_failure(self):
+        report = self.ordain("test --runs 50 --until-failure -j 1 -- A='b c' ./flaky 60 '{{'", 1)
+        self.assertTrue(row(report, "reproduce").endswith(" -- 'A=b c' ./flaky 60 '{{'"), report)
+        replay = self.ordain(row(report, "reproduce"))
+        self.assertRegex(flat(replay), "^REPRODUCED.*the digest is the same")
+        self.assertIn(re.search(r"  the byte is \d+\n", report)[0], replay)
+        debugger = "--debugger 'xargs -0 -a /proc/{pid}/cmdline' --debug"
+        self.assertIn("flaky 60 {{", self.ordain(row(report, "debug").replace("--debug", debugger)))
+        result = json.loads(self.ordain("test --runs 9 -j 1 --format json -- ./flaky 200", 1))
+        self.assertEqual(result["failures"][0]["property"], "exits_with_0")
+        self.ordain(result["failures"][0]["again"])
+        self.ordain(result["failures"][0]["seed_command"], 1)
+
+    def test_a_command_that_always_fails_is_not_flaky(self):
+        self.write("ask", "#!/usr/bin/python3 -IS\nimport socket\nsocket.socket().connect_ex("
+                   "('localhost', 5432))\nsocket.gethostbyname('db.invalid')\n")
+        self.assertRegex(flat(self.ordain("test --runs 2 -j 1 -- ./ask", 1)),
+                         r"2 of 2 runs failed \(100%\) .* no flaky test.*"
+                         "refused db.invalid, localhost:5432")
+        self.assertRegex(flat(self.ordain("test --runs 2 -j 1 -- unshare -U true", 1)),
+                         "no flaky test.*refused.* unshare")
+
+    def test_only_the_exit_status_decides(self):
+        self.ordain("test --runs 2 -j 1 -- sh -c 'date +%N; echo FAIL; date +%N >out'")
+        self.write("abort", "#!/usr/bin/python3 -IS\nimport os\nos.abort()\n")
+        self.ordain("test -- sh -c './abort; true'")
+        self.ordain("test -- sh -c 'sleep 9999 & true'")
+        self.assertIn("killed by SIGKILL", self.ordain("test -- sh -c 'kill -9 $$'", 1))
+
+    def test_a_command_must_exit_within_the_time_limit(self):
+        self.ordain("test -- sleep 890")
+        self.ordain("test --time-limit 1000 -- sleep 990")
+        report = self.ordain("test --time-limit 5 -- sh -c 'printf waiting; exec sleep 6'", 1)
+        self.assertRegex(flat(report), "had not exited after 5s .*--time-limit.* waiting")
+
+    def test_the_report_has_the_end_of_the_output_and_an_earlier_panic(self):
+        report = self.ordain("test -- sh -c 'echo panic: late; seq 100; false'", 1)
+        lines = "".join(f"  {number}\n" for number in range(76, 101))
+        self.assertIn(f"ends with:\n  panic: late\n  ...\n{lines}\n", report)
+
+    def test_stalls_are_the_only_faults_and_need_a_flag(self):
+        def faults():
+            scenario = json.loads((self.folder / "store/latest/scenario.json").read_text())
+            return [sorted(set(rule) - {"at", "share_of_runs"}) for rule in scenario["faults"]]
+        report = self.ordain("test --runs 3 -j 1 --time-limit 60 -- ./flaky 0")
+        self.assertEqual(faults(), [])
+        self.assertEqual(row(report, "next"),
+                         "ordain test --runs 3 --faults stall --time-limit 60 -- ./flaky 0")
+        self.assertNotIn("--faults stall", self.ordain(row(report, "next")))
+        self.assertEqual(faults(), [["stall"]])
+        self.ordain("test --faults auto -- true")
+        self.assertEqual(faults(), [["stall"]])
+
+    def test_the_seed_schedules_a_command_that_never_sleeps(self):
+        line = "sh -c 'echo a & echo b & echo c; wait'"
+        orders = {tuple(self.output(f"test --seed {seed} -- {line}")) for seed in range(1, 9)}
+        self.assertGreater(len(orders), 1)
+
+    def test_a_stall_exposes_a_race(self):
+        self.write("race", "#!/bin/sh\n(echo 1 >done) &\nsleep 0.01\n[ -s done ]\n")
+        self.ordain("test --runs 5 -j 1 -- ./race")
+        report = self.ordain("test --runs 200 --until-failure -j 1 --faults stall -- ./race", 1)
+        self.assertRegex(row(report, "stalls"), "stalls for")
+        self.ordain(row(report, "reproduce"))
+
+    def test_an_edit_does_not_look_like_a_fix(self):
+        report = self.ordain("test --runs 99 --until-failure -j 1 --time-limit 9 -- ./flaky 9", 1)
+        self.write("flaky", FLAKY.replace("exit 3", "true"))
+        for flag, status in ("", 1), ("--lenient", 1), ("--expect-pass", 0):
+            replay = self.ordain(row(report, "reproduce").replace(" -- ", f" {flag} -- "), status)
+            self.assertIn("schedule may have changed", flat(replay))
+            self.assertNotIn("accepts", replay)
+        self.write("flaky", FLAKY)
+        self.assertIn("--time-limit 9s", row(replay, "search"))
+        self.ordain(row(replay, "search").replace(" -- ", " -j 1 -- "), 1)
+
+    def test_an_edited_job_with_a_result_gets_a_search_too(self):
+        self.write("Procfile", "job: sleep 2; cat out\nw: ./worker\n")
+        self.write("cluster.json", json.dumps({"procfile": "Procfile", "output": ["-"]}))
+        worker = "#!/bin/sh\nsleep 1.5; echo 1 >out; exec sleep 99\n"
+        self.write("worker", worker)
+        pause = shlex.quote('/faults=[{"at": "1200ms", "pause": "w", "for": "9s"}]')
+        report = self.ordain(f"test --cluster . --no-shrink --set {pause}", 1)
+        repro = row(report, "reproduce").split()[-1]
+        shutil.copy(self.folder / repro, self.home / "copy.json")
+        for path in repro, shlex.quote(f"{self.home}/copy.json"):
+            self.write("Procfile", "job: sleep 12; cat out\nw: ./worker\n")
+            replay = self.ordain(f"replay --cluster . {path}", 1)
+            self.assertIn("schedule may have changed", flat(replay))
+            search = row(replay, "search") + " --runs 2 -j 1 --no-shrink --out ../../found"
+            self.ordain(search)
+            self.write("Procfile", "job: sleep 2; cat out\nw: ./worker\n")
+            self.ordain(search, 1)
+
+
+class Surroundings(Project):
+    def test_the_words_reach_the_command_unchanged(self):
+        words = ["--bin", "--seed", "-h", "--", "", "a b", "[a,b]", "$PORT", "{{dir}}", "*", "++"]
+        line = "test -- printf '<%s>\\n' " + shlex.join(words)
+        self.assertEqual(self.output(line), [f"<{word}>" for word in words])
+
+    def test_variables_are_passed_only_on_request(self):
+        show = "sh -c 'echo $A.$B.$OWN'"
+        self.assertEqual(self.output(f"test -- {show}"), [".."])
+        self.assertEqual(self.output(f"test --env OWN --env B=2 -- A=1 {show}"), ["1.2.mine"])
+
+    def test_the_command_sees_its_parents_and_changes_only_copies(self):
+        self.write("../data", "old\n")
+        self.write("../logs/deep/file", "")
+        script = ("sh -c 'pwd; cat ../data; echo new >../data; cat ../data; rm -r flaky ../logs; "
+                  "mkdir ../../new; ls ..; ls; [ $(nproc) -gt 1 ]'")
+        lines = ["old", "new", "data", "raft"]
+        self.assertEqual(self.output(f"test -- {script}"), [f"/ordain-node{self.folder}", *lines])
+        (self.home / "lab/.git").mkdir()
+        self.assertEqual(self.output(f"test -- {script}"), ["/ordain-node/lab/src/raft", *lines])
+        self.assertEqual((self.folder / "../data").read_text(), "old\n")
+        self.assertTrue((self.folder / "flaky").exists())
+        self.assertTrue((self.folder / "../logs/deep/file").exists())
+        self.assertFalse((self.home / "lab/new").exists())
+
+    def test_the_command_never_sees_the_results(self):
+        for flag in "", "--no-store":
+            report = self.ordain(f"test --runs 2 -j 1 {flag} -- sh -c 'ls -R; false'", 1)
+            self.assertIn("output:\n  .:\n  flaky\n\n", report)
+            self.ordain(row(report, "reproduce"))
+
+    def test_a_replay_exports_the_files_of_a_failure(self):
+        report = self.ordain("test -- sh -c 'echo 7 >result; false'", 1)
+        self.ordain(row(report, "reproduce").replace(" -- ", " --output ../../out -- "))
+        self.assertEqual([path.read_text() for path in self.home.rglob("out/**/result")], ["7\n"])
+
+    def test_a_procfile_may_build_its_command(self):
+        self.write("Procfile", "build: cp flaky built\njob: ./built 0 && ls ../raft/built\n")
+        self.ordain("test --cluster .")
+        self.assertFalse((self.folder / "built").exists())
+
+    def test_bad_input(self):
+        for line, text in (
+                ("test --", "a command is required"),
+                ("test -- A=1", "names no program"),
+                ("test -- no-such-program", '"no-such-program" was not found'),
+                ("test -- 'sleep 1'", "remove the quotes"),
+                ("test -- ./missing", "./missing"),
+                ("test --faults crash -- true", "stall, auto or none"),
+                ("test -w echo -- true", "--workload: this flag does not apply to a lone command"),
+                ("test --env UNSET -- true", "has no value"),
+                ("test --cluster . --env A=1", "excludes"),
+                ("run raft --env A=1", "--env requires")):
+            self.assertIn(text, flat(self.ordain(line, 2)))
+
+
+class GoTests(Project):
+    def setUp(self):
+        super().setUp()
+        self.write("../go.mod", "module lab\n\ngo 1.19\n")
+        self.write("raft_test.go", GO_TESTS)
+
+    def test_the_flags_of_go_test(self):
+        lines = self.output("test -- go test -run Election -v -count=2 . -size 3 -args x")
+        self.assertEqual(sum("size 3 [x]" in line for line in lines), 2)
+        self.assertNotIn("=== RUN   TestSlow", lines)
+        self.ordain("test -- go test --run=Election/late")
+        self.assertIn("timed out after 10m0s", self.ordain("test -- go test", 1))
+        self.assertIn("timed out after 3s", self.ordain("test -- go test -timeout 3s", 1))
+        self.assertEqual(sorted(path.name for path in self.folder.iterdir()),
+                         ["flaky", "raft_test.go", "store"])
+
+    def test_each_package_runs_in_its_folder(self):
+        self.write("../kv/kv_test.go", 'package kv\nimport "testing"\n'
+                   'func TestElectionOfKv(t *testing.T) { t.Fatal("no leader") }\n')
+        self.folder = self.folder.parent
+        self.ordain("test -- go test -run Election lab/raft")
+        self.ordain("test -- go test ./... -run Election$")
+        self.assertRegex(self.ordain("test -- go test ./... -run Election", 1),
+                         r"no leader\n  FAIL\n  FAIL kv\n")
+
+    def test_bad_input(self):
+        for words, text in (("-run TestElecton", 'selects no test; did you mean "TestElection"'),
+                            ("-run Election/early", "selects no test"),
+                            ("-run '('", "selects no test"),
+                            ("-run", "-run has no value"),
+                            ("-json", "-json cannot work")):
+            self.assertIn(text, flat(self.ordain(f"test -- go test {words}", 2)))
+        self.write("raft_test.go", GO_TESTS.replace("time.Hour", "hour"))
+        self.assertIn("undefined: hour", self.ordain("test -- go test", 2))
+        (self.folder / "raft_test.go").unlink()
+        self.write("raft.go", "package raft\n")
+        self.assertIn("finds no test", self.ordain("test -- go test", 2))
+
+
+if __name__ == "__main__":
+    unittest.main()
