@@ -32,6 +32,12 @@ static void tick(long count) {
   }
 }
 
+// Polls with very short sleeps, as the workers of a runtime do.
+static void* poll_forever(void* unused) {
+  for (;;) usleep(3);
+  return unused;
+}
+
 static void spin_forever(void) {
   for (;;) {
   }
@@ -43,7 +49,9 @@ int main(int argc, char** argv) {
   if (strcmp(mode, "no_timer") != 0 && strcmp(mode, "spins") != 0) alarm(600);
   if (strcmp(mode, "spins") == 0) spin_forever();
   if (strcmp(mode, "ticks") == 0) tick(count);
-  if (strcmp(mode, "rests") == 0) make_calls(count), usleep(1000);
+  pthread_t poller;
+  if (strcmp(mode, "polls") == 0) pthread_create(&poller, 0, poll_forever, 0);
+  if (strcmp(mode, "rests") == 0 || strcmp(mode, "polls") == 0) make_calls(count), usleep(1000);
   if (strcmp(mode, "ticks") != 0) make_calls(count);
   printf("took %ld\n", milliseconds() - start);
 }

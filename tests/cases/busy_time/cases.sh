@@ -27,6 +27,13 @@ case_price_of_calls() { # cpu=30
   [[ $(grep -c 'ordain: the command stays busy' store/latest/node-logs/job.log) == 1 ]]
 }
 
+# A program does not rest while one of its threads polls.
+case_polling_is_no_rest() { # cpu=30
+  prepare
+  takes 1000 5000 polls 18000
+  grep -q 'ordain: the command stays busy' store/latest/node-logs/job.log
+}
+
 # Only the busy thread pays, so the sleeps of another thread are as long as without it.
 case_other_threads_stay_on_time() { # cpu=30
   prepare

@@ -34,8 +34,7 @@ void note_charge(Machine& machine, int64_t time) {
   const int64_t before = std::exchange(machine.busy.charged, machine.busy.charged + time);
   if (before >= kSecond || machine.busy.charged < kSecond) return;
   machine.streams.add_log(
-      "ordain: the command stays busy, so its work now takes virtual time; if it is in no endless "
-      "loop, raise the limit busy_seconds\n");
+      "ordain: the command stays busy, so its work takes time (see busy_seconds)\n");
 }
 
 void add_busy_count(Machine& machine, Thread& thread, int64_t count) {
@@ -43,7 +42,14 @@ void add_busy_count(Machine& machine, Thread& thread, int64_t count) {
   thread.busy.count += count;
 }
 
-bool waits_of_own_accord(const Thread& thread) { return thread.wait.what != Wait::For::turn; }
+bool waits_in_call(const Thread& thread) { return thread.wait.what != Wait::For::turn; }
+
+// Go's workers poll while they pass work on, and its collector then waits for them. Its monitor
+// polls even in an idle program.
+bool is_resting(const Thread& thread) {
+  return thread.gone ||
+         (waits_in_call(thread) && (!thread.wait.is_polling || thread.wait.monitor_nap));
+}
 
 // Without one, time cannot end a loop of calls, and the limit on calls reports it sooner.
 bool has_pending_timer(const Machine& machine) {
@@ -55,7 +61,7 @@ bool has_pending_timer(const Machine& machine) {
   }
   return std::any_of(machine.threads.begin(), machine.threads.end(), [](const auto& entry) {
     const Thread& thread = entry.second;
-    return !thread.gone && waits_of_own_accord(thread) && thread.wait.deadline.at != kNever;
+    return !thread.gone && waits_in_call(thread) && thread.wait.deadline.at != kNever;
   });
 }
 
@@ -63,9 +69,7 @@ bool has_pending_timer(const Machine& machine) {
 
 void begin_busy_turn(const Machine& machine, Thread& thread) {
   const int64_t now = machine.clock.now, parked = now - std::exchange(thread.busy.ran_at, now);
-  if (waits_of_own_accord(thread) &&
-      (thread.wait.deadline.at <= now || parked >= kShortestRestOfThread))
-    thread.busy = {.ran_at = now};
+  if (waits_in_call(thread) && parked >= kShortestRestOfThread) thread.busy = {.ran_at = now};
 }
 
 bool nap_for_busy_call(Machine& machine, Thread& thread) {
@@ -99,14 +103,12 @@ bool pays_for_work(const Machine& machine, const Thread& thread) {
 }
 
 bool has_interrupted_busy_nap(const Machine& machine, const Thread& thread) {
-  return pays_for_work(machine, thread) && !waits_of_own_accord(thread) &&
-         !thread.wait.is_stalled && has_deliverable_signal(thread);
+  return pays_for_work(machine, thread) && !waits_in_call(thread) && !thread.wait.is_stalled &&
+         has_deliverable_signal(thread);
 }
 
 void end_busy_step(Machine& machine) {
-  const auto rests = [](const auto& entry) {
-    return entry.second.gone || waits_of_own_accord(entry.second);
-  };
+  const auto rests = [](const auto& entry) { return is_resting(entry.second); };
   if (machine.busy.count > 0 && std::all_of(machine.threads.begin(), machine.threads.end(), rests))
     machine.busy.count = 0;
 }

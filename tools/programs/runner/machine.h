@@ -93,6 +93,7 @@ struct Wait {
   uint64_t breakpoint = 0;        // the address at which it is stalled, if any
   bool has_exhausted_clock = false;
   std::optional<MonitorNap> monitor_nap{};
+  bool is_polling = false;      // the runner has made a nap of a very short sleep or an empty poll
   uint64_t monitor_rounds = 0;  // that have begun during this wait; see go_monitor.h
 };
 

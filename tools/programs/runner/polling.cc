@@ -314,6 +314,7 @@ Outcome poll_when_ready(Call& call) {
     const std::optional<Deadline> nap = count_idle_call(call.machine, call.thread);
     if (!nap) return answer_nothing_ready(call);
     wait.deadline = *nap;
+    wait.is_polling = true;
   } else {
     call.thread.idle_calls = 0;
     call.thread.first_spin.reset();

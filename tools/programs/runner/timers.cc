@@ -279,7 +279,8 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
     if (later) {
       return call.park({.what = Wait::For::time,
                         .deadline = *later,
-                        .monitor_nap = begin_monitor_nap(call, time, *later)});
+                        .monitor_nap = begin_monitor_nap(call, time, *later),
+                        .is_polling = true});
     }
   }
   call.thread.idle_calls = 0;
