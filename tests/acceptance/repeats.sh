@@ -10,3 +10,4 @@ line 'a stale etcd read found, verified and shrunk, over a passing run' ratio et
 full_line 'each further run of ZooKeeper, over a cold run' ratio zookeeper
 line 'each further run of PostgreSQL, over a cold run' ratio postgres
 full_line 'the memory of 200 runs, over that of 20' ratio memory
+full_line 'the memory of 500 runs of a lone command, over that of 100' ratio command

@@ -2,6 +2,7 @@
 """headline.py BUILD [FIGURE...]: measures and prints the table of tools/docs/results.md."""
 import json
 import random
+import resource
 import statistics
 import subprocess
 import sys
@@ -108,6 +109,32 @@ def broadcast(language, nodes, rate):
                     + harness.example(language.lower(), "broadcast"))
 
 
+def native_cost(program):
+    """Returns the CPU time and the elapsed time. The test may fail, since it is flaky."""
+    before, start = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
+    subprocess.run([program], stdout=subprocess.DEVNULL, check=False)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return (after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
+            time.monotonic() - start)
+
+
+def command():
+    runs = 100
+
+    def simulated_cost(program):
+        start = time.monotonic()
+        cost = work.test(f"--runs {runs}", ["--", program])
+        return cost.seconds / runs, (time.monotonic() - start) / runs
+
+    def text(measure, program):
+        cpu, elapsed = map(statistics.median, zip(*[measure(program) for _ in range(ROUNDS)]))
+        return f"{seconds(cpu)}, and {seconds(elapsed)} elapsed"
+
+    with work.flaky_test() as program:
+        return (f"Run [the flaky Go test](../examples/flaky), in a campaign of {runs} with one job",
+                text(simulated_cost, program), f"natively {text(native_cost, program)}")
+
+
 def pair(task, costs, baseline):
     return task, seconds(costs[0]), f"{seconds(costs[1])} {baseline}"
 
@@ -130,7 +157,7 @@ FIGURES = {
     "restarts": lambda: pair("Test 3 Python nodes for 20 runs with kills", work.restarts(),
                              "with pauses"),
     "etcd": lambda: one_test("Test the etcd example once, with its faults", work.example("etcd")),
-    "grading": grading,
+    "command": command, "grading": grading,
 }
 
 

@@ -4,6 +4,7 @@
 CPU time and memory are those of all processes, including orphans.
 """
 import argparse
+import contextlib
 import ctypes
 import json
 import os
@@ -51,7 +52,9 @@ def adopt_orphans():
 
 
 def measure(arguments, status=0, samples_memory=False):
-    command = [options.program, *arguments, "--format=json", "--quiet"]
+    end_of_flags = arguments.index("--") if "--" in arguments else len(arguments)
+    command = [options.program, *arguments[:end_of_flags], "--format=json", "--quiet",
+               *arguments[end_of_flags:]]
     seconds = peak = 0
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as output:
         ordain = subprocess.Popen(command, cwd=folder, stdout=output)
@@ -87,6 +90,22 @@ def memory():
     return [test(f"{flags} {runs}", COUNTER, samples_memory=True).megabytes for runs in (200, 20)]
 
 
+@contextlib.contextmanager
+def flaky_test():
+    """Compiles the bundled flaky test, and yields the path of its program."""
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(["go", "test", "-c", "-o", f"{folder}/flaky.test"],
+                       cwd=ROOT / "tools/examples/flaky", check=True)
+        yield f"{folder}/flaky.test"
+
+
+def command_memory():
+    """The command ignores the test's result, so that both campaigns pass."""
+    with flaky_test() as program:
+        return [test(f"--runs {runs}", ["--", "sh", "-c", f"{program}; true"],
+                     samples_memory=True).megabytes for runs in (500, 100)]
+
+
 def etcd():
     stale = example("etcd", "reads=serializable")
     flags = "--time-limit 6 --nemesis partition --nemesis-interval 2"
@@ -114,6 +133,7 @@ RATIOS = {
     "zookeeper": (lambda: further_run("zookeeper"), "CPU s", 0.5),
     "postgres": (lambda: further_run("postgres"), "CPU s", 0.5),
     "memory": (memory, "MiB", 1.5),
+    "command": (command_memory, "MiB", 1.2),
 }
 
 
