@@ -36,8 +36,7 @@ std::string typed_test_command(const CLI::App& verb) {
 }  // namespace
 
 void add_test_verb(CLI::App& app, int& status) {
-  CLI::App* verb =
-      app.add_subcommand("test", "Test a Maelstrom node, a server or a flaky test command");
+  CLI::App* verb = app.add_subcommand("test", "Test a Maelstrom node, a server or a flaky test");
   verb->footer(kTestExamples);
   auto options = std::make_shared<TestOptions>();
   add_test_options(*verb, *options);
