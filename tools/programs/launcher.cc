@@ -228,7 +228,7 @@ class ProcessLauncher final : public ProgramLauncher {
     out.mounts = std::move(own.mounts);
     out.guests = std::move(own.guests);
     out.directory = std::move(own.directory);
-    out.has_several_processors = out.charges_busy_time = own.is_lone_command;
+    out.is_lone_command = own.is_lone_command;
     out.limits = own.limits;
     out.limits_place = std::move(own.limits_place);
     out.user_name = std::move(own.user_name);

@@ -51,7 +51,7 @@ int main(int argc, char** argv) {
   if (strcmp(mode, "ticks") == 0) tick(count);
   pthread_t poller;
   if (strcmp(mode, "polls") == 0) pthread_create(&poller, 0, poll_forever, 0);
-  if (strcmp(mode, "rests") == 0 || strcmp(mode, "polls") == 0) make_calls(count), usleep(1000);
+  if (strcmp(mode, "idles") == 0 || strcmp(mode, "polls") == 0) make_calls(count), usleep(1000);
   if (strcmp(mode, "ticks") != 0) make_calls(count);
   printf("took %ld\n", milliseconds() - start);
 }

@@ -16,25 +16,25 @@ takes() {
   ((took >= $1 && took <= $2)) || fail "${*:3} took $took ms, and not $1 to $2"
 }
 
-# The first calls without a rest are free. Each further one costs 60 microseconds, and 1/32 ns more
-# than the last, which makes 2,400 + 25 ms for 40,000. The last 5 ms may be unpaid.
-case_price_of_calls() { # cpu=30
+# The first calls without an idle moment are free. Each further one costs 60 microseconds, and 1/32 ns more
+# than the last, which makes 2,400 + 25 ms for 40,000. The last 5 ms may still be pending.
+case_cost_of_calls() { # cpu=30
   prepare
   takes 0 1 calls 15000
-  takes 1 2 rests 15000
+  takes 1 2 idles 15000
   takes 0 1 no_timer 20000
   takes 2420 2435 calls 56000
   [[ $(grep -c 'ordain: the command stays busy' store/latest/node-logs/job.log) == 1 ]]
 }
 
-# A program does not rest while one of its threads polls.
-case_polling_is_no_rest() { # cpu=30
+# A program is not idle while one of its threads polls.
+case_polling_is_not_idle() { # cpu=30
   prepare
   takes 1000 5000 polls 18000
   grep -q 'ordain: the command stays busy' store/latest/node-logs/job.log
 }
 
-# Only the busy thread pays, so the sleeps of another thread are as long as without it.
+# Only the busy thread is charged, so the sleeps of another thread are as long as without it.
 case_other_threads_stay_on_time() { # cpu=30
   prepare
   takes 2000 2500 ticks 200

@@ -13,20 +13,20 @@ namespace {
 constexpr int64_t kCountOfReading = 4;
 // The free count is used up well before the limit on CPU debt, and a user can raise both at once.
 constexpr int64_t kFreeCountPerSecondOfDebt = 8'000;
-constexpr int64_t kFreeCountOfThread = 400;  // after each of its own rests
-// The first price is about what a loop of requests computes for each count, so its CPU debt stops
+constexpr int64_t kFreeCountOfThread = 400;  // after each time that it was idle
+// The first cost is about what a loop of requests computes for each count, so its CPU debt stops
 // growing. A faster rise would make long but finite work outlast the test's timeout.
-constexpr int64_t kFirstPrice = 60'000, kCountsPerNanosecond = 32;
-constexpr int64_t kShortestBusyNap = 5 * kMillisecond;
+constexpr int64_t kFirstCost = 60'000, kCountsPerNanosecond = 32;
+constexpr int64_t kShortestBusyDelay = 5 * kMillisecond;
 // The scheduler delays a thread for up to 3 ms, and its partner then waits without being idle.
-constexpr int64_t kShortestRestOfThread = 4 * kMillisecond;
+constexpr int64_t kShortestIdleTime = 4 * kMillisecond;
 
 // Returns the virtual time that each count costs this thread.
-int64_t price_of_count(const Machine& machine, const Thread& thread) {
+int64_t cost_of_count(const Machine& machine, const Thread& thread) {
   const auto seconds = static_cast<int64_t>(machine.limits.cpu_debt / kSecond);
   const int64_t excess = machine.busy.count - seconds * kFreeCountPerSecondOfDebt;
   if (excess <= 0 || thread.busy.count <= kFreeCountOfThread) return 0;
-  return kFirstPrice + excess / kCountsPerNanosecond;
+  return kFirstCost + excess / kCountsPerNanosecond;
 }
 
 // The log explains a timeout that the same test would not have on Linux.
@@ -46,7 +46,7 @@ bool waits_in_call(const Thread& thread) { return thread.wait.what != Wait::For:
 
 // Go's workers poll while they pass work on, and its collector then waits for them. Its monitor
 // polls even in an idle program.
-bool is_resting(const Thread& thread) {
+bool is_idle_thread(const Thread& thread) {
   return thread.gone ||
          (waits_in_call(thread) && (!thread.wait.is_polling || thread.wait.monitor_nap));
 }
@@ -69,47 +69,48 @@ bool has_pending_timer(const Machine& machine) {
 
 void begin_busy_turn(const Machine& machine, Thread& thread) {
   const int64_t now = machine.clock.now, parked = now - std::exchange(thread.busy.ran_at, now);
-  if (waits_in_call(thread) && parked >= kShortestRestOfThread) thread.busy = {.ran_at = now};
+  if (waits_in_call(thread) && parked >= kShortestIdleTime) thread.busy = {.ran_at = now};
 }
 
-bool nap_for_busy_call(Machine& machine, Thread& thread) {
+bool delay_busy_call(Machine& machine, Thread& thread) {
   if (!machine.busy.is_charged || thread.tracee.registers().call() == processor::kClockExhausted)
     return false;
   add_busy_count(machine, thread, 1);
-  thread.busy.unpaid += price_of_count(machine, thread);
-  if (thread.busy.unpaid < kShortestBusyNap) return false;
-  const int64_t nap = std::exchange(thread.busy.unpaid, 0);
+  thread.busy.pending_cost += cost_of_count(machine, thread);
+  if (thread.busy.pending_cost < kShortestBusyDelay) return false;
+  const int64_t delay = std::exchange(thread.busy.pending_cost, 0);
   if (!has_pending_timer(machine)) return false;
-  note_charge(machine, nap);
-  charge_cpu_time(machine, thread, nap);
-  thread.wait.deadline = {machine.clock.now + nap};
+  note_charge(machine, delay);
+  charge_cpu_time(machine, thread, delay);
+  thread.wait.deadline = {machine.clock.now + delay};
   return true;
 }
 
 int64_t charge_clock_readings(Machine& machine, Thread& thread) {
   if (!machine.busy.is_charged) return 0;
   // Any other call has replaced a lagging clock by the current one.
-  const bool lags = thread.only_reads_clock && !pays_for_work(machine, thread);
+  const bool lags = thread.only_reads_clock && !is_charged_for_work(machine, thread);
   const int64_t span = vdso::kLead + (lags ? vdso::kLongestLag : 0);
   const int64_t count = span / vdso::kTick * kCountOfReading;
-  const int64_t time = count * price_of_count(machine, thread);
+  const int64_t time = count * cost_of_count(machine, thread);
   add_busy_count(machine, thread, count);
   note_charge(machine, time);
   return time;
 }
 
-bool pays_for_work(const Machine& machine, const Thread& thread) {
-  return price_of_count(machine, thread) > 0;
+bool is_charged_for_work(const Machine& machine, const Thread& thread) {
+  return cost_of_count(machine, thread) > 0;
 }
 
-bool has_interrupted_busy_nap(const Machine& machine, const Thread& thread) {
-  return pays_for_work(machine, thread) && !waits_in_call(thread) && !thread.wait.is_stalled &&
-         has_deliverable_signal(thread);
+bool has_interrupted_busy_delay(const Machine& machine, const Thread& thread) {
+  return is_charged_for_work(machine, thread) && !waits_in_call(thread) &&
+         !thread.wait.is_stalled && has_deliverable_signal(thread);
 }
 
 void end_busy_step(Machine& machine) {
-  const auto rests = [](const auto& entry) { return is_resting(entry.second); };
-  if (machine.busy.count > 0 && std::all_of(machine.threads.begin(), machine.threads.end(), rests))
+  const auto is_idle = [](const auto& entry) { return is_idle_thread(entry.second); };
+  if (machine.busy.count > 0 &&
+      std::all_of(machine.threads.begin(), machine.threads.end(), is_idle))
     machine.busy.count = 0;
 }
 

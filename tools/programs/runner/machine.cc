@@ -53,8 +53,8 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   may_stall = start.stalls;
   // With one processor, a runtime such as Go's runs nothing else while a thread is stalled.
-  if (may_stall || command.has_several_processors) processors = 4;
-  busy.is_charged = command.charges_busy_time;
+  if (may_stall || command.is_lone_command) processors = 4;
+  busy.is_charged = command.is_lone_command;
   pacing.sync_blocks = start.sync_blocks;
   pacing.has_crash_points = start.crash_points;
   disk.has_unwritten_pages = start.has_unwritten_pages;

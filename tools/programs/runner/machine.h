@@ -115,13 +115,13 @@ struct EndOfStreamLoop {
 
 // These two are explained in busy_time.h.
 struct BusyThread {
-  int64_t count = 0;  // since it last rested
-  int64_t unpaid = 0, ran_at = 0;
+  int64_t count = 0;  // since it was last idle
+  int64_t pending_cost = 0, ran_at = 0;
 };
 
 struct BusyMachine {
   bool is_charged = false;
-  int64_t count = 0;    // since all threads last rested
+  int64_t count = 0;    // since all threads were last idle
   int64_t charged = 0;  // virtual time, in all
 };
 

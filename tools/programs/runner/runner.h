@@ -45,9 +45,8 @@ struct Command {
   ProgramLimits limits{};
   std::string limits_place{};  // for advice: 'the role "db"'; empty: the scenario sets them
   std::vector<GuestCommand> guests{};
-  bool has_several_processors = false;  // as a program whose threads can stall always has
-  bool charges_busy_time = false;       // time passes while its threads keep each other busy
-  std::string directory = kHome;        // in which it starts; canonical, and as it sees it
+  bool is_lone_command = false;   // it sees several processors, and is charged for busy time
+  std::string directory = kHome;  // in which it starts; canonical, and as it sees it
 };
 
 // The program starts with the first step. Throws RunAborted if the runner fails.

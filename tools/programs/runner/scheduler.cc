@@ -101,7 +101,7 @@ bool Scheduler::is_ready(const Thread& thread) {
   if (machine_.process_of(thread).stopped) return false;
   if (wait.sync != 0) return wait.sync <= machine_.pacing.syncs_done;
   if (wait.woken || wait.has_ready_file || wait.deadline.at <= machine_.clock.now) return true;
-  if (has_interrupted_busy_nap(machine_, thread)) return true;
+  if (has_interrupted_busy_delay(machine_, thread)) return true;
   if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
       wait.what == Wait::For::ever) {
     return false;
@@ -185,7 +185,7 @@ bool Scheduler::run_to_next_call(Thread& thread) {
 }
 
 bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
-  if (nap_for_busy_call(machine_, thread) || nap_in_query_loop(machine_, thread)) return true;
+  if (delay_busy_call(machine_, thread) || nap_in_query_loop(machine_, thread)) return true;
   if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
   // A fault or the end of the run could cut the report short.
   if (machine_.process_of(thread).sanitizer_output.is_in_report()) return false;

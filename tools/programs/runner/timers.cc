@@ -201,7 +201,7 @@ void publish_clock(Machine& machine, const Thread& thread) {
   const MachineClock& clock = machine.clock;
   auto& published = machine.process_of(thread).published_clock;
   const int64_t lag =
-      published && thread.wait.has_exhausted_clock && !pays_for_work(machine, thread)
+      published && thread.wait.has_exhausted_clock && !is_charged_for_work(machine, thread)
           ? std::min(clock.monotonic() - published->first, vdso::kLongestLag)
           : 0;
   const std::pair current{clock.monotonic() - lag, clock.wall() - clock.monotonic()};
@@ -355,10 +355,10 @@ Outcome answer_resolution(Call& call) {
 Outcome wait_for_clock(Call& call) {
   call.answer(0);
   const int64_t now = call.machine.clock.now;
-  const int64_t price = charge_clock_readings(call.machine, call.thread);
+  const int64_t cost = charge_clock_readings(call.machine, call.thread);
   nap_for_clock(call);
   int64_t& end = call.thread.wait.deadline.at;
-  end = std::max(end, now + price);
+  end = std::max(end, now + cost);
   charge_cpu_time(call.machine, call.thread, end - now);
   return Outcome::suspend;
 }
