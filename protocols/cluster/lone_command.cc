@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
+#include "sim/program/busy_notice.h"
 #include "sim/program/stderr_tail.h"
 
 namespace ordain::cluster {
@@ -9,6 +10,7 @@ namespace ordain::cluster {
 void CommandOutput::take(const std::string& line) {
   constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300;
   if (line.empty()) return;
+  if (line.ends_with(hosting::kBusyNotice)) was_charged_for_busy_time_ = true;
   if (lines_.size() == kQuotedLines) lines_.pop_front();
   lines_.push_back(shortened(without_colours(line), kQuotedLineBytes));
   ++count_;
@@ -20,7 +22,13 @@ void CommandOutput::take(const std::string& line) {
 std::string CommandOutput::text() const {
   if (lines_.empty()) return "\nIt printed nothing.";
   const uint64_t omitted = count_ - lines_.size();
-  std::string out = omitted == 0 ? "\nIts output:" : "\nIts output ends with:";
+  std::string out;
+  if (was_charged_for_busy_time_) {
+    out =
+        " It stayed busy, so Ordain charged virtual time for its work. That alone can make a "
+        "correct test time out; to rule it out, raise busy_seconds.";
+  }
+  out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";
   if (!last_error_.empty() && last_error_number_ <= omitted)
     out += "\n  " + last_error_ + "\n  ...";
   for (const std::string& line : lines_) out += "\n  " + line;

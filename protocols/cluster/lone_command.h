@@ -31,6 +31,7 @@ class CommandOutput {
   // A stack trace of many threads pushes the error that it explains out of `lines_`.
   std::string last_error_;
   uint64_t last_error_number_ = 0;  // of its line, from 1
+  bool was_charged_for_busy_time_ = false;
 };
 
 }  // namespace ordain::cluster

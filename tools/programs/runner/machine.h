@@ -120,9 +120,8 @@ struct BusyThread {
 };
 
 struct BusyMachine {
-  bool is_charged = false;
-  int64_t count = 0;    // since all threads were last idle
-  int64_t charged = 0;  // virtual time, in all
+  bool is_charged = false, has_logged_charge = false;
+  int64_t count = 0;  // since all threads were last idle
 };
 
 struct Thread {
