@@ -21,15 +21,20 @@ runner::Mount mount_of_checkout(const std::string& seen, const std::string& real
   return {seen, real, is_shared, !is_shared};
 }
 
-// Returns the outermost repository above or at the folder, or else the top folder of its path.
+// Returns the outermost repository above or at the project, or else the outermost folder. Neither
+// is a folder whose other entries are unrelated and come and go.
 std::string top_of_project(const std::string& project) {
+  std::string outermost;
   for (size_t end = 0; end != std::string::npos;) {
     end = project.find('/', end + 1);
-    std::error_code ignored;
     std::string folder = project.substr(0, end);
-    if (std::filesystem::exists(folder + "/.git", ignored)) return folder;
+    if (is_listed(folder,
+                  {"/tmp", "/usr", "/var", "/var/tmp", "/run", "/data", "/dev", "/dev/shm"}))
+      continue;
+    if (std::error_code ignored; std::filesystem::exists(folder + "/.git", ignored)) return folder;
+    if (outermost.empty()) outermost = folder;
   }
-  return project.substr(0, project.find('/', 1));
+  return outermost.empty() ? project : outermost;
 }
 
 // A test may read ../testdata, or search its own path for a folder's name, so a lone command gets
@@ -42,11 +47,7 @@ void mount_with_parents(ClusterFile& file) {
   };
   file.mounts = {{seen_of(project), canonical_folder(file.folder), false, true}};
   file.folder = file.build_folder = seen_of(project);
-  if (top == project) return;
-  const bool is_shared = is_listed(top, {"/tmp", "/usr", "/var", "/run", "/data"});
-  file.mounts.push_back({seen_of(top), top, is_shared, true});
-  const std::string below = project.substr(0, project.find('/', top.size() + 1));
-  if (is_shared && below != project) file.mounts.push_back({seen_of(below), below, false, true});
+  if (top != project) file.mounts.push_back({seen_of(top), top, false, true});
 }
 
 // A package's name is public, so a value that is part of one is no secret.

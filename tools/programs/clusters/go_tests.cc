@@ -15,7 +15,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// In the build's folder. Its file "folders" lists the build's own folder, and then each package's.
+// In the build's folder. Its file "folders" lists the folder in which Go has run, and then that of
+// each package, after "+" if it has test files, and otherwise after "-".
 constexpr const char* kGoTestFolder = ".ordain-go-test";
 
 enum class GoFlagUse : uint8_t { list_and_build, build, binary, refused };
@@ -48,6 +49,14 @@ std::optional<GoFlag> find_go_flag(const std::string& name) {
     if (row.names.find(' ' + name + ' ') != std::string_view::npos) return row.flag;
   }
   return std::nullopt;
+}
+
+// The command's other variables may be secrets, which must stay out of the build's command line.
+bool is_variable_of_go_build(const std::string& name) {
+  return name.starts_with("CGO_") ||
+         is_listed(name, {"GO111MODULE", "GOAMD64", "GOARM64", "GOCACHE", "GOENV", "GOEXPERIMENT",
+                          "GOFIPS140", "GOFLAGS", "GOMODCACHE", "GONOPROXY", "GONOSUMDB", "GOPATH",
+                          "GOPRIVATE", "GOPROXY", "GOROOT", "GOSUMDB", "GOTOOLCHAIN", "GOWORK"});
 }
 
 const CommandTemplate& command_of_job(const ClusterFile& file) { return file.servers[0].command; }
@@ -102,7 +111,23 @@ std::optional<GoTest> GoTest::of(const ClusterFile& file) {
     if (!is_flag) out.packages_.push_back(words[at]);
     at = is_flag ? out.read_flag(words, at, file) : at + 1;
   }
+  if (!file.build_command.empty()) out.require_packages_in_copy(file);
   return out;
+}
+
+// The folders beside a build's copy are links (surroundings.h), which Go's "..." skips.
+void GoTest::require_packages_in_copy(const ClusterFile& file) const {
+  std::error_code ignored;
+  const bool is_module = fs::exists(fs::path(file.folder) / "go.mod", ignored);
+  for (const std::string& pattern : packages_) {
+    if (pattern != "all" && pattern.find("...") == std::string::npos) continue;
+    const bool goes_up = *fs::path(pattern).lexically_normal().begin() == "..";
+    if (!goes_up && (is_module || pattern.starts_with("./"))) continue;
+    refuse_go_test(file,
+                   "after a build line, Go cannot search " + to_json(shortened(pattern, 100)) +
+                       " for packages outside the Procfile's folder",
+                   "write ./..., or move the Procfile to the module's root");
+  }
 }
 
 // Returns the index of the next word.
@@ -127,6 +152,7 @@ size_t GoTest::read_flag(const Words& words, size_t at, const ClusterFile& file)
     if (at == words.size()) refuse_go_test(file, "the flag -" + name + " has no value", "add one");
     value = words[at++];
   }
+  if (name == "mod" && value == "mod") value = "readonly";  // Go must not edit the project's go.mod
   const std::string rest = name + (value ? '=' + *value : "");
   if (flag->use == GoFlagUse::list_and_build) list_flags_.push_back('-' + rest);
   if (flag->use != GoFlagUse::binary) build_flags_.push_back('-' + rest);
@@ -137,12 +163,14 @@ size_t GoTest::read_flag(const Words& words, size_t at, const ClusterFile& file)
   return at;
 }
 
-// The script has no test flags, so all patterns share one build.
+// The script has no test flags, so all patterns share one build. Go runs in the project itself,
+// where it finds the whole module, unless an earlier build line may have changed the copy. It also
+// compiles the packages without tests, as `go test` does.
 std::string GoTest::build_script(const ClusterFile& file) const {
   const Node job{file.servers.data(), 1};
   std::string out = "set -e\n";
   for (const auto& [name, value] : job.role->environment) {
-    if ((name.starts_with("GO") || name.starts_with("CGO_")) && !file.dot_env.contains(name))
+    if (is_variable_of_go_build(name) && !file.dot_env.contains(name))
       out += "export " + shell_quoted(name + '=' + expand(value, file, job)) + '\n';
   }
   Words files;  // a list of files stands for one package
@@ -151,12 +179,15 @@ std::string GoTest::build_script(const ClusterFile& file) const {
   }
   const std::string go = shell_quoted(
       go_.find('/') == std::string::npos ? go_ : (fs::path(file.folder) / go_).string());
-  return out + "out=$PWD/" + kGoTestFolder + " number=0\n" +
-         R"(mkdir -p "$out"; pwd >"$out/folders")" + '\n' + go +
-         " list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}'" +
+  out += std::string("out=$PWD/") + kGoTestFolder + " number=0\n";
+  if (file.build_command.empty()) out += "cd " + shell_quoted(file.folder) + '\n';
+  out += "flags=$(" + go + " env GOFLAGS)\n" +
+         R"(case $flags in *-mod=mod*) export GOFLAGS="$flags -mod=readonly"; esac)" + '\n';
+  return out + R"(mkdir -p "$out"; pwd >"$out/folders")" + '\n' + go +
+         " list -f '{{if or .TestGoFiles .XTestGoFiles}}+{{else}}-{{end}}{{.Dir}}'" +
          words_for_shell(list_flags_) + words_for_shell(packages_) + R"( >>"$out/folders")" + '\n' +
-         R"(tail -n +2 "$out/folders" | while IFS= read -r folder; do number=$((number + 1)))" +
-         '\n' + R"(cd "$folder"; )" + go + R"( test -c -o "$out/$number-${folder##*/}.test")" +
+         R"(tail -n +2 "$out/folders" | while IFS= read -r line; do number=$((number + 1)))" +
+         '\n' + R"(cd "${line#?}"; )" + go + R"( test -c -o "$out/$number-${line##*/}.test")" +
          words_for_shell(build_flags_) + words_for_shell(files) + "\ndone";
 }
 
@@ -173,12 +204,14 @@ std::vector<GoTest::Binary> GoTest::built_binaries(const ClusterFile& file) {
   std::string top;
   std::getline(folders, top);
   std::vector<Binary> out;
-  for (std::string line; std::getline(folders, line);) {
-    const fs::path folder = line, relative = folder.lexically_relative(top);
+  std::string line;
+  for (size_t number = 1; std::getline(folders, line); ++number) {
+    if (!line.starts_with('+')) continue;
+    const fs::path folder = line.substr(1), relative = folder.lexically_relative(top);
     std::error_code ignored;
     // A package of Go's own, or of a dependency, is not among the project's surroundings.
     const bool is_in_project = fs::is_directory(fs::path(file.project) / relative, ignored);
-    out.push_back({std::string("./") + kGoTestFolder + '/' + std::to_string(out.size() + 1) + '-' +
+    out.push_back({std::string("./") + kGoTestFolder + '/' + std::to_string(number) + '-' +
                        folder.filename().string() + ".test",
                    is_in_project ? relative : folder});
   }
@@ -205,43 +238,50 @@ void GoTest::set_command(ClusterFile& file, const std::vector<Binary>& binaries,
   file.servers[0].command = literal_templates(words, file);
 }
 
-// The binary answers inside the simulation, because its TestMain may have any effect. If it cannot
-// answer, the runs will show why.
-bool GoTest::selects_test(const Binary& binary, ClusterFile file, const JobRunner& run,
-                          Words& all_tests) const {
+// The binary answers inside the simulation, because its TestMain may have any effect. That may also
+// hide the list of tests, so only Go's own warning shows that there is none.
+bool GoTest::may_select_test(const Binary& binary, ClusterFile file, const JobRunner& run,
+                             Words& all_tests) const {
   const auto output_with = [&](Words flags) {
     flags.insert(flags.end(), arguments_.begin(), arguments_.end());
     set_command(file, {binary}, flags);
     return run(file);
   };
   const std::optional<std::string> listing = output_with({"-test.list=."});
-  if (!listing) return true;
+  if (!listing) return true;  // the runs will show why it fails
   const Words tests = names_of_go_tests(*listing);
   all_tests.insert(all_tests.end(), tests.begin(), tests.end());
-  if (tests.empty() || pattern_.empty()) return !tests.empty();
-  if (pattern_.find('/') == std::string::npos)
-    return !names_of_go_tests(output_with({"-test.list=" + pattern_}).value_or("")).empty();
+  if (pattern_.empty() && !tests.empty()) return true;
   // Subtests exist only while their parent runs.
+  if (!pattern_.empty() && pattern_.find('/') == std::string::npos) {
+    const std::optional<std::string> selected = output_with({"-test.list=" + pattern_});
+    if (!selected) return false;  // the pattern is no regular expression
+    if (!names_of_go_tests(*selected).empty()) return true;
+  }
+  // A test may start its own binary, which then prints a second result.
   const std::string output = output_with({}).value_or("");
-  return output.find("testing: warning: no tests to run\n") == std::string::npos;
+  return output.find("testing: warning: no tests to run\n") == std::string::npos ||
+         output.find("PASS\n") != output.rfind("PASS\n");
 }
 
 void GoTest::replace_command(ClusterFile& file, const JobRunner& run) const {
-  std::vector<Binary> binaries = built_binaries(file);
+  const std::vector<Binary> binaries = built_binaries(file);
   Words all_tests;
-  std::erase_if(binaries, [&](const Binary& binary) {
-    return needs_tests_ && !selects_test(binary, file, run, all_tests);
-  });
-  if (!binaries.empty()) return set_command(file, binaries, arguments_);
-  if (all_tests.empty()) {
+  for (const Binary& binary : binaries) {
+    if (!needs_tests_ || may_select_test(binary, file, run, all_tests))
+      return set_command(file, binaries, arguments_);
+  }
+  if (binaries.empty() || pattern_.empty()) {
     refuse_go_test(
         file, "Go finds no test in " + (packages_.empty() ? "this folder" : join(packages_, " ")),
         "run the command in a package's folder, or name the packages, such as ./...");
   }
-  const std::string likely = did_you_mean(pattern_, all_tests);
-  refuse_go_test(
-      file, "the pattern " + to_json(shortened(pattern_, 100)) + " of -run selects no test",
-      likely.empty() ? "the tests are " + shortened(join(all_tests, ", "), 400) : likely);
+  std::string advice = did_you_mean(pattern_, all_tests);
+  if (advice.empty() && !all_tests.empty())
+    advice = "the tests are " + shortened(join(all_tests, ", "), 400);
+  refuse_go_test(file,
+                 "the pattern " + to_json(shortened(pattern_, 100)) + " of -run selects no test",
+                 advice);
 }
 
 }  // namespace ordain::clusters

@@ -21,8 +21,8 @@ class GoTest {
 
   // Appends the compilation to the file's build. Throws InputError if Go is missing.
   void add_build(ClusterFile& file) const;
-  // After the build, makes the job run the packages that have a selected test. Throws InputError
-  // if there are none.
+  // After the build, makes the job run the test binaries. Throws InputError if it is certain
+  // that they would run no test.
   void replace_command(ClusterFile& file, const JobRunner& run) const;
 
  private:
@@ -32,12 +32,13 @@ class GoTest {
   };
 
   size_t read_flag(const Words& words, size_t at, const ClusterFile& file);
+  void require_packages_in_copy(const ClusterFile& file) const;
   std::string build_script(const ClusterFile& file) const;
   static std::vector<Binary> built_binaries(const ClusterFile& file);
   static void set_command(ClusterFile& file, const std::vector<Binary>& binaries,
                           const Words& arguments);
-  bool selects_test(const Binary& binary, ClusterFile file, const JobRunner& run,
-                    Words& all_tests) const;
+  bool may_select_test(const Binary& binary, ClusterFile file, const JobRunner& run,
+                       Words& all_tests) const;
 
   std::string go_;
   Words packages_, build_flags_;
