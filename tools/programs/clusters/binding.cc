@@ -186,6 +186,7 @@ void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& co
   if (!file.has_procfile_rules || file.mounts.empty()) return;
   command.directory =
       (fs::path(file.folder) / file.start_folder / "").lexically_normal().parent_path();
+  command.configuration = file.project + '\n';  // a test may open the paths of its own sources
   const char* home = std::getenv("HOME");
   if (std::error_code ignored;
       home != nullptr && fs::exists(fs::path(home) / ".local/lib", ignored))
@@ -377,8 +378,8 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
 programs::BoundCluster bind_cluster(const std::string& path,
                                     const std::vector<std::string>& variables,
                                     const SavedProgram& saved) {
-  return bind_file(std::make_shared<ClusterFile>(read_cluster_file(path, variables)), variables,
-                   saved);
+  return bind_file(std::make_shared<ClusterFile>(read_cluster_file(path, variables, saved.rules)),
+                   variables, saved);
 }
 
 programs::BoundCluster bind_command(const std::vector<std::string>& words,

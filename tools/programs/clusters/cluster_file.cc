@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/hash.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/import/edn.h"
 #include "sim/check/model/model.h"
@@ -17,6 +18,7 @@
 #include "sim/scenario/scenario.h"
 #include "tools/files/procfile_name.h"
 #include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/clusters/codecs.h"
 #include "tools/programs/clusters/log_patterns.h"
 #include "tools/programs/clusters/maintenance_reader.h"
@@ -24,6 +26,14 @@
 #include "tools/programs/clusters/procfile.h"
 #include "tools/programs/clusters/role_reader.h"
 #include "tools/programs/nemesis.h"
+
+namespace ordain::quirk {
+
+// A job without other servers and without "output" is a batch job, and no lone command.
+// NOLINTNEXTLINE(readability-identifier-naming): spelled like the rows of sim/base/quirks.h
+inline constexpr Quirk lone_job_is_batch_job = ended_by("0.13");
+
+}  // namespace ordain::quirk
 
 namespace ordain::clusters {
 namespace {
@@ -147,6 +157,7 @@ class FileReader {
     set_recovery_deadline(top.recovery_deadline);
     read_variables(top.variables);
     read_lists(top);
+    if (out_.is_lone_command()) keep_only_stalls();
     if (const std::string why = obstacle_to_shared_machine(out_);
         out_.shares_machine == true && !why.empty())
       reading_.problem(root, "the lines cannot share a machine, because " + why, "",
@@ -209,6 +220,18 @@ class FileReader {
     if (out_.has_procfile_rules) out_.project = out_.folder;
   }
 
+  // Earlier releases accepted other faults in the file of such a job.
+  void keep_only_stalls() {
+    std::erase_if(out_.defaults.nemesis, [&](const std::string& word) {
+      if (is_listed(word, {"stall", "auto", "none"})) return false;
+      if (!out_.is_of_engine_0_11) {
+        report_warning(out_.path + ": the fault " + to_json(shortened(word, 60)) +
+                       " is ignored, because stalls are the only faults of a lone command");
+      }
+      return true;
+    });
+  }
+
   void read_job(const At& root, const TopFields& top) {
     if (!has_job_) {
       if (top.output.empty() && root.value.find("ordered") == nullptr &&
@@ -226,7 +249,8 @@ class FileReader {
     if (root.value.find("ordered") != nullptr) out_.is_job_output_ordered = top.ordered;
     if (root.value.find("shared_machine") != nullptr) out_.shares_machine = top.shared_machine;
     out_.clients.count = 0;
-    if (out_.servers.size() == 1 && top.output.empty()) return make_lone_command(root);
+    if (out_.servers.size() == 1 && top.output.empty() && out_.may_be_lone_command)
+      return make_lone_command(root);
     choose_job_faults(root);
     out_.defaults.job = programs::ClusterDefaults::Job::testable;
     if (root.value.find("recovery") == nullptr) out_.defaults.recovery = seconds(120);
@@ -364,6 +388,7 @@ std::shared_ptr<const ClusterFile> read_as_engine_0_11(const std::string& text, 
                                                        const ClusterFile& file) try {
   const auto out = std::make_shared<ClusterFile>(ClusterFile{file.path, file.folder});
   out->is_of_engine_0_11 = true;
+  out->may_be_lone_command = file.may_be_lone_command;
   const Value old_tree = tree_of_file(text, *out);
   if (write_value_inline(old_tree) == write_value_inline(tree)) return nullptr;
   FileReader(*out).read(At{old_tree});
@@ -390,14 +415,15 @@ std::string obstacle_to_shared_machine(const ClusterFile& file) {
   return "";
 }
 
-ClusterFile read_cluster_file(const std::string& path,
-                              const std::vector<std::string>& assignments) {
+ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments,
+                              EngineRules rules) {
   namespace fs = std::filesystem;
   std::error_code ignored;
   if (fs::is_directory(path, ignored)) {
     for (const char* name : {"cluster.json", "Procfile"}) {
       const fs::path inside = fs::path(path) / name;
-      if (fs::exists(inside, ignored)) return read_cluster_file(inside.string(), assignments);
+      if (fs::exists(inside, ignored))
+        return read_cluster_file(inside.string(), assignments, rules);
     }
     throw InputError(
         path, Problem{"", "this folder has no cluster.json or Procfile", "",
@@ -407,6 +433,7 @@ ClusterFile read_cluster_file(const std::string& path,
   const fs::path folder = fs::weakly_canonical(
       is_stream(path) ? fs::current_path() : fs::absolute(path).parent_path(), ignored);
   ClusterFile out{path, folder.string()};
+  out.may_be_lone_command = !rules.has(quirk::lone_job_is_batch_job);
   if (folder.has_filename()) out.defaults.name = folder.filename().string();
   const Value tree = tree_of_file(text, out);
   if (tree.find("protocol") != nullptr) {
@@ -436,7 +463,7 @@ ClusterFile file_of_command(const std::vector<std::string>& words,
   if (folder.has_filename()) out.defaults.name = folder.filename().string();
   std::vector<std::string> all = variables;
   all.insert(all.end(), words.begin(), words.end());
-  const Value tree = translate_command(all, out);
+  const Value tree = translate_command(words, variables, out);
   FileReader(out).read(At{tree});
   out.hashes["the command or --env"] = hex64(hash_of(all));
   return out;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "protocols/cluster/layout.h"
+#include "sim/base/rule_versions.h"
 #include "sim/core/program_limits.h"
 #include "sim/scenario/value.h"
 #include "tools/programs/prepared_cluster.h"
@@ -127,7 +128,8 @@ struct ClusterFile {
     Place place{};  // of that name, which all values from the Procfile have
     Value tree{};   // with their places in the Procfile
   } procfile{};
-  bool is_typed_command = false;  // there is no file, but only the words after "--"
+  bool may_be_lone_command = true;  // see quirk::lone_job_is_batch_job
+  bool is_typed_command = false;    // there is no file, but only the words after "--"
   // Of a lone command: `folder` as it was before the build, and where it starts, relative to that.
   std::string project{}, start_folder{};
 
@@ -139,7 +141,8 @@ std::string obstacle_to_shared_machine(const ClusterFile& file);
 
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in
 // placeholders (placeholders.h) and missing programs.
-ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments);
+ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments,
+                              EngineRules rules = {});
 
 // Returns the Procfile in the working directory whose only line is `job: WORDS`. Each of
 // `variables` is NAME=VALUE, and so may the first words be. Throws InputError.

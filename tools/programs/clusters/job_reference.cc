@@ -163,6 +163,7 @@ std::string problem_of_idle_workers(const ClusterFile& file, const JobTrial& tri
            "work before the job starts; check the workers' commands and logs, and delay an early "
            "worker, as in `w1: sleep 2; ./worker`";
   }
+  // Only a saved run with quirk::lone_job_is_batch_job gets here.
   return "the job has no worker that faults could hit; give each worker a line of its own, such as "
          "`w1: ./worker`. To test a single program, " +
          cluster::advice_to_declare_output(trial.reference);

@@ -153,7 +153,9 @@ class ProcfileTranslator {
  public:
   ProcfileTranslator(std::string path, ClusterFile& file)
       : path_(std::move(path)),
-        variables_(read_dot_env(file.folder + "/.env", file)),
+        variables_(file.is_typed_command ? Value::object()
+                                         : read_dot_env(file.folder + "/.env", file)),
+        is_typed_command_(file.is_typed_command),
         is_of_engine_0_11_(file.is_of_engine_0_11) {
     if (const Value* port = variables_.find("PORT"))
       port_ = parse_u64(port->text).value_or(kFirstProcfilePort);
@@ -258,7 +260,7 @@ class ProcfileTranslator {
 
   Value invocation_of(ShellLine shell, Place place) {
     Value variables = variables_;
-    variables.set("PORT", Value::string(std::to_string(port_)));
+    if (!is_typed_command_) variables.set("PORT", Value::string(std::to_string(port_)));
     // The shell would otherwise only shorten the path of the node's folder.
     const bool goes_up =
         shell.script.starts_with("cd ") &&
@@ -274,7 +276,7 @@ class ProcfileTranslator {
 
   std::string path_;
   Value variables_;
-  bool is_of_engine_0_11_;
+  bool is_typed_command_, is_of_engine_0_11_;
   uint64_t port_ = kFirstProcfilePort;
   Value tree_ = Value::object()
                     .with("procfile", Value::boolean(true))
@@ -292,8 +294,13 @@ Value translate_procfile(const std::string& text, ClusterFile& file) {
   return ProcfileTranslator(file.path, file).translate(text, nullptr);
 }
 
-Value translate_command(const std::vector<std::string>& words, ClusterFile& file) {
+Value translate_command(const std::vector<std::string>& words,
+                        const std::vector<std::string>& variables, ClusterFile& file) {
   ShellLine line;
+  for (const std::string& variable : variables) {
+    const auto [name, value] = NameAndValue(variable);
+    line.variables.emplace_back(name, value.value_or(""));
+  }
   for (const std::string& word : words) {
     const size_t name = size_of_variable_name(word);
     if (line.words.empty() && name > 0 && word.compare(name, 1, "=") == 0) {

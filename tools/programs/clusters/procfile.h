@@ -12,8 +12,10 @@ namespace ordain::clusters {
 
 // `text` is that of `file`. The values have the places of their lines.
 Value translate_procfile(const std::string& text, ClusterFile& file);
-// Returns the tree of `job: WORDS`, without the work of a shell. The first words may be NAME=VALUE.
-Value translate_command(const std::vector<std::string>& words, ClusterFile& file);
+// Returns the tree of `job: WORDS`, without a shell, .env or PORT. Each of `variables` is
+// NAME=VALUE, and so may the first words be.
+Value translate_command(const std::vector<std::string>& words,
+                        const std::vector<std::string>& variables, ClusterFile& file);
 // Returns the tree with the Procfile that its key "procfile" names. The tree's own values win.
 Value with_named_procfile(Value tree, ClusterFile& file);
 
