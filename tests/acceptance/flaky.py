@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """flaky.py ORDAIN RUNS: finds each failing seed of the flaky example, and replays it ten times.
 
-The example's delays predict one failure in 200 runs. With 2,000 runs or more, the count must lie
-between a quarter of that and two and a half times as many.
+The example's delays predict one failure in 200 runs. The count must lie between a quarter of that
+and two and a half times as many. With fewer than 2,000 runs, the search goes on until the first
+failure, which must occur within 2,000.
 """
 import json
 import subprocess
@@ -12,6 +13,7 @@ from pathlib import Path
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "tools/examples/flaky"
 REPLAYS = 10
+ENOUGH_RUNS = 2000
 
 
 def main():
@@ -25,8 +27,9 @@ def main():
             return json.loads(done.stdout)
 
         subprocess.run(["go", "test", "-c", "-o", f"{folder}/flaky.test"], cwd=EXAMPLE, check=True)
-        while (first := failing[-1] + 1 if failing else 1) <= runs:
-            found = ordain("test", "--seeds", f"{first}..{runs}", "--until-failure", "--jobs", "1")
+        while not failing or failing[-1] < runs:
+            seeds = f"{failing[-1] + 1}..{runs}" if failing else f"1..{max(runs, ENOUGH_RUNS)}"
+            found = ordain("test", "--seeds", seeds, "--until-failure", "--jobs", "1")
             if not found["failures"]:
                 break
             failure = found["failures"][0]
@@ -35,8 +38,9 @@ def main():
             for _ in range(REPLAYS):
                 replay = ordain("replay", failure["repro"])
                 assert replay["recurs"] and replay["digest"] == saved, f"seed {failing[-1]} differs"
+    runs = max(runs, failing[-1] if failing else ENOUGH_RUNS)
     print(f"{len(failing)} of {runs} runs failed, and each replayed {REPLAYS} times:", *failing)
-    return 0 if runs < 2000 or runs / 800 <= len(failing) <= runs / 80 else 1
+    return 0 if runs / 800 <= len(failing) <= max(runs, ENOUGH_RUNS) / 80 else 1
 
 
 if __name__ == "__main__":
