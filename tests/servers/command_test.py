@@ -12,12 +12,22 @@ import unittest
 from pathlib import Path
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
+PATH = "/usr/bin:/bin"
+OLD_JOB = Path(__file__).resolve().parents[1] / "released/0.12/quirks/lone_job_is_batch_job"
 # Takes two seconds, prints a random byte, and fails if that is below its argument.
 FLAKY = """#!/bin/sh
 sleep 2
 byte=$(($(od -An -N1 -tu1 /dev/urandom)))
 echo "the byte is $byte"
 [ $byte -ge "$1" ] || exit 3
+"""
+# Makes that many system calls while a timer is set, prints much, and fails.
+BUSY = """#!/usr/bin/python3 -IS
+import os, signal, sys
+signal.alarm(99)
+for _ in range(int(sys.argv[1])):
+    os.sched_getscheduler(0)
+sys.exit("line\\n" * 100)
 """
 GO_TESTS = """package raft
 
@@ -49,6 +59,7 @@ class Project(unittest.TestCase):
         self.home = Path(tempfile.mkdtemp(prefix="with space ")).resolve()
         self.addCleanup(shutil.rmtree, self.home)
         self.folder = self.home / "lab/src/raft"
+        self.errors = ""  # of the last command
         self.write("flaky", FLAKY)
 
     def write(self, name, text):
@@ -60,13 +71,14 @@ class Project(unittest.TestCase):
     def ordain(self, line, status=0):
         """Runs a command line, with or without its first word, and returns the report."""
         words = shlex.split(line.removeprefix("ordain "))
-        variables = {"PATH": "/usr/bin:/bin", "HOME": self.home, "COLUMNS": "80", "OWN": "mine",
+        variables = {"PATH": PATH, "HOME": self.home, "COLUMNS": "80", "OWN": "mine",
                      "GOCACHE": os.environ.get("GOCACHE", f"{Path.home()}/.cache/go-build")}
         done = subprocess.run([ORDAIN, *words], cwd=self.folder, env=variables, text=True,
                               check=False, capture_output=True)
         if "programs cannot run here" in done.stderr:
             self.skipTest("programs cannot run here")
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        self.errors = done.stderr
         return done.stderr if status == 2 else done.stdout
 
     def output(self, line):
@@ -145,6 +157,36 @@ class Verdicts(Project):
         self.ordain("test --faults auto -- true")
         self.assertEqual(faults(), [["stall"]])
 
+    def test_the_other_faults_of_a_file_are_dropped(self):
+        self.write("Procfile", "job: true\n")
+        self.write("cluster.json", '{"procfile": "Procfile", "nemesis": ["kill", "stall"]}')
+        self.ordain("test --cluster .")
+        self.assertEqual(flat(self.errors).count('the fault "kill" is ignored'), 1)
+        self.assertIn('"stall"', (self.folder / "store/latest/scenario.json").read_text())
+
+    def test_a_repro_of_0_12_keeps_the_schedule_of_a_batch_job(self):
+        shutil.copytree(OLD_JOB, self.folder, dirs_exist_ok=True)
+        self.assertIn("REPRODUCED", self.ordain("replay repro.json --cluster . --lenient"))
+        repro = (self.folder / "repro.json").read_text()
+        self.write("repro.json", repro.replace('"0.12"', '"0.13"'))
+        self.ordain("replay repro.json --cluster . --lenient", 1)
+
+    def test_the_report_says_that_busy_time_was_charged(self):
+        self.write("busy", BUSY)
+        self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
+        for calls, is_charged in (9000, True), (100, False):
+            self.write("Procfile", f"job: ./busy {calls}\n")
+            report = flat(self.ordain("test --cluster . -j 1", 1))
+            self.assertEqual("virtual time. It stayed busy" in report, is_charged, report)
+
+    def test_the_test_runner_of_node(self):
+        if not shutil.which("node", path=PATH):
+            self.skipTest("Node.js is missing")
+        self.write("wait.test.js", "require('node:test')('waits', async () => { await new Promise("
+                   "done => setTimeout(done, 60000)); if (process.env.FAIL) throw 'late'; });\n")
+        self.ordain("test -j 1 -- node --test")
+        self.assertIn("# fail 1", self.ordain("test -j 1 -- FAIL=1 node --test", 1))
+
     def test_the_seed_schedules_a_command_that_never_sleeps(self):
         line = "sh -c 'echo a & echo b & echo c; wait'"
         orders = {tuple(self.output(f"test --seed {seed} -- {line}")) for seed in range(1, 9)}
@@ -194,9 +236,20 @@ class Surroundings(Project):
         self.assertEqual(self.output(line), [f"<{word}>" for word in words])
 
     def test_variables_are_passed_only_on_request(self):
-        show = "sh -c 'echo $A.$B.$OWN'"
+        self.write(".env", "A=secret\n")
+        show = "sh -c 'echo $A.$B.$OWN$PORT'"
         self.assertEqual(self.output(f"test -- {show}"), [".."])
         self.assertEqual(self.output(f"test --env OWN --env B=2 -- A=1 {show}"), ["1.2.mine"])
+        self.assertEqual(self.output("test --env my.var=1 -- printenv my.var"), ["1"])
+        self.write("Procfile", f"job: {show}\n")
+        self.assertEqual(self.output("test --cluster ."), ["secret..5000"])
+
+    def test_the_command_sees_nothing_else_of_tmp(self):
+        self.folder = Path(tempfile.mkdtemp(dir="/tmp"))
+        self.addCleanup(shutil.rmtree, self.folder)
+        with tempfile.NamedTemporaryFile(dir="/tmp", suffix=".py") as other:
+            script = f"sh -c 'pwd; ls ..; ! ls ../{Path(other.name).name} 2>&-'"
+            self.assertEqual(self.output(f"test -- {script}"), [f"/ordain-node/{self.folder.name}"])
 
     def test_the_command_sees_its_parents_and_changes_only_copies(self):
         self.write("../data", "old\n")
@@ -204,7 +257,9 @@ class Surroundings(Project):
         script = ("sh -c 'pwd; cat ../data; echo new >../data; cat ../data; rm -r flaky ../logs; "
                   "mkdir ../../new; ls ..; ls; [ $(nproc) -gt 1 ]'")
         lines = ["old", "new", "data", "raft"]
-        self.assertEqual(self.output(f"test -- {script}"), [f"/ordain-node{self.folder}", *lines])
+        start, *rest = self.output(f"test -- {script}")
+        self.assertRegex(start, f"^/ordain-node/(.*/)?{self.home.name}/lab/src/raft$")
+        self.assertEqual(rest, lines)
         (self.home / "lab/.git").mkdir()
         self.assertEqual(self.output(f"test -- {script}"), ["/ordain-node/lab/src/raft", *lines])
         self.assertEqual((self.folder / "../data").read_text(), "old\n")
@@ -267,6 +322,49 @@ class GoTests(Project):
         self.ordain("test -- go test ./... -run Election$")
         self.assertRegex(self.ordain("test -- go test ./... -run Election", 1),
                          r"no leader\n  FAIL\n  FAIL kv\n")
+
+    def test_a_pattern_reaches_the_whole_module(self):
+        self.write("../kv/kv_test.go", 'package kv\nimport ("os"; "runtime"; "testing"; "lab")\n'
+                   'func TestKv(t *testing.T) { _, path, _, _ := runtime.Caller(0)\n'
+                   '_, err := os.Stat(path); t.Fatal(lab.Text, path, err) }\n')
+        self.write("../lab.go",
+                   'package lab\nimport _ "embed"\n//go:embed text\nvar Text string\n')
+        self.write("../text", "embedded")
+        for pattern in "../...", "lab/...":
+            self.assertIn(f"embedded {self.folder.parent}/kv/kv_test.go <nil>",
+                          self.ordain(f"test -- go test -run Kv {pattern}", 1))
+            self.write("Procfile", f"build: true\njob: go test {pattern}\n")
+            self.assertIn("move the Procfile", flat(self.ordain("test --cluster .", 2)))
+
+    def test_go_compiles_what_a_build_line_has_made(self):
+        self.write("Procfile", "build: sed -i s/Hour/Second/ raft_test.go\njob: go test ./...\n")
+        self.ordain("test --cluster .")
+
+    def test_the_build_neither_edits_the_module_nor_gets_other_variables(self):
+        self.write("../go.mod", "module lab\n")  # -mod=mod would add Go's version
+        self.write("../bin/go", '#!/bin/sh\n[ -z "$GOOGLE_KEY" ] && exec go "$@"\n')
+        for words in "GOOGLE_KEY=1 ../bin/go test -mod=mod", "GOFLAGS=-mod=mod go test":
+            self.ordain(f"test -- {words} -run Election")
+            self.assertEqual((self.folder / "../go.mod").read_text(), "module lab\n")
+
+    def test_a_package_may_hide_its_list_of_tests(self):
+        self.folder = self.folder.parent
+        for start in 'os.Stdout.WriteString("set up...")', "os.Stdout, _ = os.Create(os.DevNull)":
+            self.write("kv/kv_test.go", 'package kv\nimport ("os"; "testing")\n'
+                       f"func TestMain(m *testing.M) {{ {start}; os.Exit(m.Run()) }}\n"
+                       "func TestElection(t *testing.T) { t.Fail() }\n")
+            self.assertIn("FAIL kv", self.ordain("test -- go test -run Election ./...", 1))
+        self.ordain("test -- go test -run Election ./kv", 1)
+
+    def test_a_package_without_tests_must_compile(self):
+        self.write("tool/main.go", "package main\nfunc main() { missing() }\n")
+        self.assertIn("undefined: missing", self.ordain("test -- go test -run Election ./...", 2))
+
+    def test_a_data_race_fails_the_run(self):
+        self.write("raft_test.go", 'package raft\nimport ("testing"; "time")\nvar term int\n'
+                   "func TestTerm(*testing.T) { go func() { term++ }(); time.Sleep(1e9); term++ }")
+        self.assertIn("data race in lab/raft.TestTerm",
+                      flat(self.ordain("test -- go test -race", 1)))
 
     def test_bad_input(self):
         for words, text in (("-run TestElecton", 'selects no test; did you mean "TestElection"'),
