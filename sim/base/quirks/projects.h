@@ -15,6 +15,8 @@ inline constexpr Quirk results_known_by_name = ended_by("0.12");
 inline constexpr Quirk read_only_data_folders = ended_by("0.12");
 // A Procfile's server has crashed if it exits with 0, even after it has served a request.
 inline constexpr Quirk finished_servers_crash = ended_by("0.12");
+// A job without other servers and without "output" is a batch job, and no lone command.
+inline constexpr Quirk lone_job_is_batch_job = ended_by("0.13");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/hash.h"
+#include "sim/base/quirks/projects.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/import/edn.h"
@@ -26,14 +27,6 @@
 #include "tools/programs/clusters/procfile.h"
 #include "tools/programs/clusters/role_reader.h"
 #include "tools/programs/nemesis.h"
-
-namespace ordain::quirk {
-
-// A job without other servers and without "output" is a batch job, and no lone command.
-// NOLINTNEXTLINE(readability-identifier-naming): spelled like the rows of sim/base/quirks.h
-inline constexpr Quirk lone_job_is_batch_job = ended_by("0.13");
-
-}  // namespace ordain::quirk
 
 namespace ordain::clusters {
 namespace {
