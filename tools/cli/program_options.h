@@ -70,8 +70,7 @@ class BoundProgram {
 // Returns the registry of the BoundProgram, or the built-in one if there is none.
 const Registry& bound_registry();
 // Takes a command that began with command_of(), and moves the words of a lone command behind a
-// final
-// "--". Nothing can be appended to the result.
+// final "--". Nothing can be appended to the result.
 std::string with_command_last(std::string command);
 // Returns whether that registry runs a lone command, also from a Procfile.
 bool runs_lone_command();
