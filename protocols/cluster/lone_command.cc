@@ -2,7 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
-#include "sim/program/busy_notice.h"
+#include "sim/core/busy_notice.h"
 #include "sim/program/stderr_tail.h"
 
 namespace ordain::cluster {
@@ -10,7 +10,7 @@ namespace ordain::cluster {
 void CommandOutput::take(const std::string& line) {
   constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300;
   if (line.empty()) return;
-  if (line.ends_with(hosting::kBusyNotice)) was_charged_for_busy_time_ = true;
+  if (line.ends_with(kBusyNotice)) was_charged_for_busy_time_ = true;
   if (lines_.size() == kQuotedLines) lines_.pop_front();
   lines_.push_back(shortened(without_colours(line), kQuotedLineBytes));
   ++count_;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/program/busy_notice.h"
+#include "sim/core/busy_notice.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/timers.h"
 
@@ -33,7 +33,7 @@ int64_t cost_of_count(const Machine& machine, const Thread& thread) {
 // The log explains a timeout that the same test would not have on Linux.
 void note_charge(Machine& machine, int64_t time) {
   if (time == 0 || std::exchange(machine.busy.has_logged_charge, true)) return;
-  machine.streams.add_log(std::string(hosting::kBusyNotice) + '\n');
+  machine.streams.add_log(std::string(kBusyNotice) + '\n');
 }
 
 void add_busy_count(Machine& machine, Thread& thread, int64_t count) {

@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-namespace ordain::hosting {
+namespace ordain {
 
 inline constexpr std::string_view kBusyNotice =
     "ordain: the command stays busy, so its work takes time (see busy_seconds)";
 
-}  // namespace ordain::hosting
+}  // namespace ordain
