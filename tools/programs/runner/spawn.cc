@@ -107,7 +107,12 @@ struct ChildSetup {
   int traceable;  // a pipe, for one byte once the runner can attach
   int lender;     // the socket, or -1
   bool keeps_layout;
+  bool has_input;
 };
+
+bool replace_input_with_null() {
+  return syscall(SYS_close, 0) == 0 && syscall(SYS_openat, AT_FDCWD, "/dev/null", O_RDONLY) == 0;
+}
 
 // Makes raw system calls, which sanitizers do not intercept. If execve fails, the runner sees its
 // error as the argument of exit_group.
@@ -135,8 +140,8 @@ struct ChildSetup {
   fix_limit(RLIMIT_FSIZE, setup.file_size);
   if (setup.keeps_layout) personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
   char attached = 0;
-  if (syscall(SYS_read, 0, &attached, 1) == 1 && syscall(SYS_chdir, "/") == 0 &&
-      (!setup.user || become_user(*setup.user)) &&
+  if (syscall(SYS_read, 0, &attached, 1) == 1 && (setup.has_input || replace_input_with_null()) &&
+      syscall(SYS_chdir, "/") == 0 && (!setup.user || become_user(*setup.user)) &&
       syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
       processor::set_inherited_traps() == 0 &&
       syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
@@ -237,7 +242,8 @@ void spawn(Machine& machine, const Command& command, const std::string& guest) {
                    user,
                    traceable.writer.get(),
                    lender.programs_end.get(),
-                   keeps_kernel_layout(machine.rules)};
+                   keeps_kernel_layout(machine.rules),
+                   !command.is_lone_command};
   const auto child = static_cast<pid_t>(checked(fork(), "start a process"));
   if (child == 0) become_program(setup);
   traceable.writer = lender.programs_end = {};
