@@ -9,8 +9,8 @@ namespace ordain::cluster {
 
 void CommandOutput::take(const std::string& line) {
   constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300;
-  if (line.empty()) return;
   if (line.ends_with(kBusyNotice)) was_charged_for_busy_time_ = true;
+  if (line.empty() || line == kBusyNotice) return;
   if (lines_.size() == kQuotedLines) lines_.pop_front();
   lines_.push_back(shortened(without_colours(line), kQuotedLineBytes));
   ++count_;
@@ -20,14 +20,16 @@ void CommandOutput::take(const std::string& line) {
 }
 
 std::string CommandOutput::text() const {
-  if (lines_.empty()) return "\nIt printed nothing.";
   const uint64_t omitted = count_ - lines_.size();
   std::string out;
   if (was_charged_for_busy_time_) {
     out =
-        " It stayed busy, so Ordain charged virtual time for its work. That alone can make a "
-        "correct test time out; to rule it out, raise busy_seconds.";
+        " It stayed busy, so Ordain charged virtual time for its work, perhaps many times what "
+        "Linux needs. That alone can make a correct test time out. To rule it out, write "
+        "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this cluster.json:\n"
+        R"(  {"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
   }
+  if (lines_.empty()) return out + "\nIt printed nothing.";
   out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";
   if (!last_error_.empty() && last_error_number_ <= omitted)
     out += "\n  " + last_error_ + "\n  ...";

@@ -174,10 +174,11 @@ class Verdicts(Project):
     def test_the_report_says_that_busy_time_was_charged(self):
         self.write("busy", BUSY)
         self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
-        for calls, is_charged in (9000, True), (100, False):
-            self.write("Procfile", f"job: ./busy {calls}\n")
-            report = flat(self.ordain("test --cluster . -j 1", 1))
-            self.assertEqual("virtual time. It stayed busy" in report, is_charged, report)
+        self.write("Procfile", "job: ./busy 9000\n")
+        report = self.ordain("test --cluster . -j 1", 1)
+        self.assertIn("virtual time. It stayed busy", flat(report))
+        self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
+        self.assertNotIn("stayed busy", flat(self.ordain("test --cluster . -j 1", 1)))
 
     def test_the_test_runner_of_node(self):
         if not shutil.which("node", path=PATH):
@@ -244,6 +245,9 @@ class Surroundings(Project):
         self.write("Procfile", f"job: {show}\n")
         self.assertEqual(self.output("test --cluster ."), ["secret..5000"])
 
+    def test_the_input_is_empty(self):
+        self.assertEqual(self.output("test -- wc -c"), ["0"])
+
     def test_the_command_sees_nothing_else_of_tmp(self):
         self.folder = Path(tempfile.mkdtemp(dir="/tmp"))
         self.addCleanup(shutil.rmtree, self.folder)
@@ -286,6 +290,7 @@ class Surroundings(Project):
     def test_bad_input(self):
         for line, text in (
                 ("test --", "a command is required"),
+                ("test --runs 2 go test -run OK", "put -- before a test command"),
                 ("test -- A=1", "names no program"),
                 ("test -- no-such-program", '"no-such-program" was not found'),
                 ("test -- 'sleep 1'", "remove the quotes"),
@@ -296,6 +301,8 @@ class Surroundings(Project):
                 ("test --cluster . --env A=1", "excludes"),
                 ("run raft --env A=1", "--env requires")):
             self.assertIn(text, flat(self.ordain(line, 2)))
+        self.assertIn("flags go before --", row(self.ordain("test -- false --runs 2", 1), "hint"))
+        self.assertIn("; add the tested command", flat(self.ordain("replay store/latest", 2)))
 
 
 class GoTests(Project):

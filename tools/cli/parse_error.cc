@@ -91,6 +91,19 @@ std::string missing_argument(const CLI::App& verb) {
   return "";
 }
 
+// Returns the word at which a command without "--" seems to begin, after known options, or "".
+std::string program_without_dashes(const CLI::App& verb, const std::vector<std::string>& words) {
+  if (verb.get_name() != "test" || verb.count("--bin") + verb.count("--cluster") > 0 ||
+      is_listed("--", words) || is_listed("--arg", words))
+    return "";
+  for (size_t i = 1; i < words.size(); ++i) {
+    if (!words[i].starts_with('-')) return command_for_scenario(words[i]).empty() ? words[i] : "";
+    if (verb.get_option_no_throw(NameAndValue(words[i]).name) == nullptr) break;
+    if (awaits_value(verb, words[i]) != nullptr) ++i;
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string explain(const CLI::App& app, const CLI::ParseError& error,
@@ -115,8 +128,14 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const std::string help =
       verb != nullptr ? command_of(verb->get_name()) + "--help" : command_of("") + "--help";
-  if (const auto [problems, guide] = unknown_options(app, at, arguments); !problems.empty())
+  if (const auto [problems, guide] = unknown_options(app, at, arguments); !problems.empty()) {
+    if (const std::string program = program_without_dashes(at, arguments); !program.empty()) {
+      return Problem{"", "unexpected word " + to_json(shortened(program, 100)), "",
+                     "put -- before a test command, or --bin before a Maelstrom node"}
+          .text();
+    }
     return InputError("", problems).what() + (guide.empty() ? "" : "\n\n" + guide);
+  }
   if (dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && at.get_name() == "test" &&
       at.count("--bin") + at.count("--cluster") == 0) {
     for (const std::string& word : at.remaining()) {

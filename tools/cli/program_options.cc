@@ -47,8 +47,8 @@ Problem mismatch_of(const Protocol& protocol, const ProgramOptions& options) {
   }
   const std::string verb = options.names_programs() ? "replace " + given + " with " : "add ";
   if (protocol.name == kClusterProtocol) {
-    return {"", servers + "those of a cluster file, and a scenario never names one", "",
-            verb + "--cluster FILE, or the tested command after --"};
+    return {"", "a saved run never names its command or its cluster file", "",
+            verb + "the tested command after --, or " + verb + "--cluster FILE"};
   }
   return {"", servers + "a program, and a file never names one", "", verb + "--bin PROGRAM"};
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/socket_use.h"
 #include "sim/run/export/event_text.h"
@@ -72,6 +73,15 @@ std::string needed_stall_rows(const NumberedSteps& steps, const Palette& palette
   return out;
 }
 
+std::string misplaced_flag_row(const ProgramOptions& program, const Palette& palette) {
+  for (const std::string& word : program.arguments) {
+    const std::string name = NameAndValue(word).name;
+    if (is_listed(name, {"--runs", "--faults", "--until-failure", "--seed", "--time-limit"}))
+      return labelled(palette, "hint", name + " went to the command; Ordain's flags go before --");
+  }
+  return "";
+}
+
 bool has_stall_faults(const Scenario& scenario) { return !scenario.faults.empty(); }
 
 }  // namespace
@@ -126,7 +136,8 @@ std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
   std::erase_if(with_stacks.last_states, [](const auto& each) { return each.kind == "log"; });
   std::string out = command_end_text(failure.first.seed(), shown.reason, palette_) + "\n" +
                     last_state_lines(with_stacks, palette_) +
-                    needed_stall_rows(saved.steps, palette_);
+                    needed_stall_rows(saved.steps, palette_) +
+                    misplaced_flag_row(options_.program, palette_);
   if (!saved.trouble.empty()) out += labelled(palette_, "warning", saved.trouble);
   if (saved.repro.empty()) return out + labelled_command(palette_, "reproduce", again);
   return out + log_row(saved.evidence) + labelled_command(palette_, "reproduce", failure.again) +

@@ -184,7 +184,8 @@ class Builder {
     if (succeeded && reports(earlier.change_missed_by(made_.inputs))) return false;
     made_.inputs.inherit(earlier);
     if (end == CommandEnd::failed) save();
-    if (!succeeded) refuse("for a clean build, remove " + entry_.folder());
+    if (!succeeded)
+      refuse(file_.is_typed_command ? "" : "for a clean build, remove " + entry_.folder());
     return true;
   }
 
