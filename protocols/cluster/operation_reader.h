@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "protocols/cluster/answering_servers.h"
 #include "protocols/cluster/messages.h"
+#include "protocols/cluster/recovery/answering_servers.h"
 #include "sim/check/named_call.h"
 #include "sim/core/operation.h"
 

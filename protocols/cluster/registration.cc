@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "protocols/cluster/client.h"
-#include "protocols/cluster/guest.h"
+#include "protocols/cluster/jobs/guest.h"
 #include "protocols/cluster/properties.h"
-#include "protocols/cluster/recovery_policy.h"
+#include "protocols/cluster/recovery/recovery_policy.h"
 #include "protocols/cluster/server.h"
 #include "protocols/cluster/setup.h"
 #include "sim/base/quirks/runner.h"

@@ -5,9 +5,9 @@
 #include <variant>
 
 #include "protocols/cluster/host.h"
-#include "protocols/cluster/job.h"
+#include "protocols/cluster/jobs/job.h"
+#include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/log_facts.h"
-#include "protocols/cluster/lone_command.h"
 #include "sim/core/node_table.h"
 
 namespace ordain::cluster {

@@ -10,9 +10,9 @@
 #include "protocols/kv/operations_complete.h"
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/simulator.h"
-#include "sim/scenario/disabled_timers.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/properties.h"
+#include "sim/scenario/swarm/disabled_timers.h"
 
 namespace ordain::kv {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/program_actions.h"
+#include "sim/scenario/story/program_actions.h"
 #include "sim/story/story.h"
 
 namespace ordain::maelstrom {

@@ -10,7 +10,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/story_words.h"
-#include "sim/scenario/program_actions.h"
+#include "sim/scenario/story/program_actions.h"
 #include "sim/world/driver_node.h"
 
 namespace ordain::maelstrom {

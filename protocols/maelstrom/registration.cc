@@ -20,9 +20,9 @@
 #include "sim/program/bound_properties.h"
 #include "sim/program/declared_invariant.h"
 #include "sim/program/limits_table.h"
-#include "sim/scenario/common_tolerance.h"
-#include "sim/scenario/program_actions.h"
+#include "sim/scenario/faults/common_tolerance.h"
 #include "sim/scenario/server_names.h"
+#include "sim/scenario/story/program_actions.h"
 #include "sim/story/story.h"
 
 namespace ordain {

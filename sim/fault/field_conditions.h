@@ -1,4 +1,5 @@
-// The conditions of a "where" on the fields of a fact or message (sim/scenario/where_reader.h).
+// The conditions of a "where" on the fields of a fact or message
+// (sim/scenario/story/where_reader.h).
 #pragma once
 
 #include <memory>

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "sim/fault/fault_table.h"
-#include "sim/scenario/byzantine_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/examples.h"
-#include "sim/scenario/late_fault.h"
-#include "sim/scenario/message_fault_text.h"
+#include "sim/scenario/faults/byzantine_text.h"
+#include "sim/scenario/faults/message_fault_text.h"
+#include "sim/scenario/story/late_fault.h"
 
 namespace ordain {
 namespace action_text {

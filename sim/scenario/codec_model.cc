@@ -4,7 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/scenario/examples.h"
-#include "sim/scenario/server_words.h"
+#include "sim/scenario/story/server_words.h"
 
 namespace ordain {
 namespace {

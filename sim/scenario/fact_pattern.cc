@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/scenario/where_reader.h"
+#include "sim/scenario/story/where_reader.h"
 
 namespace ordain {
 namespace {

@@ -10,13 +10,13 @@
 #include "sim/disk/file_pattern.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/fact_pattern.h"
-#include "sim/scenario/fault_key.h"
-#include "sim/scenario/fault_parts.h"
 #include "sim/scenario/fault_text.h"
-#include "sim/scenario/maintenance_check.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/faults/fault_key.h"
+#include "sim/scenario/faults/fault_parts.h"
+#include "sim/scenario/faults/maintenance_check.h"
 #include "sim/scenario/regions.h"
-#include "sim/scenario/server_words.h"
+#include "sim/scenario/story/message_pattern.h"
+#include "sim/scenario/story/server_words.h"
 
 namespace ordain {
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_text.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/story/message_pattern.h"
 
 namespace ordain {
 namespace {

@@ -5,9 +5,9 @@
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/text.h"
 #include "sim/scenario/examples.h"
-#include "sim/scenario/requested_mutants.h"
+#include "sim/scenario/request/requested_mutants.h"
 #include "sim/scenario/standard_form.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/story_reader.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain {

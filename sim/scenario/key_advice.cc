@@ -6,7 +6,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/tree_edits.h"
+#include "sim/scenario/request/tree_edits.h"
 
 namespace ordain {
 namespace key_advice {

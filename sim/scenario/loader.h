@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/request/setting.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/setting.h"
 
 namespace ordain {
 

@@ -2,8 +2,8 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/default_swarm.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/swarm/default_swarm.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain {

@@ -3,9 +3,9 @@
 #include "sim/base/strings.h"
 #include "sim/scenario/documents.h"
 #include "sim/scenario/fault_reader.h"
-#include "sim/scenario/program_actions.h"
 #include "sim/scenario/scenario_text.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/program_actions.h"
+#include "sim/scenario/story/story_reader.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain {

@@ -4,7 +4,7 @@
 
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 
 namespace ordain {
 

@@ -2,12 +2,12 @@
 
 #include "sim/base/typed_number.h"
 #include "sim/scenario/config_tables.h"
-#include "sim/scenario/continuation.h"
 #include "sim/scenario/fault_reader.h"
-#include "sim/scenario/max_down.h"
-#include "sim/scenario/playground.h"
+#include "sim/scenario/faults/max_down.h"
 #include "sim/scenario/regions.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/continuation.h"
+#include "sim/scenario/story/playground.h"
+#include "sim/scenario/story/story_reader.h"
 
 namespace ordain {
 namespace st = scenario_text;

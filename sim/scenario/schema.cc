@@ -4,7 +4,7 @@
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/schema_sharing.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/story_reader.h"
 
 namespace ordain {
 namespace {

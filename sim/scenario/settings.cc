@@ -4,7 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/setting.h"
+#include "sim/scenario/request/setting.h"
 
 namespace ordain {
 namespace {

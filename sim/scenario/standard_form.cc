@@ -10,13 +10,13 @@
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
-#include "sim/scenario/playground.h"
-#include "sim/scenario/program_actions.h"
+#include "sim/scenario/request/tree_edits.h"
 #include "sim/scenario/scenario_text.h"
-#include "sim/scenario/story_intervention.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/playground.h"
+#include "sim/scenario/story/program_actions.h"
+#include "sim/scenario/story/story_intervention.h"
+#include "sim/scenario/story/story_reader.h"
 #include "sim/scenario/systems.h"
-#include "sim/scenario/tree_edits.h"
 
 namespace ordain {
 namespace standard_form {

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "sim/base/rule_versions.h"
-#include "sim/scenario/setting.h"
+#include "sim/scenario/request/setting.h"
 
 namespace ordain {
 

@@ -6,13 +6,13 @@
 #include "sim/base/text.h"
 #include "sim/fault/targets.h"
 #include "sim/scenario/codec.h"
-#include "sim/scenario/drawn_nodes.h"
-#include "sim/scenario/drawn_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
-#include "sim/scenario/requested_mutants.h"
-#include "sim/scenario/sampled_overrides.h"
+#include "sim/scenario/request/requested_mutants.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/swarm/drawn_nodes.h"
+#include "sim/scenario/swarm/drawn_reader.h"
+#include "sim/scenario/swarm/sampled_overrides.h"
 
 namespace ordain {
 namespace {

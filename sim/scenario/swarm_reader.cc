@@ -1,9 +1,9 @@
 #include "sim/base/strings.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/config_tables.h"
-#include "sim/scenario/default_swarm.h"
-#include "sim/scenario/fault_key.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/faults/fault_key.h"
+#include "sim/scenario/swarm/default_swarm.h"
 
 namespace ordain {
 namespace {

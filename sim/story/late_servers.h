@@ -1,6 +1,6 @@
 // A part of a story's entry whose servers are known only during the run. The part is read once,
-// with a placeholder for each name or role (sim/scenario/server_words.h). The run replaces these in
-// a copy, so a name means the same as its server, wherever it stands.
+// with a placeholder for each name or role (sim/scenario/story/server_words.h). The run replaces
+// these in a copy, so a name means the same as its server, wherever it stands.
 #pragma once
 
 #include <algorithm>

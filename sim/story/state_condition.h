@@ -1,4 +1,4 @@
-// A story's condition on the state of a node (sim/scenario/state_pattern.h reads it).
+// A story's condition on the state of a node (sim/scenario/story/state_pattern.h reads it).
 #pragma once
 
 #include <memory>

@@ -109,7 +109,7 @@ struct StorySpec {
 
   // A playground's cluster is built for the actions that it offers, and not for its entries. An
   // entry with "at" follows all other events of its instant. No entry can therefore change the
-  // run before it, and a running story may grow (sim/scenario/growing_story.h).
+  // run before it, and a running story may grow (sim/scenario/story/growing_story.h).
   struct Timed {
     Time at;
     uint32_t rule = 0;  // its position in `rules`

@@ -1,5 +1,5 @@
 // A lab.json is refused, or each of its tests has a scenario. Nothing is graded.
-#include "tools/programs/grader/lab.h"
+#include "tools/programs/grader/lab/lab.h"
 
 #include <cstdlib>
 

@@ -6,7 +6,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepared_run.h"
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {

@@ -13,7 +13,7 @@
 #include "sim/run/inspect_node.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
-#include "sim/scenario/requested_mutants.h"
+#include "sim/scenario/request/requested_mutants.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tests/support/samples.h"

@@ -36,10 +36,10 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
       "sim/explore/campaign/run_one.cc", "sim/explore/campaign/tally.cc", "tools/api/with_seed.cc",
-      "tools/files/saved_program.cc", "tools/programs/grader/lab.cc",
-      "tools/programs/grader/check_lab_tests.cc"}},
+      "tools/files/saved_program.cc", "tools/programs/grader/lab/lab.cc",
+      "tools/programs/grader/lab/check_lab_tests.cc"}},
     {".are_old()",
-     {"sim/scenario/", kTokenReader, "tools/programs/grader/check_lab_tests.cc", "tools/cli/",
+     {"sim/scenario/", kTokenReader, "tools/programs/grader/lab/check_lab_tests.cc", "tools/cli/",
       "tools/api/fuzz.cc"}}};
 
 bool declares_released_field(std::string_view line) {

@@ -1,7 +1,7 @@
 // A campaign's summary cannot say in which runs a continuation has cancelled a check.
 #pragma once
 
-#include "sim/scenario/continuation.h"
+#include "sim/scenario/story/continuation.h"
 #include "tools/files/warnings.h"
 
 namespace ordain::api {

@@ -7,7 +7,7 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/inputs.h"
-#include "sim/scenario/stated_bounds.h"
+#include "sim/scenario/request/stated_bounds.h"
 #include "sim/world/driver_node.h"
 #include "tools/api/replay_nearby.h"
 #include "tools/api/replay_steps.h"

@@ -10,7 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/story/message_pattern.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
 #include "tools/files/read_file.h"

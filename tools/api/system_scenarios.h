@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/run_one.h"
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 
 namespace ordain::api {
 

@@ -8,7 +8,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/check_report.h"
+#include "tools/cli/reports/check_report.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/history_files.h"
 

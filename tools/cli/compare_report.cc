@@ -1,8 +1,8 @@
 #include "tools/cli/compare_report.h"
 
 #include "sim/base/text.h"
-#include "tools/cli/json_report.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 
 namespace ordain::cli {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/systems.h"
-#include "tools/cli/help_examples.h"
+#include "tools/cli/options/help_examples.h"
 #include "tools/cli/paragraph.h"
 #include "tools/files/typed_command.h"
 

@@ -6,7 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "tools/api/inspect.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/state_text.h"
 #include "tools/files/program_folder.h"
 #include "tools/process/interrupt.h"

@@ -7,9 +7,9 @@
 #include "tools/api/requests.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/api/with_seed.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
+#include "tools/cli/options/shared_options.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/cli/shared_options.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/portable_scenario.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/typed_command.h"
 

@@ -9,7 +9,7 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/explorer/recorder.h"
 #include "tools/files/data_folder.h"
 #include "tools/files/portable_scenario.h"

@@ -2,11 +2,11 @@
 #include "sim/base/text.h"
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/run/fault_effects.h"
-#include "tools/cli/checked_text.h"
-#include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
+#include "tools/cli/reports/checked_text.h"
+#include "tools/cli/reports/job_results.h"
+#include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/story_report.h"
 
 namespace ordain::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/run/verify.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
-#include "tools/cli/result_line.h"
+#include "tools/cli/reports/result_line.h"
 #include "tools/cli/summary_files.h"
 
 namespace ordain::cli {

@@ -6,14 +6,14 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/fault_options.h"
-#include "tools/cli/json_report.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/fault_options.h"
+#include "tools/cli/options/program_options.h"
+#include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/result_line.h"
+#include "tools/cli/reports/json_report.h"
+#include "tools/cli/reports/result_line.h"
+#include "tools/cli/reports/story_report.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/cli/shared_options.h"
-#include "tools/cli/story_report.h"
 
 namespace ordain::cli {
 namespace {

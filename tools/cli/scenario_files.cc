@@ -5,7 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/api/requests.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_names.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain::cli {

@@ -1,7 +1,7 @@
 #include "tools/cli/subcommands.h"
 
 #include "sim/base/error.h"
-#include "tools/cli/ignored_options.h"
+#include "tools/cli/options/ignored_options.h"
 #include "tools/cli/verb_check.h"
 #include "tools/cli/verb_complete.h"
 #include "tools/cli/verb_explore.h"

@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {

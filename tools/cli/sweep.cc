@@ -6,13 +6,13 @@
 #include "tools/api/seeds.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/compare_report.h"
-#include "tools/cli/failed_variant.h"
-#include "tools/cli/fault_options.h"
-#include "tools/cli/json_report.h"
+#include "tools/cli/options/fault_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/result_line.h"
+#include "tools/cli/reports/failed_variant.h"
+#include "tools/cli/reports/json_report.h"
+#include "tools/cli/reports/result_line.h"
 #include "tools/cli/scenario_files.h"
 
 namespace ordain::cli {

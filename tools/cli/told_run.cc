@@ -8,10 +8,10 @@
 #include "sim/core/trace_selector.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/scenario/teller.h"
-#include "tools/cli/counterexample_text.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/program_options.h"
-#include "tools/cli/run_overview.h"
+#include "tools/cli/reports/counterexample_text.h"
+#include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {

@@ -16,7 +16,7 @@
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/story.h"
 #include "tools/cli/summaries.h"
-#include "tools/programs/runner/file_call_watch.h"
+#include "tools/programs/runner/files/file_call_watch.h"
 
 namespace ordain::cli {
 

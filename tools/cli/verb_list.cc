@@ -15,9 +15,9 @@
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
 #include "tools/api/system_catalogue.h"
-#include "tools/cli/list_overview.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/list_overview.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {

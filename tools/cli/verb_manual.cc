@@ -6,7 +6,7 @@
 
 #include "sim/base/error.h"
 #include "sim/run/engine_version.h"
-#include "tools/cli/help_examples.h"
+#include "tools/cli/options/help_examples.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {

@@ -5,7 +5,7 @@
 
 #include "sim/explore/campaign/shard_report.h"
 #include "tools/cli/campaign_end.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
 #include "tools/process/interrupt.h"

@@ -8,9 +8,9 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/command_report.h"
-#include "tools/cli/program_options.h"
-#include "tools/cli/result_line.h"
+#include "tools/cli/options/program_options.h"
+#include "tools/cli/reports/command_report.h"
+#include "tools/cli/reports/result_line.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 

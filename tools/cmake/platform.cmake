@@ -16,7 +16,7 @@ elseif("${CMAKE_SYSTEM_NAME} ${CMAKE_SYSTEM_PROCESSOR}" STREQUAL "Linux aarch64"
   list(APPEND ordain_set_apart ${runner}/processor/x86_64)
 else()  # the runner only says why it is unavailable
   set(ordain_has_runner OFF)
-  set(tools_runner_paths ${runner}/runner.cc ${runner}/mounts.cc ${runner}/test_results.cc)
+  set(tools_runner_paths ${runner}/runner.cc ${runner}/files/mounts.cc ${runner}/test_results.cc)
 endif()
 
 # With the header of libdw, reports name the source lines of stalls. Nothing links the library: it

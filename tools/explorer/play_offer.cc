@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
-#include "sim/scenario/program_actions.h"
+#include "sim/scenario/story/program_actions.h"
 
 namespace ordain::explorer {
 namespace {

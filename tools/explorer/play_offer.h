@@ -2,8 +2,8 @@
 // protocol's actions that the cluster can carry out.
 #pragma once
 
-#include "sim/scenario/growing_story.h"
-#include "sim/scenario/playground.h"
+#include "sim/scenario/story/growing_story.h"
+#include "sim/scenario/story/playground.h"
 
 namespace ordain::explorer {
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "sim/core/vector_clock.h"
-#include "sim/scenario/growing_story.h"
+#include "sim/scenario/story/growing_story.h"
 #include "tools/explorer/opened_run.h"
 
 namespace ordain::explorer {

@@ -1,7 +1,7 @@
 #include <ordain/run.h>
 
 #include "sim/base/json_writer.h"
-#include "sim/scenario/requested_mutants.h"
+#include "sim/scenario/request/requested_mutants.h"
 #include "sim/scenario/scenario.h"
 #include "tools/explorer/catalogue.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/base/error.h"
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 #include "tools/files/input_files.h"
 
 namespace ordain {

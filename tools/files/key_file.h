@@ -1,7 +1,7 @@
 // The lists that "--set /pointer=@FILE" takes from a file, such as the keys of a placement.
 #pragma once
 
-#include "sim/scenario/setting.h"
+#include "sim/scenario/request/setting.h"
 
 namespace ordain {
 

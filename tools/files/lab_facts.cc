@@ -5,9 +5,9 @@
 
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/program_actions.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/program_actions.h"
+#include "sim/scenario/story/story_reader.h"
 #include "tools/files/read_file.h"
 
 namespace ordain {

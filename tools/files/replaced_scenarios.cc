@@ -8,7 +8,7 @@
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/setting_names.h"
+#include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/standard_form.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"

@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/setting_names.h"
+#include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/systems.h"
 #include "tools/files/replaced_scenarios.h"
 #include "tools/files/scenario_files.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 
 namespace ordain {
 

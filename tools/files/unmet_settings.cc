@@ -5,8 +5,8 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/pinned_settings.h"
-#include "sim/scenario/setting_names.h"
+#include "sim/scenario/request/setting_names.h"
+#include "sim/scenario/swarm/pinned_settings.h"
 #include "tools/files/changed_command.h"
 #include "tools/files/scenario_candidates.h"
 #include "tools/files/warnings.h"

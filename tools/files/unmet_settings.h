@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 
 namespace ordain {
 

@@ -2,7 +2,7 @@
 
 #include "sim/base/error.h"
 #include "sim/fault/live_support.h"
-#include "sim/scenario/byzantine_text.h"
+#include "sim/scenario/faults/byzantine_text.h"
 #include "tools/live/stage.h"
 
 namespace ordain::live {

@@ -4,7 +4,7 @@
 #include <list>
 #include <memory>
 
-#include "tools/programs/runner/footprint.h"
+#include "tools/programs/runner/copies/footprint.h"
 
 namespace ordain::programs {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/named_faults.h"
+#include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/scenario.h"
 #include "tools/programs/prepared_cluster.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "protocols/cluster/job.h"
+#include "protocols/cluster/jobs/job.h"
 #include "sim/core/frame.h"
 
 namespace ordain::programs {

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "protocols/cluster/lone_command.h"
+#include "protocols/cluster/jobs/lone_command.h"
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"

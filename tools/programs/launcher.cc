@@ -22,11 +22,11 @@
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/isolation.h"
 #include "tools/programs/models.h"
-#include "tools/programs/runner/file_call_watch.h"
-#include "tools/programs/runner/heartbeat.h"
+#include "tools/programs/runner/files/file_call_watch.h"
 #include "tools/programs/runner/inspection.h"
 #include "tools/programs/runner/processor/description.h"
 #include "tools/programs/runner/runner.h"
+#include "tools/programs/runner/supervision/heartbeat.h"
 #include "tools/programs/step_cache.h"
 
 namespace ordain::programs {

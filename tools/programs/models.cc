@@ -11,7 +11,7 @@
 #include "sim/program/program_driver.h"
 #include "tools/programs/copy_pool.h"
 #include "tools/programs/reuse.h"
-#include "tools/programs/runner/restart_model.h"
+#include "tools/programs/runner/copies/restart_model.h"
 
 namespace ordain::programs {
 namespace {

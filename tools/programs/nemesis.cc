@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/cluster/recovery_property.h"
+#include "protocols/cluster/recovery/recovery_property.h"
 #include "sim/base/error.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/base/text.h"

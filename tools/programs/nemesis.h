@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/base/time.h"
-#include "sim/scenario/named_faults.h"
+#include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain::programs {

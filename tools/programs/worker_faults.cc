@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/cluster/job.h"
+#include "protocols/cluster/jobs/job.h"
 #include "sim/base/error.h"
 #include "sim/fault/fault_table.h"
 #include "tools/files/warnings.h"

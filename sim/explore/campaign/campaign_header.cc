@@ -7,10 +7,10 @@
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/engine_version.h"
-#include "sim/scenario/default_swarm.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/requested_faults.h"
+#include "sim/scenario/request/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
+#include "sim/scenario/swarm/default_swarm.h"
 
 namespace ordain {
 

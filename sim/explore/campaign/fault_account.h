@@ -5,7 +5,7 @@
 #pragma once
 
 #include "sim/check/conclusion/conclusion.h"
-#include "sim/scenario/named_faults.h"
+#include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {

@@ -4,9 +4,9 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
-#include "sim/scenario/disabled_timers.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
+#include "sim/scenario/swarm/disabled_timers.h"
 
 namespace ordain {
 namespace {

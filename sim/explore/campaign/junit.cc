@@ -8,7 +8,7 @@
 #include "sim/check/conclusion/rules.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/byzantine_properties.h"
+#include "sim/scenario/faults/byzantine_properties.h"
 
 namespace ordain {
 namespace {

@@ -11,7 +11,7 @@
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/run/verify.h"
 #include "sim/scenario/repro.h"
-#include "sim/scenario/story_swarm.h"
+#include "sim/scenario/swarm/story_swarm.h"
 
 namespace ordain {
 namespace {

@@ -11,9 +11,9 @@
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/run/engine_version.h"
-#include "sim/scenario/playground.h"
-#include "sim/scenario/requested_faults.h"
+#include "sim/scenario/request/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
+#include "sim/scenario/story/playground.h"
 
 namespace ordain {
 namespace {

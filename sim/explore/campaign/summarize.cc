@@ -11,7 +11,7 @@
 #include "sim/fault/sampled_rules.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/story_swarm.h"
+#include "sim/scenario/swarm/story_swarm.h"
 #include "sim/story/story.h"
 
 namespace ordain {

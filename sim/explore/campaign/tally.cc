@@ -10,8 +10,8 @@
 #include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
-#include "sim/scenario/continuation.h"
-#include "sim/scenario/setting_times.h"
+#include "sim/scenario/story/continuation.h"
+#include "sim/scenario/swarm/setting_times.h"
 #include "sim/story/story.h"
 #include "sim/world/driver_node.h"
 

@@ -7,7 +7,7 @@
 #include "sim/base/strings.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/fault/fault_table.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/story_reader.h"
 #include "sim/world/driver_node.h"
 
 namespace ordain::shrinking {

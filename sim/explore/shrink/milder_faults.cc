@@ -8,8 +8,8 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/early_responses.h"
 #include "sim/explore/shrink/tree.h"
-#include "sim/scenario/fault_key.h"
-#include "sim/scenario/named_faults.h"
+#include "sim/scenario/faults/fault_key.h"
+#include "sim/scenario/faults/named_faults.h"
 
 namespace ordain::shrinking {
 namespace {

@@ -21,11 +21,11 @@
 #include "sim/explore/steps/quiet_scenario.h"
 #include "sim/platform/run_ahead.h"
 #include "sim/run/undecided_label.h"
-#include "sim/scenario/byzantine_text.h"
-#include "sim/scenario/continuation.h"
+#include "sim/scenario/faults/byzantine_text.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
-#include "sim/scenario/stated_bounds.h"
+#include "sim/scenario/request/stated_bounds.h"
+#include "sim/scenario/story/continuation.h"
 #include "sim/story/story.h"
 
 namespace ordain {

@@ -4,7 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/scenario/codec.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/story_reader.h"
 #include "sim/story/story_director.h"
 
 namespace ordain::stepwise {

@@ -9,9 +9,9 @@
 #include "sim/explore/strategy/step_aims.h"
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/additions.h"
-#include "sim/scenario/default_ranges.h"
-#include "sim/scenario/drawn_nodes.h"
-#include "sim/scenario/time_scales.h"
+#include "sim/scenario/swarm/default_ranges.h"
+#include "sim/scenario/swarm/drawn_nodes.h"
+#include "sim/scenario/swarm/time_scales.h"
 
 namespace ordain {
 namespace {

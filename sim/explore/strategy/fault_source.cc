@@ -5,7 +5,7 @@
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/fault/fault_table.h"
-#include "sim/scenario/time_scales.h"
+#include "sim/scenario/swarm/time_scales.h"
 
 namespace ordain {
 namespace {

@@ -5,7 +5,7 @@
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/explore/strategy/fault_source.h"
 #include "sim/explore/strategy/reach.h"
-#include "sim/scenario/time_scales.h"
+#include "sim/scenario/swarm/time_scales.h"
 
 namespace ordain {
 namespace {

@@ -1,7 +1,7 @@
 #include "sim/explore/strategy/step_kinds.h"
 
 #include "sim/base/strings.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/story/message_pattern.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/world.h"
 

@@ -6,10 +6,10 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/text.h"
 #include "sim/explore/variations/placement_finder.h"
-#include "sim/scenario/common_tolerance.h"
-#include "sim/scenario/continuation.h"
 #include "sim/scenario/fault_writer.h"
-#include "sim/scenario/time_scales.h"
+#include "sim/scenario/faults/common_tolerance.h"
+#include "sim/scenario/story/continuation.h"
+#include "sim/scenario/swarm/time_scales.h"
 #include "sim/story/story_progress.h"
 
 namespace ordain::variations {

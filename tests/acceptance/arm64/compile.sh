@@ -13,4 +13,5 @@ as_one_unit() {
 }
 
 as_one_unit -c tools/programs/runner/processor/arm64/*.cc
-as_one_unit -fsyntax-only tools/programs/runner/*.cc tools/programs/runner/code/!(debug_info).cc
+as_one_unit -fsyntax-only tools/programs/runner/*.cc \
+  tools/programs/runner/!(network|processor|transport)/!(debug_info).cc

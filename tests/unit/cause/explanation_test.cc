@@ -11,7 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/step_fields.h"
 #include "tests/support/paths.h"
-#include "tools/cli/counterexample_text.h"
+#include "tools/cli/reports/counterexample_text.h"
 
 namespace ordain {
 namespace {

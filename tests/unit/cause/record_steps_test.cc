@@ -8,7 +8,7 @@
 #include "sim/check/state_invariant.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "tests/support/lab.h"
-#include "tools/cli/counterexample_text.h"
+#include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/story.h"
 
 namespace ordain {

@@ -1,4 +1,4 @@
-#include "tools/cli/help_examples.h"
+#include "tools/cli/options/help_examples.h"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "sim/scenario/systems.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/whole/entry.h"
 
 namespace ordain::cli {

@@ -1,4 +1,4 @@
-#include "tools/programs/clusters/snapshot.h"
+#include "tools/programs/clusters/builds/snapshot.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include <sstream>
 
-#include "tools/cli/counterexample_text.h"
+#include "tools/cli/reports/counterexample_text.h"
 
 namespace ordain::cli {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/explore/shrink/shrink.h"
-#include "sim/scenario/byzantine_text.h"
+#include "sim/scenario/faults/byzantine_text.h"
 #include "sim/scenario/prepared_run.h"
 #include "tests/unit/engines/broadcast_protocols.h"
 

@@ -9,8 +9,8 @@
 #include "sim/core/group_names.h"
 #include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/message_pattern.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/scenario/story/message_pattern.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {

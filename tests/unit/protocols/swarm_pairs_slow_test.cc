@@ -12,11 +12,11 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/fault/fault_table.h"
-#include "sim/scenario/common_tolerance.h"
+#include "sim/scenario/faults/common_tolerance.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/scenario/swarm/time_scales.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
-#include "sim/scenario/time_scales.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {

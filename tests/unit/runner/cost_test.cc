@@ -1,6 +1,6 @@
 // Bounds the stops of programs, which cause most of the runner's cost, and checks what saves them.
 #include "tests/unit/runner/driver.h"
-#include "tools/programs/runner/host_limits.h"
+#include "tools/programs/runner/supervision/host_limits.h"
 #include "tools/programs/runner/tracee.h"
 
 namespace ordain::runner {

@@ -1,4 +1,4 @@
-#include "tools/programs/runner/probe.h"
+#include "tools/programs/runner/supervision/probe.h"
 
 #include <linux/filter.h>
 #include <linux/seccomp.h>

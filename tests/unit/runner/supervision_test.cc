@@ -1,5 +1,5 @@
 // The timer that interrupts the runner's waits.
-#include "tools/programs/runner/supervision.h"
+#include "tools/programs/runner/supervision/supervision.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // The default swarm of the bundled protocols: what it varies, and what it leaves alone.
-#include "sim/scenario/default_swarm.h"
+#include "sim/scenario/swarm/default_swarm.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/scenario/drawn_reader.h"
+#include "sim/scenario/swarm/drawn_reader.h"
 
 #include <gtest/gtest.h>
 

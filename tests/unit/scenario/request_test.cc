@@ -1,4 +1,4 @@
-#include "sim/scenario/request.h"
+#include "sim/scenario/request/request.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
-#include "sim/scenario/requested_faults.h"
+#include "sim/scenario/request/requested_faults.h"
 
 namespace ordain {
 namespace {

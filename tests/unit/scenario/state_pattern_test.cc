@@ -1,4 +1,4 @@
-#include "sim/scenario/state_pattern.h"
+#include "sim/scenario/story/state_pattern.h"
 
 #include <gtest/gtest.h>
 

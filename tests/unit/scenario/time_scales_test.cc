@@ -9,8 +9,8 @@
 #include "sim/check/hears.h"
 #include "sim/core/context.h"
 #include "sim/scenario/add_nodes.h"
-#include "sim/scenario/default_swarm.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/scenario/swarm/default_swarm.h"
 
 namespace ordain::time_scales_test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/message_pattern.h"
+#include "sim/scenario/story/message_pattern.h"
 
 namespace ordain {
 namespace {

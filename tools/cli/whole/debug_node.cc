@@ -3,7 +3,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/result_line.h"
+#include "tools/cli/reports/result_line.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/binding.h"
 

@@ -9,7 +9,7 @@
 #include "tools/programs/binding.h"
 #include "tools/programs/clusters/binding.h"
 #include "tools/programs/grader/driver_program.h"
-#include "tools/programs/grader/languages.h"
+#include "tools/programs/grader/submission/languages.h"
 
 namespace ordain::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/result_line.h"
-#include "tools/programs/grader/failure_groups.h"
+#include "tools/cli/reports/result_line.h"
+#include "tools/programs/grader/feedback/failure_groups.h"
 
 namespace ordain::cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "tools/cli/terminal.h"
-#include "tools/programs/grader/class_table.h"
+#include "tools/programs/grader/class/class_table.h"
 
 namespace ordain::cli {
 

@@ -3,10 +3,10 @@
 
 #include <memory>
 
-#include "tools/cli/fuzz_notices.h"
 #include "tools/cli/options.h"
 #include "tools/cli/output_errors.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/reports/fuzz_notices.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/story.h"
 #include "tools/cli/whole/harness_command.h"

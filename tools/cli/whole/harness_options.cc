@@ -5,10 +5,10 @@
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/scenario/named_faults.h"
-#include "tools/cli/fault_options.h"
-#include "tools/cli/ignored_options.h"
-#include "tools/cli/shared_options.h"
+#include "sim/scenario/faults/named_faults.h"
+#include "tools/cli/options/fault_options.h"
+#include "tools/cli/options/ignored_options.h"
+#include "tools/cli/options/shared_options.h"
 
 namespace ordain::cli {
 namespace {

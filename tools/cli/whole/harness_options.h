@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tools/cli/campaign_end.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/programs/harness_flags.h"
 

@@ -2,7 +2,7 @@
 
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/result_line.h"
+#include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
 

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/playground.h"
+#include "sim/scenario/story/playground.h"
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/harness_flags.h"

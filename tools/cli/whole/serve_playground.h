@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/programs/grader/lab.h"
+#include "tools/programs/grader/lab/lab.h"
 
 namespace ordain::cli {
 

@@ -9,8 +9,8 @@
 #include "tools/files/warnings.h"
 #include "tools/programs/executable.h"
 #include "tools/programs/grader/driver_program.h"
-#include "tools/programs/grader/lab_program.h"
-#include "tools/programs/grader/student_program.h"
+#include "tools/programs/grader/lab/lab_program.h"
+#include "tools/programs/grader/submission/student_program.h"
 
 namespace ordain::cli {
 namespace {

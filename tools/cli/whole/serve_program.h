@@ -4,9 +4,9 @@
 #include <memory>
 #include <optional>
 
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
 #include "tools/explorer/server/served_program.h"
-#include "tools/programs/grader/lab.h"
+#include "tools/programs/grader/lab/lab.h"
 
 namespace ordain::cli {
 

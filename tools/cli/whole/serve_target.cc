@@ -9,7 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/playground.h"
+#include "sim/scenario/story/playground.h"
 #include "sim/scenario/systems.h"
 #include "tools/explorer/server/public_files.h"
 #include "tools/explorer/server/shelf.h"

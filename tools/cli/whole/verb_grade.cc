@@ -6,13 +6,13 @@
 #include "protocols/builtin.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/options.h"
-#include "tools/cli/program_options.h"
+#include "tools/cli/options/program_options.h"
+#include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/shared_options.h"
 #include "tools/cli/whole/grade_report.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/binding.h"
-#include "tools/programs/grader/grade_class.h"
+#include "tools/programs/grader/class/grade_class.h"
 
 namespace ordain::cli {
 namespace {

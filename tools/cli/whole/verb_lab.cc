@@ -8,8 +8,8 @@
 #include "tools/cli/page_file.h"
 #include "tools/cli/paragraph.h"
 #include "tools/programs/grader/autograder.h"
-#include "tools/programs/grader/bundled_labs.h"
-#include "tools/programs/grader/languages.h"
+#include "tools/programs/grader/lab/bundled_labs.h"
+#include "tools/programs/grader/submission/languages.h"
 
 namespace ordain::cli {
 namespace {

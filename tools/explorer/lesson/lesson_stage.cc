@@ -8,7 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/run/fault_effects.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/story_reader.h"
+#include "sim/scenario/story/story_reader.h"
 
 namespace ordain::explorer {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/playground.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/scenario/story/playground.h"
 
 namespace ordain::explorer {
 namespace {

@@ -13,7 +13,7 @@
 #include "sim/core/program_limits.h"
 #include "sim/scenario/value.h"
 #include "tools/programs/prepared_cluster.h"
-#include "tools/programs/runner/mounts.h"
+#include "tools/programs/runner/files/mounts.h"
 
 namespace ordain::clusters {
 

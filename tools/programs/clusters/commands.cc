@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
-#include "tools/programs/clusters/packages.h"
+#include "tools/programs/clusters/builds/packages.h"
 #include "tools/programs/executable.h"
 
 namespace ordain::clusters {

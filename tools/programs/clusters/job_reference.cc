@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "protocols/cluster/job.h"
+#include "protocols/cluster/jobs/job.h"
 #include "protocols/cluster/registration.h"
 #include "sim/base/text.h"
 #include "tools/process/interrupt.h"

@@ -1,6 +1,6 @@
 #include "tools/programs/clusters/refusals.h"
 
-#include "protocols/cluster/availability.h"
+#include "protocols/cluster/recovery/availability.h"
 #include "sim/base/text.h"
 
 namespace ordain::clusters {

@@ -9,8 +9,8 @@
 #include "sim/base/strings.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
+#include "tools/programs/clusters/builds/native_command.h"
 #include "tools/programs/clusters/commands.h"
-#include "tools/programs/clusters/native_command.h"
 #include "tools/programs/executable.h"
 
 namespace ordain::clusters {

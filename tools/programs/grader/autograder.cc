@@ -9,10 +9,10 @@
 #include "tools/files/own_files.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
-#include "tools/programs/grader/bundled_labs.h"
 #include "tools/programs/grader/cluster_tests.h"
-#include "tools/programs/grader/languages.h"
+#include "tools/programs/grader/lab/bundled_labs.h"
 #include "tools/programs/grader/secret.h"
+#include "tools/programs/grader/submission/languages.h"
 #include "tools/programs/grader/zip.h"
 
 namespace ordain::grader {

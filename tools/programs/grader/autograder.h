@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "tools/programs/grader/lab.h"
+#include "tools/programs/grader/lab/lab.h"
 
 namespace ordain::grader {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "tools/programs/grader/finding.h"
-#include "tools/programs/grader/student_program.h"
-#include "tools/programs/grader/workspace.h"
+#include "tools/programs/grader/submission/student_program.h"
+#include "tools/programs/grader/submission/workspace.h"
 
 namespace ordain::grader {
 

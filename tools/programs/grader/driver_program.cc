@@ -5,7 +5,7 @@
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/error.h"
 #include "tools/programs/executable.h"
-#include "tools/programs/grader/bundled_labs.h"
+#include "tools/programs/grader/lab/bundled_labs.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::grader {

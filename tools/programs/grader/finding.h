@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/programs/grader/lab.h"
+#include "tools/programs/grader/lab/lab.h"
 #include "tools/programs/grader/meter.h"
 #include "tools/programs/grader/secret.h"
 

@@ -12,15 +12,15 @@
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
-#include "tools/programs/grader/build_submission.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/driver_program.h"
-#include "tools/programs/grader/give_feedback.h"
+#include "tools/programs/grader/feedback/give_feedback.h"
 #include "tools/programs/grader/grading_order.h"
-#include "tools/programs/grader/lab_program.h"
-#include "tools/programs/grader/language_versions.h"
+#include "tools/programs/grader/lab/lab_program.h"
 #include "tools/programs/grader/review.h"
-#include "tools/programs/grader/student_program.h"
+#include "tools/programs/grader/submission/build_submission.h"
+#include "tools/programs/grader/submission/language_versions.h"
+#include "tools/programs/grader/submission/student_program.h"
 
 namespace ordain::grader {
 namespace {

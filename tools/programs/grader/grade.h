@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/programs/grader/examples.h"
+#include "tools/programs/grader/feedback/examples.h"
 #include "tools/programs/grader/finding.h"
-#include "tools/programs/grader/submission.h"
+#include "tools/programs/grader/submission/submission.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::grader {

@@ -7,7 +7,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/run/export/event_text.h"
-#include "tools/programs/grader/language_versions.h"
+#include "tools/programs/grader/submission/language_versions.h"
 
 namespace ordain::grader {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/check/sanitizer_violation.h"
-#include "sim/scenario/stated_bounds.h"
+#include "sim/scenario/request/stated_bounds.h"
 
 namespace ordain::grader {
 namespace {

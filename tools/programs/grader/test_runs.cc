@@ -12,7 +12,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
-#include "sim/scenario/stated_bounds.h"
+#include "sim/scenario/request/stated_bounds.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/run_rules.h"
 #include "tools/programs/harness_run.h"

@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "tools/programs/runner/call_table.h"
-#include "tools/programs/runner/file_calls.h"
-#include "tools/programs/runner/host_limits.h"
+#include "tools/programs/runner/files/file_calls.h"
+#include "tools/programs/runner/processes/signals.h"
 #include "tools/programs/runner/quiet_calls.h"
 #include "tools/programs/runner/sanitizers.h"
-#include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/stops.h"
-#include "tools/programs/runner/timers.h"
+#include "tools/programs/runner/supervision/host_limits.h"
+#include "tools/programs/runner/time/timers.h"
 
 namespace ordain::runner {
 namespace {

@@ -16,17 +16,17 @@
 #include <ctime>
 
 #include "sim/base/quirks/runner.h"
-#include "tools/programs/runner/async_io.h"
-#include "tools/programs/runner/direct_io.h"
-#include "tools/programs/runner/disk_errors.h"
+#include "tools/programs/runner/files/async_io.h"
+#include "tools/programs/runner/files/direct_io.h"
+#include "tools/programs/runner/files/disk_errors.h"
+#include "tools/programs/runner/files/paths.h"
+#include "tools/programs/runner/files/unnamed_files.h"
 #include "tools/programs/runner/handlers.h"
-#include "tools/programs/runner/local_sockets.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/network/socket_call.h"
-#include "tools/programs/runner/paths.h"
-#include "tools/programs/runner/process_handles.h"
-#include "tools/programs/runner/query_loops.h"
-#include "tools/programs/runner/unnamed_files.h"
+#include "tools/programs/runner/processes/process_handles.h"
+#include "tools/programs/runner/streams/local_sockets.h"
+#include "tools/programs/runner/time/query_loops.h"
 
 namespace ordain::runner {
 namespace {

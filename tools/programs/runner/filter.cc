@@ -13,9 +13,9 @@
 #include <span>
 
 #include "tools/programs/runner/call_table.h"
-#include "tools/programs/runner/host_limits.h"
-#include "tools/programs/runner/probe.h"
 #include "tools/programs/runner/quiet_calls.h"
+#include "tools/programs/runner/supervision/host_limits.h"
+#include "tools/programs/runner/supervision/probe.h"
 
 namespace ordain::runner {
 namespace {

@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "tools/programs/runner/handlers.h"
-#include "tools/programs/runner/query_loops.h"
+#include "tools/programs/runner/time/query_loops.h"
 
 namespace ordain::runner {
 

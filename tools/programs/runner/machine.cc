@@ -8,9 +8,9 @@
 #include <csignal>
 
 #include "sim/base/quirks/runner.h"
-#include "tools/programs/runner/guests.h"
-#include "tools/programs/runner/spawn.h"
-#include "tools/programs/runner/user_scope.h"
+#include "tools/programs/runner/processes/guests.h"
+#include "tools/programs/runner/processes/spawn.h"
+#include "tools/programs/runner/supervision/user_scope.h"
 
 namespace ordain::runner {
 

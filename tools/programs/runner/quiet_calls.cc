@@ -8,14 +8,14 @@
 #include <csignal>
 
 #include "sim/base/quirks/runner.h"
-#include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/call_table.h"
-#include "tools/programs/runner/host_limits.h"
-#include "tools/programs/runner/layout.h"
-#include "tools/programs/runner/probe.h"
-#include "tools/programs/runner/random_code.h"
+#include "tools/programs/runner/code/breakpoints.h"
+#include "tools/programs/runner/code/random_code.h"
+#include "tools/programs/runner/processes/layout.h"
 #include "tools/programs/runner/sanitizers.h"
 #include "tools/programs/runner/stops.h"
+#include "tools/programs/runner/supervision/host_limits.h"
+#include "tools/programs/runner/supervision/probe.h"
 
 namespace ordain::runner {
 namespace {

@@ -9,12 +9,12 @@
 
 #include <cstdlib>
 
-#include "tools/programs/runner/hidden_paths.h"
-#include "tools/programs/runner/janitor.h"
-#include "tools/programs/runner/paths.h"
-#include "tools/programs/runner/probe.h"
+#include "tools/programs/runner/files/hidden_paths.h"
+#include "tools/programs/runner/files/paths.h"
+#include "tools/programs/runner/supervision/janitor.h"
+#include "tools/programs/runner/supervision/probe.h"
+#include "tools/programs/runner/supervision/user_scope.h"
 #include "tools/programs/runner/traced_program.h"
-#include "tools/programs/runner/user_scope.h"
 
 namespace ordain::runner {
 

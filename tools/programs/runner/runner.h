@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "sim/core/program.h"
-#include "tools/programs/runner/mounts.h"
+#include "tools/programs/runner/files/mounts.h"
 
 namespace ordain::runner {
 

@@ -9,7 +9,7 @@
 #include "tools/programs/runner/code/sanitizer_runtime.h"
 #include "tools/programs/runner/code/sites.h"
 #include "tools/programs/runner/handlers.h"
-#include "tools/programs/runner/transfer.h"
+#include "tools/programs/runner/streams/transfer.h"
 
 namespace ordain::runner {
 namespace {

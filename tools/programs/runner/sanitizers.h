@@ -8,7 +8,7 @@
 #include <string>
 
 #include "tools/programs/runner/call.h"
-#include "tools/programs/runner/layout.h"
+#include "tools/programs/runner/processes/layout.h"
 
 namespace ordain::runner {
 

@@ -11,16 +11,16 @@
 
 #include "sim/base/quirks/runner.h"
 #include "sim/core/machine_assert.h"
-#include "tools/programs/runner/async_io.h"
-#include "tools/programs/runner/busy_time.h"
-#include "tools/programs/runner/go_monitor.h"
+#include "tools/programs/runner/files/async_io.h"
+#include "tools/programs/runner/files/pacing.h"
 #include "tools/programs/runner/network/readiness.h"
-#include "tools/programs/runner/pacing.h"
-#include "tools/programs/runner/processes.h"
-#include "tools/programs/runner/query_loops.h"
+#include "tools/programs/runner/processes/processes.h"
+#include "tools/programs/runner/processes/signals.h"
 #include "tools/programs/runner/quiet_calls.h"
-#include "tools/programs/runner/signals.h"
-#include "tools/programs/runner/timers.h"
+#include "tools/programs/runner/time/busy_time.h"
+#include "tools/programs/runner/time/go_monitor.h"
+#include "tools/programs/runner/time/query_loops.h"
+#include "tools/programs/runner/time/timers.h"
 
 namespace ordain::runner {
 namespace {

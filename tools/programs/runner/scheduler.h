@@ -9,9 +9,9 @@
 #include <optional>
 #include <vector>
 
+#include "tools/programs/runner/code/stalls.h"
 #include "tools/programs/runner/machine.h"
-#include "tools/programs/runner/stalls.h"
-#include "tools/programs/runner/watchdog.h"
+#include "tools/programs/runner/supervision/watchdog.h"
 
 namespace ordain::runner {
 

@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <csignal>
 
-#include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/call_table.h"
+#include "tools/programs/runner/code/breakpoints.h"
 #include "tools/programs/runner/filter.h"
 #include "tools/programs/runner/handlers.h"
-#include "tools/programs/runner/transfer.h"
+#include "tools/programs/runner/streams/transfer.h"
 
 namespace ordain::runner {
 namespace {

@@ -6,12 +6,12 @@
 #include <optional>
 
 #include "sim/core/scratch_copy.h"
-#include "tools/programs/runner/footprint.h"
+#include "tools/programs/runner/code/stalls.h"
+#include "tools/programs/runner/copies/footprint.h"
+#include "tools/programs/runner/copies/restart_model.h"
 #include "tools/programs/runner/machine.h"
-#include "tools/programs/runner/restart_model.h"
 #include "tools/programs/runner/runner.h"
-#include "tools/programs/runner/stalls.h"
-#include "tools/programs/runner/stored_dates.h"
+#include "tools/programs/runner/time/stored_dates.h"
 
 namespace ordain::runner {
 

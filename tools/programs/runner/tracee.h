@@ -19,7 +19,7 @@
 #include <vector>
 
 #include "tools/programs/runner/os.h"
-#include "tools/programs/runner/vdso.h"
+#include "tools/programs/runner/time/vdso.h"
 
 namespace ordain::runner {
 

@@ -5,7 +5,7 @@
 
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
-#include "sim/scenario/fault_key.h"
+#include "sim/scenario/faults/fault_key.h"
 
 namespace ordain::shrinking {
 namespace {

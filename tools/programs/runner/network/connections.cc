@@ -9,9 +9,9 @@
 #include <algorithm>
 
 #include "sim/base/quirks/runner.h"
+#include "tools/programs/runner/files/paths.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/socket_call.h"
-#include "tools/programs/runner/paths.h"
 
 namespace ordain::runner {
 namespace {

@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <cstring>
 
-#include "tools/programs/runner/signals.h"
+#include "tools/programs/runner/processes/signals.h"
 
 namespace ordain::runner {
 namespace {

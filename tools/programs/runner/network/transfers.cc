@@ -15,9 +15,9 @@
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/name_server.h"
 #include "tools/programs/runner/network/socket_call.h"
-#include "tools/programs/runner/query_loops.h"
-#include "tools/programs/runner/signals.h"
-#include "tools/programs/runner/transfer.h"
+#include "tools/programs/runner/processes/signals.h"
+#include "tools/programs/runner/streams/transfer.h"
+#include "tools/programs/runner/time/query_loops.h"
 
 namespace ordain::runner {
 namespace {

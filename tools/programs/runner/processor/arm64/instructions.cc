@@ -9,8 +9,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "tools/programs/runner/files/sparse_files.h"
 #include "tools/programs/runner/machine.h"
-#include "tools/programs/runner/sparse_files.h"
 
 namespace ordain::runner::processor {
 namespace {

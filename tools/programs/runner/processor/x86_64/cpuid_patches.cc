@@ -4,8 +4,8 @@
 // Instructions are recognised by sequences of bytes, so no symbols are needed.
 #include <algorithm>
 
+#include "tools/programs/runner/files/sparse_files.h"
 #include "tools/programs/runner/processor/processor.h"
-#include "tools/programs/runner/sparse_files.h"
 
 namespace ordain::runner::processor {
 namespace {

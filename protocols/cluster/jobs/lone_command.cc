@@ -1,0 +1,55 @@
+#include "protocols/cluster/jobs/lone_command.h"
+
+#include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
+#include "sim/core/busy_notice.h"
+#include "sim/program/stderr_tail.h"
+
+namespace ordain::cluster {
+
+void CommandOutput::take(const std::string& line) {
+  constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300;
+  if (line.ends_with(kBusyNotice)) was_charged_for_busy_time_ = true;
+  if (line.empty() || line == kBusyNotice) return;
+  if (lines_.size() == kQuotedLines) lines_.pop_front();
+  lines_.push_back(shortened(without_colours(line), kQuotedLineBytes));
+  ++count_;
+  if (!hosting::names_an_error(line)) return;
+  last_error_ = lines_.back();
+  last_error_number_ = count_;
+}
+
+std::string CommandOutput::text() const {
+  const uint64_t omitted = count_ - lines_.size();
+  std::string out;
+  if (was_charged_for_busy_time_) {
+    out =
+        " It stayed busy, so Ordain charged virtual time for its work, perhaps many times what "
+        "Linux needs. That alone can make a correct test time out. To rule it out, write "
+        "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this cluster.json:\n"
+        R"(  {"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
+  }
+  if (lines_.empty()) return out + "\nIt printed nothing.";
+  out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";
+  if (!last_error_.empty() && last_error_number_ <= omitted)
+    out += "\n  " + last_error_ + "\n  ...";
+  for (const std::string& line : lines_) out += "\n  " + line;
+  return out;
+}
+
+NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime) const {
+  std::string reason = "the command " + end.why_ended + " after " + format_seconds(runtime.ns) +
+                       " of virtual time." + text();
+  if (!end.gaps.empty())
+    reason += "\nThe cause may be that Ordain refused " + join(end.gaps, ", ") + ".";
+  return {kExitsWith0, reason, end.why_ended};
+}
+
+NodeError CommandOutput::overdue(Duration limit) const {
+  return {kExitsWith0,
+          "the command had not exited after " + format_duration(limit) +
+              " of virtual time. If it is only slow, raise --time-limit." + text(),
+          "hang"};
+}
+
+}  // namespace ordain::cluster

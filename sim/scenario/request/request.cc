@@ -1,0 +1,164 @@
+#include "sim/scenario/request/request.h"
+
+#include <algorithm>
+
+#include "sim/base/quirks/playgrounds.h"
+#include "sim/scenario/loader.h"
+#include "sim/scenario/newer_properties.h"
+#include "sim/scenario/release_number.h"
+#include "sim/scenario/repro.h"
+#include "sim/scenario/request/requested_faults.h"
+#include "sim/scenario/request/requested_mutants.h"
+#include "sim/scenario/standard_form.h"
+#include "sim/scenario/story/playground.h"
+#include "sim/scenario/swarm/default_swarm.h"
+#include "sim/scenario/swarm/pinned_settings.h"
+#include "sim/scenario/swarm/sampled_overrides.h"
+#include "sim/scenario/swarm_ranges.h"
+
+namespace ordain {
+namespace {
+
+void require_scenario_tree(const Value& tree, const std::string& source) {
+  if (!tree.is(Value::Kind::object)) {
+    throw InputError(source, Problem{"1:1", "expected an object, got " + describe(tree),
+                                     "a scenario is one JSON object", ""});
+  }
+  if (const Value* engine = tree.at_pointer("/repro/engine")) {
+    refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
+  }
+  if (const Value* rules = tree.find("fault_semantics")) {
+    refuse_newer_engine(source, engine_of_release(rules->text));
+  }
+  if (tree.find("protocol") == nullptr && tree.at_pointer("/clients/command") != nullptr) {
+    throw InputError(source, Problem{"1:1", "this is a cluster file, not a scenario", "",
+                                     "run it with `ordain test --cluster FILE`"});
+  }
+}
+
+// A run that was saved by an earlier engine keeps that engine's rules. The choice goes
+// into the tree, so that it survives when the run is shrunk or saved again. Every playground
+// thus names its rules, and so do the links and downloads that are made from it.
+void keep_old_semantics(Value& tree) {
+  constexpr std::string_view kUnmarkedPlaygrounds = "0.11";  // that engine did not record itself
+  const Value* engine = tree.at_pointer("/repro/engine");
+  if (tree.find("fault_semantics") != nullptr) return;
+  if (engine == nullptr && tree.find("playground") == nullptr) return;
+  const EngineRules rules =
+      EngineRules::of_engine(engine != nullptr ? engine->text : kUnmarkedPlaygrounds);
+  if (rules.are_old() || tree.find("playground") != nullptr)
+    tree.set("fault_semantics", Value::string(std::string(rules.name())));
+}
+
+// Returns whether a token, a campaign or a setting selects the playground as it was before it had a
+// spare server. A file that itself has such old rules keeps its spare.
+bool predates_spare(const ScenarioRequest& request, const Value& tree) {
+  if (tree.at_pointer("/playground/spare") == nullptr || tree.find("fault_semantics") == nullptr ||
+      rules_of_tree(tree).has(quirk::playground_without_spare))
+    return false;
+  Value changed = tree;
+  apply_setting_list(changed, request.settings);
+  return request.saved_rules.has(quirk::playground_without_spare) ||
+         rules_of_tree(changed).has(quirk::playground_without_spare);
+}
+
+// A bundled playground always names the newest rules, so an older engine read its own there.
+void restore_playground_rules(Value& tree, EngineRules saved) {
+  const Value* named = tree.find("fault_semantics");
+  if (saved.are_old() && tree.find("playground") != nullptr && named != nullptr &&
+      named->text == EngineRules().name())
+    tree.set("fault_semantics", Value::string(std::string(saved.name())));
+}
+
+bool mentions_crash_point(const Value& tree) {
+  return tree.find("crash_point") != nullptr ||
+         std::any_of(tree.items.begin(), tree.items.end(), mentions_crash_point);
+}
+
+// A disk also has a key "stall", but it has no trigger.
+bool mentions_thread_stall(const Value& tree) {
+  const auto has = [&](const char* key) { return tree.find(key) != nullptr; };
+  return (has("stall") && (has("at") || has("every") || has("when"))) ||
+         std::any_of(tree.items.begin(), tree.items.end(), mentions_thread_stall);
+}
+
+// The setting goes into the tree, so that a run keeps its timing when the shrinker removes faults.
+void enable_host_setting(Value& tree, const Registry& registry, const char* key,
+                         bool (*is_needed)(const Value&)) {
+  const Value* name = tree.find("protocol");
+  const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
+  if (protocol == nullptr || !protocol->runs_programs || !is_needed(tree)) return;
+  Value* config = tree.find("config");
+  if (config == nullptr) config = &tree.set("config", Value::object());
+  if (config->is(Value::Kind::object) && config->find(key) == nullptr) {
+    config->set(key, Value::boolean(true));
+  }
+}
+
+// The probes that a file must reach are its own protocol's, not those of one given with --set.
+void drop_foreign_reach(Value& tree) {
+  const Value* protocol = tree.find("protocol");
+  const Value* reach = tree.find("reach");
+  if (protocol == nullptr || reach == nullptr) return;
+  if (protocol->place.line == 0 && reach->place.line != 0) tree.erase("reach");
+}
+
+Scenario expand_and_decode(Value tree, const std::string& source, const Registry& registry,
+                           const SettingList& settings, InputSource* files) {
+  std::shared_ptr<Value> unexpanded;
+  if (names_a_swarm(tree)) {
+    unexpanded = std::make_shared<Value>(tree);
+    tree = with_default_swarm(std::move(tree), source, registry, settings, files);
+    if (const Value* found = tree.find("inputs")) unexpanded->set("inputs", *found);
+  }
+  Scenario out = decode_scenario(std::move(tree), source, registry, settings, files);
+  out.unexpanded = std::move(unexpanded);
+  Reading reading = reading_with(settings);
+  check_ranges(out, registry, reading);
+  check_sampled_overrides(out, registry, reading);
+  if (!reading.clean()) throw InputError(source, reading.problems());
+  require_armed_sample(out, registry, settings);
+  return out;
+}
+
+}  // namespace
+
+void ScenarioRequest::add_settings(const std::vector<std::string>& texts,
+                                   const std::string& option) {
+  for (TreeSetting& setting : parse_settings(texts, option)) settings.push_back(std::move(setting));
+}
+
+Scenario resolve_request(Value tree, const std::string& source, const Registry& registry,
+                         const ScenarioRequest& request, InputSource* files,
+                         std::vector<Problem>* warnings) {
+  require_scenario_tree(tree, source);
+  const FaultSelection faults = request.selected_faults();
+  std::vector<Ambiguity> ambiguities;
+  to_standard_form(tree, source, registry, ambiguities);
+  refuse_faults_of_programs(tree, faults, registry);
+  select_swarm_faults(tree, faults);
+  for (const TreeSetting& setting : request.settings) {
+    Value* swarm = setting.is_named() ? tree.find("swarm") : nullptr;
+    if (swarm != nullptr) pin_setting(*swarm, setting.pointer);
+  }
+  if (predates_spare(request, tree)) tree = without_spare(std::move(tree));
+  restore_playground_rules(tree, request.saved_rules);
+  apply_setting_list(tree, request.settings);
+  if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
+  keep_old_semantics(tree);
+  if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);
+  enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
+  enable_host_setting(tree, registry, "stalls", mentions_thread_stall);
+  drop_foreign_reach(tree);
+  Scenario out = expand_and_decode(std::move(tree), source, registry, request.settings, files);
+  if (!faults.is_exact()) {
+    drop_unselected_liars(out, faults, registry);
+    for (const SelectedFault& fault : faults.all()) require_fault_effect(out, fault, registry);
+  }
+  // Only the decoded groups tell which protocol a mutant belongs to.
+  for (const std::string& mutant : request.mutants) out = with_named_mutant(out, mutant, registry);
+  if (request.saved_rules.are_old()) withhold_newer_properties(out, registry, request.saved_rules);
+  return out;
+}
+
+}  // namespace ordain

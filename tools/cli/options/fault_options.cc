@@ -1,0 +1,111 @@
+#include "tools/cli/options/fault_options.h"
+
+#include <filesystem>
+
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/fault_account.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/swarm/default_ranges.h"
+#include "sim/scenario/swarm/exact_swarm.h"
+#include "sim/scenario/swarm_ranges.h"
+#include "tools/cli/options/program_options.h"
+#include "tools/files/changed_command.h"
+#include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
+
+namespace ordain::cli {
+namespace {
+
+// Unlike --faults none, --nemesis none also removes the faults of the file.
+bool lost_written_faults(const FaultSelection& named, const Scenario& scenario) {
+  std::error_code ignored;
+  if (!named.has_only({NemesisKind::none}) || !scenario.faults.empty() ||
+      scenario.nodes.subject() != TestSubject::protocol ||
+      !std::filesystem::is_regular_file(scenario.source, ignored))
+    return false;
+  const Value file = read_json(read_text_file(scenario.source, kMaxFileBytes), scenario.source);
+  return file.find("faults") != nullptr;
+}
+
+}  // namespace
+
+void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario) {
+  if (!named.is_exact() || scenario.nodes.subject() != TestSubject::protocol ||
+      named.has_only({NemesisKind::automatic, NemesisKind::none}))
+    return;
+  std::vector<Scenario> samples = sample_ranges(scenario, bound_registry());
+  samples.push_back(scenario);
+  std::vector<std::string> words;
+  for (const SelectedFault& fault : named.all()) {
+    if (!default_swarm::tolerates_named_fault(samples, *fault.row, bound_registry()))
+      words.push_back(fault.word);
+  }
+  const std::string consequence = ", so a violation need not be a bug";
+  if (!words.empty()) {
+    report_warning(scenario.protocol + " does not claim to tolerate " + join(words, ", ") +
+                   " here" + consequence);
+  } else if (default_swarm::has_timing_demands(scenario, bound_registry())) {
+    report_warning(scenario.name + " has deadlines that may fit only its own faults" + consequence);
+  }
+}
+
+void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOption& given,
+                       const std::string& choices) {
+  const auto add = [&](FaultOption option, const std::string& about) {
+    const CLI::callback_t take = [&words, &given, option](const CLI::results_t& values) {
+      words = values;
+      given = option;
+      return true;
+    };
+    return verb.add_option(flag_of(option), take, about)->take_all()->option_text("KIND,...");
+  };
+  CLI::Option* exact =
+      add(FaultOption::faults,
+          "inject only these, such as crash,partition,loss; the kinds are " + choices);
+  add(FaultOption::nemesis,
+      "the older form of --faults, with Maelstrom's words; a run may lack a named fault, or have "
+      "others")
+      ->excludes(exact);
+}
+
+void add_fault_options(CLI::App& verb, ScenarioRequest& request) {
+  add_fault_options(verb, request.faults, request.fault_option,
+                    join(fault_words(TestSubject::protocol), ", ") +
+                        ". auto samples those that the protocol tolerates");
+  for (const char* flag : {"--faults", "--nemesis"}) verb.get_option(flag)->delimiter(',');
+}
+
+void require_commas_in_faults(const std::vector<std::string>& words) {
+  for (size_t i = 0; i + 2 < words.size() && words[i] != "--"; ++i) {
+    if (words[i] != "--faults" || (i > 0 && words[i - 1] == "--arg")) continue;
+    const std::string &list = words[i + 1], &next = words[i + 2];
+    std::error_code ignored;
+    const bool is_fault = is_listed(next, fault_words(TestSubject::protocol)) ||
+                          is_listed(next, fault_words(TestSubject::cluster));
+    if (!is_fault || std::filesystem::exists(next, ignored) ||
+        bound_registry().find(next) != nullptr)
+      continue;
+    throw InputError("--faults",
+                     Problem{"", "a space ends the list of faults", "",
+                             "write --faults " + list + (list.ends_with(',') ? "" : ",") + next});
+  }
+}
+
+void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
+                    bool is_one_of_several) {
+  warn_of_intolerance(named, scenario);
+  std::vector<std::string> lines = unmet_fault_warnings(named, runs);
+  if (std::string added = added_faults_warning(named, scenario, runs); !added.empty())
+    lines.push_back(std::move(added));
+  for (std::string& line : lines) line += is_one_of_several ? " (in " + scenario.name + ")" : "";
+  if (!lines.empty() && !named.is_exact()) {
+    CommandChange exact{{{"--nemesis"}}, {"--faults", join(named.exact_words(), ",")}};
+    if (lost_written_faults(named, scenario))
+      exact.added.insert(exact.added.end(), {"--set", "faults=[]"});
+    lines.back() += changed_command("for exactly the named faults", exact);
+  }
+  for (const std::string& line : lines) report_warning(line);
+}
+
+}  // namespace ordain::cli

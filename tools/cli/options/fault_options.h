@@ -1,0 +1,26 @@
+// The options --faults and --nemesis, and the warnings about what became of their faults.
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+#include "sim/check/conclusion/conclusion.h"
+#include "sim/scenario/request/request.h"
+
+namespace ordain::cli {
+
+// `choices` describes the words in the help.
+void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOption& given,
+                       const std::string& choices);
+void add_fault_options(CLI::App& verb, ScenarioRequest& request);
+
+// Throws InputError for `--faults crash pause`, whose last word would be a file or an argument.
+void require_commas_in_faults(const std::vector<std::string>& words);
+
+// Warns if a correct protocol may fail under the named faults. warn_of_faults() does so too.
+void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario);
+
+// `scenario` is as it was loaded, before any sampling.
+void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
+                    bool is_one_of_several = false);
+
+}  // namespace ordain::cli

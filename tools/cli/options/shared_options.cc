@@ -1,0 +1,127 @@
+#include "tools/cli/options/shared_options.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <random>
+#include <set>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/worker_pool.h"
+#include "sim/platform/usable_memory.h"
+#include "tools/cli/options/program_options.h"
+#include "tools/cli/run_outputs.h"
+#include "tools/files/scenario_files.h"
+#include "tools/files/warnings.h"
+
+namespace ordain::cli {
+namespace {
+
+CLI::Option* add_list_option(CLI::App& verb, const char* name,
+                             const std::function<void(const CLI::results_t&)>& take,
+                             const std::string& about) {
+  const CLI::callback_t append = [take](const CLI::results_t& values) {
+    take(values);
+    return true;
+  };
+  return verb.add_option(name, append, about)->take_all();
+}
+
+std::string own_scenario_hint(const MutantEntry& mutant) {
+  namespace fs = std::filesystem;
+  const fs::path folder = bundled_folder(), file = folder.parent_path() / mutant.scenario;
+  std::error_code none;
+  if (folder.empty() || !fs::is_regular_file(file, none)) return "";
+  return "; the scenario " + file.lexically_relative(folder).replace_extension().string() +
+         " shows it";
+}
+
+}  // namespace
+
+// A range is a list in a scenario, but a shell would remove its quotes.
+TreeSetting KeyOption::setting(const std::string& text) const {
+  const size_t dots = text.find("..");
+  if (dots == text.npos || option != std::string_view("--delay"))
+    return {pointer, text, option, text};
+  const Value range = Value::strings({text.substr(0, dots), text.substr(dots + 2)});
+  return {pointer, write_value_inline(range), option, text};
+}
+
+void add_setting_options(CLI::App& verb, ScenarioRequest& request) {
+  add_list_option(
+      verb, "--set", [&request](const CLI::results_t& texts) { request.add_settings(texts); },
+      "set a scenario key by name (heartbeat=20ms) or JSON pointer; =@FILE uses the file's "
+      "lines as a list; repeatable")
+      ->option_text("KEY=VALUE");
+  for (const KeyOption& key : kKeyOptions) {
+    const auto take = [&request, key](const CLI::results_t& texts) {
+      request.settings.push_back(key.setting(texts.back()));
+    };
+    add_list_option(verb, key.option, take, key.about)->option_text(key.value);
+    if (verb.get_name() == "explore") break;  // a model has neither times nor probabilities
+  }
+  add_list_option(
+      verb, "--mutant", [&request](const CLI::results_t& names) { request.mutants = names; },
+      "enable a known bug (see `ordain list mutants`); repeatable")
+      ->delimiter(',')
+      ->option_text("NAME");
+}
+
+void add_jobs_option(CLI::App& verb, unsigned& jobs) {
+  jobs = 0;
+  verb.add_option("--jobs,-j", jobs,
+                  "worker processes; does not change the result; default: the usable cores")
+      ->check(CLI::Range(1U, 256U))
+      ->option_text("N");
+}
+
+unsigned jobs_or_default(unsigned jobs, uint64_t run_memory_mb) {
+  if (jobs != 0) return jobs;
+  return platform::usable_jobs(run_memory_mb != 0 ? run_memory_mb << 20 : WorkerLimits{}.memory);
+}
+
+uint64_t random_seed() {
+  std::random_device device;
+  return std::uniform_int_distribution<uint64_t>(1, 999'999'999'999)(device);
+}
+
+void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time) {
+  verb.add_option("--seeds", seeds, "run every seed from A to B")
+      ->option_text("A..B")
+      ->excludes("--seed", "--runs");
+  verb.add_option("--time", time, "run seeds for this much real time, such as 90s or 10m")
+      ->option_text("TIME");
+}
+
+void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& runs) {
+  if (seeds.empty()) return;
+  const auto [first, last] = parse_span("--seeds", seeds);
+  if (last - first >= 1'000'000'000'000) {
+    throw InputError("--seeds", Problem{"", "the range has too many seeds", "at most 1e12", ""});
+  }
+  seed = std::to_string(first);
+  runs = last - first + 1;
+}
+
+void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& request,
+                                const std::string& remedy) {
+  if (passed.expect.verdict != Verdict::pass) return;
+  std::set<std::string> seen;
+  for (const ScenarioGroup& group : passed.groups) {
+    const std::vector<std::string>& enabled = group.plan.mutants;
+    for (const MutantEntry& mutant : bound_registry().find(group.protocol)->mutants) {
+      if (std::count(enabled.begin(), enabled.end(), mutant.name) == 0) continue;
+      const std::string obstacle = passed.story && mutant.refuse ? mutant.refuse(group.plan) : "";
+      if (request.mutants.empty() && obstacle.empty()) continue;
+      if (!seen.insert(mutant.name).second) continue;
+      std::string text = "the mutant " + mutant.name + " was not detected in " + passed.name;
+      if (!mutant.armed_by.empty()) text += "; it needs: " + mutant.armed_by;
+      const std::string more = passed.tree.find("swarm") == nullptr ? "--faults auto" : "more runs";
+      const std::string advice = "try " + (remedy.empty() ? "`fuzz` with " + more : remedy);
+      text += "; " + (obstacle.empty() ? advice : obstacle);
+      report_warning(text + own_scenario_hint(mutant));
+    }
+  }
+}
+
+}  // namespace ordain::cli

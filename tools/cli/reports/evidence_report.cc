@@ -1,0 +1,176 @@
+#include "tools/cli/reports/evidence_report.h"
+
+#include <algorithm>
+
+#include "sim/base/json_writer.h"
+#include "sim/base/text.h"
+#include "sim/check/conclusion/listed_names.h"
+#include "tools/cli/reports/result_line.h"
+#include "tools/cli/reports/story_report.h"
+#include "tools/cli/run_report.h"
+
+namespace ordain::cli {
+namespace {
+
+// The saved runs of an older engine have no counts.
+bool has_step_counts(const Evidence& evidence) {
+  return evidence.runs > 0 && evidence.runs_with_step_counts == evidence.runs;
+}
+
+// Faults have had few chances to hit these handlers.
+std::string rare_steps_text(const Evidence& evidence) {
+  constexpr uint64_t kFewestRuns = 200, kRunsPerRareStep = 50;
+  if (!has_step_counts(evidence) || evidence.runs < kFewestRuns) return "";
+  std::vector<std::string> names;
+  for (const auto* counts : {&evidence.messages, &evidence.timers}) {
+    for (const auto& [name, runs] : *counts) {
+      if (runs > 0 && runs <= evidence.runs / kRunsPerRareStep)
+        names.push_back(name + " (" + count(runs, "run") + ")");
+    }
+  }
+  if (names.empty()) return "";
+  return "rarely handled: " + join(names, ", ") + "; try more runs or a longer /duration";
+}
+
+std::string coverage_lines(const Evidence& evidence, const std::string& missed,
+                           const Palette& palette) {
+  std::string out = missed.empty() ? "" : labelled(palette, "coverage", missed);
+  const auto add = [&](const char* what, const std::map<std::string, uint64_t>& counts) {
+    const std::vector<std::string> names = never_counted(counts);
+    if (names.empty() || !has_step_counts(evidence)) return;
+    out += labelled(palette, out.empty() ? "coverage" : "", what + some_of(names));
+  };
+  add("messages never received: ", evidence.messages);
+  add("timers never fired: ", evidence.timers);
+  add("BUGGIFY points and picks never used: ", evidence.picks);
+  if (const std::string rare = rare_steps_text(evidence); !rare.empty())
+    out += labelled(palette, out.empty() ? "coverage" : "", rare);
+  return out;
+}
+
+}  // namespace
+
+std::string evidence_text(const Evidence& evidence, uint64_t runs,
+                          const std::map<std::string, uint64_t>& probes, const Palette& palette) {
+  std::string out = story_rows(evidence.story, palette);
+  if (evidence.cluster_sizes.size() > 1) {
+    std::string text;
+    for (const auto& [servers, times] : evidence.cluster_sizes) {
+      text += text.empty() ? count(times, "run") + " had " + count(servers, "server")
+                           : ", " + std::to_string(times) + " had " + std::to_string(servers);
+    }
+    out += labelled(palette, "sizes", text);
+  }
+  if (const auto faulty = evidence.faults.find("byzantine"); faulty != evidence.faults.end())
+    out += labelled(palette, "Byzantine", count(faulty->second, "run") + " had a faulty server");
+  if (evidence.invoked > 0 || evidence.runs_without_ok > 0) {
+    std::string text = std::to_string(evidence.ok) + " of " + std::to_string(evidence.invoked) +
+                       " succeeded; " + count(evidence.runs_without_ok, "run") + " had no success";
+    if (evidence.runs_ok_only_after_healing > 0) {
+      text += ", and " + std::to_string(evidence.runs_ok_only_after_healing) +
+              " had none before healing";
+    }
+    out += labelled(palette, "operations", text);
+  }
+  if (const auto kinds = evidence.operations_without_success(); !kinds.empty()) {
+    out += labelled(palette, "", "never succeeded: " + some_of(kinds));
+  }
+  if (evidence.properties_had_no_input()) {
+    out += labelled(palette, "properties",
+                    "none received a fact or an operation, so a pass shows little");
+  }
+  if (evidence.longest_recovery > Duration{}) {
+    std::string text = count(evidence.recovered_runs, "run") + " recovered within " +
+                       approximate_duration(evidence.longest_recovery) + " of healing";
+    if (evidence.late_runs > 0) text += ", " + std::to_string(evidence.late_runs) + " of them late";
+    out += labelled(palette, "liveness", text);
+  }
+  std::vector<std::string> idle = evidence.faults_without_effect();
+  std::erase_if(idle, [](const std::string& pointer) {  // the account has a story's faults
+    return pointer.starts_with("/events/") || pointer.starts_with("/continuation/");
+  });
+  if (!idle.empty()) {
+    out += labelled(palette, "faults", "never took effect: " + some_of(idle));
+    const auto is_of_swarm = [](const std::string& name) { return name.starts_with("/swarm/"); };
+    if (std::any_of(idle.begin(), idle.end(), is_of_swarm)) {
+      out += labelled(palette, "",
+                      "each path is one fault rule, which `validate --print` shows; other rules "
+                      "may have injected the same kind of fault");
+    }
+  }
+  if (!out.empty() && evidence.runs != runs) {
+    out += labelled(
+        palette, "",
+        "these figures cover " + std::to_string(evidence.runs) + " of " + count(runs, "run"));
+  }
+  if (!evidence.known_failures.empty()) {
+    out += labelled(palette, "known", known_failures_text(evidence.known_failures, "run"));
+  }
+  const std::string hit = counts_text(probes), missed = missed_probes(probes);
+  if (!hit.empty()) out += labelled(palette, "probes", "runs that reached each: " + hit);
+  return out + coverage_lines(evidence, missed, palette);
+}
+
+std::string unfinished_row(const std::vector<std::string>& seeds, const Palette& palette) {
+  if (seeds.empty()) return "";
+  return labelled(palette, "unfinished",
+                  "--time ended " + count(seeds.size(), "run") + " without a verdict: " +
+                      (seeds.size() == 1 ? "seed " : "seeds ") + join(seeds, ", "));
+}
+
+void write_unfinished(JsonWriter& out, const std::vector<std::string>& seeds) {
+  if (!seeds.empty()) out.field("unfinished_seeds", seeds);
+}
+
+void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
+  if (evidence.cluster_sizes.size() > 1) {
+    out.key("cluster_sizes");
+    out.begin_object();
+    for (const auto& [servers, times] : evidence.cluster_sizes) {
+      out.field(std::to_string(servers), times);
+    }
+    out.end_object();
+  }
+  out.key("operations");
+  out.begin_object();
+  out.field("runs_counted", evidence.runs);
+  out.field("invoked", evidence.invoked);
+  out.field("ok", evidence.ok);
+  out.field("runs_without_ok", evidence.runs_without_ok);
+  out.field("runs_ok_only_after_healing", evidence.runs_ok_only_after_healing);
+  if (const auto kinds = evidence.operations_without_success(); !kinds.empty()) {
+    out.field("never_succeeded", kinds);
+  }
+  out.end_object();
+  if (evidence.properties_had_no_input()) out.field("properties_had_no_input", true);
+  if (!evidence.known_failures.empty()) out.field("known_failures", evidence.known_failures);
+  if (has_step_counts(evidence)) {
+    out.key("never_occurred");
+    out.begin_object();
+    out.field("messages", never_counted(evidence.messages));
+    out.field("timers", never_counted(evidence.timers));
+    out.field("buggify_points_and_picks", never_counted(evidence.picks));
+    out.end_object();
+  }
+  out.key("liveness");
+  out.begin_object();
+  out.field("recovered_runs", evidence.recovered_runs);
+  out.field("late_runs", evidence.late_runs);
+  out.field("longest_recovery_ns", evidence.longest_recovery.ns);
+  out.end_object();
+}
+
+void write_probes(JsonWriter& out, const std::map<std::string, uint64_t>& probes,
+                  const Evidence& evidence) {
+  out.field("probes", listed_probes(probes, evidence.known_failures, evidence.runs_without_model));
+}
+
+std::string known_failures_text(const std::map<std::string, uint64_t>& counts, const char* unit) {
+  std::string out;
+  for (const auto& [text, times] : counts) {
+    out += (out.empty() ? "" : ", ") + to_json(text) + " (" + count(times, unit) + ")";
+  }
+  return out;
+}
+
+}  // namespace ordain::cli

@@ -1,0 +1,114 @@
+#include "tools/cli/reports/story_report.h"
+
+#include "sim/base/json_writer.h"
+#include "sim/base/text.h"
+#include "sim/check/conclusion/account_text.h"
+#include "sim/scenario/swarm/story_swarm.h"
+#include "sim/story/story.h"
+#include "tools/api/cancelled_checks.h"
+#include "tools/cli/paragraph.h"
+
+namespace ordain::cli {
+namespace {
+
+std::string labelled_account(const StoryAccount* account, AccountOf scope, const Palette& palette) {
+  if (account == nullptr) return "";
+  std::string out, previous;
+  for (const auto& [label, text] : account_rows(*account, scope))
+    out += labelled(palette, std::exchange(previous, label) == label ? "" : label, text);
+  return out;
+}
+
+// In an undisturbed run, a missed entry is the reason of the verdict instead.
+std::vector<StoryNote> reported_notes(const RunReport& report, StoryNote::Kind kind) {
+  if (kind == StoryNote::Kind::missed && !report.scenario.story->is_workload) return {};
+  std::vector<StoryNote> out = report.result.story_notes;
+  std::erase_if(out, [&](const StoryNote& note) { return note.kind != kind; });
+  return out;
+}
+
+}  // namespace
+
+std::string story_rows(const RunReport& report, const Palette& palette) {
+  if (!report.scenario.story) return "";
+  std::string out;
+  if (report.scenario.leaves_out_swarm) {
+    out = labelled(palette, "story", "this seed has no random faults, so the expectations apply");
+  } else if (report.scenario.story->is_workload) {
+    const std::string more =
+        report.scenario.story->has_required_checks() ? " and required expectations" : "";
+    out = labelled(palette, "story",
+                   "other faults disturb it, so only the properties" + more + " apply");
+  }
+  if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
+      !cancelled.empty())
+    out +=
+        labelled(palette, "continued", "so the verdict does not cover " + join(cancelled, " or "));
+  return out + labelled_account(report.result.story_account.get(), AccountOf::run, palette);
+}
+
+std::string account_lines(const StoryEvidence& story, const Palette& palette) {
+  return labelled_account(story.account.get(), AccountOf::campaign, palette);
+}
+
+std::string story_rows(const StoryEvidence& story, const Palette& palette) {
+  std::string out = account_lines(story, palette);
+  if (story.disturbed == 0 && (out.empty() || story.as_written == story.runs)) return out;
+  std::string text =
+      std::to_string(story.as_written) + " of " + count(story.runs, "run") + " went as written";
+  if (story.disturbed > 0)
+    text += "; " + std::to_string(story.runs - story.disturbed) + " had no random faults";
+  return labelled(palette, "story", text) + out;
+}
+
+void write_story(JsonWriter& out, const RunReport& report) {
+  if (const auto cancelled = api::cancelled_checks(report.scenario, report.result);
+      !cancelled.empty())
+    out.field("cancelled_checks", cancelled);
+  if (const auto& account = report.result.story_account)
+    write_account(out, *account, AccountOf::run);
+  if (!can_be_workload(report.scenario)) return;
+  out.key("story");
+  out.begin_object();
+  out.field("disturbed", report.scenario.story->is_workload);
+  const auto write_notes = [&](const char* key, StoryNote::Kind kind) {
+    out.key(key);
+    out.begin_array();
+    for (const StoryNote& note : reported_notes(report, kind)) {
+      out.begin_object();
+      out.field("entry", note.entry);
+      out.field("text", note.text);
+      out.end_object();
+    }
+    out.end_array();
+  };
+  write_notes("excused", StoryNote::Kind::excused);
+  write_notes("skipped", StoryNote::Kind::missed);
+  write_notes("ignored_events", StoryNote::Kind::ignored_event);  // the text has them as warnings
+  out.end_object();
+}
+
+void write_story(JsonWriter& out, const StoryEvidence& story) {
+  if (story.account) write_account(out, *story.account, AccountOf::campaign);
+  if (story.runs == 0) return;
+  out.key("story");
+  out.begin_object();
+  out.field("runs_counted", story.runs);
+  out.field("disturbed_runs", story.disturbed);
+  out.field("runs_as_written", story.as_written);
+  out.key("expectations");
+  out.begin_array();
+  for (const auto& [index, check] : story.checks) {
+    out.begin_object();
+    out.field("entry", index);
+    out.field("text", check.label);
+    out.field("held", check.held);
+    out.field("excused", check.excused);
+    if (!check.ignored_event.empty()) out.field("ignored_event", check.ignored_event);
+    out.end_object();
+  }
+  out.end_array();
+  out.end_object();
+}
+
+}  // namespace ordain::cli
