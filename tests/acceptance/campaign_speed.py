@@ -8,13 +8,14 @@ one key. The aim for the latter is a third of the baseline's time.
 import argparse
 import collections
 import json
-import os
 import pathlib
 import statistics
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 
+import running
 from regression import MOST_GROWTH, keeps_costs
 
 SYSTEMS = ["raft", "paxos", "2pc", "3pc", "hashing", "sharding", "mapreduce", "spark"]
@@ -25,19 +26,14 @@ HOT_KEY = {"protocol": "raft", "nodes": 3, "swarm": "default",
                        "think": ["0ms", "30ms"], "operations": 1000}}
 
 
-def cpu_seconds(process, statuses):
-    _, status, used = os.wait4(process.pid, 0)
-    if (code := os.waitstatus_to_exitcode(status)) not in statuses:
-        sys.exit(f"{' '.join(process.args)} has exited with {code}")
-    return used.ru_utime + used.ru_stime
-
-
 def growth(options, words):
-    words = [*words, "--seed", "1", "--runs", options.runs, "--jobs", "1"]
-    processes = [subprocess.Popen([program, *words], stdout=subprocess.DEVNULL,
-                                  stderr=subprocess.DEVNULL)
-                 for program in (options.program, options.baseline)]
-    new, old = (cpu_seconds(each, (0, 1, 4) if options.stories else (0,)) for each in processes)
+    def cpu_seconds(program):
+        return running.ordain(program, *words, "--seed", 1, "--runs", options.runs, "--jobs", 1,
+                              statuses=[0, 1, 4] if options.stories else [0],
+                              stdout=subprocess.DEVNULL).cpu_seconds
+
+    with ThreadPoolExecutor(2) as pool:
+        new, old = pool.map(cpu_seconds, (options.program, options.baseline))
     return new / old
 
 

@@ -11,10 +11,11 @@ import itertools
 import json
 import random
 import re
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+import running
 
 SCHEMA = Path(__file__).resolve().parents[2] / "scenarios/scenario.schema.json"
 NEED_A_PROGRAM = {"cluster", "maelstrom"}
@@ -148,11 +149,10 @@ def configurations(options):
 def fuzz(options, scenario, seed, runs):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "scenario.json").write_text(scenario)
-        return subprocess.run(
-            [options.program.resolve(), "fuzz", "scenario.json", "--runs", str(runs),
-             "--seed", str(seed), "--jobs", str(options.jobs), "--no-shrink", "--until-failure",
-             "--format", "json"],
-            cwd=folder, text=True, capture_output=True, check=False)
+        return running.ordain(
+            options.program.resolve(), "fuzz", "scenario.json", "--runs", runs, "--seed", seed,
+            "--jobs", options.jobs, "--no-shrink", "--until-failure", "--format", "json",
+            cwd=folder)
 
 
 def objecting_rules(result):

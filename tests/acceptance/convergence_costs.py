@@ -4,12 +4,13 @@
 A lost key of a converging store must be found and shrunk within the time of ten passing runs. A
 passing run may take 1.2 times as long as the baseline's. Each program uses its own client modules.
 """
-import resource
 import statistics
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+import running
 
 SERVER = Path(__file__).resolve().parents[1] / "cases/convergence/store.c"
 REPETITIONS = 5
@@ -17,25 +18,23 @@ REPETITIONS = 5
 
 def cpu_seconds(ordain, is_eventual, status=0, *options):
     with tempfile.TemporaryDirectory() as folder:
-        for command in ([ordain, "new", ".", "--cluster"],
-                        ["cc", "-w", "-pthread", SERVER, "-o", "db"]):
-            subprocess.run(command, cwd=folder, check=True, capture_output=True)
+        running.ordain(ordain, "new", ".", "--cluster", statuses=[0], cwd=folder)
+        subprocess.run(["cc", "-w", "-pthread", SERVER, "-o", "db"], cwd=folder, check=True)
         Path(folder, "workload.py").write_text(
             "from ordain_common import RespStore\n"
             f"RespStore(['localhost:7000'], eventual={is_eventual}).run()\n")
         Path(folder, "Procfile").write_text(
             "db: ./db memory\nclient: /usr/bin/python3 workload.py\n")
-        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-        run = subprocess.run([ordain, "test", "--cluster", "Procfile", "--jobs", "1", *options],
-                             cwd=folder, capture_output=True, text=True)
-        if run.returncode != status or (status and "; shrunk" not in run.stdout):
+        run = running.ordain(ordain, "test", "--cluster", "Procfile", "--jobs", 1, *options,
+                             statuses=[status], cwd=folder)
+        if status and "; shrunk" not in run.stdout:
             sys.exit(run.stdout + run.stderr)
-        return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
+        return run.cpu_seconds
 
 
 def compare(title, limit, measured, reference):
-    pairs = [(cpu_seconds(*measured), cpu_seconds(*reference)) for _ in range(REPETITIONS)]
-    cost, unit = map(statistics.median, zip(*pairs))
+    cost, unit = running.paired(lambda test: cpu_seconds(*test), (measured, reference),
+                                REPETITIONS, statistics.median)
     print(f"{title}: {cost:.2f} s / {unit:.2f} s = {cost / unit:.2f} (at most {limit})")
     return cost <= limit * unit
 

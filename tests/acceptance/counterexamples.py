@@ -5,10 +5,11 @@ import json
 import os
 import re
 import statistics
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+import running
 
 MUTANTS = Path(__file__).resolve().parents[2] / "scenarios" / "mutants"
 
@@ -16,8 +17,8 @@ MUTANTS = Path(__file__).resolve().parents[2] / "scenarios" / "mutants"
 def measure(options, scenario, folder):
     """Returns the counterexample's lines, from its heading to its legend, and its JSON."""
     def ordain(*words):
-        return subprocess.run([options.ordain, *words], check=True, stdout=subprocess.PIPE,
-                              text=True, env={**os.environ, "COLUMNS": "80"}).stdout
+        return running.ordain(options.ordain, *words, statuses=[0],
+                              env={**os.environ, "COLUMNS": "80"}).stdout
 
     repro = folder / f"{scenario.parent.name}-{scenario.name}"
     budget = ["--replays", options.replays] if options.replays else []

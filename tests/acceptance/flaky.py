@@ -11,6 +11,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+import running
+
 EXAMPLE = Path(__file__).resolve().parents[2] / "tools/examples/flaky"
 REPLAYS = 10
 ENOUGH_RUNS = 2000
@@ -21,10 +23,8 @@ def main():
     failing = []
     with tempfile.TemporaryDirectory() as folder:
         def ordain(*words):
-            done = subprocess.run([program, *words, "--format", "json", "--", "./flaky.test"],
-                                  cwd=folder, capture_output=True, text=True, check=False)
-            assert done.returncode in (0, 1), done.stdout + done.stderr
-            return json.loads(done.stdout)
+            return running.ordain(program, *words, "--format", "json", "--", "./flaky.test",
+                                  statuses=[0, 1], cwd=folder).report
 
         subprocess.run(["go", "test", "-c", "-o", f"{folder}/flaky.test"], cwd=EXAMPLE, check=True)
         while not failing or failing[-1] < runs:

@@ -1,13 +1,12 @@
 #!/usr/bin/env -S python3 -B
 """Saves one newly found, shrunk failure of each mutant as PROTOCOL-MUTANT.json, with its report."""
 import argparse
-import json
 import re
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
+import running
 from rotation import sample
 from seed_tokens import ROOT, candidates
 
@@ -28,7 +27,7 @@ def save_failure(options, mutant):
     name = f"{mutant['protocol']}-{mutant['name']}"
     with tempfile.TemporaryDirectory() as scratch:
         for words in attempts(options, mutant, Path(scratch)):
-            done = subprocess.run([options.ordain, *words], capture_output=True, text=True)
+            done = running.ordain(options.ordain, *words)
             for repro in sorted(Path(scratch).glob("*.json")):
                 if not repro.name.endswith(".original.json"):
                     (options.folder / f"{name}.json").write_text(repro.read_text())
@@ -47,9 +46,9 @@ def main():
     parser.add_argument("--replays", default="5000", help="the shrinker's budget")
     parser.add_argument("--seed", default="1")
     options = parser.parse_args()
-    listed = subprocess.check_output([options.ordain, "list", "mutants", "--format", "json"])
+    listed = running.ordain(options.ordain, "list", "mutants", "--format", "json", statuses=[0])
     found = []
-    for mutant in sample(json.loads(listed), options.part):
+    for mutant in sample(listed.report, options.part):
         if re.search(options.only, f"{mutant['protocol']}-{mutant['name']}"):
             found.append(save_failure(options, mutant))
             print(f"{mutant['protocol']:24} {mutant['name']:32} {found[-1]}", flush=True)

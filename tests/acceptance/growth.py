@@ -5,8 +5,6 @@ parent's peak memory, so no run counts as smaller than this script.
 """
 import argparse
 import json
-import os
-import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
@@ -15,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import growth_histories as histories
+import running
 
 MOST_RATIO = 15.0
 MOST_RATIO_PER_EVENT = 1.5
@@ -140,13 +139,9 @@ def all_cases() -> list[Case]:
 
 def measure(command: list[str], status: int, output: Path) -> Cost:
     with output.open("w") as file:
-        child = subprocess.Popen([*command, "--format", "json"], stdout=file)
-        _, ended, usage = os.wait4(child.pid, 0)
-    child.returncode = os.waitstatus_to_exitcode(ended)
-    if child.returncode != status:
-        sys.exit(f"{' '.join(command)}: status {child.returncode}, expected {status}")
+        run = running.ordain(*command, "--format", "json", statuses=[status], stdout=file)
     events = json.loads(output.read_text())["events"] if command[1] == "run" else 0
-    return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, events)
+    return Cost(run.cpu_seconds, run.peak_bytes / 2**20, events)
 
 
 def holds(case: Case, program: str, part: int, rounds: int, folder: Path) -> bool:

@@ -19,6 +19,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import running
 from mutation_sites import in_drawn_order, rewritten, sites_of, texts_of
 
 # The folders of each system, with the name that fuzzes them. They belong to one library.
@@ -83,15 +84,15 @@ def link(build, library, objects, program):
 def fuzz(options, work, name, number):
     """Returns the class of the result, and its details."""
     marker = work / f"executed{number}"
-    done = subprocess.run(
-        ["timeout", "--foreground", "--preserve-status", "--signal=INT", "--kill-after=30",
-         options.seconds, work / "ordain", "fuzz", name, "--until-failure", "--no-shrink",
-         "--jobs=1", "--run-time=5s", "--format=json", "--out", work / f"out{number}"],
+    done = running.ordain(
+        "timeout", "--foreground", "--preserve-status", "--signal=INT", "--kill-after=30",
+        options.seconds, work / "ordain", "fuzz", name, "--until-failure", "--no-shrink",
+        "--jobs=1", "--run-time=5s", "--format=json", "--out", work / f"out{number}",
         env={**os.environ, "MUTANT_NUMBER": str(number), "MUTANT_EXECUTED": str(marker)},
-        cwd=options.source, capture_output=True, text=True, check=False)
+        cwd=options.source)
     if not done.stdout:
         return "NO REPORT", f"status {done.returncode}: {done.stderr.strip()[:200]}"
-    report = json.loads(done.stdout)
+    report = done.report
     found = sorted({f"{each['property']} in {each['scenario']}" for each in report["failures"]})
     passed = "SURVIVED" if marker.exists() else "NOT EXECUTED"
     classes = {0: passed, 1: "violation", 3: "nondeterministic", 4: "undecided", 130: "OUT OF TIME"}

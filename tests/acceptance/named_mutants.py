@@ -2,12 +2,11 @@
 """`fuzz SYSTEM --mutant M` finds each bundled mutant, and `run SYSTEM` replays its token."""
 
 import argparse
-import json
-import subprocess
 import sys
 import tempfile
 from collections import Counter
 
+import running
 from rotation import sample
 
 
@@ -19,9 +18,8 @@ def main():
     options = parser.parse_args()
 
     def ordain(*words):
-        done = subprocess.run([options.program, *words, "--format=json"], capture_output=True,
-                              check=False)
-        return done.returncode, json.loads(done.stdout or "{}")
+        done = running.ordain(options.program, *words, "--format=json")
+        return done.returncode, done.report if done.stdout else {}
 
     def search(*words):
         with tempfile.TemporaryDirectory() as out:

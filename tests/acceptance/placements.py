@@ -3,14 +3,13 @@
 import argparse
 import json
 import math
-import os
 import statistics
-import subprocess
 import sys
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
+import running
 from regression import keeps_costs
 from rotation import sample
 
@@ -38,14 +37,9 @@ class Checks:
     folder: Path
 
     def call(self, *words: object) -> Result:
-        command = [str(word) for word in (self.program, *words, "--format", "json")]
-        with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.PIPE,
-                              stderr=subprocess.DEVNULL) as process:
-            assert process.stdout
-            text = process.stdout.read()
-            _, status, usage = os.wait4(process.pid, 0)
-        return Result(os.waitstatus_to_exitcode(status), json.loads(text or "{}"),
-                      usage.ru_utime + usage.ru_stime, usage.ru_maxrss)
+        run = running.ordain(self.program, *words, "--format", "json", cwd=self.folder)
+        return Result(run.returncode, run.report if run.stdout else {}, run.cpu_seconds,
+                      run.peak_bytes // 1024)
 
     def explore(self, story: object, faults: int) -> Result:
         settings = ["--set", "/liveness=false"] if story == WITHOUT_LIVENESS else []

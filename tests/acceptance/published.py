@@ -8,13 +8,13 @@ With "PATTERN; shrunk: FAULT", a step of the shrunk run must also match the patt
 import argparse
 import json
 import re
-import resource
 import shlex
-import subprocess
 import sys
 import tempfile
 from dataclasses import dataclass
 from pathlib import Path
+
+import running
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = [ROOT / "tools/docs/bugs-found.md", ROOT / "tools/examples/published-bugs.md"]
@@ -22,10 +22,6 @@ MOST_CPU_SECONDS = 600
 SHRINK_REPLAYS = 20
 COMMANDS = re.compile(r"# fails: (.+) \(.+, run \d+, \d+ CPU s\)\nordain (test .+)\n"
                       r"(?:# passes\nordain (test .+ --runs .+)\n)?```")
-
-
-class Unexpected(Exception):
-    pass
 
 
 @dataclass
@@ -49,19 +45,8 @@ def read_entries(page):
         yield Entry(title, anomaly, fault, shlex.split(found[2]), shlex.split(found[3] or ""))
 
 
-def cpu_seconds():
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
-
-
 def ordain(options, words, status):
-    """Returns the JSON report of a command, which must exit with `status`."""
-    command = [str(options.program), *words, "--format", "json"]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    if done.returncode != status:
-        raise Unexpected(f"status {done.returncode}, not {status}: {shlex.join(command)}\n"
-                         f"{done.stdout[:2000]}\n{done.stderr[-2000:]}")
-    return json.loads(done.stdout)
+    return running.ordain(options.program, *words, "--format", "json", statuses=[status], cwd=ROOT)
 
 
 def campaign(options, words, status):
@@ -75,17 +60,16 @@ def require_anomaly(entry, violations):
     for violation, text in zip(violations, texts):
         if re.search(entry.anomaly, text):
             return violation
-    raise Unexpected(f'no violation matches "{entry.anomaly}": {"; ".join(texts)[:2000]}')
+    raise running.Unexpected(f'no violation matches "{entry.anomaly}": {"; ".join(texts)[:2000]}')
 
 
 def find(options, entry):
     """Returns the failure's repro."""
-    before = cpu_seconds()
-    failure = require_anomaly(entry, campaign(options, entry.failing, 1)["failures"])
-    used = cpu_seconds() - before
+    search = campaign(options, entry.failing, 1)
+    failure, used = require_anomaly(entry, search.report["failures"]), search.cpu_seconds
     print(f"  found in run {failure['runs_to_first']}, after {used:.0f} CPU s")
     if used > MOST_CPU_SECONDS:
-        raise Unexpected(f"the limit is {MOST_CPU_SECONDS} CPU s")
+        raise running.Unexpected(f"the limit is {MOST_CPU_SECONDS} CPU s")
     return failure["repro"]
 
 
@@ -96,10 +80,12 @@ def shrink(options, entry, repro):
     # A named fault must survive the whole default budget, as in the entry's own command.
     budget = [] if entry.decisive_fault else ["--replays", str(SHRINK_REPLAYS)]
     story = ordain(options, ["shrink", repro, "--out", str(shrunk), "--jobs", "1", *budget,
-                             *cluster], 0)["story"]
+                             *cluster], 0).report["story"]
     if not re.search(entry.decisive_fault, story):
-        raise Unexpected(f'no step of the shrunk run matches "{entry.decisive_fault}":\n{story}')
-    require_anomaly(entry, ordain(options, ["replay", str(shrunk), *cluster], 0)["violations"])
+        raise running.Unexpected(
+            f'no step of the shrunk run matches "{entry.decisive_fault}":\n{story}')
+    replay = ordain(options, ["replay", shrunk, *cluster], 0)
+    require_anomaly(entry, replay.report["violations"])
     print("  shrunk faults:", json.dumps(json.loads(shrunk.read_text()).get("faults", [])))
 
 
@@ -107,7 +93,7 @@ def check_counterpart(options, entry):
     words = list(entry.passing)
     runs = words.index("--runs") + 1
     words[runs] = str(max(2, int(words[runs]) // options.share))
-    print(f"  the counterpart passes {campaign(options, words, 0)['runs']} runs")
+    print(f"  the counterpart passes {campaign(options, words, 0).report['runs']} runs")
 
 
 def check(options, entry):
@@ -118,7 +104,7 @@ def check(options, entry):
                 shrink(options, entry, repro)
         if entry.passing and "pass" not in options.skip:
             check_counterpart(options, entry)
-    except Unexpected as error:
+    except running.Unexpected as error:
         print(f"  FAILED: {error}")
         return False
     return True

@@ -9,10 +9,11 @@ import argparse
 import json
 import math
 import re
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+import running
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 LOWEST_RATE = 0.03
@@ -23,11 +24,10 @@ def measure(options, path, probes):
     while runs < options.runs:
         more = min(max(runs, 50), 200)
         with tempfile.TemporaryDirectory() as folder:
-            done = subprocess.run(
-                [Path(options.program).resolve(), "fuzz", path, "--runs", str(more), "--seed",
-                 str(runs + 1), "--jobs", options.jobs, "--no-shrink", "--format", "json"],
-                cwd=folder, stdout=subprocess.PIPE, check=False)
-        found = json.loads(done.stdout)["probes"]
+            found = running.ordain(
+                Path(options.program).resolve(), "fuzz", path, "--runs", more, "--seed", runs + 1,
+                "--jobs", options.jobs, "--no-shrink", "--format", "json",
+                cwd=folder, stderr=None).report["probes"]
         runs += more
         hits = {name: count + found.get(name, 0) for name, count in hits.items()}
         expected = runs * LOWEST_RATE

@@ -4,11 +4,11 @@
 Usage: report_costs.py ORDAIN BASELINE. The JSON report must not cost more than the baseline's.
 """
 import json
-import resource
 import subprocess
 import sys
 import tempfile
 
+import running
 from regression import MOST_GROWTH, ROUNDS
 
 MOST_FOR_TEXT = 1.5
@@ -20,21 +20,18 @@ SCENARIOS = [{"protocol": "raft", "nodes": 5, "clients": CLIENTS, "duration": "2
              {"protocol": "ping", "nodes": 1000, "duration": "3s"}]
 
 
-def cpu_seconds(ordain, path, form):
-    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    subprocess.run([ordain, "run", path, "--seed", "1", "--format", form],
-                   check=True, stdout=subprocess.DEVNULL)
-    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
-
-
 def compare(scenario, ordain, baseline):
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(scenario, file)
         file.flush()
+
+        def cpu_seconds(variant):
+            program, form = variant
+            return running.ordain(program, "run", file.name, "--seed", 1, "--format", form,
+                                  statuses=[0], stdout=subprocess.DEVNULL).cpu_seconds
+
         variants = (ordain, "text"), (ordain, "json"), (baseline, "json")
-        rounds = [[cpu_seconds(program, file.name, form) for program, form in variants]
-                  for _ in range(ROUNDS)]
-    text, plain, earlier = map(min, zip(*rounds))
+        text, plain, earlier = running.paired(cpu_seconds, variants, ROUNDS, min)
     print(f"{scenario['protocol']}, {scenario['nodes']} nodes: text {text:.2f} s / "
           f"JSON {plain:.2f} s = {text / plain:.2f} (at most {MOST_FOR_TEXT}); "
           f"JSON over the baseline's {plain / earlier:.2f} (at most {MOST_GROWTH})")

@@ -5,10 +5,11 @@ import json
 import os
 import re
 import statistics
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+import running
 
 ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = ROOT / "scenarios"
@@ -31,25 +32,23 @@ def failures_of(options, mutant):
     for path, *settings in candidates(mutant):
         settings.append(f'/mutants=["{mutant["name"]}"]')
         with tempfile.TemporaryDirectory() as folder:
-            done = subprocess.run(
-                [options.ordain, "fuzz", path, *(f"--set={each}" for each in settings),
-                 "--runs", options.runs, "--jobs", options.jobs, "--seed", options.seed,
-                 "--until-failure", "--no-shrink", "--out", folder, "--format", "json"],
-                capture_output=True, text=True)
+            done = running.ordain(
+                options.ordain, "fuzz", path, *(f"--set={each}" for each in settings),
+                "--runs", options.runs, "--jobs", options.jobs, "--seed", options.seed,
+                "--until-failure", "--no-shrink", "--out", folder, "--format", "json")
             if done.returncode != 2:
                 return [(each, json.loads(Path(each["repro"]).read_text())["repro"].get("digest"))
-                        for each in json.loads(done.stdout)["failures"]]
+                        for each in done.report["failures"]]
     return []
 
 
 def reproduces(failure, digest):
     with tempfile.TemporaryDirectory() as folder:
-        done = subprocess.run(failure["seed_command"] + " --format json", shell=True, cwd=folder,
-                              capture_output=True, text=True)
+        done = running.ordain(failure["seed_command"] + " --format json", shell=True, cwd=folder)
     if not done.stdout:
         print(done.stderr)
         return False
-    run = json.loads(done.stdout)
+    run = done.report
     found = [each["property"] for each in run["violations"]] or [run["verdict"]]
     return failure["property"] in found and digest in (None, run["digest"])
 
@@ -64,8 +63,8 @@ def main():
     parser.add_argument("--jobs", default="1")
     options = parser.parse_args()
     os.environ["PATH"] = f"{options.ordain.parent}:{os.environ['PATH']}"  # for printed commands
-    listed = subprocess.check_output([options.ordain, "list", "mutants", "--format", "json"])
-    mutants = [each for each in json.loads(listed)
+    listed = running.ordain(options.ordain, "list", "mutants", "--format", "json", statuses=[0])
+    mutants = [each for each in listed.report
                if re.search(options.only, each["name"])][::options.part]
     found, wrong, lengths = 0, [], []
     for mutant in mutants:

@@ -10,7 +10,6 @@ scenario, but not its faults or its clients' pace.
 import argparse
 import json
 import re
-import subprocess
 import sys
 import tempfile
 from collections import defaultdict
@@ -18,6 +17,7 @@ from fractions import Fraction
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+import running  # noqa: E402
 from configurations import protocol_rules  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -93,13 +93,12 @@ def fuzz(options, program, scenario, runs):
     """Returns the exit status and a short description of the result."""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "scenario.json").write_text(json.dumps(scenario))
-        done = subprocess.run(
-            [program.resolve(), "fuzz", "scenario.json", "--runs", str(runs), "--no-shrink",
-             "--jobs", str(options.jobs), "--until-failure", "--format", "json"],
-            cwd=folder, text=True, capture_output=True, check=False)
+        done = running.ordain(
+            program.resolve(), "fuzz", "scenario.json", "--runs", runs, "--no-shrink",
+            "--jobs", options.jobs, "--until-failure", "--format", "json", cwd=folder)
     if done.returncode not in (0, 1, 4):
         return done.returncode, f"status {done.returncode}: {done.stderr[:200]!r}"
-    report = json.loads(done.stdout)
+    report = done.report
     if done.returncode == 1:
         return 1, f"{report['failures'][0]['property']} in {report['runs']}"
     return done.returncode, "passed" if done.returncode == 0 else "undecided"

@@ -2,7 +2,6 @@
 """headline.py BUILD [FIGURE...]: measures and prints the table of tools/docs/results.md."""
 import json
 import random
-import resource
 import statistics
 import subprocess
 import sys
@@ -14,6 +13,7 @@ sys.dont_write_bytecode = True
 sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / name) for name in ("programs", "labs")]
 import harness  # noqa: E402
 import repeated_work as work  # noqa: E402
+import running  # noqa: E402
 from submissions import Submission  # noqa: E402
 
 SWARM = work.ROOT / "scenarios/raft/swarm.json"
@@ -46,7 +46,7 @@ def raft():
 def workers():
     def elapsed(jobs):
         return work.measure(["fuzz", SWARM, "--runs=1000", f"--jobs={jobs}"]).report["wall_ms"]
-    one, two = map(statistics.median, zip(*[(elapsed(1), elapsed(2)) for _ in range(ROUNDS)]))
+    one, two = running.paired(elapsed, (1, 2), ROUNDS, statistics.median)
     return ("Fuzz that swarm for 1,000 runs with two workers", f"{seconds(two / 1000)} elapsed",
             f"{seconds(one / 1000)} with one")
 
@@ -111,11 +111,8 @@ def broadcast(language, nodes, rate):
 
 def native_cost(program):
     """Returns the CPU time and the elapsed time. The test may fail, since it is flaky."""
-    before, start = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
-    subprocess.run([program], stdout=subprocess.DEVNULL, check=False)
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return (after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
-            time.monotonic() - start)
+    start = time.monotonic()
+    return running.ordain(program).cpu_seconds, time.monotonic() - start
 
 
 def command():

@@ -2,11 +2,12 @@
 """Compares the CPU time that two builds of Ordain need to test programs, with and without kills."""
 import argparse
 import os
-import resource
 import shutil
 import subprocess
 import tempfile
 from pathlib import Path
+
+import running
 
 ROOT = Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "tools/examples"
@@ -22,13 +23,8 @@ TESTS = {
 
 
 def cpu_seconds(ordain, nemesis, flags, folder):
-    command = [ordain, "test", "--seed", 1, "--jobs", 1, "--no-store", "--time-limit", 10,
-               "--nemesis", nemesis, *flags]
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    done = subprocess.run(list(map(str, command)), cwd=folder, capture_output=True, text=True)
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    return running.ordain(ordain, "test", "--seed", 1, "--jobs", 1, "--no-store", "--time-limit",
+                          10, "--nemesis", nemesis, *flags, statuses=[0], cwd=folder).cpu_seconds
 
 
 def main():
@@ -43,9 +39,9 @@ def main():
             subprocess.run(["cc", "-w", name + ".c", "-o", name], cwd=folder, check=True)
         for name in options.only or TESTS:
             for nemesis in ("none", "kill"):
-                times = [[cpu_seconds(each, nemesis, TESTS[name], folder)
-                          for each in options.builds] for _ in range(options.repeats)]
-                old, new = map(min, zip(*times))
+                old, new = running.paired(
+                    lambda build: cpu_seconds(build, nemesis, TESTS[name], folder),
+                    options.builds, options.repeats, min)
                 print(f"{name:14} {nemesis:5} {old:6.2f} s {new:6.2f} s {new / old:5.2f} times",
                       flush=True)
 

@@ -11,9 +11,11 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
+import threading
 from pathlib import Path
 from typing import NamedTuple
+
+import running
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/servers"))
@@ -55,25 +57,22 @@ def measure(arguments, status=0, samples_memory=False):
     end_of_flags = arguments.index("--") if "--" in arguments else len(arguments)
     command = [options.program, *arguments[:end_of_flags], "--format=json", "--quiet",
                *arguments[end_of_flags:]]
-    seconds = peak = 0
+    samples, has_ended = [0], threading.Event()
+
+    def sample():
+        while not has_ended.wait(0.5):
+            samples.append(megabytes_below("self"))
+
+    if samples_memory:
+        threading.Thread(target=sample, daemon=True).start()
+    # Without pipes to read, the orphans are reaped as soon as they end.
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as output:
-        ordain = subprocess.Popen(command, cwd=folder, stdout=output)
-        while True:
-            try:
-                process, end, usage = os.wait4(-1, os.WNOHANG if samples_memory else 0)
-            except ChildProcessError:
-                break
-            if process == 0:
-                peak = max(peak, megabytes_below("self"))
-                time.sleep(0.5)
-                continue
-            seconds += usage.ru_utime + usage.ru_stime
-            if process == ordain.pid:
-                ordain.returncode = os.waitstatus_to_exitcode(end)
+        run = running.ordain(*command, with_orphans=True, cwd=folder, stdout=output, stderr=None)
+        has_ended.set()
         output.seek(0)
-        if ordain.returncode != status:
-            sys.exit(f"{command}: status {ordain.returncode}\n{output.read()}")
-        return Cost(seconds, peak, json.load(output))
+        if run.returncode != status:
+            sys.exit(f"{command}: status {run.returncode}\n{output.read()}")
+        return Cost(run.cpu_seconds, max(samples), json.load(output))
 
 
 def test(flags, target, status=0, samples_memory=False):

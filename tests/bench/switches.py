@@ -4,10 +4,10 @@
 A stop of a program costs two. Other load on the machine adds some."""
 import argparse
 import re
-import resource
-import subprocess
 import sys
 from pathlib import Path
+
+import running
 
 ROOT = Path(__file__).resolve().parents[2]
 TESTS = {
@@ -18,15 +18,9 @@ TESTS = {
 }
 
 
-def switches():
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_nvcsw + usage.ru_nivcsw
-
-
 def switches_per_operation(ordain, flags):
-    before = switches()
-    report = subprocess.check_output([ordain, "test", "--no-store", *map(str, flags)], text=True)
-    return (switches() - before) / int(re.search(r"operations +(\d+) invoked", report)[1])
+    run = running.ordain(ordain, "test", "--no-store", *flags, statuses=[0])
+    return run.context_switches / int(re.search(r"operations +(\d+) invoked", run.stdout)[1])
 
 
 def main():

@@ -4,24 +4,23 @@
 Usage: unused_files.py ORDAIN. Exits with 1 if they more than double the CPU time.
 """
 import os
-import resource
 import shutil
 import statistics
-import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
+import running
+
 PROJECT = Path(__file__).resolve().parents[1] / "released/0.11/more/procfile"
 
 
 def cpu_seconds(project: Path) -> float:
-    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    subprocess.run([sys.argv[1], "test", "--cluster", str(project), "--no-store", "--jobs", "1",
-                    "--time-limit", "1", "--concurrency", "1"], check=True, capture_output=True,
-                   env={**os.environ, "XDG_CACHE_HOME": str(project.parent / "cache")})
-    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
+    return running.ordain(
+        sys.argv[1], "test", "--cluster", project, "--no-store", "--jobs", 1, "--time-limit", 1,
+        "--concurrency", 1, statuses=[0],
+        env={**os.environ, "XDG_CACHE_HOME": str(project.parent / "cache")}).cpu_seconds
 
 
 def tested_project(home: Path, files: int) -> Path:
@@ -40,8 +39,6 @@ def tested_project(home: Path, files: int) -> Path:
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
         projects = [tested_project(Path(scratch, str(files)), files) for files in (0, 30_000)]
-        # They take turns, so that a change of the machine's speed affects both.
-        rounds = [[cpu_seconds(project) for project in projects] for _ in range(9)]
-    small, large = map(statistics.median, zip(*rounds))
+        small, large = running.paired(cpu_seconds, projects, 9, statistics.median)
     print(f"{large:.2f} CPU s, {large / small:.2f} times {small:.2f}")
     sys.exit(large > 2 * small)

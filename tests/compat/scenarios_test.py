@@ -8,6 +8,8 @@ import tarfile
 import tempfile
 from pathlib import Path
 
+import running
+
 HERE = Path(__file__).resolve().parent
 # Shipped.*, Legends.* and Regressions.* run the current scenarios of these folders with their own
 # seeds, and check the same expectations.
@@ -43,9 +45,9 @@ def untested_scenarios() -> dict[str, bytes]:
 
 
 def ordain(text, verb, *flags):
-    done = subprocess.run([options.program, verb, "-", *flags], input=text, check=False,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    return done.returncode, " ".join(done.stdout.decode().split())
+    done = running.ordain(options.program, verb, "-", *flags, input=text.decode(),
+                          stderr=subprocess.STDOUT)
+    return done.returncode, " ".join(done.stdout.split())
 
 
 def problem_with(text, remedy):

@@ -2,7 +2,6 @@
 """Measures how soon `ordain test` finds the bugs of the corpus, and tests their corrected twins."""
 import argparse
 import functools
-import json
 import os
 import re
 import shutil
@@ -12,12 +11,13 @@ import sys
 import tempfile
 from pathlib import Path
 
+import running
+
 HERE = Path(__file__).resolve().parent
 REGISTERS = HERE / "harness/registers"
 FAULTS_OF_AUTO = {"none", "partition", "pause", "delay", "reset", "stall"}
 MOST_MEDIAN_STEPS = 25
 LEAST_SHARE = 0.9
-SKIPPED = 77
 DEFAULT_FLAGS = {"bin": {"-w": "g-set", "--node-count": "1"}, "cluster": {"--cluster": "set.json"}}
 ROW = "{:42}{:8}{:>6}{:>8}{:>7}  {}"
 options = argparse.Namespace()
@@ -100,11 +100,8 @@ def run(test, version, *more):
         words += ["--var", f"program={built(name)}", "--var", f"version={version}"]
     if uses_registers(name):
         words += ["--var", f"client={built('harness/registers/client')}"]
-    done = subprocess.run(words, cwd=HERE / "harness", capture_output=True, text=True, check=False)
-    if done.returncode not in (0, 1, 4):
-        print(f"{name}, {mode}: status {done.returncode}\n{done.stderr}")
-        sys.exit(SKIPPED if "programs cannot run here" in done.stderr else 1)
-    return done.returncode, json.loads(done.stdout)
+    done = running.ordain(*words, statuses=[0, 1, 4], skip=running.skip, cwd=HERE / "harness")
+    return done.returncode, done.report
 
 
 def finds_bug(test, lengths):

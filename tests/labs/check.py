@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Checks the bundled labs with their reference solutions, skeletons and planted bugs."""
 import argparse
-import json
 import os
 import shutil
 import statistics
@@ -42,7 +41,7 @@ options = argparse.Namespace()
 
 def submissions():
     """Yields a skeleton for each selected lab and language."""
-    for lab in json.loads(run([options.ordain, "lab", "list", "--format", "json"])):
+    for lab in run([options.ordain, "lab", "list", "--format", "json"]).report:
         for language in lab["languages"] or [None]:
             if lab["name"] in (options.lab or [lab["name"]]) and (
                     not language or options.lang in (None, language)):
@@ -132,7 +131,7 @@ def check_repro(submission, bug, test):
     assert test["repro"], test
     replay = [options.ordain, "replay", submission.folder / test["repro"], "--expect-pass",
               "--format", "json", *submission.driver()]
-    report = json.loads(run([*replay, *submission.program()], submission.folder, statuses=[1]))
+    report = run([*replay, *submission.program()], submission.folder, statuses=[1]).report
     assert test["rule"] in [each["property"] for each in report["violations"]], report
     fixed = Submission(options.ordain, submission.lab, bug["language"]).solve(bug.get("design"))
     run([*replay, *fixed.program()], fixed.folder, statuses=[0, 4])
@@ -157,8 +156,8 @@ def bugs():
             missed.append(f"{submission}: {bug['name']}")
             print(f"{missed[-1]}: FAILED: {error}", flush=True)
             continue
-        report = json.loads(run([options.ordain, "replay", test["repro"], "--format", "json",
-                                 *submission.driver(), *submission.program()], submission.folder))
+        report = run([options.ordain, "replay", test["repro"], "--format", "json",
+                      *submission.driver(), *submission.program()], submission.folder).report
         count = (report.get("counterexample") or {}).get("count", report["events"])
         if not submission.driver():
             if test["rule"] not in BOUNDS:  # such a run is not shrunk
@@ -300,8 +299,8 @@ def gradescope():
               rm -rf submission results && mv $each submission && bash run_autograder >&2 &&
               cat results/results.json || exit
             done"""
-        output = run([HERE.parent / "acceptance/clean_debian.sh", root, "bash", "-c", script])
-        full, empty, broken = map(checked_results, output.splitlines())
+        done = run([HERE.parent / "acceptance/clean_debian.sh", root, "bash", "-c", script])
+        full, empty, broken = map(checked_results, done.stdout.splitlines())
         assert all(test["status"] == "passed" for test in full["tests"]), full
         assert full["output"] == "", full
         for results in (empty, broken):

@@ -36,9 +36,8 @@ def first_loss(ordain, lab, file, program):
     submission = Submission(ordain, lab, "python").solve()
     (submission.folder / Path(file).name).write_text(program)
     stop_at_first_loss(submission.folder)
-    marks = json.loads(run([ordain, "grade", "lab.json", "--jobs", "1", "--format", "json",
-                            "--secret-file", secret_file(0), *submission.program()],
-                           submission.folder, (0, 1, 4)))
+    marks = run([ordain, "grade", "lab.json", "--jobs", "1", "--format", "json", "--secret-file",
+                 secret_file(0), *submission.program()], submission.folder, (0, 1, 4)).report
     return next((test for test in marks["tests"] if test["status"] != "passed"), None)
 
 

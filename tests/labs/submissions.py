@@ -1,28 +1,22 @@
 """Builds submissions to the bundled labs, and grades them."""
 import json
 import os
-import resource
 import shutil
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
+import running
+
 HERE = Path(__file__).resolve().parent
-SKIPPED = 77
 SUFFIXES = {"python": ".py", "go": ".go", "cpp": ".h"}
 scratch = tempfile.TemporaryDirectory(prefix="labs-")
 os.chmod(scratch.name, 0o755)  # as root, the grader runs the programs as another user
 
 
 def run(words, folder=None, statuses=(0,)):
-    done = subprocess.run(list(map(str, words)), cwd=folder or scratch.name, capture_output=True,
-                          text=True, env={**os.environ, "CGO_ENABLED": "0"}, check=False)
-    if "programs cannot run here" in done.stderr:
-        print("skipped:", done.stderr.strip())
-        sys.exit(SKIPPED)
-    assert done.returncode in statuses, (words, done.returncode, done.stdout, done.stderr)
-    return done.stdout
+    return running.ordain(*words, statuses=statuses, skip=running.skip, cwd=folder or scratch.name,
+                          env={**os.environ, "CGO_ENABLED": "0"})
 
 
 def secret_file(number):
@@ -30,11 +24,6 @@ def secret_file(number):
     path.write_text(f"course secret {number}\n")
     path.chmod(0o600)
     return path
-
-
-def cpu_of_children():
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_utime + usage.ru_stime
 
 
 def listed(value):
@@ -120,10 +109,9 @@ class Submission:
 
     def output(self, *flags):
         words = [self.ordain, "grade", "lab.json", *flags, *self.program()]
-        before = cpu_of_children()
-        text = run(words, self.folder, (0, 1))
-        self.cpu_seconds = cpu_of_children() - before
-        return text
+        done = run(words, self.folder, (0, 1))
+        self.cpu_seconds = done.cpu_seconds
+        return done.stdout
 
     def grade(self, *flags):
         marks = json.loads(self.output("--format", "json", *flags))

@@ -12,7 +12,8 @@ from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
 
-from harness import HERE, scratch, skip, tool
+import running
+from harness import HERE, scratch, tool
 
 ORDAIN, LIBRARY = (str(Path(word).resolve()) for word in sys.argv[1:3])
 SUBJECT = sys.argv[3]
@@ -133,11 +134,8 @@ class Trial:
             "bin": ["--bin", "../counter", "node", behaviour.mode], "protocol": [],
             "cluster": ["--cluster", "../cluster.json", "--var", f"mode={behaviour.mode}"]}[SUBJECT]
 
-    def start(self, *words: str) -> subprocess.CompletedProcess[str]:
-        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, check=False)
-        if "programs cannot run here" in done.stderr:
-            skip(done.stderr.strip())
-        return done
+    def start(self, *words: str) -> running.Run:
+        return running.ordain(*words, skip=running.skip, cwd=self.folder)
 
     def status(self, path: str) -> int | None:
         return self.behaviour.differs.get(path, self.behaviour.status)

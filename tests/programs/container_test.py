@@ -5,11 +5,11 @@ usage: container_test.py ORDAIN PART...
 """
 import json
 import os
-import subprocess
 import sys
 from pathlib import Path
 
-from harness import EXAMPLES, HERE, example, scratch, skip
+import running
+from harness import EXAMPLES, HERE, example, scratch
 
 ORDAIN = Path(sys.argv[1]).resolve()
 INSIDE = [sys.executable, HERE / "in_container.py"]
@@ -17,12 +17,8 @@ TEST = ["test", "--no-store", "--no-shrink"]
 
 
 def report(host, words):
-    done = subprocess.run([*host, ORDAIN, words[0], "--format", "json", *words[1:]],
-                          cwd=scratch.name, capture_output=True, text=True, check=False)
-    if not host and "programs cannot run here" in done.stderr:
-        skip(done.stderr.strip())
-    assert done.returncode == 0, (host, done.returncode, done.stdout, done.stderr)
-    return json.loads(done.stdout)
+    return running.ordain(*host, ORDAIN, words[0], "--format", "json", *words[1:], statuses=[0],
+                          skip=None if host else running.skip, cwd=scratch.name).report
 
 
 def same_digests(words, hosts=(INSIDE,)):
@@ -40,7 +36,7 @@ def hosts():
     others = [INSIDE, longer_path]
     limited = [*INSIDE, "sh", "-c", 'ulimit -v 2000000 && exec "$@"', "sh"]
     # The sanitizers cannot start under such a limit.
-    if subprocess.run([*limited, ORDAIN, "--version"], capture_output=True).returncode == 0:
+    if running.ordain(*limited, ORDAIN, "--version").returncode == 0:
         others.append(limited)
     flags = "-w echo --node-count 1 --time-limit 1 --verify --bin".split()
     same_digests([*flags, sys.executable, HERE / "host_traces.py", EXAMPLES / "python/echo.py"],
@@ -48,7 +44,7 @@ def hosts():
 
 
 def cluster():
-    subprocess.run([ORDAIN, "new", "--cluster", "new", "--quiet"], cwd=scratch.name, check=True)
+    running.ordain(ORDAIN, "new", "--cluster", "new", "--quiet", statuses=[0], cwd=scratch.name)
     same_digests(["--cluster", "new", "--time-limit", "3"])
 
 

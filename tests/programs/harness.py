@@ -1,6 +1,5 @@
 """Builds the nodes under test, and runs `ordain test` on them."""
 import functools
-import json
 import os
 import shutil
 import subprocess
@@ -8,19 +7,15 @@ import sys
 import tempfile
 from pathlib import Path
 
+import running
+
 HERE = Path(__file__).resolve().parent
 EXAMPLES = HERE.parent.parent / "tools/examples/maelstrom"
-SKIPPED = 77
 scratch = tempfile.TemporaryDirectory(prefix="ordain-programs-")
 
 
-def skip(reason):
-    print("skipped:", reason)
-    sys.exit(SKIPPED)
-
-
 def tool(name):
-    return shutil.which(name) or skip(f"{name} is not installed")
+    return shutil.which(name) or running.skip(f"{name} is not installed")
 
 
 @functools.cache
@@ -53,11 +48,9 @@ def test_node(name):
 
 
 def ordain(program, flags, node):
-    """Runs Ordain in the scratch folder. Returns its exit status and its JSON report."""
-    words = [program, *flags.split(), "--format", "json", "--bin", *node]
-    done = subprocess.run(words, cwd=scratch.name, capture_output=True, text=True, check=False)
-    if "programs cannot run here" in done.stderr:
-        skip(done.stderr.strip())
+    """Runs Ordain in the scratch folder. It must print a JSON report."""
+    done = running.ordain(program, *flags.split(), "--format", "json", "--bin", *node,
+                          skip=running.skip, cwd=scratch.name)
     if not done.stdout:
-        sys.exit(f"{' '.join(map(str, words))}: status {done.returncode}\n{done.stderr}")
-    return done.returncode, json.loads(done.stdout)
+        sys.exit(f"{' '.join(done.args)}: status {done.returncode}\n{done.stderr}")
+    return done

@@ -2,11 +2,11 @@
 """For each workload, a correct node passes and a node with a typical bug fails."""
 import argparse
 import json
-import subprocess
 import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+import running  # noqa: E402
 from harness import HERE, example, ordain, scratch, test_node  # noqa: E402
 
 CLUSTER = "test --no-store --node-count 3 --time-limit 6 --rate 10"
@@ -20,27 +20,26 @@ options = argparse.Namespace()
 
 def run_and_check(node, flags):
     """Runs one test, and requires the same status from `check` of its history."""
-    status, report = ordain(options.program, f"{CLUSTER} {flags} --history saved.edn", node)
-    if all(found["property"] != "election_safety" for found in report["violations"]):
-        checked = subprocess.run([options.program, "check", "saved.edn"], cwd=scratch.name,
-                                 capture_output=True, check=False)
-        assert checked.returncode == status, (flags, status, checked)
-    return status, report
+    run = ordain(options.program, f"{CLUSTER} {flags} --history saved.edn", node)
+    if all(found["property"] != "election_safety" for found in run.report["violations"]):
+        running.ordain(options.program, "check", "saved.edn", statuses=[run.returncode],
+                       cwd=scratch.name)
+    return run
 
 
 def passes(node, flags):
     if options.seeds > 1:
-        status, report = ordain(options.program, f"{CLUSTER} {flags} --runs {options.seeds}", node)
+        run = ordain(options.program, f"{CLUSTER} {flags} --runs {options.seeds}", node)
     else:
-        status, report = run_and_check(node, f"{flags} --seed 1")
-    assert status == 0 and report["statistics"]["operations"]["ok"] > 10, (flags, status, report)
+        run = run_and_check(node, f"{flags} --seed 1")
+    assert run.returncode == 0 and run.report["statistics"]["operations"]["ok"] > 10, run
 
 
 def first_failure(node, flags, violated, most_seeds):
     for seed in range(1, most_seeds + 1):
-        status, report = run_and_check(node, f"{flags} --seed {seed}")
-        if status != 0:
-            assert status == 1 and report["violations"][0]["property"] == violated, (flags, report)
+        run = run_and_check(node, f"{flags} --seed {seed}")
+        if run.returncode != 0:
+            assert run.returncode == 1 and run.report["violations"][0]["property"] == violated, run
             return seed
     raise AssertionError(f"{flags}: {node} passes {most_seeds} seeds")
 
@@ -97,14 +96,14 @@ def shrink():
     node = example("go", "broadcast", "no_retries")
     flags = f"-w broadcast --node-count 5 --time-limit 10 --rate 5 {PARTITIONS}"
     seed = first_failure(node, flags, "set_converges", MOST_SEEDS)
-    _, report = ordain(options.program, f"test {flags} --seed {seed} --shrink-time 1h", node)
+    report = ordain(options.program, f"test {flags} --seed {seed} --shrink-time 1h", node).report
     print("before:", report["original"], "\nafter: ", report["shrunk"])
     scenario = json.loads(Path(scratch.name, report["repro"]).read_text())
     assert report["original"]["faults"] > 1 and report["shrunk"]["faults"] == 1
     assert scenario["nodes"] <= 3 and ["partition" in rule for rule in scenario["faults"]] == [True]
     assert len(scenario["clients"]["only"]) == 1, "one lost broadcast is enough"
-    status, _ = ordain(options.program, f"replay {report['repro']}", node)
-    assert status == 0, "the repro does not reproduce the failure"
+    replay = ordain(options.program, f"replay {report['repro']}", node)
+    assert replay.returncode == 0, "the repro does not reproduce the failure"
 
 
 PARTS = {

@@ -6,7 +6,6 @@ clients send count as virtual time, although the nodes run 10 s more before the 
 The figure for many runs, which share the start of the nodes, must reach the requirement.
 """
 import argparse
-import resource
 import sys
 from pathlib import Path
 
@@ -21,17 +20,11 @@ BENCHMARKS = [("c++", SMALL, 20, 10), ("go", SMALL, 20, 10), ("python", SMALL, 2
               ("javascript", SMALL, 20, 10), ("go", LARGE, 3, 0)]
 
 
-def cpu_seconds():
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
-
-
 def speed(program, node, flags, runs=1):
-    before = cpu_seconds()
-    status, report = ordain(
+    done = ordain(
         program, f"test -w broadcast --time-limit {VIRTUAL_SECONDS} --no-store {flags}", node)
-    assert status == 0, report
-    return runs * VIRTUAL_SECONDS / (cpu_seconds() - before)
+    assert done.returncode == 0, done.stdout
+    return runs * VIRTUAL_SECONDS / done.cpu_seconds
 
 
 def main():

@@ -11,10 +11,10 @@ import pathlib
 import random
 import re
 import shlex
-import subprocess
 import sys
 import tempfile
 
+import running
 from observed import SYNONYMS, Trace
 
 SYSTEMS = ['raft', 'paxos', '2pc', '3pc', 'hashing', 'sharding', 'mapreduce', 'spark']
@@ -31,13 +31,13 @@ class Run:
     def __init__(self, program, words, has_trace=True):
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, 'trace.ndjson')
-            result = subprocess.run(
-                [program, *words, '--format', 'json', *(['--trace', path] if has_trace else [])],
-                cwd=folder, capture_output=True, text=True, check=False, timeout=300)
+            result = running.ordain(
+                program, *words, '--format', 'json', *(['--trace', path] if has_trace else []),
+                cwd=folder, timeout=300)
             self.status, self.errors = result.returncode, ' '.join(result.stderr.split())
             self.warnings = self.errors.split('warning: ')[1:]
             if self.status in (0, 1, 4):
-                self.report = json.loads(result.stdout)
+                self.report = result.report
                 lines = path.read_bytes().splitlines() if has_trace else []
                 self.trace = Trace(json.loads(b'[' + b','.join(lines) + b']'))
 
@@ -147,7 +147,7 @@ def check_comparison(program, number):
               'message_delays': percentiles(hops for _, hops in counted)}
     problems = [f'{key} is {stated[key]}, but the trace has {value}'
                 for key, value in wanted.items() if stated[key] != value]
-    table = subprocess.run([program, *words], capture_output=True, text=True, check=False).stdout
+    table = running.ordain(program, *words).stdout
     omitted = re.search(r'another operation: (\d+) of', ' '.join(table.split()))
     if (int(omitted[1]) if omitted else 0) != len(operations) - len(counted):
         problems.append(f'it does not say that {len(operations) - len(counted)} have no hops')

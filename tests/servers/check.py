@@ -4,7 +4,6 @@ import argparse
 import json
 import os
 import re
-import resource
 import shutil
 import subprocess
 import sys
@@ -12,6 +11,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "acceptance"))
+import running  # noqa: E402
 from regression import keeps_costs  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -35,12 +35,8 @@ def example(name, variable=None):
 
 
 def ordain(flags, cluster, statuses=(0,), program=None):
-    """Returns the exit status, which must be one of `statuses`, and the JSON report."""
-    words = [str(program or options.program), *flags.split(), *cluster, "--format", "json"]
-    done = subprocess.run(words, cwd=scratch.name, capture_output=True, text=True, check=False)
-    if done.returncode not in statuses:
-        sys.exit(f"{' '.join(words)}: status {done.returncode}\n{done.stdout}\n{done.stderr}")
-    return done.returncode, json.loads(done.stdout)
+    return running.ordain(program or options.program, *flags.split(), *cluster, "--format", "json",
+                          statuses=statuses, cwd=scratch.name)
 
 
 def share(count):
@@ -54,9 +50,9 @@ def passes(cluster, seeds, flags=""):
 
 def first_failure(cluster):
     for seed in range(1, MOST_SEEDS + 1):
-        status, report = ordain(f"test --no-store --no-shrink --seed {seed}", cluster, (0, 1))
-        if status == 1:
-            violation = report["violations"][0]
+        run = ordain(f"test --no-store --no-shrink --seed {seed}", cluster, (0, 1))
+        if run.returncode == 1:
+            violation = run.report["violations"][0]
             assert violation["property"] == "consistent", violation
             print(f"seed {seed} fails: {violation['reason'].splitlines()[0][-200:]}")
             return seed
@@ -64,7 +60,7 @@ def first_failure(cluster):
 
 
 def finds_and_shrinks(cluster):
-    _, report = ordain(f"test --seed {first_failure(cluster)} --shrink-time 1h", cluster, (1,))
+    report = ordain(f"test --seed {first_failure(cluster)} --shrink-time 1h", cluster, (1,)).report
     print("before:", report["original"], "\nafter: ", report["shrunk"])
     assert report["shrunk"]["faults"] <= MOST_FAULTS
     ordain(f"replay {report['repro']}", cluster)
@@ -72,15 +68,10 @@ def finds_and_shrinks(cluster):
 
 def etcd_repeats():
     cluster = example("etcd")
-    digests = [ordain("test --no-store --seed 1", cluster)[1]["digest"]
+    digests = [ordain("test --no-store --seed 1", cluster).report["digest"]
                for _ in range(max(2, share(10)))]
     print(f"{digests.count(digests[0])} of {len(digests)} runs have the digest {digests[0]}")
     assert len(set(digests)) == 1, digests
-
-
-def cpu_seconds():
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
 
 
 def etcd_speed_of(program, seeds):
@@ -88,10 +79,9 @@ def etcd_speed_of(program, seeds):
     cluster = example("etcd")
     # The first run may fetch the package.
     ordain("test --no-store --seed 1 --time-limit 6", cluster, program=program)
-    before = cpu_seconds()
-    reports = [ordain(f"test --no-store --seed {seed}", cluster, program=program)[1]
-               for seed in seeds]
-    return sum(report["virtual_time_ns"] for report in reports) / 1e9 / (cpu_seconds() - before)
+    runs = [ordain(f"test --no-store --seed {seed}", cluster, program=program) for seed in seeds]
+    virtual_seconds = sum(run.report["virtual_time_ns"] for run in runs) / 1e9
+    return virtual_seconds / sum(run.cpu_seconds for run in runs)
 
 
 def etcd_speed():
@@ -116,16 +106,16 @@ def travels(name):
             subprocess.run(["chown", "-R", str(NOBODY), home], check=True)
         variables = {"HOME": home, "XDG_CACHE_HOME": f"{home}/cache",
                      "PATH": f"{home}/bin:{os.environ['PATH']}"}
-        subprocess.run([shutil.copy(options.program, home), "replay", "repro.json", "--strict",
-                        "--quiet", "--cluster", f"a longer name/{name}"],
-                       cwd=home, env=os.environ | variables, check=True, **user)
+        running.ordain(shutil.copy(options.program, home), "replay", "repro.json", "--strict",
+                       "--quiet", "--cluster", f"a longer name/{name}",
+                       statuses=[0], cwd=home, env=os.environ | variables, **user)
 
 
 def shop_bugs():
     for bug, rule in {"dual_write": "each order is charged", "early_ack": "each order is charged",
                       "no_idempotency_key": "charged twice", "race": "the stock matches"}.items():
-        _, report = ordain(f"test --no-store --no-shrink --seed 1 --test-count {MOST_SEEDS}",
-                           example("shop", f"bug={bug}"), (1,))
+        report = ordain(f"test --no-store --no-shrink --seed 1 --test-count {MOST_SEEDS}",
+                        example("shop", f"bug={bug}"), (1,)).report
         assert rule in json.dumps(report["failures"]), report["failures"]
         print(f"{bug} is found in {report['runs']} runs")
 
@@ -148,12 +138,12 @@ def check_spark_recovery(results):
 
 
 def spark():
-    _, report = ordain("test --seed 2", example("spark"))
+    report = ordain("test --seed 2", example("spark")).report
     check_spark_recovery(Path(scratch.name, report["results"]))
     assert report["operations"]["invoked"] == report["operations"]["ok"] == 3, report["operations"]
     for probe in ("each number is counted once", "a lost partition is recomputed"):
         assert report["probes"][f'"{probe}"'] > 0, probe
-    _, rerun = ordain("test --no-store --seed 2", example("spark"))
+    rerun = ordain("test --no-store --seed 2", example("spark")).report
     assert rerun["digest"] == report["digest"], (rerun["digest"], report["digest"])
     print(f"the sums are right, and both runs have the digest {report['digest']}")
 
@@ -161,8 +151,7 @@ def spark():
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
-    _, report = ordain("test --no-store --seed 1 --time-limit 6 --verify",
-                       example("etcd"))
+    report = ordain("test --no-store --seed 1 --time-limit 6 --verify", example("etcd")).report
     print("etcd passes, and a second run is identical:", report["statistics"]["operations"])
     assert report["statistics"]["operations"]["ok"] > 10
 

@@ -9,6 +9,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import running
+
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 PASSED, INCONSISTENT = ({0}, "PASSED"), ({1}, "consistent is violated")
 EVENTUAL = "dict(eventual=True, pause=0.2)"
@@ -24,16 +26,12 @@ class Common(unittest.TestCase):
             file["variables"].update(kind=kind, server=server, options=options)
             file["servers"]["db"]["count"] = servers
             path.write_text(json.dumps(file))
-            run = subprocess.run([ORDAIN, "test", "--cluster", path, "--nemesis", nemesis,
-                                  "--no-shrink", "--jobs", "1"], cwd=folder, text=True,
-                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-            if "programs cannot run here" in run.stdout:
-                self.skipTest("programs cannot run here")
-            self.assertIn(run.returncode, verdict[0], run.stdout)
+            run = running.ordain(ORDAIN, "test", "--cluster", path, "--nemesis", nemesis,
+                                 "--no-shrink", "--jobs", 1, statuses=verdict[0],
+                                 skip=self.skipTest, cwd=folder, stderr=subprocess.STDOUT)
             self.assertRegex(" ".join(run.stdout.split()), verdict[1])
             history = Path(folder, "store/latest/history.edn")
-            check = subprocess.run([ORDAIN, "check", history], capture_output=True)
-            self.assertEqual(check.returncode, run.returncode, check.stdout)
+            running.ordain(ORDAIN, "check", history, statuses=[run.returncode])
             return history.read_text()
 
     def test_an_http_store_with_redirects_and_ambiguous_errors_passes(self):

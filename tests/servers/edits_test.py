@@ -10,6 +10,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+import running
+
 ORDAIN = str(Path(sys.argv[1]).resolve())
 SEEDS = sys.argv[2:] or range(24 if os.environ.get("ORDAIN_THOROUGH") else 1)
 # The server prints all that went into it, and crashes if the sum is odd.
@@ -142,13 +144,10 @@ class Project:
         subprocess.run(["make", "-s"], cwd=self.folder, env=dict(self.env, S="."), check=True)
 
     def test(self, cache):
-        done = subprocess.run(
-            [ORDAIN, "test", "--cluster", self.folder / self.file, "--time-limit", "1", "--seed",
-             "1", "--concurrency", "1", "--jobs", "1", "--no-shrink"], cwd=self.home, text=True,
-            env=dict(self.env, XDG_CACHE_HOME=self.home / cache), capture_output=True)
-        if "programs cannot run here" in done.stderr:
-            sys.exit(77)
-        assert done.returncode in (0, 1), done.stdout + done.stderr
+        done = running.ordain(
+            ORDAIN, "test", "--cluster", self.folder / self.file, "--time-limit", 1, "--seed", 1,
+            "--concurrency", 1, "--jobs", 1, "--no-shrink", statuses=[0, 1], skip=running.skip,
+            cwd=self.home, env=dict(self.env, XDG_CACHE_HOME=self.home / cache))
         log = (self.home / "store/latest/node-logs/db1.log").read_text().splitlines()
         values = [int(line.split()[-1]) for line in log if " value " in line][:8]
         assert len(values) == 8 and done.returncode == sum(values) % 2, done.stdout

@@ -2,12 +2,13 @@
 """Takes every row of the table of faults through reading, injection, the report, writing and
 shrinking. Each run fails for a reason other than its fault. Usage: THIS_FILE ORDAIN"""
 import json
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 from typing import NamedTuple
+
+import running
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 
@@ -86,11 +87,7 @@ class FaultKinds(unittest.TestCase):
         self.folder = Path(folder.name)
 
     def ordain(self, status, *words):
-        run = subprocess.run([ORDAIN, *words], cwd=self.folder, text=True, check=False,
-                             capture_output=True)
-        if "programs cannot run here" in run.stderr:
-            self.skipTest("programs cannot run here")
-        self.assertEqual(run.returncode, status, run.stdout + run.stderr)
+        run = running.ordain(ORDAIN, *words, statuses=[status], skip=self.skipTest, cwd=self.folder)
         return run.stderr if status == 2 else run.stdout
 
     def json(self, status, *words):

@@ -18,6 +18,8 @@ import tempfile
 from pathlib import Path
 from typing import NamedTuple
 
+import running
+
 # The faults that expose each bug.
 BUGS = {"none": [], "always_fails": [], "waits": ["kill"], "counts_twice": ["pause"],
         "forgets": ["kill", "pause"], "gives_up": ["kill", "pause"]}
@@ -71,9 +73,8 @@ class Job(NamedTuple):
 
 
 def verdict(program: Path, batch: Path, job: Job, folder: Path) -> tuple[str, str]:
-    def ordain(*arguments: str) -> "subprocess.CompletedProcess[str]":
-        return subprocess.run([program, *arguments, "--cluster", ".", "--format", "json"],
-                              cwd=folder, capture_output=True, text=True, check=False)
+    def ordain(*arguments: str) -> running.Run:
+        return running.ordain(program, *arguments, "--cluster", ".", "--format", "json", cwd=folder)
 
     folder.mkdir()
     (folder / "batch").hardlink_to(batch)
@@ -91,10 +92,10 @@ def verdict(program: Path, batch: Path, job: Job, folder: Path) -> tuple[str, st
     done = ordain("test", "--jobs", "1", "--set", f"/faults={json.dumps(faults)}",
                   "--set", "/config/recovery=15s", "--set", "/duration=6s")
     result = {0: "passed", 1: "failed", 4: "undecided"}.get(done.returncode, "error")
-    if result == "failed" and ordain("replay", json.loads(done.stdout)["repro"]).returncode != 0:
+    if result == "failed" and ordain("replay", done.report["repro"]).returncode != 0:
         result = "not reproduced"
     writes = job.link != "tcp" or job.sink == "worker"
-    if result in ("passed", "failed") and json.loads(done.stdout)["shared_machine"] != writes:
+    if result in ("passed", "failed") and done.report["shared_machine"] != writes:
         result = "on the wrong machines"
     return result, done.stdout[:1000] + done.stderr
 

@@ -8,6 +8,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import running
+
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 CLIENT = """while :; do for f in write read; do
   echo '{"type": "invoke", "f": "'$f'", "value": 1}'
@@ -42,11 +44,8 @@ class Maintenance(unittest.TestCase):
         self.folder = Path(folder.name)
 
     def ordain(self, status, *words):
-        run = subprocess.run([ORDAIN, *words], cwd=self.folder, text=True, check=False,
-                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        if "programs cannot run here" in run.stdout:
-            self.skipTest("programs cannot run here")
-        self.assertEqual(run.returncode, status, run.stdout)
+        run = running.ordain(ORDAIN, *words, statuses=[status], skip=self.skipTest, cwd=self.folder,
+                             stderr=subprocess.STDOUT)
         return " ".join(run.stdout.split())
 
     def expect(self, status, faults=(), script=":", flags="--no-shrink", top=None, work=None,

@@ -9,6 +9,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import running
+
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 CHECKS = {
     "Register": {"model": "cas-register"},
@@ -49,11 +51,9 @@ class Module(unittest.TestCase):
             file["clients"]["count"] = clients
             file["setup"] = [file["clients"]["command"]] if setup else []
             path.write_text(json.dumps(file))
-            run = subprocess.run([ORDAIN, "test", "--cluster", path, "--nemesis", nemesis,
-                                  "--no-shrink", "--jobs", "1"], cwd=folder, text=True,
-                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-            if "programs cannot run here" in run.stdout:
-                self.skipTest("programs cannot run here")
+            run = running.ordain(ORDAIN, "test", "--cluster", path, "--nemesis", nemesis,
+                                 "--no-shrink", "--jobs", 1, skip=self.skipTest, cwd=folder,
+                                 stderr=subprocess.STDOUT)
             with self.subTest(workload=workload, **variables):
                 self.assertEqual(run.returncode, verdict[0], run.stdout)
                 self.assertIn(verdict[1], run.stdout)
@@ -129,15 +129,13 @@ class Module(unittest.TestCase):
 
     def test_a_new_project_passes_and_its_bug_is_found(self):
         with tempfile.TemporaryDirectory() as folder:
-            subprocess.run([ORDAIN, "new", "--cluster", folder, "--quiet"], check=True)
+            running.ordain(ORDAIN, "new", "--cluster", folder, "--quiet", statuses=[0])
             self.assertLessEqual(len(Path(folder, "client.py").read_text().splitlines()), 25)
             search = "--var sync=never --test-count 20 --jobs 1 --no-shrink"
             for flags, status in (("", 0), (search, 1)):
-                run = subprocess.run([ORDAIN, "test", "--cluster", ".", *flags.split()], cwd=folder,
-                                     env={"PATH": "/usr/bin"}, text=True, capture_output=True)
-                if "programs cannot run here" in run.stderr:
-                    self.skipTest("programs cannot run here")
-                self.assertEqual(run.returncode, status, run.stdout + run.stderr)
+                run = running.ordain(ORDAIN, "test", "--cluster", ".", *flags.split(), cwd=folder,
+                                     statuses=[status], skip=self.skipTest,
+                                     env={"PATH": "/usr/bin"})
             self.assertIn("linearizable", run.stdout)
 
 

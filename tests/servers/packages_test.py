@@ -3,11 +3,12 @@
 import json
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+import running
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 # `init` fails on purpose, so that Ordain prints its output and starts no run.
@@ -74,11 +75,9 @@ class Packages(unittest.TestCase):
             "packages": packages, "variables": {"version": "1.0"}, "servers": {"db": role},
             "clients": {"command": ["sh"]}}))
         (self.home / "log").write_text("")
-        run = subprocess.run([ORDAIN, *verb, "c.json", *flags], cwd=self.home, text=True,
-                             env=dict(env, PATH=self.bin, HOME=self.home), capture_output=True)
-        if "programs cannot run here" in run.stderr:
-            self.skipTest("programs cannot run here")
-        self.assertEqual(run.returncode, 0 if verb == ["validate"] else 2, run.stderr)
+        run = running.ordain(ORDAIN, *verb, "c.json", *flags, skip=self.skipTest, cwd=self.home,
+                             statuses=[0 if verb == ["validate"] else 2],
+                             env=dict(env, PATH=self.bin, HOME=self.home))
         return " ".join(run.stderr.split()), (self.home / "log").read_text()
 
     def test_a_variable_selects_the_version_and_each_is_fetched_once(self):
@@ -227,11 +226,11 @@ class Packages(unittest.TestCase):
         (self.home / "c.json").write_text(json.dumps({
             "packages": packages, "servers": {"db": {"command": ["mydb"]}},
             "clients": {"command": ["sh"]}}))
-        run = subprocess.run([ORDAIN, *"test --cluster c.json --no-shrink --format json".split()],
+        run = running.ordain(ORDAIN, *"test --cluster c.json --no-shrink --format json".split(),
                              env={"PATH": self.bin.rename(self.home / "shims"), "HOME": self.home},
-                             cwd=self.home, text=True, capture_output=True)
+                             cwd=self.home)
         self.assertRegex(run.stderr, r"shims/sh\s+is\s+a\s+version")
-        report = json.loads(run.stdout)
+        report = run.report
         self.assertEqual([each["version"] for each in report["packages"]], ["1.0.7", "1:3", "1"])
         self.assertEqual(report["server_programs"], [{
             "name": "db", "path": report["packages"][0]["path"] + "/bin/mydb", "version": "1.0.7"}])
@@ -240,12 +239,10 @@ class Packages(unittest.TestCase):
         (self.home / "c.json").write_text(json.dumps({
             "packages": ["debian/sid:mydb"], "servers": {"db": {"command": ["with-sid", "mydb"]}},
             "clients": {"command": ["sh"]}}))
-        run = subprocess.run([ORDAIN, *"test --cluster c.json --no-shrink --format json".split()],
+        run = running.ordain(ORDAIN, *"test --cluster c.json --no-shrink --format json".split(),
                              env={"PATH": self.bin, "HOME": self.home, "LIBC": "1"},
-                             cwd=self.home, text=True, capture_output=True)
-        if "programs cannot run here" in run.stderr:
-            self.skipTest("programs cannot run here")
-        [server] = json.loads(run.stdout)["server_programs"]
+                             skip=self.skipTest, cwd=self.home)
+        [server] = run.report["server_programs"]
         self.assertEqual((Path(server["path"]).name, server["version"]), ("mydb", "3"))
 
     def test_the_turso_example_stays_offline_if_downloads_are_forbidden(self):
@@ -255,10 +252,8 @@ class Packages(unittest.TestCase):
         example = Path(__file__).resolve().parents[2] / "tools/examples/turso"
         for value, flag in (("", "--prefer-offline"), ("1", "--offline")):
             env = {"PATH": self.bin, "HOME": self.home, "ORDAIN_NO_INSTALL": value}
-            run = subprocess.run([ORDAIN, "test", "--cluster", example], env=env,
-                                 cwd=self.home, text=True, capture_output=True)
-            if "programs cannot run here" in run.stderr:
-                self.skipTest("programs cannot run here")
+            running.ordain(ORDAIN, "test", "--cluster", example, skip=self.skipTest, cwd=self.home,
+                           env=env)
             self.assertIn(flag, (self.home / "log").read_text().split())
 
     def test_refuses_bad_entries_before_any_fetch(self):

@@ -9,6 +9,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import running
+
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 FILES = {
     # Runs its arguments, and then writes and finally reads.
@@ -74,12 +76,9 @@ class Project(unittest.TestCase):
         path.chmod(0o755 if text.startswith("#!") else 0o644)
 
     def ordain(self, *words, status=0):
-        done = subprocess.run([ORDAIN, *words], cwd=self.project, text=True, check=False,
+        done = running.ordain(ORDAIN, *words, statuses=[status], skip=self.skipTest,
                               env={"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": self.home},
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        if "programs cannot run here" in done.stdout:
-            self.skipTest("programs cannot run here")
-        self.assertEqual(done.returncode, status, done.stdout)
+                              cwd=self.project, stderr=subprocess.STDOUT)
         return " ".join(done.stdout.split())
 
     def run_lines(self, text, *flags, status=0, faults=(), client="./client"):

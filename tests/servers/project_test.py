@@ -10,6 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import running
 from procfile_test import ORDAIN, Project, contents
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -178,9 +179,9 @@ class Copy(Project):
         self.write("Procfile", "build: test $(tail -c 3 sparse) = end && test ! -r dump.rdb\n"
                                "a: ./show\nclient: ./client\n")
         as_user = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"]
-        subprocess.run([*(as_user if os.getuid() == 0 else []), ORDAIN, "test", "--cluster", "."],
+        running.ordain(*(as_user if os.getuid() == 0 else []), ORDAIN, "test", "--cluster", ".",
                        cwd=self.project, env={"PATH": "/usr/bin:/bin", "HOME": str(self.home)},
-                       check=True, stdout=subprocess.DEVNULL)
+                       statuses=[0])
         copies = [Path(folder, "sparse").stat() for folder, _, names in os.walk(self.home)
                   if "sparse" in names and not Path(folder, "sparse").is_symlink()]
         self.assertEqual([each.st_blocks < 10_000 for each in copies], 3 * [True])

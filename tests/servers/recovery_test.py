@@ -22,6 +22,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
+import running
+
 FOREVER = 1_000_000  # seconds
 # With "leader", only the leader serves. With "replicas", the follower also serves reads.
 TOPOLOGIES = ["single", "gateways", "shards", "leader", "replicas"]
@@ -117,13 +119,10 @@ def verdict(options: argparse.Namespace, cluster: Cluster, names: Names) -> tupl
     if cluster.task:
         target = names[3 if cluster.task == "removes_worker" else cluster.killed[0]][0]
         faults.append({"at": "6s", "admin": {"task": "work", "target": target}})
-    done = subprocess.run(
-        [options.program, "test", "--cluster", "admin.json" if cluster.task else "Procfile",
-         "--seed", str(cluster.seed), "--jobs", "1", "--time-limit", "8", "--set",
-         f"/faults={json.dumps(faults)}", "--no-shrink", "--no-store"],
-        cwd=folder, capture_output=True, text=True, check=False)
-    if "programs cannot run here" in done.stderr:
-        sys.exit(77)
+    done = running.ordain(
+        options.program, "test", "--cluster", "admin.json" if cluster.task else "Procfile",
+        "--seed", cluster.seed, "--jobs", 1, "--time-limit", 8, "--set",
+        f"/faults={json.dumps(faults)}", "--no-shrink", "--no-store", skip=running.skip, cwd=folder)
     result = {0: "passed", 1: "failed", 4: "undecided"}.get(done.returncode, "error")
     is_quoted = "out of order" in " ".join(done.stdout.split())
     if result == "passed" and cluster.seconds == FOREVER and is_quoted:
@@ -158,7 +157,7 @@ def main(scratch: str) -> int:
                         help="keeps the projects in this new folder")
     options = parser.parse_args()
     template = options.out / "template"
-    subprocess.run([options.program, "new", template, "--cluster"], check=True, capture_output=True)
+    running.ordain(options.program, "new", template, "--cluster", statuses=[0])
     subprocess.run(["cc", "-pthread", Path(__file__).parent / "recovery/server.c", "-o",
                     template / "server"], check=True)
     with ThreadPoolExecutor(options.jobs) as pool:

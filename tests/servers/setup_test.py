@@ -2,12 +2,13 @@
 """Tests the reports on clusters with a wrong set-up. Usage: setup_test.py ORDAIN"""
 import json
 import os
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
+
+import running
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 # Its argument is a statement that it executes for each request, before it responds.
@@ -50,11 +51,8 @@ class SetUp(unittest.TestCase):
                 "servers": servers, "clients": {"count": 1, "command": ["bash", "client.sh"]},
                 "check": {"command": ["echo", '{"valid": true}']}, "startup": "0s",
                 "time_limit": "2s", "recovery": "1s", "nemesis_interval": "500ms", **more}))
-            run = subprocess.run([ORDAIN, "test", "--cluster", ".", "--jobs", "1", *flags],
-                                 cwd=folder, text=True, capture_output=True)
-            if "programs cannot run here" in run.stderr:
-                self.skipTest("programs cannot run here")
-            self.assertEqual(run.returncode, status, run.stdout + run.stderr)
+            run = running.ordain(ORDAIN, "test", "--cluster", ".", "--jobs", 1, *flags,
+                                 statuses=[status], skip=self.skipTest, cwd=folder)
             return (" ".join(run.stdout.split()),
                     json.loads(Path(folder, "store/latest/results.json").read_text()))
 

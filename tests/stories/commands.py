@@ -8,8 +8,8 @@ import json
 import pathlib
 import random
 import shlex
-import subprocess
 
+import running
 from generator import SYSTEMS
 from recording import text_of
 from stories_test import stories_of
@@ -50,8 +50,7 @@ class Command:
 
 @functools.cache
 def listed(baseline, what):
-    return json.loads(subprocess.check_output([baseline, 'list', what, '--format', 'json'],
-                                              cwd='/'))
+    return running.ordain(baseline, 'list', what, '--format', 'json', statuses=[0], cwd='/').report
 
 
 def name_of(scenario):

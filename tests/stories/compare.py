@@ -11,12 +11,12 @@ import functools
 import multiprocessing
 import pathlib
 import re
-import subprocess
 import sys
 import tempfile
 import traceback
 
 import commands
+import running
 from changes import CHANGES, shrinks_further
 from commands import Command
 from observation import Observation, differences
@@ -117,7 +117,7 @@ def main():
     parser.add_argument('--jobs', type=int, default=1)
     parser.add_argument('--verbose', action='store_true', help='print each command')
     options = parser.parse_args()
-    version = subprocess.check_output([options.baseline, '--version'], text=True)
+    version = running.ordain(options.baseline, '--version', statuses=[0]).stdout
     options.engine = re.search(r'engine ([\d.]*\d)', version)[1]
     counts, unintended = collections.Counter(), 0
     with multiprocessing.Pool(options.jobs) as pool:

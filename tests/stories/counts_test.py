@@ -13,10 +13,10 @@ import os
 import pathlib
 import random
 import re
-import subprocess
 import sys
 import tempfile
 
+import running
 from generator import SYSTEMS, Generator
 from recording import text_of
 from recount import Recount
@@ -180,14 +180,13 @@ def check_run(program, case):
             pathlib.Path(folder, 'story.json').write_text(text_of(generated_story(seed)), 'utf-8')
 
         def run(*flags):
-            return subprocess.run([program, 'run', *arguments, *flags], cwd=folder, check=False,
-                                  capture_output=True, encoding='utf-8',
+            return running.ordain(program, 'run', *arguments, *flags, cwd=folder,
                                   env={**os.environ, 'COLUMNS': '80'})
 
         result = run('--format', 'json', '--trace', 'trace.ndjson')
         if result.returncode not in (0, 1, 4):
             return seen, [f'{label}: {result.stderr}']
-        report = json.loads(result.stdout)
+        report = result.report
         lines = pathlib.Path(folder, 'trace.ndjson').read_bytes().splitlines()
         trace = Recount(json.loads(b'[' + b','.join(lines) + b']'))
         outputs = {'JSON': compare_json(report, trace)}

@@ -14,10 +14,10 @@ import os
 import pathlib
 import random
 import re
-import subprocess
 import sys
 import tempfile
 
+import running
 from counts_test import compare_faults, compare_json
 from recount import Recount
 
@@ -103,8 +103,7 @@ class Case:
 
     def run(self, *flags):
         (self.folder / 'run.json').write_text(json.dumps(self.scenario), 'utf-8')
-        result = subprocess.run([self.program, 'run', 'run.json', *flags], cwd=self.folder,
-                                check=False, capture_output=True, encoding='utf-8')
+        result = running.ordain(self.program, 'run', 'run.json', *flags, cwd=self.folder)
         if result.returncode not in (0, 1, 4):
             sys.exit(f'{json.dumps(self.scenario)}: {result.stderr}')
         return result.stdout

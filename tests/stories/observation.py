@@ -9,6 +9,7 @@ import re
 import shutil
 import subprocess
 
+import running
 from changes import without_additions
 
 # Other strings are sentences or paths, so only their keys count.
@@ -84,10 +85,10 @@ class Observation:
         folder.mkdir()
         for name, text in command.files.items():
             (folder / name).write_text(text, encoding='utf-8')
-        done = subprocess.run(
-            [program, *command.words, '--format', 'json', *command.tested], cwd=folder,
+        done = running.ordain(
+            program, *command.words, '--format', 'json', *command.tested, cwd=folder,
             env={**os.environ, 'XDG_CACHE_HOME': str(folder / '.cache')}, timeout=MOST_SECONDS,
-            capture_output=True, encoding='utf-8', errors='replace', check=False)
+            errors='replace')
         self.status, self.errors = done.returncode, done.stderr
         own_rules = ('old_rules', engine)  # for the baseline, they are not old
         self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: (

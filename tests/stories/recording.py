@@ -3,7 +3,8 @@ import bisect
 import collections
 import json
 import re
-import subprocess
+
+import running
 
 # The cluster between two events. `busy` has the nodes that perform an action.
 World = collections.namedtuple('World', 'down killed paused slow busy leader had_leader')
@@ -65,8 +66,7 @@ class Recording:
     def run(self, *flags):
         path = self.folder / 'story.json'
         path.write_text(text_of(self.given), encoding='utf-8')
-        return subprocess.run([self.program, 'run', path, '--format', 'json', *flags],
-                              capture_output=True, encoding='utf-8', check=False)
+        return running.ordain(self.program, 'run', path, '--format', 'json', *flags)
 
     def index(self):
         """Gives each event its handler's `step`. worlds[n] is the cluster before event n."""

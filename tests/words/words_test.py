@@ -10,12 +10,12 @@ import itertools
 import os
 import pathlib
 import re
-import subprocess
 import sys
 import tempfile
 
 sys.dont_write_bytecode = True
 import prose  # noqa: E402
+import running  # noqa: E402
 
 HERE = pathlib.Path(__file__).resolve().parent
 # The first pattern that matches a file's path decides how the file is read.
@@ -112,8 +112,7 @@ def files(root, prefixes=('',)):
 def outputs(program, root):
     """Yields the help of each subcommand and each list. files() reads the scenarios."""
     def output(*arguments):
-        text = subprocess.run([program, *arguments], cwd=root, check=True, text=True,
-                              capture_output=True).stdout
+        text = running.ordain(program, *arguments, statuses=[0], cwd=root).stdout
         return ' '.join(['ordain', *arguments]), text, prose.plain
 
     top = output('--help')
