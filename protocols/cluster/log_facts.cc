@@ -25,10 +25,8 @@ std::optional<uint64_t> index_of_choice(const std::vector<std::string>& all,
 std::optional<uint64_t> server_with(const std::string& text, const HostConfig& config) {
   for (size_t i = 0; i < config.hosts.size(); ++i) {
     const HostEntry& host = config.hosts[i];
-    std::string address = std::to_string(host.address >> 24);
-    for (const int shift : {16, 8, 0})
-      address += '.' + std::to_string(host.address >> shift & 0xFF);
-    if (config.servers[i] != nullptr && (text == host.name || text == address)) return i;
+    if (config.servers[i] != nullptr && (text == host.name || text == dotted_address(host.address)))
+      return i;
   }
   return std::nullopt;
 }

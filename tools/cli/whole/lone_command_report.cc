@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocols/cluster/layout.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/socket_use.h"
@@ -35,21 +36,16 @@ std::string percentage_of_runs(uint64_t part, uint64_t all) {
          "%";
 }
 
-std::string dotted_address(uint32_t address) {
-  std::vector<std::string> parts;
-  for (const int shift : {24, 16, 8, 0}) parts.push_back(std::to_string(address >> shift & 0xFF));
-  return join(parts, ".");
-}
-
 std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette) {
   std::vector<std::string> hosts;
   for (const auto& [node, use] : run.sockets) {
     for (const std::string& name : use->unknown_names) hosts.push_back(shortened(name, 100));
     for (const auto& [port, has_accepted] : use->destinations) {
       if (has_accepted) continue;
-      hosts.push_back(
-          (port.address == SocketUse::kLoopback ? "localhost" : dotted_address(port.address)) +
-          ":" + std::to_string(port.number));
+      hosts.push_back((port.address == SocketUse::kLoopback
+                           ? "localhost"
+                           : cluster::dotted_address(port.address)) +
+                      ":" + std::to_string(port.number));
     }
   }
   if (hosts.empty()) return "";

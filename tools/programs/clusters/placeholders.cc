@@ -15,12 +15,8 @@ namespace {
 constexpr char kArgumentEnd = '\0';  // in the expansion of a command's word
 constexpr size_t kMostNesting = 8, kMostExpansionWork = 20'000'000, kWorkOfPiece = 20;
 
-std::string dotted_address(Node node) {
-  const uint32_t address =
-      node.role != nullptr ? node.role->first_address + node.index - 1 : cluster::kSetupAddress;
-  std::vector<std::string> parts;
-  for (const int shift : {24, 16, 8, 0}) parts.push_back(std::to_string(address >> shift & 0xFF));
-  return join(parts, ".");
+uint32_t address_of_node(Node node) {
+  return node.role != nullptr ? node.role->first_address + node.index - 1 : cluster::kSetupAddress;
 }
 
 // Returns whether the text has nothing but tags that begin or end blocks.
@@ -154,7 +150,7 @@ class Expansion {
   static void add_node(Node node, const std::string& prefix, Values& out) {
     out[prefix + "name"] = node.name();
     out[prefix + "index"] = std::to_string(node.index);
-    out[prefix + "address"] = dotted_address(node);
+    out[prefix + "address"] = cluster::dotted_address(address_of_node(node));
     if (node.role != nullptr) add_ports(*node.role, prefix, out);
   }
 
