@@ -1,8 +1,6 @@
 #include "tools/programs/clusters/binding.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <filesystem>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -25,6 +23,7 @@
 #include "tools/programs/clusters/init_command.h"
 #include "tools/programs/clusters/job_reference.h"
 #include "tools/programs/clusters/log_patterns.h"
+#include "tools/programs/clusters/lone_command.h"
 #include "tools/programs/clusters/maintenance_reader.h"
 #include "tools/programs/clusters/procfile.h"
 #include "tools/programs/clusters/start_script.h"
@@ -174,24 +173,6 @@ ProgramLimits limits_of_check(ProgramLimits limits) {
     limits.*limit = std::max(limits.*limit, kCpuOfCheck);
   }
   return limits;
-}
-
-// A test may crash its children on purpose. Its HOME is private, so Python needs a variable to find
-// the packages of `pip install --user`. The role's own variables take precedence.
-void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& command) {
-  namespace fs = std::filesystem;
-  command.is_lone_command = true;
-  command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
-  if (file.is_typed_command) command.limits_place = R"(a cluster file with this command as "job")";
-  if (!file.has_procfile_rules || file.mounts.empty()) return;
-  command.directory =
-      (fs::path(file.folder) / file.start_folder / "").lexically_normal().parent_path();
-  command.configuration = file.project + '\n';  // a test may open the paths of its own sources
-  const char* home = std::getenv("HOME");
-  if (std::error_code ignored;
-      home != nullptr && fs::exists(fs::path(home) / ".local/lib", ignored))
-    command.environment.insert(command.environment.begin(),
-                               "PYTHONUSERBASE=" + std::string(home) + "/.local");
 }
 
 programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramStart& how) {

@@ -19,10 +19,10 @@
 #include "sim/scenario/scenario.h"
 #include "tools/files/procfile_name.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/clusters/builds/packages.h"
 #include "tools/programs/clusters/codecs.h"
 #include "tools/programs/clusters/log_patterns.h"
+#include "tools/programs/clusters/lone_command.h"
 #include "tools/programs/clusters/maintenance_reader.h"
 #include "tools/programs/clusters/procfile.h"
 #include "tools/programs/clusters/role_reader.h"
@@ -150,7 +150,7 @@ class FileReader {
     set_recovery_deadline(top.recovery_deadline);
     read_variables(top.variables);
     read_lists(top);
-    if (out_.is_lone_command()) keep_only_stalls();
+    if (out_.is_lone_command()) keep_only_stalls(out_);
     if (const std::string why = obstacle_to_shared_machine(out_);
         out_.shares_machine == true && !why.empty())
       reading_.problem(root, "the lines cannot share a machine, because " + why, "",
@@ -206,25 +206,6 @@ class FileReader {
       words.emplace_back("process-kill");
   }
 
-  void make_lone_command(const At& root) {
-    out_.defaults.job = programs::ClusterDefaults::Job::lone_command;
-    if (root.value.find("time_limit") == nullptr)
-      out_.defaults.time_limit = programs::kTimeLimitOfCommand;
-    if (out_.has_procfile_rules) out_.project = out_.folder;
-  }
-
-  // Earlier releases accepted other faults in the file of such a job.
-  void keep_only_stalls() {
-    std::erase_if(out_.defaults.nemesis, [&](const std::string& word) {
-      if (is_listed(word, {"stall", "auto", "none"})) return false;
-      if (!out_.is_of_engine_0_11) {
-        report_warning(out_.path + ": the fault " + to_json(shortened(word, 60)) +
-                       " is ignored, because stalls are the only faults of a lone command");
-      }
-      return true;
-    });
-  }
-
   void read_job(const At& root, const TopFields& top) {
     if (!has_job_) {
       if (top.output.empty() && root.value.find("ordered") == nullptr &&
@@ -243,7 +224,7 @@ class FileReader {
     if (root.value.find("shared_machine") != nullptr) out_.shares_machine = top.shared_machine;
     out_.clients.count = 0;
     if (out_.servers.size() == 1 && top.output.empty() && out_.may_be_lone_command)
-      return make_lone_command(root);
+      return make_lone_command(out_, root.value.find("time_limit") != nullptr);
     choose_job_faults(root);
     out_.defaults.job = programs::ClusterDefaults::Job::testable;
     if (root.value.find("recovery") == nullptr) out_.defaults.recovery = seconds(120);

@@ -1,0 +1,48 @@
+#include "tools/programs/clusters/lone_command.h"
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "tools/files/warnings.h"
+
+namespace ordain::clusters {
+
+void make_lone_command(ClusterFile& file, bool has_time_limit) {
+  file.defaults.job = programs::ClusterDefaults::Job::lone_command;
+  if (!has_time_limit) file.defaults.time_limit = programs::kTimeLimitOfCommand;
+  if (file.has_procfile_rules) file.project = file.folder;
+}
+
+void keep_only_stalls(ClusterFile& file) {
+  std::erase_if(file.defaults.nemesis, [&](const std::string& word) {
+    if (is_listed(word, {"stall", "auto", "none"})) return false;
+    if (!file.is_of_engine_0_11) {
+      report_warning(file.path + ": the fault " + to_json(shortened(word, 60)) +
+                     " is ignored, because stalls are the only faults of a lone command");
+    }
+    return true;
+  });
+}
+
+// A test may crash its children on purpose. Its HOME is private, so Python needs a variable to find
+// the packages of `pip install --user`. The role's own variables take precedence.
+void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& command) {
+  namespace fs = std::filesystem;
+  command.is_lone_command = true;
+  command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
+  if (file.is_typed_command) command.limits_place = R"(a cluster file with this command as "job")";
+  if (!file.has_procfile_rules || file.mounts.empty()) return;
+  command.directory =
+      (fs::path(file.folder) / file.start_folder / "").lexically_normal().parent_path();
+  command.configuration = file.project + '\n';  // a test may open the paths of its own sources
+  const char* home = std::getenv("HOME");
+  if (std::error_code ignored;
+      home != nullptr && fs::exists(fs::path(home) / ".local/lib", ignored))
+    command.environment.insert(command.environment.begin(),
+                               "PYTHONUSERBASE=" + std::string(home) + "/.local");
+}
+
+}  // namespace ordain::clusters

@@ -1,0 +1,16 @@
+// The settings in which a lone command differs from a batch job.
+#pragma once
+
+#include "tools/programs/clusters/cluster_file.h"
+#include "tools/programs/launcher.h"
+
+namespace ordain::clusters {
+
+void make_lone_command(ClusterFile& file, bool has_time_limit);
+
+// Drops the file's other faults with a warning, because earlier releases accepted them.
+void keep_only_stalls(ClusterFile& file);
+
+void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& command);
+
+}  // namespace ordain::clusters
