@@ -74,8 +74,7 @@ struct ReplayVerb {
   Conclusion replay_file() const;
   Conclusion replay_each(const std::vector<std::string>& repros);
   Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
-  void print(const Replayed& replayed, int64_t wall_ms) const;
-  std::string command_text(const Replayed& replayed, const RunReport& report) const;
+  void print(const Replayed& replayed, bool is_of_command, int64_t wall_ms) const;
 };
 
 void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason) {
@@ -220,21 +219,7 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   return out;
 }
 
-// A lone command has no timeline or statistics that are worth reading.
-std::string ReplayVerb::command_text(const Replayed& replayed, const RunReport& report) const {
-  const api::RunOutcome& run = replayed.outcome.run;
-  const Palette palette = told.output.palette();
-  const std::string& reason = run.violation() ? run.violation()->reason : run.result.undecided;
-  if (reason.empty()) {
-    if (!expect_pass || replayed.outcome.conclusion.passed()) return report.headline;
-    return report.headline + labelled_command(palette, "reproduce", report.replay);
-  }
-  return report.headline + "\n" + command_end_text(run.result.seed, reason, palette) + "\n" +
-         (replayed.stack ? whole_program().stack_lines(*replayed.stack, "", palette) : "") +
-         command_debug_row(scenario.command("replay", run.scenario), palette);
-}
-
-void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
+void ReplayVerb::print(const Replayed& replayed, bool is_of_command, int64_t wall_ms) const {
   const api::ReplayOutcome& outcome = replayed.outcome;
   const api::RunOutcome& run = outcome.run;
   const char* mode = expect_pass ? " --expect-pass"
@@ -267,7 +252,9 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const bool needs_search = program.names_programs() && has_lost_violation(outcome) &&
                             (!expect_pass || outcome.conclusion.passed());
   if (needs_search) summary += std::string("; ") + kEditIsNoFix;
-  const std::string search = needs_search ? search_row(scenario, run.scenario, palette) : "";
+  const std::string search = !needs_search   ? ""
+                             : is_of_command ? command_search_row(run.scenario, palette)
+                                             : search_row(scenario, run.scenario, palette);
   const bool reproduced = recurs && !expect_pass;
   const std::string line = reproduced
                                ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
@@ -277,10 +264,15 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     report.headline =
         (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
     if (outcome.in_worker) return write_to(stdout, report.headline + lost_run_rows(run, palette));
-    const bool is_of_command = runs_lone_command() && !told.timeline && !told.why;
-    return write_to(
-        stdout,
-        (is_of_command ? command_text(replayed, report) : report_text(report, palette)) + search);
+    if (!is_of_command || told.timeline || told.why)
+      return write_to(stdout, report_text(report, palette) + search);
+    const std::string stack =
+        replayed.stack ? whole_program().stack_lines(*replayed.stack, "", palette) : "";
+    std::string text =
+        replayed_command_text(run, stack, scenario.command("replay", run.scenario), palette);
+    if (text.empty() && expect_pass && !outcome.conclusion.passed())
+      text = labelled_command(palette, "reproduce", report.replay);
+    return write_to(stdout, report.headline + text + search);
   }
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
@@ -416,7 +408,7 @@ Conclusion ReplayVerb::replay_file() const {
     return {};
   }
   ToldRunOptions printing = told;
-  printing.has_header = !runs_lone_command();
+  printing.has_header = !bound.is_lone_command();
   const bool shows_steps = told.output.json() || !(told.output.quiet || told.timeline);
   const bool selects_steps =
       told.is_brief(loaded) && !loaded.story &&
@@ -424,7 +416,7 @@ Conclusion ReplayVerb::replay_file() const {
       !told.output.json();
   printing.counterexample = shows_steps && (is_shrunk(loaded) || selects_steps);
   const Replayed replayed = replay(loaded, printing);
-  print(replayed, stopwatch.ms());
+  print(replayed, bound.is_lone_command(), stopwatch.ms());
   const api::RunOutcome& run = replayed.outcome.run;
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   replayed.outputs.throw_first();

@@ -9,7 +9,6 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/options/program_options.h"
-#include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
@@ -59,7 +58,6 @@ std::string trial_failure(const api::FixTrial& trial, const api::ReplayOutcome& 
 
 // The scenario of `ordain test` has the faults that shrinking has removed from its repros.
 std::string search_command(const ScenarioOptions& given, const Scenario& repro) {
-  if (runs_lone_command()) return command_search(repro);
   const std::filesystem::path folder = std::filesystem::path(given.path).parent_path();
   std::error_code ignored;
   ScenarioOptions searched = given;

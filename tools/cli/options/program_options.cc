@@ -17,7 +17,7 @@ namespace {
 constexpr std::string_view kClusterProtocol = "cluster";
 
 const Registry* current_binding = nullptr;
-bool is_bound_to_earlier_build = false, is_bound_to_lone_command = false;
+bool is_bound_to_earlier_build = false;
 
 std::vector<std::string>& words_of_lone_command() {
   static std::vector<std::string> words;
@@ -228,7 +228,6 @@ BoundProgram::BoundProgram(const ProgramOptions& options, const SavedRuns& saved
     survive_failed_writes();
     cluster_ = bind_programs(options, registry_, saved);
     is_bound_to_earlier_build = cluster_ && cluster_->has_earlier_build;
-    is_bound_to_lone_command = cluster_ && cluster_->is_lone_command();
     if (options.names_command()) words_of_lone_command() = options.arguments;
     set_program_options(typed_options(options));
   }
@@ -244,7 +243,7 @@ BoundProgram::BoundProgram(const char* refusal) : registry_(builtin_registry()) 
 
 BoundProgram::~BoundProgram() {
   current_binding = nullptr;
-  is_bound_to_earlier_build = is_bound_to_lone_command = false;
+  is_bound_to_earlier_build = false;
   words_of_lone_command().clear();
   set_program_options("");
 }
@@ -262,8 +261,6 @@ std::string with_command_last(std::string command) {
   const size_t at = as_options.empty() ? std::string::npos : command.find(as_options);
   return at == std::string::npos ? command : command.erase(at, as_options.size()) + as_words;
 }
-
-bool runs_lone_command() { return is_bound_to_lone_command; }
 
 bool runs_earlier_build() { return is_bound_to_earlier_build; }
 

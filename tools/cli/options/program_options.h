@@ -61,6 +61,8 @@ class BoundProgram {
   BoundProgram& operator=(const BoundProgram&) = delete;
 
   const std::optional<programs::ClusterDefaults>& cluster() const { return cluster_; }
+  // A Procfile may name it too.
+  bool is_lone_command() const { return cluster_ && cluster_->is_lone_command(); }
 
  private:
   Registry registry_;
@@ -72,8 +74,6 @@ const Registry& bound_registry();
 // Takes a command that began with command_of(), and moves the words of a lone command behind a
 // final "--". Nothing can be appended to the result.
 std::string with_command_last(std::string command);
-// Returns whether that registry runs a lone command, also from a Procfile.
-bool runs_lone_command();
 // Returns whether that registry runs an earlier build than the one that was just made.
 bool runs_earlier_build();
 

@@ -16,13 +16,21 @@ std::string command_debug_row(const std::string& replay, const Palette& palette)
   return labelled_command(palette, "debug", with_command_last(replay + " --debug job"));
 }
 
-std::string command_search(const Scenario& scenario) {
+std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,
+                                  const std::string& replay, const Palette& palette) {
+  const std::string& reason = run.violation() ? run.violation()->reason : run.result.undecided;
+  if (reason.empty()) return "";
+  return "\n" + command_end_text(run.result.seed, reason, palette) + "\n" + stack_rows +
+         command_debug_row(replay, palette);
+}
+
+std::string command_search_row(const Scenario& scenario, const Palette& palette) {
   std::string out = command_of("test") + "--runs 1000 --until-failure";
   if (!scenario.faults.empty()) out += " --faults stall";
   const Value* limit = scenario.tree.at_pointer("/config/recovery");
   if (limit != nullptr && parse_duration(limit->text) != programs::kTimeLimitOfCommand)
     out += " --time-limit " + shell_quoted(limit->text);
-  return with_command_last(out);
+  return labelled_command(palette, "search", with_command_last(out));
 }
 
 }  // namespace ordain::cli

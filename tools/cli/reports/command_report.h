@@ -1,9 +1,10 @@
 // The parts of a lone command's report that `test` and `replay` share.
 #pragma once
 
+#include <ordain/api.h>
+
 #include <string>
 
-#include "sim/scenario/scenario.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -15,7 +16,12 @@ std::string command_end_text(uint64_t seed, const std::string& reason, const Pal
 // Returns the row that opens a saved run in a debugger. `replay` is the command that repeats it.
 std::string command_debug_row(const std::string& replay, const Palette& palette);
 
-// Returns the `ordain test` that searches for a failure of this scenario with many seeds.
-std::string command_search(const Scenario& scenario);
+// Returns the text below the headline of `replay`, or "" for a pass. A lone command has no timeline
+// or statistics that are worth reading.
+std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,
+                                  const std::string& replay, const Palette& palette);
+
+// Returns the row whose command searches for a failure of this scenario with many seeds.
+std::string command_search_row(const Scenario& scenario, const Palette& palette);
 
 }  // namespace ordain::cli

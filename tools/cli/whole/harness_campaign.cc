@@ -94,8 +94,8 @@ std::optional<SeedReport> TestCommand::describe_in_time(api::FuzzOutcome& campai
 
 SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::string& again) const {
   const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
-  if (runs_lone_command()) {
-    return {lone_command_report().rows_of_seed(test, fails_always_), json_line(members),
+  if (command_report_) {
+    return {command_report_->rows_of_seed(test, fails_always_), json_line(members),
             warnings_of(test)};
   }
   const RunResult& result = test.run.result;
@@ -169,7 +169,7 @@ int TestCommand::many_runs() {
   put_commands_last(outcome);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
-  fails_always_ = runs_lone_command() && fails_always(tally);
+  fails_always_ = command_report_ && fails_always(tally);
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
   warn_of_named_faults(tally.evidence);
   std::optional<SeedReport> shown;
@@ -178,7 +178,7 @@ int TestCommand::many_runs() {
   first.clear();
   if (!shown && !interrupted()) shown = describe_in_time(outcome, since_first_run.ms());
   FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
-  if (runs_lone_command()) report.conclusion.summary = share_of_failures(report);
+  if (command_report_) report.conclusion.summary = share_of_failures(report);
   SeedReport seed = shown.value_or(SeedReport{});
   if (seed.json.empty()) {
     const auto& files = options_.files;
@@ -203,9 +203,9 @@ int TestCommand::many_runs() {
   const std::string places =
       software_lines(plan_.cluster, palette_) + write_index(outcome, scope) + results_line() +
       (passed ? untried_lines(scope.untried, scenario_.nodes, palette_) : "");
-  finish(json, output_.quiet         ? fuzz_quiet_text(report, palette_)
-               : runs_lone_command() ? lone_command_report().of_campaign(report, seed.text)
-                                     : fuzz_text(report, palette_) + seed.text + places);
+  finish(json, output_.quiet     ? fuzz_quiet_text(report, palette_)
+               : command_report_ ? command_report_->of_campaign(report, seed.text)
+                                 : fuzz_text(report, palette_) + seed.text + places);
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });
   return exit_status(report.conclusion.status());
 }

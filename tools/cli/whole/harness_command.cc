@@ -72,8 +72,9 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
       repros_(options.end.repros),
       display_(output_.quiet || options.log_stderr || options.log_net_send ||
                options.log_net_recv) {
+  if (bound.is_lone_command()) command_report_.emplace(options, results_->path());
   // The run of a lone command has nothing to remove but its stalls.
-  repros_.shrink = !options.end.no_shrink && !(runs_lone_command() && scenario_.faults.empty());
+  repros_.shrink = !options.end.no_shrink && !(command_report_ && scenario_.faults.empty());
   repros_.shrink_time = shrink_time_of(options.end);
   repros_.workers.jobs = jobs_or_default(options.jobs, options.run_memory_mb);
   repros_.workers.time = run_time_of_test(options.run_time);
@@ -82,7 +83,7 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
   if (repros_.folder.empty() && options.is_campaign()) {
     repros_.folder = api::ReproOptions{}.folder;
     // A test runner that searches its folder would see the repros appear, and take another path.
-    if (runs_lone_command())
+    if (command_report_)
       repros_.folder = hidden_repros_.emplace(repros_.folder, scenario_.name).path();
   }
   if (!options.end.repros.folder.empty()) repro_folder_.emplace(repros_.folder);
@@ -160,7 +161,7 @@ report::TestScope TestCommand::scope_of(const Evidence& evidence) const {
   std::vector<std::string> untried = programs::untried_faults(scenario_, evidence.faults);
   if (plan_.cluster && plan_.cluster->shares_machine)
     untried = programs::worker_faults_among(untried);
-  if (runs_lone_command()) std::erase_if(untried, [](const auto& word) { return word != "stall"; });
+  if (command_report_) std::erase_if(untried, [](const auto& word) { return word != "stall"; });
   return {std::move(untried), software_summary(plan_.cluster)};
 }
 

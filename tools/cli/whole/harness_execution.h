@@ -20,6 +20,7 @@
 namespace ordain::cli {
 
 struct FirstRun;
+struct RunReport;
 struct SeedReport;
 
 // One execution of the command. Its constructor opens every output.
@@ -35,6 +36,8 @@ class TestCommand {
   void save_early(programs::TestRun& test);
   void add_reruns(programs::TestRun& test);
   std::string write_index(const programs::TestRun& test, const report::TestScope& scope);
+  std::string run_text(const programs::TestRun& test, RunReport report,
+                       const report::TestScope& scope, const std::string& page_line) const;
 
   // harness_campaign.cc
   int many_runs();
@@ -60,7 +63,6 @@ class TestCommand {
   bool is_logged(EventKind kind) const;
   std::string own_seed() const;
   std::string seed_command() const { return with_command_last(typed_ + " --seed " + own_seed()); }
-  LoneCommandReport lone_command_report() const { return {options_, results_->path()}; }
   std::string results_line() const;
   void finish(const std::string& json, const std::string& text);
 
@@ -76,6 +78,7 @@ class TestCommand {
   RunOutputs files_;
   SummaryFiles junit_;
   std::unique_ptr<programs::ResultsFolder> results_;
+  std::optional<LoneCommandReport> command_report_;  // replaces the report of servers and clients
   api::ReproOptions repros_;
   std::optional<api::ReproFolder> repro_folder_;
   std::optional<programs::ResultsFolder> hidden_repros_;  // of a lone command without a store

@@ -26,6 +26,13 @@
 #include "tools/report/pages/failure_page.h"
 
 namespace ordain::cli {
+namespace {
+
+bool is_clean_pass(const api::RunOutcome& run) {
+  return run.status == api::Status::passed && run.result.verdict == Verdict::pass;
+}
+
+}  // namespace
 
 // Saves a single run's violation at once, as a campaign does during its search.
 void TestCommand::save_early(programs::TestRun& test) {
@@ -124,6 +131,38 @@ std::string TestCommand::write_index(const programs::TestRun& test,
   return labelled_command(palette_, "report", page);
 }
 
+std::string TestCommand::run_text(const programs::TestRun& test, RunReport report,
+                                  const report::TestScope& scope,
+                                  const std::string& page_line) const {
+  const api::RunOutcome& run = test.run;
+  const api::SavedFailure& saved = test.saved;
+  const bool passed = is_clean_pass(run);
+  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
+  if (report.shown == nullptr && (!passed || run.names.groups().is_cluster_file())) {
+    report.timeline = story_->text(run.violation());
+  }
+  const std::string stacks = stack_paragraphs(test, results_->path(), palette_);
+  report.timeline.insert(0, stacks);
+  if (!test.setup.nodes.empty()) {
+    // At a limit of the runner, as in an endless loop, the stack is the explanation.
+    const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
+    report.timeline.insert(
+        is_at_limit ? stacks.size() : 0,
+        setup_section(test.setup, palette_) + (report.timeline.empty() ? "" : "\n"));
+  }
+  report.workload_statistics = workload_lines(test, palette_) + last_state_lines(saved, palette_) +
+                               labelled(palette_, "seed", own_seed()) +
+                               continue_lines(saved, palette_) +
+                               cited_history_line(saved, run.scenario, palette_);
+  std::string text = report_text(report, palette_) + software_lines(plan_.cluster, palette_);
+  if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
+  text += page_line + results_line();
+  text.erase(0, text.find_first_not_of('\n'));
+  if (!passed) return text;
+  return text + untried_lines(scope.untried, scenario_.nodes, palette_) +
+         next_step_line(test, palette_);
+}
+
 int TestCommand::one_run() {
   programs::TestRun test = simulate(scenario_);
   test.setup = setup_.finish(test.run, test.saved);
@@ -141,26 +180,9 @@ int TestCommand::one_run() {
     report.shown = &saved.steps;
   }
   if (is_seed_token(options_.seed)) report.seed_token = options_.seed;
-  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
-  const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
+  const bool passed = is_clean_pass(run);
   if (passed) warn_of_patterns(run.result.probes, 1);
   warn_of_named_faults(run.conclusion.evidence);
-  if (report.shown == nullptr && (!passed || run.names.groups().is_cluster_file())) {
-    report.timeline = story_->text(run.violation());
-  }
-  const std::string stacks = stack_paragraphs(test, results_->path(), palette_);
-  report.timeline.insert(0, stacks);
-  if (!test.setup.nodes.empty()) {
-    // At a limit of the runner, as in an endless loop, the stack is the explanation.
-    const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
-    report.timeline.insert(
-        is_at_limit ? stacks.size() : 0,
-        setup_section(test.setup, palette_) + (report.timeline.empty() ? "" : "\n"));
-  }
-  report.workload_statistics = workload_lines(test, palette_) + last_state_lines(saved, palette_) +
-                               labelled(palette_, "seed", own_seed()) +
-                               continue_lines(saved, palette_) +
-                               cited_history_line(saved, run.scenario, palette_);
   const report::TestScope scope = scope_of(run.conclusion.evidence);
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);
@@ -170,15 +192,10 @@ int TestCommand::one_run() {
     if (passed) out.field("untried_faults", scope.untried);
     out.field("wall_ms", stopwatch_.ms());
   });
-  std::string text = report_text(report, palette_) + software_lines(plan_.cluster, palette_);
-  if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
-  text += write_index(test, scope) + results_line();
-  text.erase(0, text.find_first_not_of('\n'));
-  if (passed)
-    text +=
-        untried_lines(scope.untried, scenario_.nodes, palette_) + next_step_line(test, palette_);
-  if (runs_lone_command()) text = lone_command_report().of_run(test, again);
-  finish(json, output_.quiet ? quiet_text(report, palette_) : text);
+  const std::string page_line = write_index(test, scope);
+  finish(json, output_.quiet     ? quiet_text(report, palette_)
+               : command_report_ ? command_report_->of_run(test, again)
+                                 : run_text(test, report, scope, page_line));
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   write_output([&] { junit_.write_junit(run, report.replay); });
   return exit_status(run.status);
