@@ -274,6 +274,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
 
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   read_log(output, ctx);
+  note_busy_time(output, ctx);
   pass_to_guests(output, ctx);
   if (ctx.config().layout->has_job) job_.note_changes(output, ctx);
   if (is_job(ctx) && !ctx.config().layout->is_lone_command) job_.take_output(output);

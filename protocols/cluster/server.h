@@ -59,6 +59,7 @@ class Server {
   static bool is_job(const Ctx& ctx);
   void start_job(Ctx& ctx);
   void pass_to_guests(const ProgramOutput& output, Ctx& ctx);
+  void note_busy_time(const ProgramOutput& output, Ctx& ctx);
   void handle_deadline_of_job(Ctx& ctx);
   void handle_exit_with_job(const ProgramOutput& output, Ctx& ctx);
   bool has_finished_work(const ProgramOutput& output, Ctx& ctx);

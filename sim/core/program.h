@@ -111,6 +111,7 @@ struct ProgramOutput {
   std::shared_ptr<const SocketUse> sockets{};  // since its start; null without a network
   std::vector<GuestReport> guests{};
   std::vector<SanitizerReport> sanitizer_reports{};
+  int64_t busy_time = 0;  // that this step has charged a lone command for its work
 };
 
 class Program {

@@ -2,15 +2,13 @@
 
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
-#include "sim/core/busy_notice.h"
 #include "sim/program/stderr_tail.h"
 
 namespace ordain::cluster {
 
 void CommandOutput::take(const std::string& line) {
   constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300;
-  if (line.ends_with(kBusyNotice)) was_charged_for_busy_time_ = true;
-  if (line.empty() || line == kBusyNotice) return;
+  if (line.empty()) return;
   if (lines_.size() == kQuotedLines) lines_.pop_front();
   lines_.push_back(shortened(without_colours(line), kQuotedLineBytes));
   ++count_;
@@ -19,12 +17,19 @@ void CommandOutput::take(const std::string& line) {
   last_error_number_ = count_;
 }
 
+bool CommandOutput::add_busy_time(Duration time) {
+  const bool is_first = busy_time_.ns == 0;
+  busy_time_ = busy_time_ + time;
+  return is_first;
+}
+
 std::string CommandOutput::text() const {
   const uint64_t omitted = count_ - lines_.size();
   std::string out;
-  if (was_charged_for_busy_time_) {
+  if (busy_time_.ns > 0) {
     out =
-        " It stayed busy, so Ordain charged virtual time for its work, perhaps many times what "
+        " It stayed busy, so Ordain charged " + format_seconds(busy_time_.ns) +
+        " for its work, perhaps many times what "
         "Linux needs. That alone can make a correct test time out. To rule it out, write "
         "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this cluster.json:\n"
         R"(  {"procfile": "Procfile", "limits": {"busy_seconds": 600}})";

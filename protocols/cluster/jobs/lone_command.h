@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <deque>
 #include <string>
-#include <string_view>
 
+#include "sim/base/time.h"
 #include "sim/core/node_error.h"
 #include "sim/core/program.h"
 
@@ -18,6 +18,8 @@ inline constexpr const char* kExitsWith0 = "exits_with_0";
 class CommandOutput {
  public:
   void take(const std::string& line);
+  // Returns whether it is the first charge.
+  bool add_busy_time(Duration time);
 
   // Both return the violation of kExitsWith0.
   NodeError failed_exit(const ProgramOutput& end, Duration runtime) const;
@@ -31,7 +33,7 @@ class CommandOutput {
   // A stack trace of many threads pushes the error that it explains out of `lines_`.
   std::string last_error_;
   uint64_t last_error_number_ = 0;  // of its line, from 1
-  bool was_charged_for_busy_time_ = false;
+  Duration busy_time_{};
 };
 
 }  // namespace ordain::cluster

@@ -57,6 +57,13 @@ void Server::on_liveness_phase(Ctx& ctx) {
     ctx.set_timer(Timer::overdue, ctx.config().recovery);
 }
 
+// A delay that begins in the last step has had no effect.
+void Server::note_busy_time(const ProgramOutput& output, Ctx& ctx) {
+  if (output.busy_time == 0 || output.end != ProgramEnd::running) return;
+  if (!command_output_.add_busy_time(Duration{output.busy_time})) return;
+  ctx.remark(Remark::note, "the command stays busy, so its work takes time (see busy_seconds)");
+}
+
 void Server::handle_deadline_of_job(Ctx& ctx) {
   if (!ctx.config().layout->is_lone_command) return job_.on_deadline(host_, ctx.config(), ctx);
   if (!host_.is_running()) return;

@@ -52,9 +52,9 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   if (network && !has(quirk::whole_tcp_segments)) network->stack.vary_segments();
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   may_stall = start.stalls;
+  is_lone_command = command.is_lone_command;
   // With one processor, a runtime such as Go's runs nothing else while a thread is stalled.
-  if (may_stall || command.is_lone_command) processors = 4;
-  busy.is_charged = command.is_lone_command;
+  if (may_stall || is_lone_command) processors = 4;
   pacing.sync_blocks = start.sync_blocks;
   pacing.has_crash_points = start.crash_points;
   disk.has_unwritten_pages = start.has_unwritten_pages;

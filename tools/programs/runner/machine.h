@@ -120,8 +120,8 @@ struct BusyThread {
 };
 
 struct BusyMachine {
-  bool is_charged = false, has_logged_charge = false;
   int64_t count = 0;  // since all threads were last idle
+  int64_t delayed_until = 0, unreported_time = 0;
 };
 
 struct Thread {
@@ -357,7 +357,7 @@ struct Machine {
   std::string why_ended;
   std::optional<int> wait_status;  // of the process whose own end has ended the program
   int stop_signal = 0;             // the last ProgramInput::signal; dying of it is no crash
-  bool may_stall = false;
+  bool may_stall = false, is_lone_command = false;
   int processors = 1;  // that it reports
   std::map<std::string, GuestProgram> guests;
   std::optional<int64_t> last_guest_change;  // of a file

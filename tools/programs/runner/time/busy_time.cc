@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/core/busy_notice.h"
 #include "tools/programs/runner/processes/signals.h"
 #include "tools/programs/runner/time/timers.h"
 
@@ -30,10 +29,11 @@ int64_t cost_of_count(const Machine& machine, const Thread& thread) {
   return kFirstCost + excess / kCountsPerNanosecond;
 }
 
-// The log explains a timeout that the same test would not have on Linux.
+// Delays of several threads that overlap count once.
 void note_charge(Machine& machine, int64_t time) {
-  if (time == 0 || std::exchange(machine.busy.has_logged_charge, true)) return;
-  machine.streams.add_log(std::string(kBusyNotice) + '\n');
+  const int64_t begin = std::max(machine.clock.now, machine.busy.delayed_until);
+  machine.busy.delayed_until = std::max(begin, machine.clock.now + time);
+  machine.busy.unreported_time += machine.busy.delayed_until - begin;
 }
 
 void add_busy_count(Machine& machine, Thread& thread, int64_t count) {
@@ -72,7 +72,7 @@ void begin_busy_turn(const Machine& machine, Thread& thread) {
 }
 
 bool delay_busy_call(Machine& machine, Thread& thread) {
-  if (!machine.busy.is_charged || thread.tracee.registers().call() == processor::kClockExhausted)
+  if (!machine.is_lone_command || thread.tracee.registers().call() == processor::kClockExhausted)
     return false;
   add_busy_count(machine, thread, 1);
   thread.busy.pending_cost += cost_of_count(machine, thread);
@@ -86,7 +86,7 @@ bool delay_busy_call(Machine& machine, Thread& thread) {
 }
 
 int64_t charge_clock_readings(Machine& machine, Thread& thread) {
-  if (!machine.busy.is_charged) return 0;
+  if (!machine.is_lone_command) return 0;
   // Any other call has replaced a lagging clock by the current one.
   const bool lags = thread.only_reads_clock && !is_charged_for_work(machine, thread);
   const int64_t span = vdso::kLead + (lags ? vdso::kLongestLag : 0);
