@@ -170,6 +170,7 @@ Protocol protocol(Layout layout) {
   if (shared->has_job)
     out.facts.insert(out.facts.end(),
                      {&kFactType<JobEnded>, &kFactType<JobChecked>, &kFactType<WorkerWrites>});
+  if (shared->is_lone_command) out.facts.push_back(&kFactType<CommandStaysBusy>);
   out.properties.push_back(
       maintenance_property(shared->procedures, names_of_servers(*shared, true)));
   out.maintenance = std::make_shared<const MaintenanceCatalog>(catalog_of(shared->procedures));

@@ -64,6 +64,7 @@ void Server::start(Ctx& ctx) {
   how.variant = ctx.program_machine().version;
   if (!host_.has_restarted() && own_layout(ctx).has_first_args) how.variant = kFirstStartVariant;
   if (ctx.config().layout->shares_machine) how.variant = kWithGuestsVariant;
+  if (has_more_free_work_) how.variant = kMoreFreeWorkVariant;
   carry_out(host_.start(std::move(how), ctx), ctx);
   if (!host_.is_running()) return;
   // The run waits for this timer, so that a server that always exits reaches its restart limit.

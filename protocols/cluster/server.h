@@ -17,7 +17,7 @@ class Server {
   using Config = HostConfig;
   using Ctx = Context<Server>;
   using Messages = std::variant<Frame, CheckReady, Overdue, StopProgram, GetEvidence, StartClient,
-                                GetOutputs, NodeOutputs, GuestOrder>;
+                                GetOutputs, NodeOutputs, GuestOrder, AllowMoreFreeWork>;
   using Timer = HostTimer;
   using Pick = HostPick;
   using Area = HostArea;
@@ -35,6 +35,7 @@ class Server {
   void on(const GetOutputs& request, NodeId from, Ctx& ctx);
   void on(const NodeOutputs& outputs, NodeId from, Ctx& ctx);
   void on(const GuestOrder& order, NodeId from, Ctx& ctx);
+  void on(const AllowMoreFreeWork& allow, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
   void on_kill(Ctx& ctx);
@@ -68,6 +69,7 @@ class Server {
   LogReader log_;
   JobWatch job_;
   CommandOutput command_output_;  // only of a lone command
+  bool has_more_free_work_ = false;
   bool awaits_job_start_ = false;
   bool has_served_ = false;  // it has received data since it was ready
   UnfinishedText last_line_;

@@ -21,13 +21,16 @@ byte=$(($(od -An -N1 -tu1 /dev/urandom)))
 echo "the byte is $byte"
 [ $byte -ge "$1" ] || exit 3
 """
-# Makes that many system calls while a timer is set, prints much, and fails.
+# Draws a byte, and makes that many system calls within the timeout. Fails if the byte is too small.
 BUSY = """#!/usr/bin/python3 -IS
 import os, signal, sys
-signal.alarm(99)
-for _ in range(int(sys.argv[1])):
+calls, timeout, least = map(float, sys.argv[1:])
+byte = os.urandom(1)[0]
+signal.signal(signal.SIGALRM, lambda *_: sys.exit("timed out" + "\\nline" * 100))
+signal.setitimer(signal.ITIMER_REAL, timeout)
+for _ in range(int(calls)):
     os.sched_getscheduler(0)
-sys.exit("line\\n" * 100)
+sys.exit(byte < least)
 """
 GO_TESTS = """package raft
 
@@ -171,15 +174,6 @@ class Verdicts(Project):
         self.write("repro.json", repro.replace('"0.12"', '"0.13"'))
         self.ordain("replay repro.json --cluster . --lenient", 1)
 
-    def test_the_report_says_that_busy_time_was_charged(self):
-        self.write("busy", BUSY)
-        self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
-        self.write("Procfile", "job: ./busy 9000\n")
-        report = self.ordain("test --cluster . -j 1", 1)
-        self.assertIn("virtual time. It stayed busy", flat(report))
-        self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
-        self.assertNotIn("stayed busy", flat(self.ordain("test --cluster . -j 1", 1)))
-
     def test_the_test_runner_of_node(self):
         if not shutil.which("node", path=PATH):
             self.skipTest("Node.js is missing")
@@ -228,6 +222,45 @@ class Verdicts(Project):
             self.ordain(search)
             self.write("Procfile", "job: sleep 2; cat out\nw: ./worker\n")
             self.ordain(search, 1)
+
+
+class BusyTime(Project):
+    """8,000 calls are free, and 160,000 in a rerun. A further 2,000 take 0.12 s."""
+
+    def setUp(self):
+        super().setUp()
+        self.write("busy", BUSY)
+        self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
+
+    def run_busy(self, words, flags, status):
+        self.write("Procfile", f"job: ./busy {words}\n")
+        return self.ordain(f"test --cluster . -j 1 {flags}", status)
+
+    def test_charged_time_alone_fails_no_run(self):
+        report = self.run_busy("10000 0.05 0", "--seed 2 --save-repro ../saved.json", 0)
+        self.assertIn("1 run failed after Ordain had charged", row(report, "rerun"))
+        self.assertRegex(flat(self.ordain("replay ../saved.json --cluster .")),
+                         "the digest is the same rerun 1 run failed")
+        report = self.run_busy("10000 0.05 0", "--runs 2", 0)
+        self.assertIn("PASSED: 2 passed, 0 failed", report)
+        self.assertIn("2 runs failed after", row(report, "rerun"))
+        self.assertEqual(list(self.folder.glob("store/**/*exits_with_0*")), [])
+        self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
+        self.assertNotIn("rerun", self.run_busy("10000 0.05 0", "", 0))
+
+    def test_nor_does_it_exhaust_the_time_limit(self):
+        self.assertIn("\nrerun", self.run_busy("12000 99 0", "--time-limit 200ms", 0))
+
+    def test_a_failure_that_began_before_the_charge_stands(self):
+        share = self.run_busy("0 99 128", "--runs 6", 1).splitlines()[0]
+        self.assertRegex(share, "[1-5] of 6 runs failed")
+        report = self.run_busy("10000 99 128", "--runs 6", 1)
+        self.assertEqual(report.splitlines()[0], share)
+        self.assertRegex(flat(report), r"It stayed busy, so Ordain charged 0\.1\d\ds .* A rerun")
+        self.assertNotIn("\nrerun", report)
+        self.assertIn("the digest is the same", flat(self.ordain(row(report, "reproduce"))))
+        self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
+        self.assertNotIn("stayed busy", flat(self.run_busy("10000 99 256", "", 1)))
 
 
 class Surroundings(Project):

@@ -27,12 +27,13 @@ std::string CommandOutput::text() const {
   const uint64_t omitted = count_ - lines_.size();
   std::string out;
   if (busy_time_.ns > 0) {
-    out =
-        " It stayed busy, so Ordain charged " + format_seconds(busy_time_.ns) +
-        " for its work, perhaps many times what "
-        "Linux needs. That alone can make a correct test time out. To rule it out, write "
-        "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this cluster.json:\n"
-        R"(  {"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
+    out = " It stayed busy, so Ordain charged " + format_seconds(busy_time_.ns) +
+          " for its work, perhaps many times what Linux needs. A rerun with " +
+          std::to_string(kFreeWorkFactorOfRerun) +
+          " times as much free work did not pass either. To rule the charge out, write "
+          "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this "
+          "cluster.json:\n  " +
+          std::string(kFileWithMoreFreeWork);
   }
   if (lines_.empty()) return out + "\nIt printed nothing.";
   out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";

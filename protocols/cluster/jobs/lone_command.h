@@ -5,14 +5,36 @@
 #include <cstdint>
 #include <deque>
 #include <string>
+#include <string_view>
 
 #include "sim/base/time.h"
+#include "sim/core/fact.h"
 #include "sim/core/node_error.h"
 #include "sim/core/program.h"
 
 namespace ordain::cluster {
 
 inline constexpr const char* kExitsWith0 = "exits_with_0";
+
+// The cost of busy work is a guess, so a failure that follows a charge counts only if a rerun does
+// not pass either. In that rerun, about a native second of handovers between threads is free.
+inline constexpr uint64_t kFreeWorkFactorOfRerun = 20;
+inline constexpr std::string_view kMoreFreeWorkVariant = "more free work";   // for ProgramStart
+inline constexpr const char* kPassedInRerun = "passed_with_more_free_work";  // a probe
+
+// The cluster file that a report recommends instead.
+inline constexpr std::string_view kFileWithMoreFreeWork =
+    R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
+
+// The command's first charge. A rerun does not report it.
+struct CommandStaysBusy {
+  static constexpr FactMeaning kMeaning{.sentence = "stays busy"};
+};
+BOOST_DESCRIBE_STRUCT(CommandStaysBusy, (), ())
+
+// Tells the command's node, before it starts the command, that this run is the rerun.
+struct AllowMoreFreeWork {};
+BOOST_DESCRIBE_STRUCT(AllowMoreFreeWork, (), ())
 
 // The end of the command's output, from which its failure is described.
 class CommandOutput {

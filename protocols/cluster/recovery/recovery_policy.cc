@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "protocols/cluster/jobs/job_judge.h"
+#include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/recovery/recovery_property.h"
 #include "sim/base/quirks/program_tests.h"
 #include "sim/check/sanitizer_violation.h"
@@ -118,19 +119,24 @@ Undecided reason_to_stay_down(const World& world, const Report& report,
   return {};
 }
 
+RunSpec spec_of_rerun(const Reruns& reruns) {
+  RunSpec spec = *reruns.spec;
+  GroupSpec& group = spec.group();
+  group.properties.resize(group.properties.size() - std::exchange(group.listeners, 0));
+  remove_bounds(group);
+  return spec;
+}
+
 // A server may refuse writes until it is restarted with free space, but that restart also ends a
 // deadlock. This repeats the run without it.
 Undecided hang_without_restart(Reruns& reruns, uint64_t seed) {
-  RunSpec spec = *reruns.spec;
+  RunSpec spec = spec_of_rerun(reruns);
   const auto restart =
       std::find_if(spec.faults.begin(), spec.faults.end(),
                    [](const FaultRule& rule) { return rule.name == kRestartWithSpace; });
   if (restart == spec.faults.end()) return {};
   restart->name.clear();
   restart->share_of_runs = {0, 1};  // the other rules keep their positions, and so their choices
-  GroupSpec& group = spec.group();
-  group.properties.resize(group.properties.size() - std::exchange(group.listeners, 0));
-  remove_bounds(group);
   const RunResult result = run(spec, seed);
   keep_sanitizer_report(result.violations, "the restart that follows the full disk", reruns);
   Undecided cause = result.undecided_cause;
@@ -205,6 +211,19 @@ void excuse_varying_job(const World& world, Reruns& reruns, uint64_t seed, Repor
                        ", " + reason.substr(0, reason.find('\n')));
 }
 
+// The rerun is the same run while the work is free, so a failure that began by then recurs.
+void excuse_busy_command(NodeId command, const Reruns& reruns, uint64_t seed, Report& report) {
+  if (report.violations().size() != 1 || report.violations()[0].property != kExitsWith0) return;
+  const RunSpec spec = spec_of_rerun(reruns);
+  Run rerun(spec, seed);
+  rerun.world().notify(command, Payload::make(AllowMoreFreeWork{}));
+  while (rerun.step()) {
+  }
+  if (rerun.finish().verdict != Verdict::pass) return;
+  report = {};
+  report.probe(kPassedInRerun);
+}
+
 class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
  public:
   std::unique_ptr<RunPolicy> clone() const override {
@@ -214,6 +233,12 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
     ProgramPolicy::begin(spec);
     is_on_ = !spec.rules().has(quirk::stuck_clusters_undecided);
     reruns_.spec = std::make_shared<const RunSpec>(spec);
+  }
+  void on_observations(const PolicyContext& run) override {
+    ProgramPolicy::on_observations(run);
+    for (const FactEvent& event : run.world.observations().facts) {
+      if (event.fact.is<CommandStaysBusy>()) busy_command_ = event.node;
+    }
   }
   void follow_recovery(const PolicyContext& run) override;
   std::optional<Duration> grant_grace(const PolicyContext& run) override;
@@ -228,6 +253,7 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
 
   bool is_on_ = false;
   Reruns reruns_;
+  std::optional<NodeId> busy_command_;
   Undecided stuck_excuse_;  // why a cluster that does not recover is not at fault, if it is not
 };
 
@@ -289,6 +315,7 @@ void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
   if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
     if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))
       excuse_varying_job(run.world, reruns_, run.result.seed, report);
+    if (busy_command_) excuse_busy_command(*busy_command_, reruns_, run.result.seed, report);
     if (!report.undecided().empty()) run.result.liveness = {};
     return report.note_response();
   }

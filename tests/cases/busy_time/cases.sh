@@ -55,17 +55,21 @@ case_only_a_lone_command() { # cpu=30
 }
 
 # Go's own timeout ends a retry without a pause, and prints the busy goroutine. The run replays.
+# Time passes with the default limits too, but the rerun of a failure would then cost much more.
 case_timeout_of_go_decides() { # slow cpu=60
   prepare
   GOCACHE=$TMPDIR/go go test -vet=off -c -o retry retry_test.go
-  command=(./retry -test.v -test.timeout 20s)
-  exits 1 "$ORDAIN" test --jobs 1 -- "${command[@]}"
-  grep -q 'test timed out after 20s' stdout
+  exits 0 "$ORDAIN" test --jobs 1 -- ./retry -test.run InBackground
+  grep -q 'ordain: the command stays busy' store/latest/node-logs/job.log
+  echo 'job: ./retry -test.v -test.run Retry$ -test.timeout 5s' >Procfile
+  echo '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}' >cluster.json
+  exits 1 "$ORDAIN" test --jobs 1 --cluster .
+  grep -q 'test timed out after 5s' stdout
   log=store/latest/node-logs/job.log
   grep -q 'processors: 4' $log
   grep -q 'ordain: the command stays busy' $log
   if grep 'stack unavailable' $log; then fail "Go could not stop the busy goroutine"; fi
-  exits 0 "$ORDAIN" replay store/latest -- "${command[@]}"
+  exits 0 "$ORDAIN" replay store/latest --cluster .
   grep -q 'the digest is the same' stdout
 }
 

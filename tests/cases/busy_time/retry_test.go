@@ -3,6 +3,7 @@ package retry
 import (
 	"runtime"
 	"testing"
+	"time"
 )
 
 // A caller repeats a refused request without a pause.
@@ -17,4 +18,9 @@ func TestRetry(t *testing.T) {
 	for accepted := false; !accepted; accepted = <-replies {
 		requests <- 1
 	}
+}
+
+func TestRetryInBackground(t *testing.T) {
+	go TestRetry(t)
+	time.Sleep(2 * time.Second)
 }

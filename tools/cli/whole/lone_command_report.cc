@@ -165,7 +165,7 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
     return status_line(run.status,
                        "the command exited with 0 in this one schedule, so it may still be flaky",
                        palette_) +
-           rows + campaign;
+           rows + busy_rerun_row(run.result.probes, palette_) + campaign;
   }
   if (const Violation* violation = run.violation()) {
     api::SavedFailure saved = test.saved;  // an interrupt may have left it empty
@@ -209,7 +209,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
   out += labelled(palette_, "ran",
                   count(outcome.runs, "run") + " in " +
                       approximate_duration(milliseconds(report.outcome.wall_ms))) +
-         seed_rows;
+         seed_rows + busy_rerun_row(outcome.probes, palette_);
   if (!report.conclusion.passed() || has_stalls) return out;
   return out + labelled(palette_, "not tried", "stalls, which suspend threads to expose races") +
          labelled_command(

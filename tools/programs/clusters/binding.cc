@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/registration.h"
 #include "sim/base/quirks/projects.h"
@@ -159,7 +160,7 @@ Invocation invocation_of(const Role& role, const ProgramStart& how) {
   Invocation out{how.node.starts_with(kInitPrefix) ? role.init : role.command, role.environment};
   if (how.variant == cluster::kFirstStartVariant) {
     out.command.insert(out.command.end(), role.first_args.begin(), role.first_args.end());
-  } else if (!how.variant.empty()) {
+  } else if (!how.variant.empty() && how.variant != cluster::kMoreFreeWorkVariant) {
     out = role.versions.at(how.variant);
     out.environment.insert(role.environment.begin(), role.environment.end());
   }
@@ -195,7 +196,7 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
     out.limits_place +=
         node->role == &file.clients ? R"('s "clients")" : "'s role " + to_json(node->role->name);
     out.user_name = node->role->user;
-    if (file.is_lone_command()) adapt_to_lone_command(file, out);
+    if (file.is_lone_command()) adapt_to_lone_command(file, how, out);
     for (const auto& [path, contents] : node->role->files) {
       out.configuration += expand(contents, file, *node) + '\n';
     }

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "protocols/cluster/jobs/lone_command.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -29,9 +30,14 @@ void keep_only_stalls(ClusterFile& file) {
 
 // A test may crash its children on purpose. Its HOME is private, so Python needs a variable to find
 // the packages of `pip install --user`. The role's own variables take precedence.
-void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& command) {
+void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
+                           programs::ProgramCommand& command) {
   namespace fs = std::filesystem;
   command.is_lone_command = true;
+  if (how.variant == cluster::kMoreFreeWorkVariant) {
+    command.limits.cpu_debt *= cluster::kFreeWorkFactorOfRerun;
+    command.limits.calls_per_step *= cluster::kFreeWorkFactorOfRerun;  // a free call ends no step
+  }
   command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
   if (file.is_typed_command) command.limits_place = R"(a cluster file with this command as "job")";
   if (!file.has_procfile_rules || file.mounts.empty()) return;

@@ -11,6 +11,7 @@ void make_lone_command(ClusterFile& file, bool has_time_limit);
 // Drops the file's other faults with a warning, because earlier releases accepted them.
 void keep_only_stalls(ClusterFile& file);
 
-void adapt_to_lone_command(const ClusterFile& file, programs::ProgramCommand& command);
+void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
+                           programs::ProgramCommand& command);
 
 }  // namespace ordain::clusters
