@@ -134,7 +134,34 @@ class Verdicts(Project):
         self.write("abort", "#!/usr/bin/python3 -IS\nimport os\nos.abort()\n")
         self.ordain("test -- sh -c './abort; true'")
         self.ordain("test -- sh -c 'sleep 9999 & true'")
-        self.assertIn("killed by SIGKILL", self.ordain("test -- sh -c 'kill -9 $$'", 1))
+        report = self.ordain("test -- sh -c 'kill -9 $$'", 1)
+        self.assertIn("killed by SIGKILL", report)
+        self.assertNotIn("\nstack", report)
+
+    def test_a_failure_has_one_headline_and_short_rows(self):
+        for flags, notice in ("", ""), ("--runs 2", "found: the command fails with seed 1\n"):
+            report = self.ordain(f"test -j 1 {flags} -- sh flaky 256", 1)
+            self.assertEqual(self.errors, notice)
+            self.assertLessEqual(len(row(report, "reproduce")) + len("reproduce  "), 80)
+            self.assertLessEqual(len(row(report, "output")) + len("reproduce  "), 80)
+            self.assertIn("the byte is", (self.folder / row(report, "output")).read_text())
+
+    def test_each_kind_of_failure_has_its_own_commands(self):
+        self.write("flaky", FLAKY.replace("exit 3", "exit $((byte % 2 + 1))"))
+        report = self.ordain("test --runs 6 -j 1 -- ./flaky 256", 1)
+        replays = [self.ordain(line) for line in re.findall("(?m)^reproduce +(.*)", report)]
+        self.assertCountEqual(re.findall(r"status (\d)", "".join(replays)), "12")
+
+    def test_a_missing_terminal_is_named(self):
+        self.write("pty", "#!/usr/bin/python3 -IS\nimport os\nos.openpty()\n")
+        self.assertIn("no pseudo-terminals", row(self.ordain("test -- ./pty", 1), "refused"))
+
+    def test_a_flood_of_output_asks_for_no_installed_debugger(self):
+        self.write("flood", "#!/usr/bin/python3 -IS\nprint('x' * 20_000_000)\n")
+        report = flat(self.ordain("test -- ./flood", 4))
+        self.assertIn('"step_output_mib": 64', report)
+        self.assertEqual("or gdb" in report, not any(
+            shutil.which(name, path=PATH) for name in ("gdb", "dlv", "py-spy")))
 
     def test_a_command_must_exit_within_the_time_limit(self):
         self.ordain("test -- sleep 890")

@@ -152,7 +152,8 @@ api::FuzzOutcome TestCommand::search(FirstRun& first) {
   how.time = time_;
   how.repros.on_found = [&](const api::SavedFailure& saved) {
     results_->keep();
-    if (!output_.quiet && !until_failure_) display_.note(notices_.while_searching(saved));
+    if (output_.quiet || until_failure_) return;
+    display_.note(command_report_ ? found_command_failure(saved) : notices_.while_searching(saved));
   };
   const RunWatch watch = watch_first_run(first);
   // These options need the run in this process.

@@ -198,7 +198,8 @@ api::TestRuns TestCommand::test_runs(const std::vector<programs::NodeStack>& kno
                     options_.verify, repros_, display_.control()};
   how.repros.on_saved = [this](const api::SavedFailure& saved) {
     ++saved_failures_;
-    if (!output_.quiet && !interrupted()) display_.note(notices_.before_reruns(saved));
+    if (!output_.quiet && !interrupted() && !command_report_)
+      display_.note(notices_.before_reruns(saved));
   };
   how.repros.on_final = [this, known_stacks](api::SavedFailure& saved) {
     // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.

@@ -190,10 +190,11 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
   const bool is_at_limit = test.run.result.undecided_cause.kind == UndecidedKind::size_limit &&
                            test.run.names.groups().is_cluster_file();
   if (!out.empty() || !is_at_limit || programs::has_python_debugger()) return out;
-  return labelled(palette, "stack",
-                  "to see where the program was, install py-spy for Python, or gdb for other "
-                  "languages") +
-         "\n";
+  const char* advice =
+      programs::has_any_debugger()
+          ? "to see where a Python program was, install py-spy"
+          : "to see where the program was, install py-spy for Python, or gdb for other languages";
+  return labelled(palette, "stack", advice) + "\n";
 }
 
 std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,

@@ -1,6 +1,7 @@
 #include "tools/cli/whole/lone_command_report.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "protocols/cluster/layout.h"
@@ -53,6 +54,15 @@ std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette
                   some_of(hosts) + "; the command can reach only the servers that it starts");
 }
 
+// A remark begins with its node and time.
+std::string remark_row(const std::string& remark, const Palette& palette) {
+  constexpr std::string_view kRefused = ": refused ";
+  const size_t at = remark.find(": ");
+  if (at == remark.npos || remark.compare(at, kRefused.size(), kRefused) != 0)
+    return labelled(palette, "warning", remark);
+  return labelled(palette, "refused", remark.substr(at + kRefused.size()));
+}
+
 // Shrinking has removed the other stalls.
 std::string needed_stall_rows(const NumberedSteps& steps, const Palette& palette) {
   constexpr size_t kMostStalls = 5;
@@ -91,6 +101,11 @@ void put_commands_last(api::FuzzOutcome& outcome) {
   for (DistinctFailure& failure : outcome.campaign.scenarios.front().failures) rewrite(failure);
 }
 
+std::string found_command_failure(const api::SavedFailure& saved) {
+  if (saved.failure.expected || saved.failure.first.violations.empty()) return "";
+  return "found: the command fails with seed " + std::to_string(saved.failure.first.seed()) + "\n";
+}
+
 bool fails_always(const ScenarioOutcome& outcome) {
   return outcome.runs > 1 && runs_that_ended(outcome, Verdict::violation) == outcome.runs;
 }
@@ -125,7 +140,7 @@ std::string LoneCommandReport::log_row(const std::string& folder) const {
 }
 
 std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
-                                            const std::string& again) const {
+                                            const std::string& again, bool is_only_one) const {
   const DistinctFailure& failure = saved.failure;
   const Violation& shown = saved.steps.empty() ? failure.violation : saved.steps.violation;
   api::SavedFailure with_stacks = saved;
@@ -136,8 +151,16 @@ std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
                     misplaced_flag_row(options_.program, palette_);
   if (!saved.trouble.empty()) out += labelled(palette_, "warning", saved.trouble);
   if (saved.repro.empty()) return out + labelled_command(palette_, "reproduce", again);
-  return out + log_row(saved.evidence) + labelled_command(palette_, "reproduce", failure.again) +
-         command_debug_row(command_of("replay") + shell_word(saved.repro), palette_);
+  // The results folder has a shorter name, and stands for its only repro.
+  const bool is_stored = is_only_one && !results_.empty() && options_.end.repros.folder.empty() &&
+                         options_.files.repro.empty();
+  const std::string replay = command_of("replay") + shell_word(is_stored ? results_ : saved.repro);
+  std::error_code ignored;  // an interrupt may have left no time to store the run
+  const bool has_its_log =
+      is_stored && !saved.shrunk && std::filesystem::exists(results_ + "/node-logs", ignored);
+  return out + log_row(has_its_log ? results_ : saved.evidence) +
+         labelled_command(palette_, "reproduce", with_command_last(replay)) +
+         command_debug_row(replay, palette_);
 }
 
 std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
@@ -149,7 +172,7 @@ std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
            log_row(results_);
   }
   std::string out = stack_paragraphs(test, "", palette_);
-  for (const std::string& remark : test.remarks) out += labelled(palette_, "warning", remark);
+  for (const std::string& remark : test.remarks) out += remark_row(remark, palette_);
   if (shows_refusals) out += refused_host_rows(test.run, palette_);
   return result.verdict == Verdict::undecided ? out + log_row(results_) : out;
 }
@@ -173,7 +196,7 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
     return (run.status == api::Status::failed
                 ? status_line(run.status, "the command failed", palette_)
                 : result_line(run.conclusion, palette_)) +
-           "\n" + failure_text(saved, again) + rows + campaign;
+           "\n" + failure_text(saved, again, true) + rows + campaign;
   }
   if (run.result.undecided.empty()) return result_line(run.conclusion, palette_) + rows;
   return status_line(run.status, "the command did not finish", palette_) + "\n" +
@@ -194,7 +217,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
   }
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   for (const SavedFailure* saved : failures) {
-    out += "\n" + failure_text(*saved, saved->failure.seed_command);
+    out += "\n" + failure_text(*saved, saved->failure.seed_command, report.failures.size() == 1);
     if (failures.size() == 1) continue;
     out += labelled(palette_, saved->failure.is_undecided() ? "undecided" : "failed",
                     count(saved->failure.count, "run") + " in this way");

@@ -12,6 +12,9 @@ namespace ordain::cli {
 // Applies with_command_last() to the commands of the campaign's failures.
 void put_commands_last(api::FuzzOutcome& outcome);
 
+// Returns the line that announces a new kind of failure during a campaign, or "".
+std::string found_command_failure(const api::SavedFailure& saved);
+
 // Returns the result of a campaign, as the share of its runs that failed.
 std::string share_of_failures(const FuzzReport& report);
 
@@ -27,7 +30,8 @@ class LoneCommandReport {
   std::string rows_of_seed(const programs::TestRun& test, bool shows_refusals) const;
 
  private:
-  std::string failure_text(const api::SavedFailure& saved, const std::string& again) const;
+  std::string failure_text(const api::SavedFailure& saved, const std::string& again,
+                           bool is_only_one) const;
   std::string test_command(const std::string& flags) const;
   std::string log_row(const std::string& folder) const;
 

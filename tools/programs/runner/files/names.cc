@@ -257,6 +257,8 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
   const Place place = resolve(call, directory, path, keeps_link ? Links::keep_last : Links::follow);
   if (is_temporary) return open_temporary_file(call, place, flags, mode);
+  if (call.machine.is_lone_command && place.path == "/dev/ptmx")
+    call.machine.refuse("opening /dev/ptmx", "there are no pseudo-terminals");
   if (place.area == Place::Area::own && place.error_if_missing() == 0 && (flags & O_PATH) == 0 &&
       S_ISFIFO(place.status.st_mode)) {
     return open_fifo(call, place, flags);

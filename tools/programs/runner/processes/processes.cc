@@ -89,16 +89,23 @@ bool has_hidden_interpreter(const Isolation& isolation, std::string path) {
   return false;
 }
 
+constexpr SignalSet kCrashSignals = signal_bit(SIGSEGV) | signal_bit(SIGABRT) | signal_bit(SIGBUS) |
+                                    signal_bit(SIGILL) | signal_bit(SIGFPE) | signal_bit(SIGTRAP);
+
+// Returns whether the stack of a process may explain this end.
+bool has_telling_stack(const Machine& machine, int status) {
+  if (WIFEXITED(status) || WTERMSIG(status) == machine.stop_signal) return false;
+  return !machine.is_lone_command || (kCrashSignals & signal_bit(WTERMSIG(status))) != 0;
+}
+
 // A signal that another process has sent is no crash.
 void end_if_child_crashed(Machine& machine, const Process& child, int status) {
-  constexpr SignalSet kCrashes = signal_bit(SIGSEGV) | signal_bit(SIGABRT) | signal_bit(SIGBUS) |
-                                 signal_bit(SIGILL) | signal_bit(SIGFPE) | signal_bit(SIGTRAP);
   if (machine.allows_child_crashes || !child.guest.empty() || !WIFSIGNALED(status)) return;
   const int signal = WTERMSIG(status);
   const auto origin = child.origins.find(signal);
   if (origin != child.origins.end() && origin->second.process != child.id) return;
   if (signal == SIGABRT && machine.disk.has_failed) return;  // its parent may recover
-  if ((kCrashes & signal_bit(signal)) == 0) return;
+  if ((kCrashSignals & signal_bit(signal)) == 0) return;
   if (!machine.has_ended()) machine.wait_status = status;
   const std::string name = contents_of(proc_entry(child.real, "comm"));
   machine.finish(ProgramEnd::killed, "had a child process (" + name.substr(0, name.find('\n')) +
@@ -187,7 +194,7 @@ void end_process(Machine& machine, Process& process, int status) {
   }
   if (process.id != machine.first_id) end_if_child_crashed(machine, process, status);
   if (process.id == machine.first_id || machine.has_ended()) {
-    const bool is_exit = WIFEXITED(status) || WTERMSIG(status) == machine.stop_signal;
+    const bool is_exit = !has_telling_stack(machine, status);
     report_stop(machine, {is_exit ? Stop::Kind::exit : Stop::Kind::signal}, &process);
   }
   machine.kill(process, status);
