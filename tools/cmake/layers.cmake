@@ -25,6 +25,14 @@ macro(ordain_family name)
   list(APPEND ordain_families ${name})
 endmacro()
 
+# ordain_layer_part(TARGET LAYER FOLDERS...): compiles these folders of a layer as another library,
+# which can have other options. Each of the two may call the other.
+macro(ordain_layer_part target layer)
+  ordain_layer(${target} "${ARGN}" ${layer})
+  target_link_libraries(${layer} INTERFACE ${target})
+  set(${layer}_part ${target})
+endmacro()
+
 # ordain_layers_below(OUT TARGET...): these targets, and all layers that they link.
 function(ordain_layers_below out)
   set(pending ${ARGN})
@@ -34,6 +42,7 @@ function(ordain_layers_below out)
     if(NOT target IN_LIST found AND (target IN_LIST ordain_layers OR target IN_LIST ARGN))
       list(APPEND found ${target})
       get_property(below TARGET ${target} PROPERTY LINK_LIBRARIES)
+      list(APPEND below ${${target}_part})
       list(APPEND pending ${below})
     endif()
   endwhile()

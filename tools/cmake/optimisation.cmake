@@ -1,13 +1,26 @@
 # Which layers are worth the time that optimising them takes.
 set(event_loop sim_core sim_net sim_disk sim_world protocols_kv protocols_raft)
 
+# Of the copies of a template or an inline function, the linker keeps the first. As options, these
+# layers' objects precede the less optimised ones.
+function(ordain_link_first)
+  foreach(layer ${ARGN})
+    target_link_options(${layer} INTERFACE "$<FILTER:$<TARGET_OBJECTS:${layer}>,EXCLUDE,ch$>")
+  endforeach()
+endfunction()
+
 if(ordain_release)
+  ordain_layer_part(sim_export sim_run sim/run/export)
+  ordain_layer_part(sim_explain sim_explore sim/explore/cause sim/explore/counterexample
+    sim/explore/record sim/explore/shrink sim/explore/variations)
   # These read input or wait for processes, or are no faster with -O3, which takes twice as long.
-  ordain_own_options(-O1 sim_scenario sim_program sim_platform protocols_adapter protocols_libraft
-    protocols_cluster protocols_maelstrom protocols_commit protocols_sharding protocols_pbft
-    tools_process tools_files tools_api tools_report tools_explorer tools_new tools_cli cli_simulator
-    tools_runner tools_programs tools_clusters tools_grader tools_live tools_explorer_server
-    cli_whole)
+  ordain_own_options(-O1 sim_export sim_scenario sim_explain sim_program sim_platform
+    protocols_adapter protocols_libraft protocols_cluster protocols_maelstrom protocols_commit
+    protocols_sharding protocols_pbft tools_process tools_api tools_explorer tools_runner tools_live)
+  # These work once for a command or for a run of programs. -Og compiles a quarter faster than -O1.
+  ordain_own_options(-Og tools_files tools_report tools_new tools_cli cli_simulator tools_programs
+    tools_clusters tools_grader tools_explorer_server cli_whole)
+  ordain_link_first(sim_base sim_fault sim_run ${event_loop})
   # GCC stops inlining when a unit has grown by 40 %, which a large one has before its hot loops.
   if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     ordain_own_options(--param=inline-unit-growth=300 ${event_loop})
@@ -17,11 +30,7 @@ elseif(CMAKE_BUILD_TYPE MATCHES "^(Quick|First)$")
   if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
     set(optimised ${event_loop} sim_clock sim_machine sim_fault sim_story sim_run)
     ordain_own_options(-O1 ${optimised})
-    # Of the copies of a template or an inline function, the linker keeps the first. As options, the
-    # optimised objects precede all others.
-    foreach(layer sim_base ${optimised})
-      target_link_options(${layer} INTERFACE $<TARGET_OBJECTS:${layer}>)
-    endforeach()
+    ordain_link_first(sim_base ${optimised})
     set(templates ${CMAKE_CURRENT_LIST_DIR}/optimised_templates.cc)
     target_sources(sim_base PRIVATE ${templates})
     set_property(SOURCE ${templates} PROPERTY SKIP_UNITY_BUILD_INCLUSION ON)
