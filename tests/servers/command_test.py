@@ -263,31 +263,34 @@ class BusyTime(Project):
         self.write("Procfile", f"job: ./busy {words}\n")
         return self.ordain(f"test --cluster . -j 1 {flags}", status)
 
-    def test_charged_time_alone_fails_no_run(self):
-        report = self.run_busy("10000 0.05 0", "--seed 2 --save-repro ../saved.json", 0)
-        self.assertIn("1 run failed after Ordain had charged", row(report, "rerun"))
-        self.assertRegex(flat(self.ordain("replay ../saved.json --cluster .")),
-                         "the digest is the same rerun 1 run failed")
-        report = self.run_busy("10000 0.05 0", "--runs 2", 0)
-        self.assertIn("PASSED: 2 passed, 0 failed", report)
-        self.assertIn("2 runs failed after", row(report, "rerun"))
-        self.assertEqual(list(self.folder.glob("store/**/*exits_with_0*")), [])
+    def follow_advice(self, report):
         self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
-        self.assertNotIn("rerun", self.run_busy("10000 0.05 0", "", 0))
 
-    def test_nor_does_it_exhaust_the_time_limit(self):
-        self.assertIn("\nrerun", self.run_busy("12000 99 0", "--time-limit 200ms", 0))
+    def test_charged_time_alone_leaves_a_run_undecided(self):
+        report = self.run_busy("10000 0.05 0", "--seed 2 --save-repro ../saved.json", 4)
+        self.assertIn("UNDECIDED: the command may have failed only because", report)
+        self.assertRegex(flat(report), r"but passed in a rerun .* Ordain charged 0\.0\d\ds")
+        self.assertRegex(flat(self.ordain("replay ../saved.json --cluster .", 4)),
+                         "but passed in a rerun")
+        report = self.run_busy("10000 0.05 0", "--runs 2", 4)
+        self.assertIn("0 of 2 runs failed (0%); 2 undecided", report)
+        self.follow_advice(report)
+        self.run_busy("210000 0.05 0", "", 0)  # more than the default of step_calls
 
-    def test_a_failure_that_began_before_the_charge_stands(self):
+    def test_so_does_a_time_limit_that_the_charge_exhausts(self):
+        self.assertIn("had not exited", flat(self.run_busy("12000 99 0", "--time-limit 200ms", 4)))
+
+    def test_a_failure_stands_if_the_rerun_fails(self):
         share = self.run_busy("0 99 128", "--runs 6", 1).splitlines()[0]
         self.assertRegex(share, "[1-5] of 6 runs failed")
-        report = self.run_busy("10000 99 128", "--runs 6", 1)
-        self.assertEqual(report.splitlines()[0], share)
-        self.assertRegex(flat(report), r"It stayed busy, so Ordain charged 0\.1\d\ds .* A rerun")
-        self.assertNotIn("\nrerun", report)
+        self.assertEqual(self.run_busy("10000 99 128", "--runs 6", 1).splitlines()[0], share)
+        report = self.run_busy("10000 0.05 256", "", 1)
+        self.assertRegex(flat(report), "Its output ends with: .* In a rerun without the charge, "
+                         "the command exited with status 1 after .* It printed nothing")
         self.assertIn("the digest is the same", flat(self.ordain(row(report, "reproduce"))))
-        self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
-        self.assertNotIn("stayed busy", flat(self.run_busy("10000 99 256", "", 1)))
+
+    def test_a_failure_stands_if_the_rerun_is_charged_too(self):
+        self.assertNotIn("rerun", self.run_busy("1e18 0.05 0", "", 1))
 
 
 class Surroundings(Project):

@@ -272,8 +272,7 @@ void ReplayVerb::print(const Replayed& replayed, bool is_of_command, int64_t wal
         replayed_command_text(run, stack, scenario.command("replay", run.scenario), palette);
     if (text.empty() && expect_pass && !outcome.conclusion.passed())
       text = labelled_command(palette, "reproduce", report.replay);
-    return write_to(stdout,
-                    report.headline + text + busy_rerun_row(run.result.probes, palette) + search);
+    return write_to(stdout, report.headline + text + search);
   }
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);

@@ -28,12 +28,10 @@ std::string CommandOutput::text() const {
   std::string out;
   if (busy_time_.ns > 0) {
     out = " It stayed busy, so Ordain charged " + format_seconds(busy_time_.ns) +
-          " for its work, perhaps many times what Linux needs. A rerun with " +
-          std::to_string(kFreeWorkFactorOfRerun) +
-          " times as much free work did not pass either. To rule the charge out, write "
+          " for its work, perhaps many times what Linux needs. To rule the charge out, write "
           "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this "
-          "cluster.json:\n  " +
-          std::string(kFileWithMoreFreeWork);
+          "cluster.json:\n"
+          R"(  {"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
   }
   if (lines_.empty()) return out + "\nIt printed nothing.";
   out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";

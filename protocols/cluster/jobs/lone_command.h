@@ -16,17 +16,12 @@ namespace ordain::cluster {
 
 inline constexpr const char* kExitsWith0 = "exits_with_0";
 
-// The cost of busy work is a guess, so a failure that follows a charge counts only if a rerun does
-// not pass either. In that rerun, about a native second of handovers between threads is free.
-inline constexpr uint64_t kFreeWorkFactorOfRerun = 20;
-inline constexpr std::string_view kMoreFreeWorkVariant = "more free work";   // for ProgramStart
-inline constexpr const char* kPassedInRerun = "passed_with_more_free_work";  // a probe
+// The cost of busy work is a guess, so a command that fails after a charge is rerun with more free
+// work. The first is the rerun's ProgramStart::variant, and the second a probe and a signature.
+inline constexpr std::string_view kMoreFreeWorkVariant = "more free work";
+inline constexpr const char* kChargedForWork = "charged_for_busy_work";
 
-// The cluster file that a report recommends instead.
-inline constexpr std::string_view kFileWithMoreFreeWork =
-    R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
-
-// The command's first charge. A rerun does not report it.
+// The command's first charge.
 struct CommandStaysBusy {
   static constexpr FactMeaning kMeaning{.sentence = "stays busy"};
 };

@@ -62,7 +62,7 @@ void Server::note_busy_time(const ProgramOutput& output, Ctx& ctx) {
   if (output.busy_time == 0 || output.end != ProgramEnd::running) return;
   if (!command_output_.add_busy_time(Duration{output.busy_time})) return;
   ctx.remark(Remark::note, "the command stays busy, so its work takes time (see busy_seconds)");
-  if (!has_more_free_work_) ctx.fact_urgent(CommandStaysBusy{});
+  ctx.fact_urgent(CommandStaysBusy{});
 }
 
 void Server::on(const AllowMoreFreeWork& /*allow*/, NodeId /*from*/, Ctx& /*ctx*/) {

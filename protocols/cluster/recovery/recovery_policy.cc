@@ -211,17 +211,36 @@ void excuse_varying_job(const World& world, Reruns& reruns, uint64_t seed, Repor
                        ", " + reason.substr(0, reason.find('\n')));
 }
 
-// The rerun is the same run while the work is free, so a failure that began by then recurs.
-void excuse_busy_command(NodeId command, const Reruns& reruns, uint64_t seed, Report& report) {
-  if (report.violations().size() != 1 || report.violations()[0].property != kExitsWith0) return;
+// Returns nothing if the rerun uses up its free work too, as an endless loop does.
+std::optional<RunResult> rerun_without_charge(NodeId command, const Reruns& reruns, uint64_t seed) {
   const RunSpec spec = spec_of_rerun(reruns);
   Run rerun(spec, seed);
   rerun.world().notify(command, Payload::make(AllowMoreFreeWork{}));
   while (rerun.step()) {
+    if (rerun.report().probes().contains(kChargedForWork)) return std::nullopt;
   }
-  if (rerun.finish().verdict != Verdict::pass) return;
-  report = {};
-  report.probe(kPassedInRerun);
+  return rerun.finish();
+}
+
+// The rerun has another schedule from the first charge on. It may thus miss a real but rare
+// failure, so its pass only leaves the run undecided.
+void excuse_busy_command(NodeId command, const Reruns& reruns, Report& report, RunResult& result) {
+  if (report.violations().size() != 1 || report.violations()[0].property != kExitsWith0) return;
+  const std::optional<RunResult> rerun = rerun_without_charge(command, reruns, result.seed);
+  if (!rerun) return;
+  Violation failure = std::exchange(report, {}).violations().front();
+  report.probe(kChargedForWork);
+  if (!rerun->violations.empty()) {
+    failure.reason += "\nIn a rerun without the charge, " + rerun->violations.front().reason;
+    return report.add(std::move(failure), kChargedForWork);
+  }
+  const std::string outcome =
+      rerun->verdict == Verdict::pass ? "passed" : "reached a limit of the runner";
+  result.liveness = {};
+  result.set_undecided({UndecidedKind::unchecked,
+                        "the command failed, but " + outcome +
+                            " in a rerun with more free work. At first, " + failure.reason,
+                        "", kChargedForWork});
 }
 
 class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
@@ -237,7 +256,9 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
   void on_observations(const PolicyContext& run) override {
     ProgramPolicy::on_observations(run);
     for (const FactEvent& event : run.world.observations().facts) {
-      if (event.fact.is<CommandStaysBusy>()) busy_command_ = event.node;
+      if (!event.fact.is<CommandStaysBusy>()) continue;
+      busy_command_ = event.node;
+      run.monitor.report().probe(kChargedForWork);
     }
   }
   void follow_recovery(const PolicyContext& run) override;
@@ -315,7 +336,7 @@ void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
   if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
     if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))
       excuse_varying_job(run.world, reruns_, run.result.seed, report);
-    if (busy_command_) excuse_busy_command(*busy_command_, reruns_, run.result.seed, report);
+    if (busy_command_) excuse_busy_command(*busy_command_, reruns_, report, run.result);
     if (!report.undecided().empty()) run.result.liveness = {};
     return report.note_response();
   }

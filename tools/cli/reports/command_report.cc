@@ -1,6 +1,5 @@
 #include "tools/cli/reports/command_report.h"
 
-#include "protocols/cluster/jobs/lone_command.h"
 #include "sim/base/text.h"
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
@@ -15,19 +14,6 @@ std::string command_end_text(uint64_t seed, const std::string& reason, const Pal
 
 std::string command_debug_row(const std::string& replay, const Palette& palette) {
   return labelled_command(palette, "debug", with_command_last(replay + " --debug job"));
-}
-
-std::string busy_rerun_row(const std::map<std::string, uint64_t>& probes, const Palette& palette) {
-  const auto found = probes.find(cluster::kPassedInRerun);
-  if (found == probes.end() || found->second == 0) return "";
-  return labelled(palette, "rerun",
-                  count(found->second, "run") +
-                      " failed after Ordain had charged time for busy work, and passed with " +
-                      std::to_string(cluster::kFreeWorkFactorOfRerun) +
-                      " times as much free work. Logs show the first attempt, and a rare failure "
-                      "may hide there. To need no rerun, write `job: COMMAND` in a Procfile, and "
-                      "run `ordain test --cluster .` with this cluster.json:") +
-         labelled_command(palette, "", std::string(cluster::kFileWithMoreFreeWork));
 }
 
 std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,

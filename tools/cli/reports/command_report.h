@@ -3,7 +3,6 @@
 
 #include <ordain/api.h>
 
-#include <map>
 #include <string>
 
 #include "tools/cli/terminal.h"
@@ -16,9 +15,6 @@ std::string command_end_text(uint64_t seed, const std::string& reason, const Pal
 
 // Returns the row that opens a saved run in a debugger. `replay` is the command that repeats it.
 std::string command_debug_row(const std::string& replay, const Palette& palette);
-
-// Returns the row about the runs that have passed only in their rerun, or "" if there are none.
-std::string busy_rerun_row(const std::map<std::string, uint64_t>& probes, const Palette& palette);
 
 // Returns the text below the headline of `replay`, or "" for a pass. A lone command has no timeline
 // or statistics that are worth reading.

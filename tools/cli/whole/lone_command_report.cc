@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/layout.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -157,7 +158,7 @@ std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
   const std::string replay = command_of("replay") + shell_word(is_stored ? results_ : saved.repro);
   std::error_code ignored;  // an interrupt may have left no time to store the run
   const bool has_its_log =
-      is_stored && !saved.shrunk && std::filesystem::exists(results_ + "/node-logs", ignored);
+      is_stored && !saved.shrunk && std::filesystem::exists(results_ + "/timeline.txt", ignored);
   return out + log_row(has_its_log ? results_ : saved.evidence) +
          labelled_command(palette_, "reproduce", with_command_last(replay)) +
          command_debug_row(replay, palette_);
@@ -188,7 +189,7 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
     return status_line(run.status,
                        "the command exited with 0 in this one schedule, so it may still be flaky",
                        palette_) +
-           rows + busy_rerun_row(run.result.probes, palette_) + campaign;
+           rows + campaign;
   }
   if (const Violation* violation = run.violation()) {
     api::SavedFailure saved = test.saved;  // an interrupt may have left it empty
@@ -199,7 +200,10 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
            "\n" + failure_text(saved, again, true) + rows + campaign;
   }
   if (run.result.undecided.empty()) return result_line(run.conclusion, palette_) + rows;
-  return status_line(run.status, "the command did not finish", palette_) + "\n" +
+  const char* headline = run.result.undecided_cause.signature == cluster::kChargedForWork
+                             ? "the command may have failed only because its work took time"
+                             : "the command did not finish";
+  return status_line(run.status, headline, palette_) + "\n" +
          command_end_text(run.result.seed, run.result.undecided, palette_) + "\n" + rows +
          labelled_command(palette_, "reproduce", again);
 }
@@ -232,7 +236,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
   out += labelled(palette_, "ran",
                   count(outcome.runs, "run") + " in " +
                       approximate_duration(milliseconds(report.outcome.wall_ms))) +
-         seed_rows + busy_rerun_row(outcome.probes, palette_);
+         seed_rows;
   if (!report.conclusion.passed() || has_stalls) return out;
   return out + labelled(palette_, "not tried", "stalls, which suspend threads to expose races") +
          labelled_command(

@@ -1,5 +1,6 @@
 #include "tools/programs/clusters/lone_command.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
@@ -10,6 +11,23 @@
 #include "tools/files/warnings.h"
 
 namespace ordain::clusters {
+namespace {
+
+// The free work follows `busy_seconds`. A rerun's is about a native second of handovers between
+// threads, which takes minutes under the runner.
+void set_free_work(ProgramLimits& limits, bool is_rerun) {
+  constexpr ProgramLimits kDefault;
+  constexpr uint64_t kFactorOfRerun = 20;
+  if (is_rerun) {
+    limits.cpu_debt =
+        std::max(limits.cpu_debt, std::min(limits.cpu_debt, kDefault.cpu_debt) * kFactorOfRerun);
+  }
+  // A free call ends no step.
+  if (limits.calls_per_step == kDefault.calls_per_step)
+    limits.calls_per_step *= (limits.cpu_debt + kDefault.cpu_debt - 1) / kDefault.cpu_debt;
+}
+
+}  // namespace
 
 void make_lone_command(ClusterFile& file, bool has_time_limit) {
   file.defaults.job = programs::ClusterDefaults::Job::lone_command;
@@ -34,10 +52,7 @@ void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
                            programs::ProgramCommand& command) {
   namespace fs = std::filesystem;
   command.is_lone_command = true;
-  if (how.variant == cluster::kMoreFreeWorkVariant) {
-    command.limits.cpu_debt *= cluster::kFreeWorkFactorOfRerun;
-    command.limits.calls_per_step *= cluster::kFreeWorkFactorOfRerun;  // a free call ends no step
-  }
+  set_free_work(command.limits, how.variant == cluster::kMoreFreeWorkVariant);
   command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
   if (file.is_typed_command) command.limits_place = R"(a cluster file with this command as "job")";
   if (!file.has_procfile_rules || file.mounts.empty()) return;
