@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Repeats the entries of bugs-found.md and published-bugs.md, and prints their figures.
+"""Repeats the entries of the examples' READMEs and published-bugs.md, and prints their figures.
 
 An entry is a "###" section. Its command after "# fails: PATTERN (VERSION, run N, N CPU s)" must
 find a violation whose "property: reason" matches the pattern. A command after "# passes" must pass.
@@ -17,7 +17,8 @@ from pathlib import Path
 import running
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [ROOT / "tools/docs/bugs-found.md", ROOT / "tools/examples/published-bugs.md"]
+EXAMPLES = ROOT / "tools/examples"
+PAGES = [*sorted(EXAMPLES.glob("*/README.md")), EXAMPLES / "published-bugs.md"]
 MOST_CPU_SECONDS = 600
 SHRINK_REPLAYS = 20
 COMMANDS = re.compile(r"# fails: (.+) \(.+, run \d+, \d+ CPU s\)\nordain (test .+)\n"
