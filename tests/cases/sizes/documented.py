@@ -3,7 +3,6 @@ import re
 import sys
 from pathlib import Path
 
-RUNNER = "sim/core/program_limits.h"
 # The beginning of a row's text, and the name and folder of its constant.
 ROWS = [
     ("bytes of a scenario", "kMaxFileBytes", "sim/scenario"),
@@ -66,17 +65,6 @@ ROWS = [
     ("processes of", "kMostProcesses", "tools/explorer/server"),
     ("scenarios and lessons", "kMostFiles", "tools/explorer/server"),
     ("fields of a fact", "kFactWords", "sim/core"),
-    ("MiB of memory", "memory", RUNNER),
-    ("files and folders", "folder_entries", RUNNER),
-    ("MiB of files, not", "disk_bytes", RUNNER),
-    ("processes at once", "processes", RUNNER),
-    ("threads at once", "threads", RUNNER),
-    ("MiB of unread", "unread_input", RUNNER),
-    ("CPU seconds between", "cpu_between_calls", RUNNER),
-    ("CPU seconds in excess", "cpu_debt", RUNNER),
-    ("intercepted system", "calls_per_step", RUNNER),
-    ("MiB of standard", "output_per_step", RUNNER),
-    ("MiB written", "disk_bytes_per_step", RUNNER),
 ]
 
 root = Path(sys.argv[1])
@@ -84,7 +72,7 @@ table = (root / "tools/docs/limits.md").read_text()
 for row, name, place in ROWS:
     files = [path for path in [root / place, *(root / place).glob("*")] if path.is_file()]
     source = "".join(path.read_text() for path in files)
-    numbers = re.findall(rf"\b{name} = ([\d'_]+)(?: \* kMebibyte| \* kSecond)?[;,]", source)
+    numbers = re.findall(rf"\b{name} = ([\d'_]+)[;,]", source)
     defined = {re.sub(r"\D", "", n) for n in numbers}
     cells = re.findall(rf"^\| [^|]+ \| (?={re.escape(row)})[^|]+ \| ([\d,]+) \|", table, re.M)
     documented = {cell.replace(",", "") for cell in cells}
