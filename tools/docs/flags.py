@@ -17,9 +17,9 @@ INTRODUCTION = """# Flags
 This page lists the arguments and flags of each subcommand, and is generated from the program's
 help. `ordain SUBCOMMAND --help` adds examples. [Command line](cli.md) describes the exit statuses
 and the JSON output. A subcommand takes the flags in its own section, and the
-[shared flags](#shared-flags) that name it.
+[shared flags](#shared-flags) below its name.
 """
-SHARED_BY = 3  # a flag of this many subcommands is listed only once
+Flag = tuple[str, str]  # its term and its description
 ROFF_ESCAPES = {r"\e": "\\", r"\-": "-", r"\(aq": "'", r"\(ga": "`", r"\&": ""}
 
 
@@ -33,7 +33,7 @@ def man_sections(program: str, subcommand: str) -> dict[str, str]:
     return dict(zip(parts[1::2], parts[2::2]))
 
 
-def entries(section: str) -> list[tuple[str, str]]:
+def entries(section: str) -> list[Flag]:
     """Returns the terms of a man page's list, each with its description."""
     found = re.findall(r"\.TP\n\\fB(.*)\n\\fR(.*)\n", section)
     if not found or len(found) != section.count(".TP\n"):
@@ -46,30 +46,37 @@ def to_markdown(text: str) -> str:
     return re.sub(r"(`[^`]*`)|[\\*<$]", lambda match: match[1] or "\\" + match[0], text)
 
 
-def table_row(term: str, *texts: str) -> str:
-    cells = [f"`{term.replace(',-', ', -')}`", *map(to_markdown, texts)]
+def table_row(term: str, text: str) -> str:
+    cells = [f"`{term.replace(',-', ', -')}`", to_markdown(text)]
     return "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
+
+
+def shared_rows(owners: dict[Flag, list[str]]) -> list[str]:
+    """Lists each flag of several subcommands once, below a row that names them."""
+    groups: dict[str, list[Flag]] = {}
+    for flag, names in owners.items():
+        if len(names) > 1:
+            groups.setdefault(", ".join(names), []).append(flag)
+    return [row for names, flags in groups.items()
+            for row in (f"| | **{names}** |", *(table_row(*flag) for flag in flags))]
 
 
 def generate(program: str) -> str:
     subcommands = entries(man_sections(program, "")["SUBCOMMANDS"])
     pages = {name: man_sections(program, name) for name, _ in subcommands}
-    owners: dict[tuple[str, str], list[str]] = {}  # the subcommands by flag and description
+    owners: dict[Flag, list[str]] = {}  # the subcommands that have each flag
     for name, sections in pages.items():
         for flag in entries(sections["OPTIONS"]):
             if not flag[0].endswith("--help"):
                 owners.setdefault(flag, []).append(name)
 
     lines = [INTRODUCTION, ",\n".join(f"[{name}](#{name})" for name, _ in subcommands)]
-    lines += ["", "## Shared flags", "", "| Argument or flag | Meaning | Subcommands |",
-              "|---|---|---|"]
-    lines += [table_row(*flag, ", ".join(names))
-              for flag, names in owners.items() if len(names) >= SHARED_BY]
+    lines += ["", "## Shared flags", "", "| Flag | Meaning |", "|---|---|", *shared_rows(owners)]
     for name, purpose in subcommands:
         lines += ["", f"## {name}", "", f"`{from_roff(pages[name]['SYNOPSIS']).strip()}`", "",
                   f"{to_markdown(purpose)}.", "", "| Argument or flag | Meaning |", "|---|---|"]
         lines += [table_row(*flag) for flag in entries(pages[name]["OPTIONS"])
-                  if 0 < len(owners.get(flag, [])) < SHARED_BY]
+                  if owners.get(flag) == [name]]
     return "\n".join(lines) + "\n"
 
 
