@@ -263,19 +263,21 @@ class BusyTime(Project):
         self.write("Procfile", f"job: ./busy {words}\n")
         return self.ordain(f"test --cluster . -j 1 {flags}", status)
 
-    def follow_advice(self, report):
-        self.write("cluster.json", re.search(r'{"procfile.*', report)[0])
-
     def test_charged_time_alone_leaves_a_run_undecided(self):
         report = self.run_busy("10000 0.05 0", "--seed 2 --save-repro ../saved.json", 4)
-        self.assertIn("UNDECIDED: the command may have failed only because", report)
-        self.assertRegex(flat(report), r"but passed in a rerun .* Ordain charged 0\.0\d\ds")
-        self.assertRegex(flat(self.ordain("replay ../saved.json --cluster .", 4)),
-                         "but passed in a rerun")
-        report = self.run_busy("10000 0.05 0", "--runs 2", 4)
-        self.assertIn("0 of 2 runs failed (0%); 2 undecided", report)
-        self.follow_advice(report)
-        self.run_busy("210000 0.05 0", "", 0)  # more than the default of step_calls
+        self.assertIn("UNDECIDED: the command failed, perhaps only because", report)
+        self.assertRegex(flat(report), r"but passed when .* slowed it down by 0\.0\d\ds")
+        self.assertRegex(flat(report), 'busy Ordain slows .* "busy_seconds" in')
+        self.assertIn("but passed when", flat(self.ordain("replay ../saved.json --cluster .", 4)))
+        self.assertIn("2 of 2 runs undecided", self.run_busy("10000 0.05 0", "--runs 2", 4))
+
+    def test_the_advice_frees_more_calls_than_a_step_may_have_by_default(self):
+        report = self.ordain("test --runs 1 --time-limit 9s -- ./busy 210000 0.05 0", 4)
+        procfile, cluster, search = map(str.strip, report.splitlines()[-3:])
+        self.assertEqual(search, "ordain test --cluster . --runs 1 --time-limit 9s")
+        self.write("Procfile", procfile)
+        self.write("cluster.json", cluster)
+        self.ordain(search)
 
     def test_so_does_a_time_limit_that_the_charge_exhausts(self):
         self.assertIn("had not exited", flat(self.run_busy("12000 99 0", "--time-limit 200ms", 4)))
@@ -285,12 +287,14 @@ class BusyTime(Project):
         self.assertRegex(share, "[1-5] of 6 runs failed")
         self.assertEqual(self.run_busy("10000 99 128", "--runs 6", 1).splitlines()[0], share)
         report = self.run_busy("10000 0.05 256", "", 1)
-        self.assertRegex(flat(report), "Its output ends with: .* In a rerun without the charge, "
+        self.assertRegex(flat(report), "Its output ends with: .* In a rerun without the slowdown, "
                          "the command exited with status 1 after .* It printed nothing")
         self.assertIn("the digest is the same", flat(self.ordain(row(report, "reproduce"))))
 
     def test_a_failure_stands_if_the_rerun_is_charged_too(self):
-        self.assertNotIn("rerun", self.run_busy("1e18 0.05 0", "", 1))
+        report = self.run_busy("1e18 0.05 0", "", 1)
+        self.assertNotIn("rerun", report)
+        self.assertIn("Ordain slows down", row(report, "busy"))
 
 
 class Surroundings(Project):
@@ -409,6 +413,14 @@ class GoTests(Project):
     def test_go_compiles_what_a_build_line_has_made(self):
         self.write("Procfile", "build: sed -i s/Hour/Second/ raft_test.go\njob: go test ./...\n")
         self.ordain("test --cluster .")
+
+    def test_a_procfile_has_patterns_as_a_shell_does(self):
+        for pattern in "^Nothing$", '"^Nothing$" -v':
+            self.write("Procfile", f"job: go test -run {pattern}\n")
+            self.assertIn('"^Nothing$" of -run selects no', flat(self.ordain("test --cluster .", 2)))
+        self.write("Procfile", "job: go test -run Elect.*\n")
+        self.ordain("validate Procfile")
+        self.assertIn("Procfile:1: this line needs a shell", flat(self.errors))
 
     def test_the_build_neither_edits_the_module_nor_gets_other_variables(self):
         self.write("../go.mod", "module lab\n")  # -mod=mod would add Go's version

@@ -26,13 +26,8 @@ bool CommandOutput::add_busy_time(Duration time) {
 std::string CommandOutput::text() const {
   const uint64_t omitted = count_ - lines_.size();
   std::string out;
-  if (busy_time_.ns > 0) {
-    out = " It stayed busy, so Ordain charged " + format_seconds(busy_time_.ns) +
-          " for its work, perhaps many times what Linux needs. To rule the charge out, write "
-          "`job: COMMAND` in a Procfile, and run `ordain test --cluster .` with this "
-          "cluster.json:\n"
-          R"(  {"procfile": "Procfile", "limits": {"busy_seconds": 600}})";
-  }
+  if (busy_time_.ns > 0)
+    out = " It stayed busy, so Ordain slowed it down by " + format_seconds(busy_time_.ns) + ".";
   if (lines_.empty()) return out + "\nIt printed nothing.";
   out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";
   if (!last_error_.empty() && last_error_number_ <= omitted)

@@ -231,7 +231,7 @@ void excuse_busy_command(NodeId command, const Reruns& reruns, Report& report, R
   Violation failure = std::exchange(report, {}).violations().front();
   report.probe(kChargedForWork);
   if (!rerun->violations.empty()) {
-    failure.reason += "\nIn a rerun without the charge, " + rerun->violations.front().reason;
+    failure.reason += "\nIn a rerun without the slowdown, " + rerun->violations.front().reason;
     return report.add(std::move(failure), kChargedForWork);
   }
   const std::string outcome =
@@ -239,7 +239,9 @@ void excuse_busy_command(NodeId command, const Reruns& reruns, Report& report, R
   result.liveness = {};
   result.set_undecided({UndecidedKind::unchecked,
                         "the command failed, but " + outcome +
-                            " in a rerun with more free work. At first, " + failure.reason,
+                            " when Ordain reran it without slowing it down. The cause is either "
+                            "the slowdown or a rare schedule.\nIn the first attempt, " +
+                            failure.reason,
                         "", kChargedForWork});
 }
 

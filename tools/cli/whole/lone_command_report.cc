@@ -55,6 +55,10 @@ std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette
                   some_of(hosts) + "; the command can reach only the servers that it starts");
 }
 
+std::string campaign_flags(uint64_t runs, bool has_stalls) {
+  return "--runs " + std::to_string(runs) + (has_stalls ? " --faults stall" : "");
+}
+
 // A remark begins with its node and time.
 std::string remark_row(const std::string& remark, const Palette& palette) {
   constexpr std::string_view kRefused = ": refused ";
@@ -127,13 +131,40 @@ std::string share_of_failures(const FuzzReport& report) {
 LoneCommandReport::LoneCommandReport(const TestOptions& options, std::string results)
     : options_(options), palette_(options.end.output.palette()), results_(std::move(results)) {}
 
-// Returns the user's command with these flags instead of its seeds and faults.
-std::string LoneCommandReport::test_command(const std::string& flags) const {
-  std::string out = command_of("test") + flags;
+// Returns these flags, and those of the user that are neither seeds nor faults.
+std::string LoneCommandReport::with_settings(std::string flags) const {
   if (!options_.flags.time_limit.empty())
-    out += " --time-limit " + shell_quoted(options_.flags.time_limit);
-  for (const std::string& setting : options_.settings) out += " --set " + shell_quoted(setting);
-  return with_command_last(out);
+    flags += " --time-limit " + shell_quoted(options_.flags.time_limit);
+  for (const std::string& setting : options_.settings) flags += " --set " + shell_quoted(setting);
+  return flags;
+}
+
+std::string LoneCommandReport::test_command(const std::string& flags) const {
+  return with_command_last(command_of("test") + with_settings(flags));
+}
+
+// `flags` are those of the campaign that would settle the question.
+std::string LoneCommandReport::slowdown_rows(const std::map<std::string, uint64_t>& probes,
+                                             const std::string& flags) const {
+  const auto found = probes.find(cluster::kChargedForWork);
+  if (found == probes.end() || found->second == 0) return "";
+  const std::string advice =
+      "Ordain slows down long work without a pause, which alone can cause a timeout. To rule that "
+      "out, raise the test's timeout, or ";
+  if (!options_.program.names_command()) {
+    return labelled(palette_, "busy",
+                    advice +
+                        R"("busy_seconds" in the "limits" of the cluster file (by default 15). )"
+                        "Then search again, because the failing seeds may change.");
+  }
+  std::string job = "job:";
+  for (const std::string& word : options_.program.arguments) job += " " + shell_quoted(word);
+  return labelled(palette_, "busy", advice + "write this Procfile and cluster.json, and search:") +
+         labelled_command(palette_, "", job) +
+         labelled_command(palette_, "",
+                          R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})") +
+         labelled_command(palette_, "",
+                          command_of("") + "test --cluster . " + with_settings(flags));
 }
 
 std::string LoneCommandReport::log_row(const std::string& folder) const {
@@ -182,9 +213,9 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
                                       const std::string& again) const {
   const api::RunOutcome& run = test.run;
   const std::string rows = rows_of_seed(test, true);
-  const std::string faults = has_stall_faults(run.scenario) ? " --faults stall" : "";
-  const std::string campaign =
-      labelled_command(palette_, "next", test_command("--runs 100" + faults));
+  const std::string flags = campaign_flags(100, has_stall_faults(run.scenario));
+  const std::string campaign = labelled_command(palette_, "next", test_command(flags));
+  const std::string slowdown = slowdown_rows(run.result.probes, flags);
   if (run.status == api::Status::passed) {
     return status_line(run.status,
                        "the command exited with 0 in this one schedule, so it may still be flaky",
@@ -197,15 +228,15 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
     return (run.status == api::Status::failed
                 ? status_line(run.status, "the command failed", palette_)
                 : result_line(run.conclusion, palette_)) +
-           "\n" + failure_text(saved, again, true) + rows + campaign;
+           "\n" + failure_text(saved, again, true) + rows + campaign + slowdown;
   }
   if (run.result.undecided.empty()) return result_line(run.conclusion, palette_) + rows;
   const char* headline = run.result.undecided_cause.signature == cluster::kChargedForWork
-                             ? "the command may have failed only because its work took time"
+                             ? "the command failed, perhaps only because it was slowed down"
                              : "the command did not finish";
   return status_line(run.status, headline, palette_) + "\n" +
          command_end_text(run.result.seed, run.result.undecided, palette_) + "\n" + rows +
-         labelled_command(palette_, "reproduce", again);
+         labelled_command(palette_, "reproduce", again) + slowdown;
 }
 
 std::string LoneCommandReport::of_campaign(const FuzzReport& report,
@@ -237,11 +268,11 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
                   count(outcome.runs, "run") + " in " +
                       approximate_duration(milliseconds(report.outcome.wall_ms))) +
          seed_rows;
-  if (!report.conclusion.passed() || has_stalls) return out;
+  if (!report.conclusion.passed())
+    return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, has_stalls));
+  if (has_stalls) return out;
   return out + labelled(palette_, "not tried", "stalls, which suspend threads to expose races") +
-         labelled_command(
-             palette_, "next",
-             test_command("--runs " + std::to_string(outcome.runs) + " --faults stall"));
+         labelled_command(palette_, "next", test_command(campaign_flags(outcome.runs, true)));
 }
 
 }  // namespace ordain::cli

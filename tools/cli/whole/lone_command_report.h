@@ -32,7 +32,10 @@ class LoneCommandReport {
  private:
   std::string failure_text(const api::SavedFailure& saved, const std::string& again,
                            bool is_only_one) const;
+  std::string with_settings(std::string flags) const;
   std::string test_command(const std::string& flags) const;
+  std::string slowdown_rows(const std::map<std::string, uint64_t>& probes,
+                            const std::string& flags) const;
   std::string log_row(const std::string& folder) const;
 
   const TestOptions& options_;

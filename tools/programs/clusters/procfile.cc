@@ -223,6 +223,13 @@ class ProcfileTranslator {
       return refuse(place, "this line has no command", "add one after the colon");
     }
     if (name == "build") return add_build(command, place);
+    if (name == "job" && shell->words.empty() &&
+        shell->script.find("exec go test") != std::string::npos) {
+      report_warning(
+          path_ + ":" + std::to_string(line.number) +
+          ": this line needs a shell, so Go compiles in every run, and a pattern that "
+          "selects no test passes; write `go test` alone, with patterns in single quotes");
+    }
     Value role = invocation_of(*shell, place);
     if (name != "client" && name != "setup") port_ += kPortsPerLine;
     if (name == "client") role.set("count", Value::number(kProcfileClients));

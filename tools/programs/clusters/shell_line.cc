@@ -63,6 +63,13 @@ class ShellScanner {
     }
   }
 
+  // The shell leaves such a "$" alone, and the patterns of `go test` often end with one.
+  bool ends_go_pattern(char quote) const {
+    const std::string_view ends = quote == 0 ? " \t/" : "\"/|)";
+    return line_.words.size() >= 2 && line_.words[0] == "go" && line_.words[1] == "test" &&
+           text_[at_] == '$' && (at_ + 1 == text_.size() || ends.find(text_[at_ + 1]) != ends.npos);
+  }
+
   void read_expansion(std::string& word) {
     if (skip("${PORT}") ||
         (size_of_variable_name(text_.substr(at_ + 1)) == sizeof "PORT" - 1 && skip("$PORT"))) {
@@ -87,7 +94,7 @@ class ShellScanner {
     while (at_ < text_.size() && !is_complex_) {
       const char c = text_[at_];
       if (quote == 0 && (c == ' ' || c == '\t' || is_operator(c))) break;
-      if (quote != '\'' && (c == '$' || c == '`')) {
+      if (quote != '\'' && (c == '$' || c == '`') && !ends_go_pattern(quote)) {
         read_expansion(word);
         continue;
       }
