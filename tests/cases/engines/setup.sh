@@ -7,13 +7,15 @@ fail() { echo "engine $engine: $*" >&2 && exit 1; }
 # release from FIRST on.
 in_each_release() {
   trap - ERR # the subshell's message must be the last line
-  for engine in 0.10 0.11 0.12; do
+  for engine in 0.10 0.11 0.12 0.13; do
     if [[ $engine < ${2-} ]]; then continue; fi
     mkdir "$engine"
     (
       trap 'fail "failed: $BASH_COMMAND"' ERR
       cd "$engine" || exit
       . "$CASES/engine_0_8/setup.sh"
+      # From 0.13 on, the program ran with -S, so that Python read none of the site's files.
+      [[ $engine == 0.1[012] ]] || bin=(--bin /usr/bin/python3 --arg -S --arg programs/node.py)
       "$1"
     )
   done

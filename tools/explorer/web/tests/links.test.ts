@@ -46,8 +46,8 @@ it.each(savedLinks('0.11/more'))('keeps the playground %s of 0.11', async (file,
   await page.locator('output').getByText(digest).waitFor();
 });
 
-const kLinksOf012 = ['0.12', '0.12/more'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
-it.each(kLinksOf012)('keeps the link of %s to %s', async (folder, file, digest, hash) => {
+const kLinksFrom012 = ['0.12', '0.12/more', '0.13'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
+it.each(kLinksFrom012)('keeps the link of %s to %s', async (folder, file, digest, hash) => {
   await go(hash);
   const saved = JSON.parse(released(folder, file)), {events, continuation} = await download();
   expect([events, continuation]).toEqual([saved.events, saved.continuation]);
