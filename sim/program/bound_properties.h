@@ -1,4 +1,4 @@
-// The properties `progress` and `limits`. tools/docs/writing-labs.md states their rules.
+// The properties `progress` and `limits`. tools/docs/labs.md states their rules.
 #pragma once
 
 #include "sim/core/trace.h"

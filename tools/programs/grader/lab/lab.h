@@ -1,4 +1,4 @@
-// A lab: its tests, their points, and the wording of its rules. tools/docs/teaching.md describes
+// A lab: its tests, their points, and the wording of its rules. tools/docs/labs.md describes
 // the file. Its paths stay within its folder.
 #pragma once
 
