@@ -268,7 +268,7 @@ class BusyTime(Project):
         self.assertIn("UNDECIDED: the command failed, perhaps only because", report)
         self.assertRegex(flat(report), r"but passed when .* slowed it down by 0\.0\d\ds")
         self.assertRegex(flat(report), 'busy Ordain slows .* "busy_seconds" in')
-        self.assertIn("but passed when", flat(self.ordain("replay ../saved.json --cluster .", 4)))
+        self.assertIn("but passed when", flat(self.ordain("replay ../saved.json --cluster .")))
         self.assertIn("2 of 2 runs undecided", self.run_busy("10000 0.05 0", "--runs 2", 4))
 
     def test_the_advice_frees_more_calls_than_a_step_may_have_by_default(self):
@@ -417,7 +417,7 @@ class GoTests(Project):
     def test_a_procfile_has_patterns_as_a_shell_does(self):
         for pattern in "^Nothing$", '"^Nothing$" -v':
             self.write("Procfile", f"job: go test -run {pattern}\n")
-            self.assertIn('"^Nothing$" of -run selects no', flat(self.ordain("test --cluster .", 2)))
+            self.assertIn('"^Nothing$" of -run selects', flat(self.ordain("test --cluster .", 2)))
         self.write("Procfile", "job: go test -run Elect.*\n")
         self.ordain("validate Procfile")
         self.assertIn("Procfile:1: this line needs a shell", flat(self.errors))

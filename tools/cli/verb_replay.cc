@@ -75,6 +75,10 @@ struct ReplayVerb {
   Conclusion replay_each(const std::vector<std::string>& repros);
   Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
   void print(const Replayed& replayed, bool is_of_command, int64_t wall_ms) const;
+  const char* mode_flag() const {
+    return expect_pass ? " --expect-pass" : lenient ? " --lenient" : strict ? " --strict" : "";
+  }
+  std::string command_text(const Replayed& replayed, const std::string& replay) const;
 };
 
 void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason) {
@@ -219,14 +223,22 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   return out;
 }
 
+// Returns the text below the headline for a lone command. `replay` is the command of this replay.
+std::string ReplayVerb::command_text(const Replayed& replayed, const std::string& replay) const {
+  const api::RunOutcome& run = replayed.outcome.run;
+  const Palette palette = told.output.palette();
+  const std::string stack =
+      replayed.stack ? whole_program().stack_lines(*replayed.stack, "", palette) : "";
+  std::string text =
+      replayed_command_text(run, stack, scenario.command("replay", run.scenario), palette);
+  if (!text.empty() || !expect_pass || replayed.outcome.conclusion.passed()) return text;
+  return labelled_command(palette, "reproduce", replay);
+}
+
 void ReplayVerb::print(const Replayed& replayed, bool is_of_command, int64_t wall_ms) const {
   const api::ReplayOutcome& outcome = replayed.outcome;
   const api::RunOutcome& run = outcome.run;
-  const char* mode = expect_pass ? " --expect-pass"
-                     : lenient   ? " --lenient"
-                     : strict    ? " --strict"
-                                 : "";
-  RunReport report = report_of(run, scenario.command("replay", run.scenario, mode),
+  RunReport report = report_of(run, scenario.command("replay", run.scenario, mode_flag()),
                                run.cause ? scenario.command("run", run.scenario) : "");
   report.conclusion = outcome.conclusion;
   const std::string of_trial = report_trials(outcome, scenario);
@@ -266,13 +278,7 @@ void ReplayVerb::print(const Replayed& replayed, bool is_of_command, int64_t wal
     if (outcome.in_worker) return write_to(stdout, report.headline + lost_run_rows(run, palette));
     if (!is_of_command || told.timeline || told.why)
       return write_to(stdout, report_text(report, palette) + search);
-    const std::string stack =
-        replayed.stack ? whole_program().stack_lines(*replayed.stack, "", palette) : "";
-    std::string text =
-        replayed_command_text(run, stack, scenario.command("replay", run.scenario), palette);
-    if (text.empty() && expect_pass && !outcome.conclusion.passed())
-      text = labelled_command(palette, "reproduce", report.replay);
-    return write_to(stdout, report.headline + text + search);
+    return write_to(stdout, report.headline + command_text(replayed, report.replay) + search);
   }
   const std::string json = report_line([&](JsonWriter& out) {
     write_members(out, report);

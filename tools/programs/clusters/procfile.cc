@@ -223,8 +223,7 @@ class ProcfileTranslator {
       return refuse(place, "this line has no command", "add one after the colon");
     }
     if (name == "build") return add_build(command, place);
-    if (name == "job" && shell->words.empty() &&
-        shell->script.find("exec go test") != std::string::npos) {
+    if (name == "job" && shell->hides_go_test) {
       report_warning(
           path_ + ":" + std::to_string(line.number) +
           ": this line needs a shell, so Go compiles in every run, and a pattern that "

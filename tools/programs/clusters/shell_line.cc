@@ -32,7 +32,8 @@ class ShellScanner {
     }
     line_.script = without_blanks(text_, " \t");
     if (!is_complex_ && program_at_) line_.script.insert(*program_at_, "exec ");
-    if (is_complex_ || needs_shell_) return ShellLine{line_.script};
+    if (is_complex_ || needs_shell_)
+      return {{.script = line_.script, .hides_go_test = is_go_test()}};
     return line_;
   }
 
@@ -63,11 +64,15 @@ class ShellScanner {
     }
   }
 
+  bool is_go_test() const {
+    return line_.words.size() >= 2 && line_.words[0] == "go" && line_.words[1] == "test";
+  }
+
   // The shell leaves such a "$" alone, and the patterns of `go test` often end with one.
   bool ends_go_pattern(char quote) const {
     const std::string_view ends = quote == 0 ? " \t/" : "\"/|)";
-    return line_.words.size() >= 2 && line_.words[0] == "go" && line_.words[1] == "test" &&
-           text_[at_] == '$' && (at_ + 1 == text_.size() || ends.find(text_[at_ + 1]) != ends.npos);
+    return is_go_test() && text_[at_] == '$' &&
+           (at_ + 1 == text_.size() || ends.find(text_[at_ + 1]) != ends.npos);
   }
 
   void read_expansion(std::string& word) {

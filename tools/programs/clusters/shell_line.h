@@ -16,6 +16,7 @@ struct ShellLine {
   // These two are set only if the line needs no shell.
   std::vector<std::pair<std::string, std::string>> variables{};
   std::vector<std::string> words{};
+  bool hides_go_test = false;  // it needs a shell, and its last command is `go test`
 };
 
 // `port` is the value of $PORT. Returns nothing if a quotation has no end.
