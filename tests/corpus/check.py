@@ -78,7 +78,8 @@ def declared_tests(name, text):
 
 
 def selected_tests():
-    for source in sorted([*HERE.glob("*/*.*"), *HERE.glob("*/*/main.go")]):
+    # The pattern leaves out Python's __pycache__.
+    for source in sorted([*HERE.glob("[!_]*/*.*"), *HERE.glob("*/*/main.go")]):
         program = "/".join(source.relative_to(HERE).with_suffix("").parts[:2])
         for name, mode, flags in declared_tests(program, source.read_text()):
             if re.search(options.only, f"{name} {mode}"):
