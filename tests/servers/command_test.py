@@ -272,7 +272,9 @@ class BusyTime(Project):
         self.assertIn("2 of 2 runs undecided", self.run_busy("10000 0.05 0", "--runs 2", 4))
 
     def test_the_advice_frees_more_calls_than_a_step_may_have_by_default(self):
-        report = self.ordain("test --runs 1 --time-limit 9s -- ./busy 210000 0.05 0", 4)
+        report = self.ordain(
+            "test --runs 1 --time-limit 9s --env OWN -- 'A=b c' ./busy 210000 0.05 0", 4)
+        self.assertIn("variables of --env in a file .env", flat(report))
         procfile, cluster, search = map(str.strip, report.splitlines()[-3:])
         self.assertEqual(search, "ordain test --cluster . --runs 1 --time-limit 9s")
         self.write("Procfile", procfile)

@@ -59,6 +59,17 @@ std::string campaign_flags(uint64_t runs, bool has_stalls) {
   return "--runs " + std::to_string(runs) + (has_stalls ? " --faults stall" : "");
 }
 
+// A shell takes NAME=VALUE for a variable only if the name is outside the quotes.
+std::string job_line(const std::vector<std::string>& words) {
+  std::string out = "job:";
+  for (const std::string& word : words) {
+    const auto [name, value] = NameAndValue(word);
+    out += " " + shell_quoted(name);
+    if (value) out += "=" + shell_quoted(*value);
+  }
+  return out;
+}
+
 // A remark begins with its node and time.
 std::string remark_row(const std::string& remark, const Palette& palette) {
   constexpr std::string_view kRefused = ": refused ";
@@ -157,10 +168,11 @@ std::string LoneCommandReport::slowdown_rows(const std::map<std::string, uint64_
                         R"("busy_seconds" in the "limits" of the cluster file (by default 15). )"
                         "Then search again, because the failing seeds may change.");
   }
-  std::string job = "job:";
-  for (const std::string& word : options_.program.arguments) job += " " + shell_quoted(word);
-  return labelled(palette_, "busy", advice + "write this Procfile and cluster.json, and search:") +
-         labelled_command(palette_, "", job) +
+  const char* variables =
+      options_.program.environment.empty() ? "" : "put the variables of --env in a file .env, ";
+  return labelled(palette_, "busy",
+                  advice + variables + "write this Procfile and cluster.json, and search:") +
+         labelled_command(palette_, "", job_line(options_.program.arguments)) +
          labelled_command(palette_, "",
                           R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})") +
          labelled_command(palette_, "",
