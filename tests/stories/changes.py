@@ -1,7 +1,7 @@
 """The intended differences from the baseline. Any other difference fails the comparison.
 
 A change excuses a command only if its function recognises both the input and the effect, and the
-programs agree again under the baseline's `fault_semantics`. None excuses a saved run.
+programs agree again under the baseline's `fault_semantics`. None excuses a saved run's result.
 """
 import functools
 import json
@@ -50,6 +50,28 @@ def copies_timers(runs):
         f'/{key}/0/byzantine={{"target": "n1", "behaviours": ["omit", "lie", "replay"]}}')
 
 
+def has_more_invariants(runs):
+    """A model check has the same states, and only the properties keep more distinct records."""
+    return (set(runs.differences) == {'report/ledgers'}
+            and runs.new.report['ledgers'] > runs.old.report['ledgers'])
+
+
+def marks_requests(runs):
+    """Only a counterexample of PBFT differs, and its evidence has gained only operations.
+
+    A violation now quotes the requests. That is no part of the result, so it applies to saved runs.
+    """
+    def evidence(observation):
+        return {step['event']: {each['kind'] for each in step['reports']}
+                for step in observation.report['counterexample']['steps'] if step.get('witness')}
+
+    if runs.old.report.get('protocol') != 'pbft' or not all(
+            path.startswith('report/counterexample/') for path in runs.differences):
+        return False
+    was, now = evidence(runs.old), evidence(runs.new)
+    return was.keys() < now.keys() and all('op' in now[event] for event in now.keys() - was.keys())
+
+
 def shrinks_further(runs):
     """A campaign's counterexamples are no longer, and nothing differs without shrinking.
 
@@ -67,6 +89,7 @@ def shrinks_further(runs):
 
 
 CHANGES = {
+    'the bundled systems have more invariants': has_more_invariants,
     'a property no longer believes what a restarted node says it has kept': distrusts_recovery,
     "a scenario's bound on clock drift limits the default swarm": bounds_drift,
     'a twin has the timers that its server set while it was honest': copies_timers,

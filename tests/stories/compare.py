@@ -17,7 +17,7 @@ import traceback
 
 import commands
 import running
-from changes import CHANGES, shrinks_further
+from changes import CHANGES, marks_requests, shrinks_further
 from commands import Command
 from observation import Observation, differences
 
@@ -46,6 +46,8 @@ class Comparison:
         return other.old.status != REFUSED and not other.differences
 
     def intended_change(self):
+        if marks_requests(self):
+            return "PBFT's evidence includes the requests"
         if 'old_rules' in self.old.report:
             return None
         if shrinks_further(self):
@@ -84,7 +86,8 @@ def compare(options, command, folder, counts):
             return
     for saved in first.saved_runs():
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
-        if (again := Comparison(options, saved, folder)).differences:
+        again = Comparison(options, saved, folder)
+        if again.differences and not marks_requests(again):
             yield f'{command} in the baseline, and then {again}'
 
 
