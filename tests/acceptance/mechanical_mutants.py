@@ -75,8 +75,9 @@ def link(build, library, objects, program):
     commands = subprocess.check_output(["ninja", "-t", "commands", "-s", "ordain"], cwd=build,
                                        text=True)
     words = shlex.split(next(part for part in commands.split("&&") if " -o " in part))
-    words = [word for word in words
-             if word != f"lib{library}.a" and not word.startswith("-Wl,--dependency-file")]
+    # The command has the library's archive, and may also have its objects; see ordain_link_first.
+    replaced = re.compile(rf"lib{library}\.a$|.*/{library}\.dir/|-Wl,--dependency-file")
+    words = [word for word in words if not replaced.match(word)]
     at = words.index("-o")
     subprocess.run([*words[:at], *objects, "-o", program, *words[at + 2:]], cwd=build, check=True)
 

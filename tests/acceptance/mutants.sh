@@ -13,3 +13,5 @@ mechanical_mutants() {
 line 'each bundled mutant is found by the name of its system, and its token replays' \
   tests/acceptance/named_mutants.py "$ordain" --part "$part" --jobs "$(nproc)"
 full_line "mechanical mutants; read the survivors in $build/mechanical_mutants.txt" mechanical_mutants
+[ "$part" = 1 ] || line 'a few mechanical mutants of Raft' \
+  tests/acceptance/mechanical_mutants.py "$build" --systems raft --mutants 4 --jobs "$(nproc)"
