@@ -1,7 +1,8 @@
 """The intended differences from the baseline. Any other difference fails the comparison.
 
-A change excuses a command only if its function recognises both the input and the effect, and the
-programs agree again under the baseline's `fault_semantics`. None excuses a saved run's result.
+A change excuses a command only if its function recognises both the input and the effect. For those
+of CHANGES, the programs must also agree again under the baseline's `fault_semantics`. None excuses
+a saved run's result.
 """
 import functools
 import json
@@ -57,7 +58,7 @@ def has_more_invariants(runs):
 
 
 def marks_requests(runs):
-    """Only a counterexample of PBFT differs, and its evidence has gained only operations.
+    """Only the marks of PBFT's steps differ, and the evidence has gained only operations.
 
     A violation now quotes the requests. That is no part of the result, so it applies to saved runs.
     """
@@ -65,8 +66,8 @@ def marks_requests(runs):
         return {step['event']: {each['kind'] for each in step['reports']}
                 for step in observation.report['counterexample']['steps'] if step.get('witness')}
 
-    if runs.old.report.get('protocol') != 'pbft' or not all(
-            path.startswith('report/counterexample/') for path in runs.differences):
+    marks = {f'report/counterexample/steps/{key}' for key in ('highlighted', 'witness')}
+    if runs.old.report.get('protocol') != 'pbft' or runs.differences.keys() - marks:
         return False
     was, now = evidence(runs.old), evidence(runs.new)
     return was.keys() < now.keys() and all('op' in now[event] for event in now.keys() - was.keys())
