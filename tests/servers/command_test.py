@@ -5,11 +5,12 @@ import os
 import re
 import shlex
 import shutil
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+import running
 
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 PATH = "/usr/bin:/bin"
@@ -76,11 +77,8 @@ class Project(unittest.TestCase):
         words = shlex.split(line.removeprefix("ordain "))
         variables = {"PATH": PATH, "HOME": self.home, "COLUMNS": "80", "OWN": "mine",
                      "GOCACHE": os.environ.get("GOCACHE", f"{Path.home()}/.cache/go-build")}
-        done = subprocess.run([ORDAIN, *words], cwd=self.folder, env=variables, text=True,
-                              check=False, capture_output=True)
-        if "programs cannot run here" in done.stderr:
-            self.skipTest("programs cannot run here")
-        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        done = running.ordain(ORDAIN, *words, statuses=[status], skip=self.skipTest,
+                              cwd=self.folder, env=variables)
         self.errors = done.stderr
         return done.stderr if status == 2 else done.stdout
 

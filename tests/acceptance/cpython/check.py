@@ -13,6 +13,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+import running
+
 HERE = Path(__file__).resolve().parent
 MODULES = [f"test_{name}" for name in """
     time sched thread threading threading_local threadsignals queue signal os posix fileio fcntl
@@ -32,9 +34,8 @@ def run_node(options, module, first):
         "check": {"model": "cas-register"}, "time_limit": "600s"}
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "cluster.json").write_text(json.dumps(cluster))
-        done = subprocess.run([options.ordain.resolve(), "test", "--cluster", "cluster.json",
-                               "--no-shrink", "--jobs", "1"], cwd=folder, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+        done = running.ordain(options.ordain.resolve(), "test", "--cluster", "cluster.json",
+                              "--no-shrink", "--jobs", "1", cwd=folder, stderr=subprocess.STDOUT)
         logs = Path(folder).glob("store/latest/node-logs/python1*")
         text = "".join(log.read_text(errors="replace") for log in logs)
     return re.findall(r"@(started|passed|failed|skipped|finished) (\S+) ?(.*)", text), done.stdout
