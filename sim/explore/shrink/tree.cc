@@ -90,4 +90,12 @@ Value with_member(Value tree, const std::string& object, const std::string& key,
   return tree;
 }
 
+void exclude_properties(Value& tree, const std::set<std::string>& names) {
+  Value list = tree.find("properties") != nullptr ? *tree.find("properties") : Value::array();
+  std::erase_if(list.items, [&](const Value& item) { return names.count(item.text) > 0; });
+  for (const std::string& name : names) list.items.push_back(Value::string("-" + name));
+  tree.erase("properties");
+  if (!list.items.empty()) tree.set("properties", std::move(list));
+}
+
 }  // namespace ordain::shrinking

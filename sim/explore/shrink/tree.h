@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,5 +44,8 @@ std::vector<Value> with_seeds(const Value& tree, uint64_t others);
 // The member of an object in the tree, erased or set; an object that is left empty goes too.
 Value without_member(Value tree, const std::string& object, const std::string& key);
 Value with_member(Value tree, const std::string& object, const std::string& key, Value value);
+
+// Makes the tree's "properties" leave these out.
+void exclude_properties(Value& tree, const std::set<std::string>& names);
 
 }  // namespace ordain::shrinking

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/explore/counterexample/late_timers.h"
+#include "sim/explore/shrink/tree.h"
 #include "sim/explore/steps/story_actions.h"
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/codec.h"
@@ -92,13 +93,6 @@ DiskConfig quiet_disk(const DiskConfig& disk, const StepList& steps) {
 void set_unless_empty(Value& tree, const char* key, Value value) {
   tree.erase(key);
   if (!value.items.empty()) tree.set(key, std::move(value));
-}
-
-void exclude_properties(Value& tree, const std::set<std::string>& names) {
-  Value list = tree.find("properties") != nullptr ? *tree.find("properties") : Value::array();
-  std::erase_if(list.items, [&](const Value& item) { return names.count(item.text) > 0; });
-  for (const std::string& name : names) list.items.push_back(Value::string("-" + name));
-  set_unless_empty(tree, "properties", std::move(list));
 }
 
 Tolerance tolerance_of(const Protocol& protocol, const ClusterPlan& plan) {
@@ -250,7 +244,7 @@ Scenario quiet_scenario(const Scenario& failing, const Recording& recording, boo
                    write_network(quiet_links(failing.network, heals), failing.nodes));
   set_unless_empty(tree, "disk", write_disk(quiet_disk(failing.disk, recording.steps)));
   set_unless_empty(tree, "clocks", write_clocks(clocks, failing.nodes));
-  exclude_properties(tree, timed_properties(failing, registry));
+  shrinking::exclude_properties(tree, timed_properties(failing, registry));
   if (!heals) {
     tree.set("liveness", Value::boolean(false));
     return read_scenario(std::move(tree), failing.source, registry);
