@@ -90,6 +90,13 @@ bool is_withheld(const PropertyEntry& property, const Scenario& scenario, const 
   });
 }
 
+bool lacks_recent_property(const Scenario& scenario, const std::string& name,
+                           const Registry& registry) {
+  const auto has_it = [&](const ScenarioGroup& group) { return is_listed(name, group.properties); };
+  return release_of_property(name, scenario, registry) >= kFirstWithheldRelease &&
+         std::none_of(scenario.groups.begin(), scenario.groups.end(), has_it);
+}
+
 void withhold_newer_properties(Scenario& scenario, const Registry& registry, EngineRules rules) {
   erase_recent_properties(scenario, registry,
                           [&](const PropertyEntry& property, const ScenarioGroup& /*group*/) {

@@ -24,7 +24,10 @@ std::vector<std::string> newer_properties(const std::string& expected,
 
 bool is_withheld(const PropertyEntry& property, const Scenario& scenario, const Registry& registry,
                  EngineRules rules);
-// Removes those properties from the scenario's groups.
+// Returns whether the scenario's groups lack a property that may be withheld.
+bool lacks_recent_property(const Scenario& scenario, const std::string& name,
+                           const Registry& registry);
+// Removes withheld properties from the scenario's groups.
 void withhold_newer_properties(Scenario& scenario, const Registry& registry, EngineRules rules);
 // Does the same for real processes. The bundled invariants of 0.13 rely on the simulator, which
 // knows each lost disk and reports the facts of every write that survives a crash.

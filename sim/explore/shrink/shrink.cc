@@ -22,6 +22,7 @@
 #include "sim/platform/run_ahead.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/faults/byzantine_text.h"
+#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/request/stated_bounds.h"
@@ -357,15 +358,24 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     out.found = "the violation of " + violation->property + " concerns the whole run";
     return out;
   }
-  if (has_bounds(failing)) {
-    Scenario plain = read_scenario(without_bounds(failing.tree), failing.source, registry);
-    plain.seed = failing.seed;
-    return shrink_drawn(plain, registry, options);
-  }
+  const auto shrink_instead = [&](Value tree) {
+    Scenario other = read_scenario(std::move(tree), failing.source, registry);
+    other.seed = failing.seed;
+    return shrink_drawn(other, registry, options);
+  };
+  if (has_bounds(failing)) return shrink_instead(without_bounds(failing.tree));
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
   const Timing timing = timing_of(spec, !found.core.empty());
   ExplicitRun start =
       explicit_run(failing, registry, wanted, found, timing == Timing::deadline || wanted.is_late);
+  // Candidates have no "expect", so a property that it withheld can end their runs first.
+  const std::string& first_violated = start.trial.violation.property;
+  if (start.trial.ending == Ending::other &&
+      lacks_recent_property(failing, first_violated, registry)) {
+    Value tree = failing.tree;
+    exclude_properties(tree, {first_violated});
+    return shrink_instead(std::move(tree));
+  }
   if (start.trial.ending != Ending::same) {
     out.found = "the run differs when it is saved as a scenario of this engine version";
     return out;
