@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The test suite's comparisons with independent references, with all of their generated inputs.
 # Those of stories and of clusters are in stories.sh and recovery.sh.
-# A part has fewer histories, and fewer seeds for the definitions of properties.
+# A part has fewer histories, and fewer seeds for the definitions of properties and for the explorer.
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 

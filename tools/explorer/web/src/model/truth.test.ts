@@ -4,6 +4,7 @@ import {render} from 'svelte/server';
 import {expect, it} from 'vitest';
 import {coreInNode, runOf, textOf} from '../core/in_node';
 import type {At, TraceEvent} from '../core/protocol';
+import {sampledSeeds} from '../core/samples';
 import Board from '../ui/board/Board.svelte';
 import {phaseAt, transactionsOf} from '../views/commit/transactions';
 import type {Fields} from './family';
@@ -16,7 +17,7 @@ import {keyName, useStoryWords} from './key_names';
 import {inSentence, sentence} from './story';
 import {statementsOf} from './truth';
 
-const kSeeds = process.env.ORDAIN_THOROUGH ? 20 : 1;
+const kSeeds = process.env.ORDAIN_THOROUGH ? sampledSeeds(20) : 1;
 const fieldsOf = ({fields}: TraceEvent) => fields as Fields;
 
 // Calls `check` at about 25 of each run's facts and faults, with all of them until that step.

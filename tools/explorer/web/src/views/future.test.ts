@@ -7,6 +7,7 @@ import {render} from 'svelte/server';
 import {describe, expect, it, vi} from 'vitest';
 import {coreInNode, textOf} from '../core/in_node';
 import {kKinds} from '../core/protocol';
+import {sampledSeeds} from '../core/samples';
 import {MessageDiagram} from '../draw/diagram/message_diagram.svelte';
 import {change} from '../model/changes';
 import {Explorer, type Picture} from '../model/explorer.svelte';
@@ -30,7 +31,7 @@ import {factsOf} from './picture/facts';
 vi.hoisted(() => vi.stubGlobal('addEventListener', () => {})); // a picture listens to the window from its import on
 
 const kThorough = !!process.env.ORDAIN_THOROUGH;
-const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? 3 : 1, kLongest = kThorough ? 12_000 : 3_000; // events
+const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? sampledSeeds(3) : 1, kLongest = kThorough ? 12_000 : 3_000; // events
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',

@@ -4,6 +4,7 @@ import {Columns} from '../../../../../report/pages/diagram/axes.js';
 import {coreInNode, runOf, textOf} from '../../core/in_node';
 import {columnsOf} from '../../core/columns';
 import type {TraceEvent} from '../../core/protocol';
+import {sampledSeeds} from '../../core/samples';
 import {clockPoints} from '../../draw/diagram/clocks';
 import {kSystems} from '../play/systems';
 import {loadRun, Run} from '../run';
@@ -11,7 +12,7 @@ import {simulate} from '../source';
 import {clocksOf, relation} from './clocks';
 import {Diagram} from './diagram';
 
-const kSeeds = process.env.ORDAIN_THOROUGH ? 10 : 2, kLines = 1500;
+const kSeeds = process.env.ORDAIN_THOROUGH ? sampledSeeds(10) : 2, kLines = 1500;
 
 interface Vertex {
   line: TraceEvent;
