@@ -340,6 +340,19 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   finish(last);
 }
 
+void set_default_budget(shrinking::Search& search, const Value& first, const Wanted& wanted,
+                        const ShrinkOptions& options) {
+  const bool has_own_budget =
+      options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
+  if (wanted.of_programs && !has_own_budget) {
+    search.limit_work(kProgramWork,
+                      kClusterReplays + (has_stalls(first) ? kReplaysForStalls : 0) +
+                          (may_have_decisive_call(search) ? kReplaysForDecisiveFault : 0));
+  } else if (!has_own_budget && options.time == kNoShrinkTimeLimit) {
+    search.share_work(kProtocolWork);
+  }
+}
+
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
@@ -389,15 +402,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   if (stage.applies() && !wanted.of_programs) of_passes.time = options.time / 2;
   shrinking::Search search(guarded_judge(failing, first, registry, wanted, timing),
                            std::move(start.tree), std::move(start.trial), of_passes, start.replays);
-  const bool has_own_budget =
-      options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
-  if (wanted.of_programs && !has_own_budget) {
-    search.limit_work(kProgramWork,
-                      kClusterReplays + (has_stalls(first) ? kReplaysForStalls : 0) +
-                          (may_have_decisive_call(search) ? kReplaysForDecisiveFault : 0));
-  } else if (!has_own_budget && options.time == kNoShrinkTimeLimit) {
-    search.share_work(kProtocolWork);
-  }
+  set_default_budget(search, first, wanted, options);
   const OriginalLoss loss{missing_update(*violation, found)};
   try {
     if (has_program_clients(failing, registry)) {
