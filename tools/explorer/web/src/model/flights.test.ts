@@ -13,3 +13,16 @@ it('calls a message lost only once it has been dropped, and then shows it for a 
     expect(lostAt(time_ns + 1)).toContain(pair);
   }
 });
+
+it('calls the original lost if it is dropped before its duplicate arrives', async () => {
+  const run = await runOf('three_phase_commit/swarm'), {flights} = run;
+  const events = await run.source.events(0, run.opened.events - 1, ['duplicate', 'drop', 'deliver']);
+  const rescued = events.filter(({kind}) => kind === 'duplicate')
+    .map(copy => ({copy, ends: events.filter(({kind, pair}) => kind !== 'duplicate' && pair === copy.pair)}))
+    .filter(({ends}) => ends.map(({kind}) => kind).join() === 'drop,deliver');
+  expect(rescued.length).toBeGreaterThan(0);
+  for (const {copy, ends} of rescued) {
+    expect([copy.pair!, copy.event].map(message => [flights.isLost(message), flights.endOf(message)]))
+      .toEqual([[true, ends[0].time_ns], [false, ends[1].time_ns]]);
+  }
+});

@@ -63,7 +63,7 @@ export function flyingAt(run: Run, {time, step}: {time: number; step: number}, k
 export class Flights {
   readonly delay: number; // a usual one between servers, in ns
   private readonly under: number[][] = []; // messages of earlier blocks under way in each block
-  private copies?: Map<number, number>; // the event that ends each duplicate's flight
+  private copies?: Map<number, number>; // the event that ends the flight of each duplicate and its original
   private deviations?: Map<number, number[]>; // by message
 
   constructor(private readonly columns: Columns, private readonly nodes: Node[], readonly end: number, private readonly growth?: Growth) {
@@ -89,19 +89,23 @@ export class Flights {
     const {node, peer} = this.columns;
     return this.nodes[node[event]]?.role === 'server' && this.nodes[peer[event]]?.role === 'server';
   }
-  // The event of a message's arrival or loss, or kNever. The trace pairs a duplicate and its end with the original.
+  // The event of a message's arrival or loss, or kNever.
   private fateOf(event: number): number {
-    const {kind, pair} = this.columns;
-    if (kind[event] !== kCopy) return pair[event];
-    if (!this.copies) {
-      const waiting = new Map<number, number[]>();
-      this.copies = new Map();
-      pair.forEach((send, i) => {
-        if (kind[i] === kCopy) waiting.set(send, [...waiting.get(send) ?? [], i]);
-        else if (endsFlight(kind[i]) && pair[send] !== i && waiting.get(send)?.length) this.copies!.set(waiting.get(send)!.shift()!, i);
-      });
-    }
-    return this.copies.get(event) ?? kNever;
+    this.copies ??= this.endsOfCopies();
+    return this.copies.get(event) ?? this.columns.pair[event];
+  }
+  // The trace pairs all ends of a duplicated message with the original. Here the original gets the first of them.
+  private endsOfCopies(): Map<number, number> {
+    const {kind, pair} = this.columns, inFlight = new Map<number, number[]>();
+    for (let i = kind.indexOf(kCopy); i >= 0; i = kind.indexOf(kCopy, i + 1))
+      if (pair[i] !== kNever) inFlight.set(pair[i], [...inFlight.get(pair[i]) ?? [pair[i]], i]);
+    const ends = new Map([...inFlight.values()].flat().map(message => [message, kNever]));
+    if (!ends.size) return ends;
+    pair.forEach((send, i) => {
+      const message = endsFlight(kind[i]) ? inFlight.get(send)?.shift() : undefined;
+      if (message !== undefined) ends.set(message, i);
+    });
+    return ends;
   }
   // Returns the Byzantine events that are paired with the message, or that directly precede it.
   deviationsNear(message: number): number[] {
