@@ -118,7 +118,8 @@ describe.each(kRuns)('%s', name => {
       const cut = await open(textOf(name), seed, event + 1), step = cut.run.columns.step[event];
       expect(cut.run.opened.events).toBeLessThanOrEqual(whole.run.stepEvent[Math.min(step + 3, whole.run.lastStep + 1)] + 1);
       // The cut itself is no event, and must not change for how long a lost message is drawn.
-      Object.assign(cut.run, {story: cut.run.story.filter(({kind}) => kind !== 'verdict')});
+      const verdict = whole.run.story.filter(({kind}) => kind === 'verdict' && step === whole.run.lastStep);
+      Object.assign(cut.run, {story: [...cut.run.story.filter(({kind}) => kind !== 'verdict'), ...verdict]});
       Object.assign(cut.run.flights, {delay: whole.run.flights.delay});
       const crash = facts.findLast(fact => fact.kind === 'crash' && fact.event <= event)?.time_ns;
       const views = await viewsAt(whole, step, crash);
