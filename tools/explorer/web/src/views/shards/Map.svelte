@@ -18,6 +18,8 @@
   const shards = $derived(shardsIn(focus.run!));
   const each = $derived(Math.ceil(shards.keys.length / kMostRows)); // keys in a row
   const rows = $derived(shards.keys.flatMap((_, key) => (key % each ? [] : [`k${key}`])));
+  const hasServed = (name: string) => shards.keys.flat().some(({owner, start}) => owner === name && start <= focus.time);
+  const owners = $derived(explorer.hidden ? shards.owners.filter(hasServed) : shards.owners);
   const rowOf = (key: number) => `k${key - (key % each)}`;
 
   function draw(pen: Pen, scene: Scene, at: Layout) {
@@ -58,7 +60,7 @@
   {names}
 />
 <p>
-  {#each shards.owners as owner (owner)}<span><i style:background={toneVar(toneOf(owner))}></i>{owner}</span>{/each}
+  {#each owners as owner (owner)}<span><i style:background={toneVar(toneOf(owner))}></i>{owner}</span>{/each}
   <span><i class="move"></i>migrating</span><span><i class="write"></i>write</span>
 </p>
 
