@@ -113,7 +113,7 @@ describe.each(kRuns)('%s', name => {
     const {kind, pair, step: stepOf} = whole.run.columns;
     const drop = kind.findIndex((one, at) => kKinds[one] === 'drop' && stepOf[pair[at]] < stepOf[at] - 1);
     const doomed = drop < 0 ? [] : [{event: pair[drop]}];
-    const pictures = new Set<string>();
+    const pictures = new Set<string>(), history = await whole.run.source.history();
     for (const {event} of [...faults, ...spread, ...doomed]) {
       const cut = await open(textOf(name), seed, event + 1), step = cut.run.columns.step[event];
       expect(cut.run.opened.events).toBeLessThanOrEqual(whole.run.stepEvent[Math.min(step + 3, whole.run.lastStep + 1)] + 1);
@@ -121,6 +121,11 @@ describe.each(kRuns)('%s', name => {
       const verdict = whole.run.story.filter(({kind}) => kind === 'verdict' && step === whole.run.lastStep);
       Object.assign(cut.run, {story: [...cut.run.story.filter(({kind}) => kind !== 'verdict'), ...verdict]});
       Object.assign(cut.run.flights, {delay: whole.run.flights.delay});
+      // Only the whole history is checked. If that has no verdict, the page claims none for its beginning.
+      if (history?.verdict === 'unknown' || history?.verdict === 'not_judged') {
+        const own = await cut.run.source.history();
+        Object.assign(cut.run.source, {history: async () => own && {...own, verdict: history.verdict, reason: history.reason}});
+      }
       const crash = facts.findLast(fact => fact.kind === 'crash' && fact.event <= event)?.time_ns;
       const views = await viewsAt(whole, step, crash);
       const expected = await viewsAt(cut, step, crash);
