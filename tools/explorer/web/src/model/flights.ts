@@ -90,7 +90,7 @@ export class Flights {
     return this.nodes[node[event]]?.role === 'server' && this.nodes[peer[event]]?.role === 'server';
   }
   // The event of a message's arrival or loss, or kNever.
-  private fateOf(event: number): number {
+  fateOf(event: number): number {
     this.copies ??= this.endsOfCopies();
     return this.copies.get(event) ?? this.columns.pair[event];
   }

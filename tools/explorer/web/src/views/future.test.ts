@@ -117,8 +117,9 @@ describe.each(kRuns)('%s', name => {
     for (const {event} of [...faults, ...spread, ...doomed]) {
       const cut = await open(textOf(name), seed, event + 1), step = cut.run.columns.step[event];
       expect(cut.run.opened.events).toBeLessThanOrEqual(whole.run.stepEvent[Math.min(step + 3, whole.run.lastStep + 1)] + 1);
-      // The cut itself is no event, and must not change for how long a lost message is drawn.
+      // Only the last step of the whole run shows a verdict.
       const verdict = whole.run.story.filter(({kind}) => kind === 'verdict' && step === whole.run.lastStep);
+      // The cut itself is no event, and must not change for how long a lost message is drawn.
       Object.assign(cut.run, {story: [...cut.run.story.filter(({kind}) => kind !== 'verdict'), ...verdict]});
       Object.assign(cut.run.flights, {delay: whole.run.flights.delay});
       // Only the whole history is checked. If that has no verdict, the page claims none for its beginning.

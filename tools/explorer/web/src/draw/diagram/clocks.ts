@@ -10,7 +10,7 @@ const kReach = 400; // events on each side
 
 // Returns the points around an event of the trace.
 export function clockPoints(diagram: Diagram, around: number, selected?: LogicalEvent): Point[] {
-  const {events} = diagram.clocks, {columns: {time, peer, pair, kind, step, what}, opened: {words}} = diagram.run;
+  const {events} = diagram.clocks, {columns: {time, peer, pair, kind, step, what}, flights, opened: {words}} = diagram.run;
   const middle = countWhile(events, ({number}) => number < around), arrows = new Map<number, Arrow>();
   return events.slice(Math.max(0, middle - kReach), middle + kReach).filter(event => diagram.shows(event)).map(event => {
     const point = pointAt({event: event.number, time: time[event.number]}, diagram.rows.indexOf(event.node));
@@ -19,7 +19,7 @@ export function clockPoints(diagram: Diagram, around: number, selected?: Logical
     if (event.kind === 'crash') point.mark = 'crash';
     if (event.kind !== 'send' && event.kind !== 'receive') point.text = event.kind;
     for (const message of event.messages ?? []) {
-      const arrow = send(point, message, words[what[message]] ?? '', diagram.rows.indexOf(peer[message])), end = pair[message];
+      const arrow = send(point, message, words[what[message]] ?? '', diagram.rows.indexOf(peer[message])), end = flights.fateOf(message);
       if (end !== kNever && kKinds[kind[end]] === 'drop' && step[end] <= diagram.lastStep) arrow.lost = {event: end, time: time[end]};
       arrows.set(message, arrow);
     }

@@ -35,8 +35,8 @@ class StepReader {
   read(event: number): void {
     const {columns, opened: {words}} = this.run, kind = kKinds[columns.kind[event]], node = columns.node[event];
     const word = words[columns.what[event]] ?? '', copies = this.arrows.get(columns.pair[event]);
-    // The trace pairs a duplicate's end with the original.
-    const ending = () => copies?.find((arrow, i) => (columns.pair[arrow.event] === event ? i === 0 : i > 0 && !arrow.to && !arrow.lost));
+    // The trace pairs a duplicate's end with the original, which gets the first end.
+    const ending = () => copies?.find(arrow => !arrow.to && !arrow.lost);
     if (kind === 'send') {
       this.arrows.set(event, [send(this.pointOf(event), event, word, this.rows[columns.peer[event]] ?? -1)]);
     } else if (kind === 'duplicate') {
