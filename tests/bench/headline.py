@@ -128,7 +128,7 @@ def command():
         return f"{seconds(cpu)}, and {seconds(elapsed)} elapsed"
 
     with work.flaky_test() as program:
-        return (f"Run [the flaky Go test](../examples/flaky), in a campaign of {runs} with one job",
+        return (f"One of {runs} runs of [the flaky Go test](../examples/flaky), with one job",
                 text(simulated_cost, program), f"natively {text(native_cost, program)}")
 
 
