@@ -219,8 +219,8 @@ std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
   if (scenario.tree.find("fault_semantics") != nullptr || scenario.repro() != nullptr) return "";
   return labelled(palette, "hint",
                   "A scenario for an earlier release may need that release's rules: add the key "
-                  R"("fault_semantics" with "0.12" for Ordain 0.12, "0.11" for Ordain 0.11, )"
-                  R"("0.10" for Ordain 0.10, "0.8" for Ordain 0.9, )"
+                  R"("fault_semantics" with "0.13" for Ordain 0.13, "0.12" for Ordain 0.12, )"
+                  R"("0.11" for Ordain 0.11, "0.10" for Ordain 0.10, "0.8" for Ordain 0.9, )"
                   R"("0.4" for Ordain 0.4 to 0.8, or "0.3" for older ones.)");
 }
 
