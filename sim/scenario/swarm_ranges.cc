@@ -19,9 +19,9 @@ namespace {
 
 constexpr const char* kPlace = "/swarm/config";
 constexpr uint32_t kFirstRange = 1000;  // ranges are named after the kinds of fault
-constexpr uint64_t kAttempts = 20;
+constexpr uint64_t kDrawAttempts = 20;
 constexpr uint64_t kArmingAttempts = 500;  // if only a draw can trigger the mutants
-constexpr size_t kMostRanges = 100;
+constexpr size_t kMostSwarmRanges = 100;
 constexpr size_t kMostValues = 50;  // of one `any`: each is tried when the file is read
 constexpr int64_t kRatioSteps = 10'000;
 
@@ -198,7 +198,7 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
 std::variant<Scenario, Problem> draw_with(const Scenario& scenario, const DrawnReader& reader,
                                           const Value& ranges, size_t place, const Value& value) {
   Problem first;
-  for (uint64_t attempt = 0; attempt <= kAttempts; ++attempt) {
+  for (uint64_t attempt = 0; attempt <= kDrawAttempts; ++attempt) {
     std::vector<std::string> settings;
     if (attempt > 0) {
       settings = draw_settings(scenario, ranges, Choices(0), attempt).settings;
@@ -268,17 +268,18 @@ Choices range_choices(const Scenario& scenario, uint64_t seed) {
 
 std::optional<Scenario> first_valid_draw(const Scenario& scenario, const Registry& registry,
                                          const Choices& choices) {
-  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts)) return out;
+  if (auto out = valid_draw(scenario, registry, choices, 0, kDrawAttempts)) return out;
   try {
     Scenario out = read_scenario(without_ranges(scenario), scenario.source, registry);
     require_armed_story(out, registry);
     return out;
   } catch (const InputError&) {  // a mutant needs a setting that only a draw provides
-    if (auto out = valid_draw(scenario, registry, choices, kAttempts, kArmingAttempts)) return out;
+    if (auto out = valid_draw(scenario, registry, choices, kDrawAttempts, kArmingAttempts))
+      return out;
     if (auto out = spare_draw(scenario, registry)) return out;
     if (!scenario.story) throw;
   }
-  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts, false)) return out;
+  if (auto out = valid_draw(scenario, registry, choices, 0, kDrawAttempts, false)) return out;
   return read_scenario(without_ranges(scenario), scenario.source, registry);
 }
 
@@ -342,7 +343,7 @@ void require_armed_sample(const Scenario& scenario, const Registry& registry,
 std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& registry) {
   if (!has_ranges(scenario.tree)) return {};
   const Value& ranges = *scenario.tree.at_pointer(kPlace);
-  if (ranges.items.size() > kMostRanges || recursive_range(ranges)) return {};
+  if (ranges.items.size() > kMostSwarmRanges || recursive_range(ranges)) return {};
   const Scenario correct = with_correct_tree(scenario);
   const DrawnReader reader(correct, registry);
   std::vector<Scenario> out;
@@ -354,7 +355,7 @@ std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& re
       if (auto* valid = std::get_if<Scenario>(&drawn)) out.push_back(std::move(*valid));
     }
   }
-  for (uint64_t attempt = 0; ranges.items.size() > 1 && attempt < 2 * kAttempts; ++attempt) {
+  for (uint64_t attempt = 0; ranges.items.size() > 1 && attempt < 2 * kDrawAttempts; ++attempt) {
     try {
       out.push_back(reader.read(draw_settings(scenario, ranges, Choices(1), attempt).settings));
     } catch (const InputError&) {  // no run has this combination
@@ -367,8 +368,8 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
   if (!has_ranges(scenario.tree)) return;
   const Value* ranges = scenario.tree.at_pointer(kPlace);
   const At at{*ranges, nullptr, kPlace};
-  if (ranges->items.size() > kMostRanges) {
-    return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostRanges));
+  if (ranges->items.size() > kMostSwarmRanges) {
+    return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostSwarmRanges));
   }
   if (const std::optional<size_t> place = recursive_range(*ranges)) {
     return reading.problem(at.key(*place), "a range must not set the swarm's own ranges",

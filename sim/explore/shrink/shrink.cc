@@ -170,7 +170,7 @@ std::optional<StepStage::Result> shrink_story(const Scenario& failing, const Wan
                                               ShrinkOutcome& out) {
   constexpr uint64_t kShortResult = 12;
   const Value whole = search.best();
-  const auto count_steps = [&](const Value& tree, const Trial& trial) {
+  const auto count_steps = [&](const Value& tree, const shrinking::Trial& trial) {
     return stage.count_steps(tree, trial);
   };
   const bool is_workload = failing.story->is_workload && !has_continuation(failing.tree);
@@ -279,7 +279,7 @@ void minimise_cluster(const Scenario& failing, const Registry& registry, const W
         guarded_judge(failing, search.best(), registry, brief->wanted, timing), brief->trial);
     run_all_passes(brief->wanted, part);
     const Judge judge = judge_of(registry, wanted);
-    const Trial full = judge.try_out(part.best(), UINT64_MAX);
+    const shrinking::Trial full = judge.try_out(part.best(), UINT64_MAX);
     is_confirmed = full.ending == Ending::same;
     if (is_confirmed) {
       search.restart(judge, part.best(), full);
