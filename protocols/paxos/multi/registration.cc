@@ -19,8 +19,8 @@
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 #include "sim/scenario/quorum_check.h"
-#include "sim/scenario/story/story_reader.h"
 #include "sim/scenario/work_checks.h"
+#include "sim/story/story.h"
 
 namespace ordain::multi_paxos {
 namespace {
