@@ -36,6 +36,7 @@ ordain_family(sharding   protocols_commit)
 ordain_family(mapreduce  protocols_kv)
 ordain_family(rdd        protocols_mapreduce)
 ordain_layer(tools_authoring tools/library/authoring.cc protocols_kv)  # <ordain/protocol.h>, kv.h
+set(tools_authoring_headers protocol)
 ordain_family(pbft       tools_authoring)
 ordain_registry(protocols_simulator ${ordain_families})
 
@@ -63,6 +64,18 @@ ordain_layer(tools_grader    tools/programs/grader    tools_clusters tools_new)
 ordain_layer(tools_live      tools/live               tools_api)
 ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
 ordain_layer(cli_whole tools/cli/whole tools_cli tools_grader tools_live tools_explorer_server)
+
+# Clang compiles each of these groups of layers as one unit, unless there are many cores.
+ordain_unit(event_loop sim_base sim_core sim_net sim_disk sim_clock sim_machine sim_fault sim_world
+                       sim_story sim_run protocols_kv protocols_raft)
+ordain_unit(search     sim_platform sim_check sim_scenario sim_explore)
+ordain_unit(protocols  protocols_ping protocols_paxos protocols_replicated protocols_commit
+                       protocols_sharding protocols_mapreduce protocols_rdd tools_authoring
+                       protocols_pbft)
+ordain_unit(tools      tools_process tools_files tools_api tools_report tools_explorer tools_new tools_cli)
+ordain_unit(nodes      sim_program protocols_maelstrom protocols_cluster protocols_adapter)
+ordain_unit(programs   tools_runner tools_programs tools_clusters tools_grader tools_live
+                       tools_explorer_server)
 
 include(tools/cmake/optimisation.cmake)
 if(ORDAIN_WASM)

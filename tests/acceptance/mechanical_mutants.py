@@ -75,7 +75,7 @@ def link(build, library, objects, program):
     commands = subprocess.check_output(["ninja", "-t", "commands", "-s", "ordain"], cwd=build,
                                        text=True)
     words = shlex.split(next(part for part in commands.split("&&") if " -o " in part))
-    # The command has the library's archive, and may also have its objects; see ordain_link_first.
+    # The command has the library's archive, and may also have its objects; see ordain_linked_first.
     replaced = re.compile(rf"lib{library}\.a$|.*/{library}\.dir/|-Wl,--dependency-file")
     words = [word for word in words if not replaced.match(word)]
     at = words.index("-o")

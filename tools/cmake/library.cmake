@@ -20,9 +20,8 @@ if(NOT ORDAIN_WHOLE)
   target_compile_definitions(ordain_library INTERFACE ORDAIN_NOT_WHOLE)
 endif()
 
-ordain_layers_below(objects library_support ${ordain_cli} protocols)
-list(TRANSFORM objects REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
-add_library(ordain_archive STATIC EXCLUDE_FROM_ALL ${objects})
+set(ordain_top_layers library_support ${ordain_cli} protocols)
+add_library(ordain_archive STATIC EXCLUDE_FROM_ALL)  # ordain_finish_layers adds their objects
 set_target_properties(ordain_archive PROPERTIES OUTPUT_NAME ordain EXPORT_NAME ordain LINKER_LANGUAGE CXX)
 target_compile_features(ordain_archive INTERFACE cxx_std_20)
 target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads ${CMAKE_DL_LIBS})

@@ -1,13 +1,9 @@
 # Which layers are worth the time that optimising them takes.
 set(event_loop sim_core sim_net sim_disk sim_world protocols_kv protocols_raft)
 
-# Of the copies of a template or an inline function, the linker keeps the first. As options, these
-# layers' objects precede the less optimised ones.
-function(ordain_link_first)
-  foreach(layer ${ARGN})
-    target_link_options(${layer} INTERFACE "$<FILTER:$<TARGET_OBJECTS:${layer}>,EXCLUDE,ch$>")
-  endforeach()
-endfunction()
+# Of the copies of a template or an inline function, the linker keeps the first. These layers'
+# objects become link options, which precede the less optimised libraries.
+set(ordain_linked_first "")
 
 if(ordain_release)
   ordain_layer_part(sim_export sim_run sim/run/export)
@@ -20,7 +16,7 @@ if(ordain_release)
   # These work once for a command or for a run of programs. -Og compiles a quarter faster than -O1.
   ordain_own_options(-Og tools_files tools_report tools_new tools_cli cli_simulator tools_programs
     tools_clusters tools_grader tools_explorer_server cli_whole)
-  ordain_link_first(sim_base sim_fault sim_run ${event_loop})
+  set(ordain_linked_first sim_base sim_fault sim_run ${event_loop})
   # GCC stops inlining when a unit has grown by 40 %, which a large one has before its hot loops.
   if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     ordain_own_options(--param=inline-unit-growth=300 ${event_loop})
@@ -30,7 +26,7 @@ elseif(CMAKE_BUILD_TYPE MATCHES "^(Quick|First)$")
   if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
     set(optimised ${event_loop} sim_clock sim_machine sim_fault sim_story sim_run)
     ordain_own_options(-O1 ${optimised})
-    ordain_link_first(sim_base ${optimised})
+    set(ordain_linked_first sim_base ${optimised})
     set(templates ${CMAKE_CURRENT_LIST_DIR}/optimised_templates.cc)
     target_sources(sim_base PRIVATE ${templates})
     set_property(SOURCE ${templates} PROPERTY SKIP_UNITY_BUILD_INCLUSION ON)

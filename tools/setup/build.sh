@@ -60,6 +60,22 @@ configure() {
   touch "$build/configured"
 }
 
+# Adds the source files that differ from HEAD to edited.txt. CMake compiles each of those alone, and
+# they stay there, since a file that returned would make its unit compile again. The optimised
+# builds keep their units, because their speed depends on them.
+list_edited_files() {
+  [[ ! $preset =~ ^(release|first-fuzz|package) && -e $root/.git ]] || return 0
+  local list=$build/edited.txt edited all
+  local most=32 # so many single files cost about as much as a merged unit when a header changes
+  edited=$(git -C "$root" --no-optional-locks status --porcelain --no-renames --untracked-files=all \
+    -- '*.cc' 2>/dev/null | sed -n 's/^[^D][^D] //p' | sort) || return 0
+  [ -n "$edited" ] && (($(wc -l <<<"$edited") <= most)) || return 0
+  touch -a "$list"
+  all=$(sort -u "$list" - <<<"$edited")
+  (($(wc -l <<<"$all") <= most)) || all=$edited
+  [ "$all" = "$(<"$list")" ] || echo "$all" >"$list"
+}
+
 # announce TARGET...: says what a long build compiles, and roughly how long that takes.
 announce() {
   local units what=Ordain seconds=10 jobs # a unit's mean CPU time
@@ -89,6 +105,7 @@ build() {
   local log=$build/build.log
   exec 9>"$build/lock"
   if command -v flock >/dev/null; then flock 9; fi
+  list_edited_files
   configure "$@"
   [[ -e $build/ordain || $* =~ ^(ordain_simulator|ordain_core|build.ninja)$ ]] || want_libdw
   announce "$@"

@@ -18,5 +18,6 @@ ordain_own_options(-Oz sim_check sim_scenario sim_explore tools_api tools_explor
 
 ordain_sources_of(tools/wasm sources)
 add_executable(ordain_core ${sources})
-target_link_libraries(ordain_core PRIVATE tools_explorer protocols_simulator)
+set(ordain_top_layers tools_explorer protocols_simulator)
+target_link_libraries(ordain_core PRIVATE ${ordain_top_layers})
 set_target_properties(ordain_core PROPERTIES UNITY_BUILD OFF)
