@@ -4,9 +4,7 @@
 #   *_slow_test.cc  -> tests_slow, what is too slow for a build without optimisation.
 # Each executable's name without tests_ is the label of its tests: ctest -L unit_net, ctest -LE slow.
 find_package(GTest REQUIRED)
-if(ordain_release)
-  add_compile_options(${ordain_quick})
-endif()
+include(compiling.cmake)
 set(together ${CMAKE_UNITY_BUILD})
 set(CMAKE_UNITY_BUILD OFF)  # done here, as test files call their helpers alike
 include(GoogleTest)
@@ -15,18 +13,18 @@ include(GoogleTest)
 set(outside support/paths.cc support/process.cc)  # what lies outside a test's binary: needs no part of Ordain
 add_library(tests_outside STATIC ${outside})
 target_link_libraries(tests_outside PUBLIC GTest::gtest)
-target_precompile_headers(tests_outside PRIVATE ${ordain_engine_headers} <gtest/gtest.h>)
+ordain_test_code(tests_outside)
 
 file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cc)
 list(FILTER support EXCLUDE REGEX "/(paths|process|scenarios)\\.cc$")
 add_library(tests_support STATIC ${support})
 set_target_properties(tests_support PROPERTIES UNITY_BUILD "${together}")
 target_link_libraries(tests_support PUBLIC sim_scenario tests_outside)
-target_precompile_headers(tests_support REUSE_FROM tests_outside)
+ordain_test_code(tests_support)
 
 add_library(tests_scenarios STATIC support/scenarios.cc)
 target_link_libraries(tests_scenarios PUBLIC protocols tests_support)
-target_precompile_headers(tests_scenarios REUSE_FROM tests_outside)
+ordain_test_code(tests_scenarios)
 set_source_files_properties(support/paths.cc PROPERTIES COMPILE_DEFINITIONS
   "ORDAIN_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";ORDAIN_BINARY_DIR=\"${PROJECT_BINARY_DIR}\"")
 
@@ -35,38 +33,6 @@ if(NOT ORDAIN_TESTS)
 endif()
 include(areas.cmake)
 
-# Where many files are compiled at once, the tests are, too: `out` are files that hold 24 tests each.
-# There each test's file has a namespace within its own, so that helpers called alike stay apart.
-function(ordain_together name out)
-  set(tests ${ARGN})
-  list(FILTER tests INCLUDE REGEX "_test\\.cc$")
-  set(helpers ${ARGN})
-  list(FILTER helpers EXCLUDE REGEX "_test\\.cc$")
-  set(files "")
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tests})
-  set(number 0)
-  foreach(test ${tests})
-    math(EXPR batch "${number} / 24")
-    set(file ${CMAKE_CURRENT_BINARY_DIR}/together/${name}_${batch}.cc)
-    if(NOT file IN_LIST files)
-      list(APPEND files ${file})
-      file(WRITE ${file}.new "")
-    endif()
-    file(READ ${test} text)
-    string(REGEX REPLACE "\n(namespace ordain[a-z0-9_:]*) {\n" "\n\\1 { namespace file_${number} {\n" text "${text}")
-    string(REPLACE "\n}  // namespace ordain" "\n}}  // namespace ordain" text "${text}")
-    file(APPEND ${file}.new "#line 1 \"${test}\"\n${text}")
-    math(EXPR number "${number} + 1")
-  endforeach()
-  foreach(helper ${helpers})  # last, so that no test sees their private names
-    file(APPEND ${file}.new "#include \"${helper}\"\n")
-  endforeach()
-  foreach(file ${files})
-    configure_file(${file}.new ${file} COPYONLY)  # leaves what has not changed alone
-  endforeach()
-  set(${out} ${files} PARENT_SCOPE)
-endfunction()
-
 function(ordain_discover name)
   target_link_libraries(tests_${name} PRIVATE GTest::gtest_main)
   # guide_test.cc must not change (tests/compat). guide/document_test.cc replaces one of its tests.
@@ -74,7 +40,7 @@ function(ordain_discover name)
     tests_${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES TEST_FILTER -Guide.QuotesWhatRuns
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     PROPERTIES LABELS ${name} TIMEOUT 600)
-  target_precompile_headers(tests_${name} REUSE_FROM tests_outside)
+  ordain_test_code(tests_${name})
   ordain_area(${name} tests_${name})
 endfunction()
 
@@ -225,7 +191,7 @@ target_compile_definitions(visits PRIVATE ORDAIN_DATA_FOLDER="${PROJECT_SOURCE_D
 foreach(target visits_protocol visits visits_test visits_in_process_test visits_programs_test)
   if(TARGET ${target})
     target_link_libraries(${target} PRIVATE GTest::gtest)
-    target_precompile_headers(${target} REUSE_FROM tests_outside)
+    ordain_test_code(${target})
   endif()
 endforeach()
 ordain_area(compat ordain tests/compat/all)

@@ -3,15 +3,40 @@
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
+# objects_in FOLDER PATTERN: prints that build's object files whose paths match.
+objects_in() { ninja -C "$1" -t targets all | cut -d: -f1 | grep '\.o$' | grep -E "$2" | sort; }
+
 headers_alone() {
   local objects
-  mapfile -t objects < <(ninja -C "build/$ORDAIN_PRESET" -t targets all |
-    grep -o '^[^:]*/headers_alone\.dir/[^:]*\.o' | sort | share_of_lines)
+  mapfile -t objects < <(objects_in "build/$ORDAIN_PRESET" '/headers_alone\.dir/' | share_of_lines)
   [ ${#objects[@]} -gt 0 ] && ./dev build "${objects[@]}" && echo "${#objects[@]} headers"
+}
+
+# compile FOLDER: builds the object files on standard input.
+compile() {
+  local objects
+  mapfile -t objects
+  [ ${#objects[@]} -gt 0 ] && ninja -C "$1" -j "$(tools/setup/jobs)" --quiet "${objects[@]}" &&
+    echo "${#objects[@]} units"
+}
+
+# An edited file leaves its unit, so it must not rely on the other files of that unit.
+sources_alone() {
+  cmake --preset quick -B "$work/alone" -DCMAKE_UNITY_BUILD=OFF --log-level=WARNING >/dev/null &&
+    objects_in "$work/alone" '^(tests/)?CMakeFiles/' | share_of_lines | compile "$work/alone"
+}
+
+# CI compiles the tests with Clang. All of them are tried, since few units have many files each.
+tests_with_gcc() {
+  cmake --preset release -B "$work/gcc" --log-level=WARNING >/dev/null &&
+    objects_in "$work/gcc" '^tests/.*(tests_|visits|fuzz_|_unoptimised|_mutants)[^/]*\.dir/' |
+    compile "$work/gcc"
 }
 
 line "lint with Clang's static analyzer" ./dev lint --deep --part "$part"
 line 'each header compiles alone' headers_alone
+line 'each source file compiles alone' sources_alone
+line 'GCC compiles the tests' tests_with_gcc
 
 # compiles_with COMPILER: builds the whole program, which must give the README's digest.
 compiles_with() {

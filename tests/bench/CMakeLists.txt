@@ -19,7 +19,7 @@ foreach(target ordain_bench_unoptimised ordain_mutants)  # ordain_mutants counts
   if(ordain_release)
     target_compile_options(${target} PRIVATE ${ordain_quick})
   endif()
-  target_precompile_headers(${target} REUSE_FROM tests_outside)
+  ordain_test_code(${target})
 endforeach()
 foreach(target ordain_bench ordain_bench_unoptimised ordain_mutants)
   target_link_libraries(${target} PRIVATE ordain_lib tests_scenarios benchmark::benchmark)

@@ -2,6 +2,7 @@
 option(ORDAIN_WHOLE "`ordain` and the library have programs, labs and sockets; OFF: only the simulator" ON)
 set(ORDAIN_PROTOCOLS default CACHE STRING "protocol families to link, such as raft;paxos, or none")
 option(ORDAIN_TESTS "build the tests" ${PROJECT_IS_TOP_LEVEL})
+option(ORDAIN_TESTS_CLANG "in a build with GCC, compile the tests with Clang, which is faster" OFF)
 option(ORDAIN_BENCH "build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(ORDAIN_INSTALL "install the program, and the library for other projects" ${PROJECT_IS_TOP_LEVEL})
 option(ORDAIN_FUZZ "build the fuzz targets with libFuzzer, instead of a driver that replays their corpus" OFF)
