@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The set-up scripts, against a fake apt and fake cgroup files."""
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -97,14 +98,14 @@ class Packages(unittest.TestCase):
 
 
 class Jobs(unittest.TestCase):
-    def jobs(self, files, **environment):
+    def jobs(self, files, *options, **environment):
         with tempfile.TemporaryDirectory() as folder:
             for name, text in {"bin/nproc": "#!/bin/sh\necho 16", **files}.items():
                 Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
                 Path(folder, name).write_text(text + "\n")
             Path(folder, "bin/nproc").chmod(0o755)
             environment["PATH"] = f"{folder}/bin:{os.environ['PATH']}"
-            return int(subprocess.check_output([SETUP / "jobs", folder], env=environment))
+            return int(subprocess.check_output([SETUP / "jobs", *options, folder], env=environment))
 
     def test_takes_the_least_of_cores_quota_and_memory(self):
         two = {"proc/self/cgroup": "0::/a/b", "sys/fs/cgroup/a/b/cpu.max": "max 100000",
@@ -124,6 +125,15 @@ class Jobs(unittest.TestCase):
 
     def test_honours_the_cmake_variable(self):
         self.assertEqual(self.jobs({}, CMAKE_BUILD_PARALLEL_LEVEL="40"), 40)
+
+    def test_units_are_merged_only_if_each_job_gets_one_that_fits(self):
+        for cores, gigabytes, chosen, expected in (
+                (2, 24, "", 4), (4, 24, "", 4), (5, 24, "", 0), (2, 5, "", 2), (2, 4, "", 0),
+                (1, 4, "", 1), (1, 2, "", 0), (16, 24, "2", 4), (2, 24, "8", 0), (2, 4, "2", 0)):
+            files = {"bin/nproc": f"#!/bin/sh\necho {cores}",
+                     "proc/meminfo": f"MemAvailable: {gigabytes << 20} kB"}
+            self.assertEqual(self.jobs(files, "--merged", CMAKE_BUILD_PARALLEL_LEVEL=chosen),
+                             expected, (cores, gigabytes, chosen))
 
 
 class Builds(unittest.TestCase):
@@ -263,6 +273,48 @@ class Builds(unittest.TestCase):
         self.assertEqual(self.dev("test areas"), [])
         self.assertEqual(self.output, "cli consumer net simulator\n")
 
+    def git(self, *words):
+        subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@example.invalid",
+                        "-c", "commit.gpgsign=false", *words], cwd=self.root, check=True,
+                       env={"PATH": os.environ["PATH"]}, capture_output=True)
+
+    def edit(self, *names, preset="quick"):
+        """Changes these files, builds, and returns the files that then compile alone."""
+        for name in names:
+            with open(self.root / name, "a") as file:
+                file.write("// edited\n")
+        self.dev("run raft", ORDAIN_PRESET=preset)
+        listed = self.root / "build" / preset / "edited.txt"
+        return listed.read_text().splitlines() if listed.exists() else []
+
+    def commit(self):
+        self.git("add", "--all", "--", "*.cc")
+        self.git("commit", "--message=test")
+
+    def test_an_edited_file_leaves_its_unit_and_stays_out(self):
+        self.assertEqual(self.edit("a.cc", "b.cc", "c.cc"), [])  # there is no repository
+        self.git("init")
+        self.commit()
+        self.assertEqual(self.edit("a.h"), [])
+        self.assertEqual(self.edit("b.cc", preset="release"), [])
+        (self.root / "c.cc").unlink()
+        self.assertEqual(self.edit("new.cc"), ["b.cc", "new.cc"])
+        self.commit()
+        self.assertEqual(self.edit("a.cc"), ["a.cc", "b.cc", "new.cc"])
+        listed = self.root / "build/quick/edited.txt"
+        os.utime(listed, (1, 1))
+        self.edit("b.cc")
+        self.assertEqual(listed.stat().st_mtime, 1)  # or CMake would configure again
+
+    def test_few_files_compile_alone(self):
+        self.git("init")
+        many = [f"{number:02}.cc" for number in range(33)]
+        self.assertEqual(self.edit(*many), [])
+        self.commit()
+        self.assertEqual(self.edit(*many[:32]), many[:32])
+        self.commit()
+        self.assertEqual(self.edit(many[32]), many[32:])
+
     def test_a_test_of_a_program_runs_ordain(self):
         for command in ("test -w echo --bin node", "test --bin=node", "test --cluster c.json"):
             self.assertEqual(self.dev(command)[-1], "quick/ordain test")
@@ -272,7 +324,7 @@ class Builds(unittest.TestCase):
 class Ci(unittest.TestCase):
     """Runs .ci/run with sections that do nothing but fail if their name has a given word."""
 
-    def run_ci(self, failing="no section", minutes=0, failure="false"):
+    def run_ci(self, failing="no section", minutes=0, failure="false", sections=()):
         text = (SETUP.parents[1] / ".ci/run").read_text()
         self.assertIn('  "${@:2}" ||', text)
         with tempfile.TemporaryDirectory() as folder:
@@ -281,9 +333,26 @@ class Ci(unittest.TestCase):
             script.parent.mkdir()
             command = f'[[ $1 != *"{failing}"* ]] || {failure} ||'
             script.write_text(text.replace('  "${@:2}" ||', command))
-            done = subprocess.run(["bash", script], text=True, capture_output=True, check=False,
-                                  env={**os.environ, **TWO_JOBS, "SECONDS": str(60 * minutes)})
-        return done.returncode, done.stdout.splitlines()[-1].split()[0]
+            done = subprocess.run(
+                ["bash", script, *sections], text=True, capture_output=True, check=False,
+                env={**os.environ, **TWO_JOBS, "SECONDS": str(60 * minutes)})
+        self.ran = set(re.findall(r"(?m)^== (\w+):", done.stdout))
+        self.errors = done.stderr
+        return done.returncode, (done.stdout or "nothing").splitlines()[-1].split()[0]
+
+    def test_named_sections_run_alone_after_their_builds(self):
+        self.assertEqual(self.run_ci("slow", sections=["lint"]), (0, "ok"))
+        self.assertEqual(self.ran, {"setup", "lint"})
+        self.assertEqual(self.run_ci("slow", sections=["slow", "arm64"]), (1, "FAILED"))
+        self.assertEqual(self.ran, {"setup", "build", "explorer", "slow", "arm64"})
+
+    def test_an_unknown_section_is_refused_with_the_names_of_a_whole_run(self):
+        self.assertEqual(self.run_ci(sections=["lint", "lnit"]), (2, "nothing"))
+        offered = set(self.errors.split(":")[-1].split())
+        text = (SETUP.parents[1] / ".ci/run").read_text()
+        self.assertEqual(offered, set(re.findall(r"section ([a-z0-9]+) ['\"]", text)))
+        self.run_ci()
+        self.assertEqual(self.ran, offered)
 
     def test_a_failed_section_fails_the_run_also_in_the_background(self):
         self.assertEqual(self.run_ci(), (0, "ok"))
