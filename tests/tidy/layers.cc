@@ -11,27 +11,6 @@ namespace {
 // It shows what a user can write, so it gets nothing that a user lacks.
 constexpr std::string_view kPublicExample = "protocols/pbft";
 
-struct Include {
-  int line;
-  std::string path;
-  bool quoted;
-};
-
-std::vector<Include> includes_of(const SourceFile& file) {
-  std::vector<Include> out;
-  int number = 0;
-  for (const std::string_view line : lines_of(file.text)) {
-    ++number;
-    if (!line.starts_with("#include")) continue;
-    const size_t open = line.find_first_of("\"<");
-    if (open == std::string_view::npos) continue;
-    const bool quoted = line[open] == '"';
-    const size_t close = line.find(quoted ? '"' : '>', open + 1);
-    out.push_back({number, std::string(line.substr(open + 1, close - open - 1)), quoted});
-  }
-  return out;
-}
-
 const std::map<std::string, std::vector<std::string>>& arrows() {
   static const std::map<std::string, std::vector<std::string>> table{
       {"sim/base", {}},
@@ -162,6 +141,21 @@ std::optional<std::string> refused_layer(const SourceFile& file, const std::stri
 }
 
 }  // namespace
+
+std::vector<Include> includes_of(const SourceFile& file) {
+  std::vector<Include> out;
+  int number = 0;
+  for (const std::string_view line : lines_of(file.text)) {
+    ++number;
+    if (!line.starts_with("#include")) continue;
+    const size_t open = line.find_first_of("\"<");
+    if (open == std::string_view::npos) continue;
+    const bool quoted = line[open] == '"';
+    const size_t close = line.find(quoted ? '"' : '>', open + 1);
+    out.push_back({number, std::string(line.substr(open + 1, close - open - 1)), quoted});
+  }
+  return out;
+}
 
 std::string layer_of(const std::string& path) {
   const size_t first = path.find('/');

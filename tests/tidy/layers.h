@@ -8,6 +8,14 @@
 
 namespace ordain::tidy {
 
+struct Include {
+  int line;
+  std::string path;
+  bool quoted;
+};
+
+std::vector<Include> includes_of(const SourceFile& file);
+
 // An #include that points up or sideways, leaves the tree, or brings in a library that the folder
 // must stay free of. `exists` says whether a path from the root is there.
 std::vector<Finding> check_includes(const SourceFile& file, const std::vector<std::string>& paths);
