@@ -1,6 +1,7 @@
 #include "tests/tidy/source_tree.h"
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -16,6 +17,8 @@ bool is_left_out(const fs::path& folder) {
          name == "released" ||                      // never edited
          name == "consumer" || name == "template";  // other projects: their includes are installed
 }
+
+bool is_word_character(char c) { return c == '_' || std::isalnum(c & 0xFF) != 0; }
 
 // Walks over C++ text and blanks what is not code.
 class Blanker {
@@ -148,5 +151,30 @@ std::vector<std::string_view> lines_of(std::string_view text) {
 }
 
 std::string code_only(std::string_view text) { return Blanker(text).run(); }
+
+bool Token::is_word() const { return is_word_character(text.back()); }
+
+std::vector<Token> tokens_of(std::string_view code) {
+  std::vector<Token> out;
+  int line = 1;
+  bool in_directive = false;
+  const char* const end = code.data() + code.size();
+  for (const char* at = code.data(); at < end;) {
+    const char* const start = at;
+    while (at < end && (is_word_character(*at) || (*at == ':' && at + 1 < end && at[1] == ':'))) {
+      at += *at == ':' ? 2 : 1;
+    }
+    if (at == start) ++at;
+    if (*start == '\n') {
+      ++line;
+      in_directive = in_directive && start[-1] == '\\';
+    } else if (*start == '#') {
+      in_directive = true;
+    } else if (*start != ' ' && !in_directive) {
+      out.push_back({{start, at}, line});
+    }
+  }
+  return out;
+}
 
 }  // namespace ordain::tidy

@@ -39,4 +39,15 @@ std::vector<std::string_view> lines_of(std::string_view text);
 // line breaks stay, so lines keep their numbers.
 std::string code_only(std::string_view text);
 
+struct Token {
+  std::string_view text;
+  int line = 0;
+
+  bool is_word() const;
+};
+
+// Splits the result of code_only() into words and single marks, and omits the preprocessor's lines.
+// A number or a qualified name is one word.
+std::vector<Token> tokens_of(std::string_view code);
+
 }  // namespace ordain::tidy
