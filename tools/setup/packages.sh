@@ -57,6 +57,7 @@ available() {
     golang-go) command -v go >/dev/null ;;
     g++-aarch64-linux-gnu) command -v aarch64-linux-gnu-g++ >/dev/null ;;
     qemu-system-arm) command -v qemu-system-aarch64 >/dev/null ;;
+    universal-ctags) command -v ctags-universal >/dev/null || [[ $(ctags --version 2>/dev/null) == Universal* ]] ;;
     procps) command -v ps >/dev/null ;;
     iproute2) command -v ip >/dev/null ;;
     xz-utils) command -v xz >/dev/null ;;
