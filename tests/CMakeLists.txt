@@ -140,6 +140,13 @@ add_test(NAME words.references
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/references_test.py $<TARGET_FILE:ordain>)
 set_tests_properties(words.terms words.self_test words.references Documents.flags
   PROPERTIES LABELS words)
+foreach(part declarations input_keys output_keys program_keys)
+  add_test(NAME Promises.${part}
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/promises/promises_test.py ${part} $<TARGET_FILE:ordain>)
+  set_tests_properties(Promises.${part} PROPERTIES LABELS promises TIMEOUT 600 SKIP_RETURN_CODE 77)
+endforeach()
+add_test(NAME Promises.planted COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/promises/planted_test.py)
+set_tests_properties(Promises.planted PROPERTIES LABELS promises)
 foreach(tutorial first_pages stories.md faults.md checking-histories.md systems programs libraries teaching writing_labs)
   add_test(NAME guide.${tutorial}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guide/tutorials_test.py $<TARGET_FILE:ordain> ${tutorial})
