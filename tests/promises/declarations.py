@@ -25,11 +25,11 @@ CTAGS_OPTIONS = [
 BRACES = r"\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}"
 # Ctags 5.9 skips the declarations on the left, so it gets those on the right.
 SIMPLER_FORMS = [
-    (rf"\bconcept (\w+) =(?:[^;{{]|{BRACES})*;", r"bool \1;"),
-    (rf"(> +\w+| k[A-Z]\w*){BRACES};", r"\1;"),  # std::function<void()> stop{};
-    (rf"(= [^;{{}}]*[\w>]){BRACES}", r"\1()"),  # most = ~uint64_t{0};
-    (r"= [\w:]+<[^;(){}]*>\(\)(?=[,)])", "= {}"),  # void f(Map m = std::map<int, int>());
-    (r"friend (?!class|struct)", ""),
+    (rf"\bconcept\s+(\w+)\s*=(?:[^;{{]|{BRACES})*;", r"bool \1;"),
+    (rf"(>\s+\w+|\sk[A-Z]\w*){BRACES};", r"\1;"),  # std::function<void()> stop{};
+    (rf"(=\s[^;{{}}]*[\w>]){BRACES}", r"\1()"),  # most = ~uint64_t{0};
+    (r"=\s+[\w:]+<[^;(){}]*>\(\)(?=[,)])", "= {}"),  # void f(Map m = std::map<int, int>());
+    (r"friend\s+(?!class|struct)", ""),
     (r"using namespace (?:\w+::)*(\w+);", r"bool using_namespace_\1;"),
 ]
 TYPES = {"class", "struct", "union", "enum"}

@@ -99,6 +99,7 @@ class Headers(unittest.TestCase):
             ("<class T>\nclass", "<typename U> class", "const T&", "const U&"),
             ("int run(Colour);", "[[nodiscard]] inline int\nrun( ordain::Colour c ) { return 1; }"),
             ("int run(Colour);", "", "#define", "namespace ordain { int run(Colour); }\n#define"),
+            ("> on_event", ">\n      on_event", "= ~", "=\n    ~", "Small =", "Small\n    ="),
             ("void old();", "", "void internal();", "void old();"),
             ("inside", "a", "value_", "b_", "Local", "C", "int y", "int d", "{1, 2}", "{3, 4}"),
         ]:
