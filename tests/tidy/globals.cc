@@ -51,7 +51,7 @@ DeclarationHead head_of(TokenSpan tokens) {
                is_among(text, {"alignas", "decltype", "requires", "__attribute__"})) {
       if (text == "decltype") head.names.push_back(tokens[at]);
       at = closing_bracket(tokens, at + 1);
-    } else if (text == "(" && next == "*") {  // a pointer to a function, which is constant
+    } else if (text == "const" || (text == "(" && next == "*")) {  // a function is constant
       has_const = true;
     } else if (is_among(text, {"=", "{", "(", ")", "[", ","}) ||
                (text == ":" && head.has_class_key)) {
@@ -59,8 +59,6 @@ DeclarationHead head_of(TokenSpan tokens) {
     } else if (text == "*") {
       head.is_constant &= has_const;
       has_const = false;
-    } else if (text == "const") {
-      has_const = true;
     } else if (is_among(text, {"static", "thread_local"})) {
       head.is_static = true;
     } else if (is_among(text, {"struct", "class", "union", "enum"})) {
