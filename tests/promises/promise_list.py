@@ -22,6 +22,6 @@ def check(path: Path, offered: Set[str], tolerated: Set[str] = frozenset()) -> s
     remedy = "run ORDAIN_REWRITE=1 ./dev test -R Promises"
     gone = section(f"{path.name} promises these, but they are gone; restore them:",
                    listed - offered - tolerated)
-    new = section(f"{path.name} lacks these; if they are to stay for ever, {remedy}",
+    new = section(f"{path.name} lacks these; if they are to stay forever, {remedy}",
                   offered - listed)
     return gone + new + ("" if lines == sorted(listed) else f"{path.name} is unsorted; {remedy}\n")
