@@ -3,7 +3,7 @@
 
 Both programs run the same seeds at the same time, so that other load affects them equally. The
 geometric mean over the eight systems must not regress, nor may a campaign whose clients contend for
-one key. The aim for the latter is a third of the baseline's time.
+one key.
 """
 import argparse
 import collections
@@ -44,7 +44,7 @@ def story_campaigns(baseline, folder):
     from stories_test import stories_of
     out = collections.defaultdict(list)
     for plot in range(PLOTS):
-        runs = (run for _, run, _ in stories_of(baseline, plot, folder, is_baseline=True))
+        runs = (run for _, run, _ in stories_of(baseline, plot, folder))
         if story := next((run.story for run in runs if run.verdict == "pass"), None):
             path = folder / f"{plot}.json"
             path.write_text(text_of(story), encoding="utf-8")
@@ -56,7 +56,7 @@ def hot_key_growth(options, folder):
     path = folder / "hot_key.json"
     path.write_text(json.dumps(HOT_KEY), encoding="utf-8")
     ratio = growth(options, ["fuzz", str(path)])
-    print(f"one hot key {ratio:.2f} (the aim is at most 0.33)")
+    print(f"one hot key {ratio:.2f}")
     return ratio
 
 

@@ -16,7 +16,6 @@ from stories_test import stories_of
 
 RELEASED = pathlib.Path(__file__).resolve().parents[1] / 'released'
 SAVE = ['--save-repro', 'saved.json']
-DRIFT_BOUND = '/clocks/drift_ppm=[-1000,1000]'
 CAMPAIGN = ['--jobs', 1, '--out', '.']
 # A fact and a message that occur in most runs of a system or a scenario.
 SUBJECTS = {**{name: row[1:3] for name, row in SYSTEMS.items()},
@@ -67,7 +66,7 @@ def bundled(baseline, number, _):
 
 
 def stories(baseline, number, folder):
-    for _, run, _ in stories_of(baseline, number, folder, is_baseline=True):
+    for _, run, _ in stories_of(baseline, number, folder):
         yield Command(['run', 'story.json', *SAVE], {'story.json': text_of(run.story)})
 
 
@@ -142,7 +141,7 @@ def system_options(source, system):
     options = [['--nemesis', source.choice(['auto', ','.join(source.sample(nemeses, 2))])],
                ['--loss', f'{source.randint(1, 20)}%'], ['--delay', f'{source.randint(1, 30)}ms'],
                ['--duration', f'{source.randint(1, 4)}s'], ['--set', '/buggify=20%'],
-               ['--set', DRIFT_BOUND]]
+               ['--set', '/clocks/drift_ppm=[-1000,1000]']]
     if '/' not in system:
         options.append(['--nodes', source.randint(4, 7)])
     return [word for option in source.sample(options, source.randint(0, 2)) for word in option]

@@ -17,7 +17,7 @@ import traceback
 
 import commands
 import running
-from changes import CHANGES, marks_requests, shrinks_further
+from changes import CHANGES
 from commands import Command
 from observation import Observation, differences
 
@@ -37,21 +37,14 @@ class Comparison:
 
     def agrees_with(self, *settings):
         """Returns whether both programs accept these further settings, and then agree."""
-        return self.agrees_as(
-            self.command.words + [word for each in settings for word in ('--set', each)])
-
-    def agrees_as(self, words):
+        words = self.command.words + [word for each in settings for word in ('--set', each)]
         other = Comparison(self.options, dataclasses.replace(self.command, words=words),
                            self.folder)
         return other.old.status != REFUSED and not other.differences
 
     def intended_change(self):
-        if marks_requests(self):
-            return "PBFT's evidence includes the requests"
         if 'old_rules' in self.old.report:
             return None
-        if shrinks_further(self):
-            return 'a failure shrinks further'
         reason = next((reason for reason, explains in CHANGES.items() if explains(self)), None)
         return reason and self.agrees_with(f'/fault_semantics="{self.options.engine}"') and reason
 
@@ -87,7 +80,7 @@ def compare(options, command, folder, counts):
     for saved in first.saved_runs():
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
         again = Comparison(options, saved, folder)
-        if again.differences and not marks_requests(again):
+        if again.differences:
             yield f'{command} in the baseline, and then {again}'
 
 

@@ -11,12 +11,10 @@ from multiprocessing.pool import ThreadPool
 from unittest import mock
 
 import compare
-import corrections
 from commands import FAULT_ROWS, NEMESES_OF_SERVERS
 
 HERE = pathlib.Path(__file__).resolve().parent
 CHEAP_FAULT = '11'  # a clock of Paxos drifts
-OLD_RULES = r'--set /fault_semantics=\"0.12\"'
 DELAY = 'set -- "$@" --set /faults/0/after=1ns'
 DELAY_UNDER_NEW_RULES = f'[[ $* == *fault_semantics* ]] || {DELAY}'
 
@@ -66,33 +64,6 @@ class Planted(unittest.TestCase):
         generated = {key for row in FAULT_ROWS for rule in row for key in rule}
         generated |= {name.partition('=')[0].replace('-', '_') for name in NEMESES_OF_SERVERS}
         self.assertEqual(set(keys[keys.index('crash'):]) - generated, set())
-
-
-class Corrections(unittest.TestCase):
-    PATTERNS = {
-        corrections.RolesAfterTheFact: [{'fact': 'elected', 'node': 'follower'}],
-        corrections.EqualBySpelling: [{'fact': 'elected'}, {'fact': 'elected', 'node': 'any'}],
-        corrections.WholeElements: [{'sent': 'AppendEntries', 'where': {'entries': [{'term': 1}]}}]}
-
-    def recognised(self, patterns, flags=''):
-        """The program gets `flags`, and plays the baseline under the old rules."""
-        story = {'protocol': 'raft', 'nodes': 3, 'seed': 1, 'events': [
-            {'put': {'x': 1}}, *({'expect': each, 'timeout': '1ms'} for each in patterns)]}
-        with tempfile.TemporaryDirectory() as folder:
-            runs = mock.Mock(folder=pathlib.Path(folder))
-            runs.command.files = {'story.json': json.dumps(story)}
-            for name, words in ('program', flags), ('baseline', OLD_RULES):
-                wrapper = runs.folder / name
-                wrapper.write_text(f'#!/bin/sh\nexec "{PROGRAM}" "$@" {words}\n')
-                wrapper.chmod(0o755)
-                setattr(runs.options, name, wrapper)
-            return [each for each in self.PATTERNS if corrections.is_corrected(each, runs)]
-
-    def test_each_correction_explains_only_its_own_difference(self):
-        for reading, patterns in self.PATTERNS.items():
-            with self.subTest(reading.__name__):
-                self.assertEqual(self.recognised(patterns), [reading])
-                self.assertEqual(self.recognised(patterns, '--seed 2'), [])
 
 
 if __name__ == '__main__':

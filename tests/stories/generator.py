@@ -61,8 +61,7 @@ def as_same(pattern):
 
 
 class Generator:
-    def __init__(self, random, protocol, is_baseline=False):
-        self.is_baseline = is_baseline  # uses only the syntax of the last release
+    def __init__(self, random, protocol):
         self.random, self.pick, self.protocol = random, random.choice, protocol
         self.actions, self.fact, self.message, self.timer = SYSTEMS[protocol]
         size = 4 if protocol == 'ring_store' else self.pick([3, 4])
@@ -271,13 +270,13 @@ class Generator:
             if self.chance(0.3):
                 self.entries.insert(0, self.named({'wipe': self.servers[-1]}))
         for entry in self.entries:
-            if not self.is_baseline and entry.keys() & {'expect', 'never'} and self.chance(0.3):
+            if entry.keys() & {'expect', 'never'} and self.chance(0.3):
                 entry['required'] = True
         return story
 
     def among_others(self, step, wanted):
         place = (self.story['seed'] + len(self.entries)) % 6
-        if self.is_baseline or step.verb not in ('get', 'propose') or wanted == 'no response':
+        if step.verb not in ('get', 'propose') or wanted == 'no response':
             return wanted
         return {'any': [7, 8][:place] + [wanted] + [7, 8][place:]} if place < 3 else wanted
 
@@ -419,8 +418,8 @@ class Generator:
             is_count = 0 < value < 1000 and field not in ('first', 'end', 'own')
             return [value, {self.pick(['<', '<=', '>', '>=', '!=']): value}] if is_count else []
         if value in self.servers:
-            return [value, self.alias(value) if self.modern else value] + [
-                {self.pick(['<', '>=']): self.pick(self.servers[1:])}] * (not self.is_baseline)
+            return [value, self.alias(value) if self.modern else value,
+                    {self.pick(['<', '>=']): self.pick(self.servers[1:])}]
         if isinstance(value, list):
             return self.list_conditions(field, value) if self.modern else []
         is_choice = field in ('outcome', 'vote', 'reason', 'kind', 'role', 'phase', 'status')
@@ -437,7 +436,7 @@ class Generator:
             new = [size, 'empty', {key: column}, {'contains': {key: self.pick([*column, 2])}}]
         else:
             return []
-        return old if self.is_baseline else [*old, *new, {'!=': self.pick(old + new)}]
+        return [*old, *new, {'!=': self.pick(old + new)}]
 
     def state_expectation(self, verb, length, now):
         run, node = self.known.run, self.pick(self.servers)
@@ -479,7 +478,7 @@ class Generator:
                          if not self.known.fits(each, run.state(other, count))]
             options = differing if differing and self.chance(0.6) else options
         pattern = {'state': self.pick(options), 'node': self.pick(nodes)}
-        if pattern['node'] != node and not self.is_baseline and self.chance(0.4):
+        if pattern['node'] != node and self.chance(0.4):
             pattern['state'] = {**self.pick([{}, self.pick(options)]), **as_same(pattern['state'])}
             if pattern['node'] == 'all' and self.chance(0.5):
                 del pattern['node']

@@ -10,7 +10,6 @@ import shutil
 import subprocess
 
 import running
-from changes import without_additions
 
 # Other strings are sentences or paths, so only their keys count.
 NAMES = set('''digest original_digest fingerprint part_of verdict property rule outcome seed
@@ -70,13 +69,6 @@ def explorer_steps(program, scenario, folder):
             'explorer/step_of_event': array.array('I', columns[8 * events:12 * events]).tolist()}
 
 
-def saved_runs(command, folder):
-    """The baseline's `explore` does not shrink, so only its run as it was found is compared."""
-    paths = [path for path in sorted(folder.glob('*.json')) if path.name not in command.files]
-    originals = [path for path in paths if path.name.endswith('.original.json')]
-    return originals if originals and command.words[0] == 'explore' else paths
-
-
 class Observation:
     """The result of a Command. `folder` is emptied first, so that no cache serves two programs."""
 
@@ -91,11 +83,12 @@ class Observation:
             errors='replace')
         self.status, self.errors = done.returncode, done.stderr
         own_rules = ('old_rules', engine)  # for the baseline, they are not old
-        self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: (
-            without_additions(dict(pair for pair in pairs if pair != own_rules))))
+        self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: dict(
+            pair for pair in pairs if pair != own_rules))
         self.values = collections.defaultdict(list, status=[self.status])
         flatten(self.report, 'report', self.values)
-        self.repros = [path.read_text(encoding='utf-8') for path in saved_runs(command, folder)]
+        self.repros = [path.read_text(encoding='utf-8') for path in sorted(folder.glob('*.json'))
+                       if path.name not in command.files]
         for text in self.repros:
             flatten(json.loads(text)['repro'], 'repro', self.values)
         if self.repros and not command.tested and 'digest' in self.report and (

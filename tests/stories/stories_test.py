@@ -120,11 +120,11 @@ class BadPlot(Exception):
     """The program refuses a plot, or its trace lacks an event."""
 
 
-def stories_of(program, plot_number, folder, is_baseline=False):
+def stories_of(program, plot_number, folder):
     """Yields the number, the Recording and the Generator of each story of a plot."""
     source, plot = random.Random(plot_number), None
     while not plot:
-        generator = Generator(source, list(SYSTEMS)[plot_number % len(SYSTEMS)], is_baseline)
+        generator = Generator(source, list(SYSTEMS)[plot_number % len(SYSTEMS)])
         run = Recording(program, generator.plot(), folder)
         if not run.digest:
             raise BadPlot(f'{run.output}\n{text_of(run.story)}')
