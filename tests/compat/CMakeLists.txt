@@ -61,15 +61,18 @@ foreach(project ${projects})
   endforeach()
 endforeach()
 
-# The saved crashes of a handler keep their digests.
+# The saved crashes of a handler keep their digests. Both releases have the same sources.
 set(crash ${PROJECT_SOURCE_DIR}/tests/released/0.12/crash)
 add_executable(released_crash ${crash}/main.cc)
 target_compile_options(released_crash PRIVATE ${ordain_quick} -g0 -w)
 target_link_libraries(released_crash PRIVATE ordain::ordain)
 add_test(NAME compat.crash.scenario
   COMMAND released_crash run ${crash}/scenario.json --seed 1 --set /expect/verdict=violation)
+set(later ${PROJECT_SOURCE_DIR}/tests/released/0.13/crash)
+add_test(NAME compat.crash.same_sources COMMAND diff -r -x assert.json -x segv.json ${crash} ${later})
 foreach(name assert segv)
   add_test(NAME compat.crash.${name} COMMAND released_crash replay ${crash}/${name}.json --strict)
+  add_test(NAME compat.crash.0.13.${name} COMMAND released_crash replay ${later}/${name}.json --strict)
 endforeach()
 
 get_property(tests DIRECTORY PROPERTY TESTS)

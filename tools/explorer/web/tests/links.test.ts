@@ -46,7 +46,7 @@ it.each(savedLinks('0.11/more'))('keeps the playground %s of 0.11', async (file,
   await page.locator('output').getByText(digest).waitFor();
 });
 
-const kLinksFrom012 = ['0.12', '0.12/more', '0.13'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
+const kLinksFrom012 = ['0.12', '0.12/more', '0.13', '0.13/more'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
 it.each(kLinksFrom012)('keeps the link of %s to %s', async (folder, file, digest, hash) => {
   await go(hash);
   const saved = JSON.parse(released(folder, file)), {events, continuation} = await download();
