@@ -3,8 +3,8 @@
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 part=${1:-1}
-ordain=${ORDAIN:-build/release/ordain}
 export ORDAIN_PRESET=${ORDAIN_PRESET:-release} # long checks repay the optimised build
+ordain=${ORDAIN:-build/$ORDAIN_PRESET/ordain}
 work=$(mktemp -d)
 failed=0
 trap 'failed=$((failed ? failed : $?)); rm -rf "$work"; exit $failed' EXIT

@@ -39,12 +39,18 @@ class Command:
     files: dict = dataclasses.field(default_factory=dict)
     tested: tuple = ()  # the options that name a program or a cluster
     subject: tuple = ()  # of a campaign: the words with which `run` takes its seed tokens
+    earlier: tuple = ()  # the words of commands that come first, in the same folder
+    has_report: bool = True  # it gets `--format json`, and its report and repros are read
+    may_be_refused: bool = False  # as for a deliberate mistake
 
     def __post_init__(self):
         self.words = [str(word) for word in self.words]
 
     def __str__(self):
-        return shlex.join(['ordain', *self.words, *map(str, self.tested)])
+        return '; '.join(shlex.join(['ordain', *map(str, words)]) for words in self.lines())
+
+    def lines(self):
+        return [*self.earlier, [*self.words, *['--format', 'json'] * self.has_report, *self.tested]]
 
 
 @functools.cache

@@ -3,6 +3,8 @@
 
 It compares exit statuses, JSON keys, digests, counts, and the numbers of events and steps. Both
 programs also repeat the repros and seed tokens that the baseline has saved.
+
+With --strict, it also compares all output and all saved files, and excuses no difference.
 """
 import argparse
 import collections
@@ -10,30 +12,40 @@ import dataclasses
 import functools
 import multiprocessing
 import pathlib
-import re
 import sys
 import tempfile
 import traceback
 
 import commands
+import outputs
 import running
+import subcommands
 from changes import CHANGES
 from commands import Command
 from observation import Observation, differences
 
 # Each family's numbers in full, and in the smallest sample. A number of `stories` has four stories.
 SIZES = {'stories': (5000, 9), 'faults': (4000, len(commands.FAULT_ROWS)), 'systems': (3000, 30),
-         'programs': (4 * len(commands.PROGRAM_TESTS), len(commands.NEMESES_OF_SERVERS))}
+         'programs': (4 * len(commands.PROGRAM_TESTS), len(commands.NEMESES_OF_SERVERS)),
+         'subcommands': (10 * len(subcommands.ROWS), len(subcommands.ROWS))}
 MOST_REFUSED = 0.2
 REFUSED = 2
 
 
 class Comparison:
-    def __init__(self, options, command, folder):
+    def __init__(self, options, command, folder, is_strict=False):
         self.options, self.command, self.folder = options, command, folder
-        self.old, self.new = (Observation(program, command, folder, options.engine)
-                              for program in (options.baseline, options.program))
+        if is_strict:
+            self.old, self.new = map(self.observe_strictly, options.installations)
+        else:
+            self.old, self.new = (Observation(program, command, folder, options.engine)
+                                  for program in (options.baseline, options.program))
         self.differences = differences(self.old, self.new)
+
+    def observe_strictly(self, installation):
+        with installation.at(self.folder.with_name('ordain')) as program:
+            return Observation(program, self.command, self.folder, self.options.engine,
+                               self.options.masks)
 
     def agrees_with(self, *settings):
         """Returns whether both programs accept these further settings, and then agree."""
@@ -43,7 +55,7 @@ class Comparison:
         return other.old.status != REFUSED and not other.differences
 
     def intended_change(self):
-        if 'old_rules' in self.old.report:
+        if self.options.strict or 'old_rules' in self.old.report:
             return None
         reason = next((reason for reason, explains in CHANGES.items() if explains(self)), None)
         return reason and self.agrees_with(f'/fault_semantics="{self.options.engine}"') and reason
@@ -58,19 +70,28 @@ class Comparison:
 
     def __str__(self):
         lines = [f'  {path} {what}' for path, what in self.differences.items()]
-        return '\n'.join([str(self.command), *lines[:8], self.command.files.get('story.json', ''),
+        story = self.command.files.get('story.json', '') * ('story.json' in self.command.words)
+        return '\n'.join([str(self.command), *lines[:8], story,
                           self.new.errors if self.new.status != self.old.status else '']).strip()
 
 
 def compare(options, command, folder, counts):
     """Yields the unintended differences of a command and of the runs that it saves."""
-    first = Comparison(options, command, folder)
-    counts['commands', command.words[0]] += 1
-    counts['statuses', str(first.old.status)] += 1
+    first = Comparison(options, command, folder, options.strict)
+    if command.may_be_refused:
+        counts['doubtful commands', f'status {first.old.status}'] += 1
+    else:
+        counts['commands', command.words[0]] += 1
+        counts['statuses', str(first.old.status)] += 1
+    if options.strict:
+        counts['also compared', 'warnings'] += 'warning' in first.old.errors
+        counts['also compared', 'files'] += first.old.saved_files
     counts['also compared', 'numberings of steps'] += 'explorer/steps' in first.old.values
     counts.update(('runs with faults', kind) for kind in first.old.report.get('faults', ()))
     if options.verbose:
         print(f'{command}: status {first.old.status}\n{first.old.errors}'.strip(), flush=True)
+    if options.family == 'subcommands' and first.old.status == REFUSED and not command.may_be_refused:
+        yield f'{command} is refused, so it compares no report: {first.old.errors}'
     if first.differences:
         if reason := first.intended_change():
             counts['intended', reason] += 1
@@ -79,18 +100,28 @@ def compare(options, command, folder, counts):
             return
     for saved in first.saved_runs():
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
-        again = Comparison(options, saved, folder)
+        # A later engine rightly adds that the saved run has old rules.
+        again = Comparison(options, saved, folder, options.strict and options.has_same_engine)
         if again.differences:
             yield f'{command} in the baseline, and then {again}'
+
+
+def commands_of(options, number, folder):
+    module = subcommands if options.family == 'subcommands' else commands
+    for command in getattr(module, options.family)(options.baseline, number, folder):
+        yield command
+        if options.strict and command.has_report:
+            yield dataclasses.replace(command, has_report=False)  # as text
 
 
 def check(options, number):
     counts, problems = collections.Counter(), []
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
+        folder.chmod(0o755)  # as root, the grader runs programs as another user
         try:
-            for command in getattr(commands, options.family)(options.baseline, number, folder):
-                problems += compare(options, command, folder / 'work', counts)
+            for command in commands_of(options, number, folder):
+                problems += compare(options, command, folder / 'scratch', counts)
         except Exception:  # a hang or a malformed answer must name its number too
             problems.append(traceback.format_exc(limit=-1))
     return counts, [f'{options.family} --only {number}: {problem}' for problem in problems]
@@ -103,7 +134,7 @@ def numbers_of(options):
     return range(max(full // options.part, least))
 
 
-def main():
+def parse_options():
     parser = argparse.ArgumentParser(description=__doc__)
     for name in ('program', 'baseline'):
         parser.add_argument(name, type=lambda path: pathlib.Path(path).resolve())
@@ -112,9 +143,28 @@ def main():
     parser.add_argument('--only', type=int, nargs='+', metavar='NUMBER')
     parser.add_argument('--jobs', type=int, default=1)
     parser.add_argument('--verbose', action='store_true', help='print each command')
+    parser.add_argument('--strict', action='store_true', help='also compare output and files')
     options = parser.parse_args()
-    version = running.ordain(options.baseline, '--version', statuses=[0]).stdout
-    options.engine = re.search(r'engine ([\d.]*\d)', version)[1]
+    if options.family == 'subcommands' and not options.strict:
+        parser.error('the family "subcommands" compares output, so it needs --strict')
+    return options
+
+
+def prepare(options, folder):
+    programs = options.baseline, options.program
+    old, new = (outputs.VERSION.match(running.ordain(each, '--version', statuses=[0]).stdout)
+                for each in programs)
+    options.engine, options.has_same_engine = old['engine'], old['engine'] == new['engine']
+    if not options.strict:
+        return
+    if missing := {name for each in programs for name in subcommands.without_generator(each)}:
+        sys.exit(f'subcommands.py generates no command for: {", ".join(sorted(missing))}')
+    options.masks = outputs.REAL_TIMES + outputs.version_masks(old, new)
+    options.installations = [outputs.Installation(program, folder / str(i))
+                             for i, program in enumerate(programs)]
+
+
+def compare_all(options):
     counts, unintended = collections.Counter(), 0
     with multiprocessing.Pool(options.jobs) as pool:
         for some, problems in pool.imap(functools.partial(check, options),
@@ -127,13 +177,22 @@ def main():
         print(f'{group}:', ', '.join(f'{what} ({count})' for (of, what), count
                                      in sorted(counts.items()) if of == group))
     total = sum(count for (group, _), count in counts.items() if group == 'commands')
-    print(f'{total} commands, {unintended} unintended differences')
-    if counts['statuses', str(REFUSED)] >= MOST_REFUSED * total:
+    total_doubtful = sum(count for (group, _), count in counts.items()
+                         if group == 'doubtful commands')
+    print(f'{total + total_doubtful} commands, {unintended} unintended differences')
+    if total and counts['statuses', str(REFUSED)] >= MOST_REFUSED * total:
         sys.exit('the baseline refuses too many commands; --verbose prints its errors')
-    if not options.only and options.family != 'programs' and (
+    if not options.only and options.family not in ('programs', 'subcommands') and (
             not counts['also compared', 'numberings of steps']):
         sys.exit("the baseline's explorer has opened no run")
     sys.exit(unintended > 0)
+
+
+def main():
+    options = parse_options()
+    with tempfile.TemporaryDirectory() as folder:
+        prepare(options, pathlib.Path(folder))
+        compare_all(options)
 
 
 if __name__ == '__main__':

@@ -4,6 +4,7 @@ import contextlib
 import io
 import json
 import pathlib
+import shutil
 import sys
 import tempfile
 import unittest
@@ -11,7 +12,8 @@ from multiprocessing.pool import ThreadPool
 from unittest import mock
 
 import compare
-from commands import FAULT_ROWS, NEMESES_OF_SERVERS
+import subcommands
+from commands import FAULT_ROWS, NEMESES_OF_SERVERS, Command
 
 HERE = pathlib.Path(__file__).resolve().parent
 CHEAP_FAULT = '11'  # a clock of Paxos drifts
@@ -19,21 +21,31 @@ DELAY = 'set -- "$@" --set /faults/0/after=1ns'
 DELAY_UNDER_NEW_RULES = f'[[ $* == *fault_semantics* ]] || {DELAY}'
 
 
+def wrapped(folder, subcommand, change):
+    """Returns a program in which `change`, which is Bash, precedes the subcommand."""
+    with tempfile.NamedTemporaryFile('w', dir=folder, delete=False) as file:
+        file.write(f'#!/bin/bash\nreal="{PROGRAM}"\n'
+                   f'if [ "$1" = {subcommand} ]; then {change}; fi\nexec "$real" "$@"\n')
+    pathlib.Path(file.name).chmod(0o755)
+    return file.name
+
+
+def compared(*words):
+    """Returns the status and the output of compare.py."""
+    with (mock.patch('sys.argv', ['', *map(str, words)]),
+          mock.patch('multiprocessing.Pool', ThreadPool),
+          contextlib.redirect_stdout(io.StringIO()) as output):
+        try:
+            compare.main()
+        except SystemExit as end:
+            return end.code, output.getvalue()
+
+
 class Planted(unittest.TestCase):
     def compare(self, subcommand, change):
-        """`change` is Bash that precedes the subcommand. Returns the status and the output."""
         with tempfile.TemporaryDirectory() as folder:
-            wrapper = pathlib.Path(folder, 'ordain')
-            wrapper.write_text(f'#!/bin/bash\nreal="{PROGRAM}"\n'
-                               f'if [ "$1" = {subcommand} ]; then {change}; fi\n'
-                               'exec "$real" "$@"\n')
-            wrapper.chmod(0o755)
-            words = ['', str(wrapper), str(PROGRAM), 'faults', '--only', CHEAP_FAULT]
-            with (mock.patch('sys.argv', words), mock.patch('multiprocessing.Pool', ThreadPool),
-                  contextlib.redirect_stdout(io.StringIO()) as output,
-                  self.assertRaises(SystemExit) as end):
-                compare.main()
-        return end.exception.code, output.getvalue()
+            return compared(wrapped(folder, subcommand, change), PROGRAM, 'faults', '--only',
+                            CHEAP_FAULT)
 
     def test_an_unchanged_program_passes(self):
         status, output = self.compare('run', 'true')
@@ -64,6 +76,42 @@ class Planted(unittest.TestCase):
         generated = {key for row in FAULT_ROWS for rule in row for key in rule}
         generated |= {name.partition('=')[0].replace('-', '_') for name in NEMESES_OF_SERVERS}
         self.assertEqual(set(keys[keys.index('crash'):]) - generated, set())
+
+
+class Strict(unittest.TestCase):
+    RUN = 'run story.json --nemesis pause,bitflip --save-repro saved.json'
+    WITH_REAL_TIMES = ['fuzz story.json --runs 2 --jobs 1', 'run ping/happy --format json',
+                       'fuzz story.json --runs 2 --jobs 1 --shard 0/1 --report shards/']
+
+    def compare(self, program, baseline, *lines):
+        commands = [Command(line.split(), subcommands.FILES, has_report=False) for line in lines]
+        with mock.patch('subcommands.subcommands', lambda *_: commands):
+            return compared(program, baseline, 'subcommands', '--strict', '--only', 0)
+
+    def test_the_program_passes_in_another_tree(self):
+        with tempfile.TemporaryDirectory(prefix='a_long_name' * 5) as folder:
+            pathlib.Path(folder, 'scenarios').symlink_to(HERE.parents[1] / 'scenarios')
+            status, output = self.compare(shutil.copy(PROGRAM, folder), PROGRAM, self.RUN,
+                                          '--help', *self.WITH_REAL_TIMES)
+        self.assertEqual(status, 0, output)
+
+    def test_one_changed_word_fails(self):
+        for change, expected in (
+                ('"$real" "$@" | sed s/PASSED/PASSES/', 'stdout .*PASSED.*PASSES'),
+                ('"$real" "$@" | sed -E "s/ 0[.]([0-9]{3})s / 1.\\1s /"', r'stdout .* 1\.\d{3}s'),
+                ('{ "$real" "$@" 2>&1 >&3 | sed s/warning/notice/ >&2; } 3>&1', 'stderr .*notice'),
+                ('"$real" "$@"; sed -i s/leader/follower/ saved.json', 'file saved.json .*follower'),
+                ('"$real" "$@"; mv saved.json kept.json', 'file saved.json is missing')):
+            with self.subTest(change), tempfile.TemporaryDirectory() as folder:
+                status, output = self.compare(wrapped(folder, 'run', f'{change}; exit'),
+                                              wrapped(folder, 'run', 'true'), self.RUN)
+                self.assertEqual(status, 1, output)
+                self.assertRegex(output, expected)
+
+    def test_a_subcommand_without_a_generator_fails(self):
+        with mock.patch.dict(subcommands.SUBCOMMANDS):
+            del subcommands.SUBCOMMANDS['merge']
+            self.assertIn('no command for: merge', self.compare(PROGRAM, PROGRAM)[0])
 
 
 if __name__ == '__main__':

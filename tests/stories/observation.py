@@ -1,4 +1,7 @@
-"""Runs a command, and keeps all of its result that depends on neither wording nor real time."""
+"""Runs a command, and keeps all of its result that does not depend on real time.
+
+Wording counts only in the strict comparison.
+"""
 import array
 import collections
 import contextlib
@@ -9,6 +12,7 @@ import re
 import shutil
 import subprocess
 
+import outputs
 import running
 
 # Other strings are sentences or paths, so only their keys count.
@@ -19,6 +23,7 @@ MEASUREMENTS = re.compile(r'.*/(wall_ms|\w+_per_second|bytes_per_state)$')
 # These lists hold the lines in which a report describes a step.
 WORDING = re.compile(r'.*/(reports|key_reports|changes)/')
 MOST_OPENED_EVENTS = 200_000
+SHOWN_BYTES = 60  # on each side of a line's first difference
 MOST_SECONDS = 1200  # a command that takes longer is taken to hang
 
 
@@ -69,23 +74,50 @@ def explorer_steps(program, scenario, folder):
             'explorer/step_of_event': array.array('I', columns[8 * events:12 * events]).tolist()}
 
 
-class Observation:
-    """The result of a Command. `folder` is emptied first, so that no cache serves two programs."""
+def environment(folder):
+    """Progress lines depend on real time, so they are as rare as the program allows."""
+    out = {**os.environ, 'XDG_CACHE_HOME': str(folder / 'cache'), 'ORDAIN_PROGRESS_MS': '60000'}
+    for name in 'ORDAIN_PAGE', 'ORDAIN_CHART_JS', 'ORDAIN_SPEED_ADVICE':
+        out.pop(name, None)
+    return out
 
-    def __init__(self, program, command, folder, engine):
-        shutil.rmtree(folder, ignore_errors=True)
-        folder.mkdir()
+
+class Observation:
+    """The result of a Command. `scratch` is emptied first, so that no cache serves two programs.
+
+    With `masks`, the observation is strict.
+    """
+
+    def __init__(self, program, command, scratch, engine, masks=None):
+        shutil.rmtree(scratch, ignore_errors=True)
+        folder = scratch / 'work'
+        folder.mkdir(parents=True)
         for name, text in command.files.items():
             (folder / name).write_text(text, encoding='utf-8')
-        done = running.ordain(
-            program, *command.words, '--format', 'json', *command.tested, cwd=folder,
-            env={**os.environ, 'XDG_CACHE_HOME': str(folder / '.cache')}, timeout=MOST_SECONDS,
-            errors='replace')
-        self.status, self.errors = done.returncode, done.stderr
+        self.values, self.report, self.repros = collections.defaultdict(list), {}, []
+        streams = []
+        for words in command.lines():
+            # Pipes of text would translate the ends of lines.
+            with open(scratch / 'stdout', 'w+b') as out, open(scratch / 'stderr', 'w+b') as errors:
+                self.status = running.ordain(
+                    program, *words, cwd=folder, env=environment(scratch), timeout=MOST_SECONDS,
+                    input='', stdout=out, stderr=errors).returncode
+            self.values['status'].append(self.status)
+            streams += [(name, (scratch / name).read_bytes()) for name in ('stdout', 'stderr')]
+        output, self.errors = (data.decode(errors='replace') for _, data in streams[-2:])
+        if masks:
+            self.saved_files = sum(each.is_file() for each in folder.rglob('*')) - len(command.files)
+            parts = [*streams, *outputs.saved_files(folder, program)]
+            live = outputs.LIVE_TIMES if command.words[:1] == ['live'] else []
+            for name, lines in outputs.lines_of(parts, masks + live):
+                self.values[name] += lines
+        if command.has_report:
+            self.read_report(output, program, command, folder, engine)
+
+    def read_report(self, output, program, command, folder, engine):
         own_rules = ('old_rules', engine)  # for the baseline, they are not old
-        self.report = json.loads(done.stdout or '{}', object_pairs_hook=lambda pairs: dict(
+        self.report = json.loads(output or '{}', object_pairs_hook=lambda pairs: dict(
             pair for pair in pairs if pair != own_rules))
-        self.values = collections.defaultdict(list, status=[self.status])
         flatten(self.report, 'report', self.values)
         self.repros = [path.read_text(encoding='utf-8') for path in sorted(folder.glob('*.json'))
                        if path.name not in command.files]
@@ -94,6 +126,14 @@ class Observation:
         if self.repros and not command.tested and 'digest' in self.report and (
                 self.report['events'] <= MOST_OPENED_EVENTS):
             self.values.update(explorer_steps(program, self.repros[0], folder / 'served'))
+
+
+def excerpts(was, now):
+    """Takes two lists of at most one value, and shortens lines to where they differ."""
+    if not all(each and isinstance(each[0], bytes) for each in (was, now)):
+        return was, now
+    at = len(os.path.commonprefix(was + now))
+    return (each[0][max(at - SHOWN_BYTES, 0):at + SHOWN_BYTES] for each in (was, now))
 
 
 def differences(old, new):
@@ -106,5 +146,6 @@ def differences(old, new):
         elif was != now:
             at = next(i for i in range(len(was) + 1) if was[i:i + 1] != now[i:i + 1])
             place = f'at index {at} ' if len(was) > 1 else ''
-            out[path] = f'{place}was {was[at:at + 1]}, and is {now[at:at + 1]}'
+            out[path] = '{}was {}, and is {}'.format(place, *excerpts(was[at:at + 1],
+                                                                      now[at:at + 1]))
     return out

@@ -121,7 +121,7 @@ run_checks() {
   [ "$(grep -c '^ok ' "$summary")" = "$(grep -c . <<<"$plan")" ]
 }
 
-# accept NAME [PART] [--without NAME,...]
+# accept NAME [PART] [--without NAME,...] [--strict COMMIT]
 accept() {
   local checks name part=1 without='' samples=/dev/null
   checks=$(checks_named "${1:-}") || exit
@@ -130,6 +130,10 @@ accept() {
     if [[ $1 == --without && $# -gt 1 ]]; then
       shift
       for name in ${1//,/ }; do without+=" $(checks_named "$name")" || exit; done
+    elif [[ $1 == --strict && $checks == baseline ]]; then
+      [ $# -gt 1 ] || { say '--strict needs a commit, such as HEAD' && exit 2; }
+      shift
+      export ORDAIN_STRICT=$1
     elif [[ $1 =~ ^[1-9][0-9]*$ || $checks == arm64 ]]; then
       part=$1
     else
