@@ -58,7 +58,7 @@ case_several_mistakes() {
 }
 
 # A wish that no option meets gets the place where it can be stated.
-case_where_to_go() {
+case_where_to_go() { # slow
   only_lists page_rank run spark --job pagerank
   only_lists 'join, leave) go into a story' run hashing --add-node n6
   only_lists --duration run raft --until 2s

@@ -53,7 +53,7 @@ case_key_stays_locked() { # slow cpu=60
 }
 
 # A shard whose writes hang or are refused fails the run, although the other shard takes writes.
-case_one_shard_stuck() { # cpu=60
+case_one_shard_stuck() { # slow cpu=60
   . ./setup.sh
   gateways writes_hang Sharded keys=2 7001 7002
   isolated 1; says 'write of the key 0 still fails'
@@ -97,7 +97,7 @@ case_follower_is_read() { # slow cpu=60
 
 # A class with its own final() makes no probes at the end, and no client waits for a property that
 # is off.
-case_no_rounds() { # cpu=60
+case_no_rounds() { # slow cpu=60
   . ./setup.sh
   gateways correct OwnFinal '' 7001 7002
   killed 0
@@ -152,7 +152,7 @@ case_names_of_files() { # slow cpu=60
 }
 
 # An operation is a poll if it says so. In a repro of 0.11, its name still decides.
-case_polls() { # cpu=60
+case_polls() { # slow cpu=60
   . ./setup.sh
   cp -r "$released/quirks/recovery_by_function" old
   cd old

@@ -11,7 +11,7 @@ case_build_variable_is_ignored() { # cpu=20
 }
 
 # After chmod of an outdated binary in the project, the test still runs the current source.
-case_old_binary_replaces_the_new() { # cpu=20
+case_old_binary_replaces_the_new() { # slow cpu=20
   printf 'server: server.c\n\tcc -o server server.c\n' >project/Makefile
   make -sC project
   procfile 'build: make' 'db: ./server'
@@ -24,7 +24,7 @@ case_old_binary_replaces_the_new() { # cpu=20
 
 # A changed recipe takes effect, even if its reader writes files or the build fails in between. An
 # edit of a source stays incremental.
-case_changed_recipe() { # cpu=30
+case_changed_recipe() { # slow cpu=30
   echo 'int other;' >project/other.c
   echo 'server: server.o other.o' >project/Makefile
   recipe() { echo "echo >stamp; make CFLAGS=-DKEEP=$1 >log" >project/recipe; }
@@ -43,7 +43,7 @@ case_changed_recipe() { # cpu=30
 }
 
 # Sources that do not build are an error, even if the project has a newer binary.
-case_binary_hides_no_error() { # cpu=30
+case_binary_hides_no_error() { # slow cpu=30
   make -sC project server
   cp project/server.c good.c
   procfile 'build: make server' 'db: ./server'
@@ -61,7 +61,7 @@ case_binary_hides_no_error() { # cpu=30
 }
 
 # A campaign does not continue on an earlier build if a variable that the build names has changed.
-case_campaign_with_changed_variable() { # cpu=30
+case_campaign_with_changed_variable() { # slow cpu=30
   dated_project '$SIZE'
   export SIZE=1000
   test_project 0 --save-scenario s.json
@@ -77,7 +77,7 @@ case_campaign_with_changed_variable() { # cpu=30
 
 # While the sources are unchanged, a repro runs its own build and says so. A check of a fix runs the
 # new build.
-case_repro_selects_its_build() { # cpu=30
+case_repro_selects_its_build() { # slow cpu=30
   dated_project '$SIZE'
   BUILD_NUMBER=1 SIZE=2 test_project 1 --out found
   export BUILD_NUMBER=2 SIZE=1000
@@ -96,7 +96,7 @@ case_repro_selects_its_build() { # cpu=30
 }
 
 # A resumed campaign, a later shard and their merge keep the first build, until a source changes.
-case_campaign_selects_its_build() {
+case_campaign_selects_its_build() { # slow
   dated_project 1000
   test_project 0 --save-scenario s.json
   with_project 0 fuzz s.json --runs 1 --resume saved
@@ -110,7 +110,7 @@ case_campaign_selects_its_build() {
 }
 
 # Shards that start together share one build, but the next campaign in their folder tests its own.
-case_shards_start_together() { # cpu=30
+case_shards_start_together() { # slow cpu=30
   dated_project '$KEEP'
   export KEEP=1000
   test_project 0 --save-scenario s.json

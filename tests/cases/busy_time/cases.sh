@@ -18,7 +18,7 @@ takes() {
 
 # The first calls without an idle moment are free. Each further one costs 60 microseconds, and 1/32 ns more
 # than the last, which makes 2,400 + 25 ms for 40,000. The last 5 ms may still be pending.
-case_cost_of_calls() { # cpu=30
+case_cost_of_calls() { # slow cpu=30
   prepare
   takes 0 1 calls 15000
   takes 1 2 idles 15000

@@ -19,7 +19,7 @@ case_saved_slow_run() {
 }
 
 # `run`, `fuzz` and `shrink` abandon a long run at --time, and are then undecided.
-case_time_ends_a_run() {
+case_time_ends_a_run() { # slow
   exits 4 "$ORDAIN" run endless.json --seed 7 --time 1ms -j 1 --format json --junit j.xml
   grep -q 'seeds: 7' j.xml
   holds "r['unfinished_seeds'] == ['7'] and not r['interrupted']"
@@ -29,7 +29,7 @@ case_time_ends_a_run() {
 }
 
 # `test` does not repeat a run that --time has abandoned.
-case_time_ends_a_test() {
+case_time_ends_a_test() { # slow
   python=$(python3 -c "import sys; print(sys.executable)")
   exits 4 "$ORDAIN" test -w echo --node-count 1 --time-limit 3000 --rate 300 --seed 7 --time 500ms \
     -j 1 --format json --history h.edn --junit j.xml --bin "$python" echo.py
@@ -39,14 +39,14 @@ case_time_ends_a_test() {
 }
 
 # A failure that is found within --time is saved and shrunk.
-case_failure_in_time() {
+case_failure_in_time() { # slow
   exits 1 "$ORDAIN" fuzz story.json --time 2s -j 1 --format json
   holds "r['failures'][0]['shrunk'] and not r['interrupted']"
   exits 0 "$ORDAIN" replay "$(value "r['failures'][0]['repro']")"
 }
 
 # Campaigns that share a folder each keep their run, and the index lists all of them.
-case_shared_folder() {
+case_shared_folder() { # slow
   for round in {1..6}; do
     for i in 1 2 3 4; do
       "$ORDAIN" fuzz story.json --seed $((i % 3)) --runs 1 -j 1 --shrink-replays 3 --out "o$round" \
@@ -65,7 +65,7 @@ case_shared_folder() {
 }
 
 # Commands that shrink into one file keep the others' runs as backups.
-case_shared_shrunk_file() {
+case_shared_shrunk_file() { # slow
   for round in {1..6}; do
     mkdir "o$round"
     for seed in 1 2 3 4; do

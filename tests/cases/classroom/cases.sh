@@ -77,7 +77,7 @@ case_second_submission_keeps_feedback() { # slow
 }
 
 # The Raft autograder has its own copy of node.py, which students do not write.
-case_archive_has_the_given_service() {
+case_archive_has_the_given_service() { # slow
   new_lab raft
   echo a-secret-for-this-case >secret.txt
   exits 0 "$ORDAIN" lab package lab --secret-file secret.txt
@@ -307,7 +307,7 @@ case_generated_rosters() {
 }
 
 # What happens to a build decides whose fault its failure is. The compiler's words do not.
-case_cause_of_a_failed_build() {
+case_cause_of_a_failed_build() { # slow
   mkdir bin class
   touch class/ann.go
   builds() {
@@ -415,7 +415,7 @@ case_numbered_students() {
 }
 
 # Lost points are not final if the student may have handed in a later version.
-case_resubmissions() {
+case_resubmissions() { # slow
   edit ids_lab.json '}]}' \
     '}, {"name": "hard", "points": 1, "scenario": "ids_scenario.json", "seeds": 1, "progress": {"ok": 9999}}]}'
   mkdir class

@@ -233,7 +233,7 @@ case_shared_output_folder() {
 
 # Correct code is said to wait for its disk only if the same message waits there. Another order of
 # writes, or a missing item, is named.
-case_correct_code_waits() {
+case_correct_code_waits() { # slow
   steps() {
     exits 1 "$ORDAIN" run "mutants/$1" --set '/expect={"verdict": "pass"}'
     tr -s ' \n' ' ' <stdout >text

@@ -15,13 +15,13 @@ case_cluster() {
 }
 
 # The repros with stalls at instructions replay, given the release's compiler.
-case_stalls() {
+case_stalls() { # slow
   [[ $(cc -dumpmachine) == x86_64-* && $(cc --version) == *'Debian 12.2.0'* ]] || exit 0
   for f in cluster/repro.race.*.json; do replays "$f" --cluster cluster --var mode=race; done
 }
 
 # The cluster file passes with the release's client module, and with the current one.
-case_client_module() {
+case_client_module() { # slow
   passes() { exits 0 "$ORDAIN" test --cluster cluster --no-store; }
   passes
   if updated tools/examples/ordain_client.py cluster/ordain_client.py; then passes; fi
@@ -29,7 +29,7 @@ case_client_module() {
 
 # A lab with a driver accepts its folder of grades, and the saved feedback replays. Grading afresh
 # gives the same gradebook.
-case_class() {
+case_class() { # slow
   replays grades/twostudent_102/feedback/2-durable.json --driver lab/driver.py \
     --bin /usr/bin/python3 grades/twostudent_102/node.py
   for out in grades fresh; do

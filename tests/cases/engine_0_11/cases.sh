@@ -19,7 +19,7 @@ case_hashed_input() {
 }
 
 # The Procfile passes with the release's client modules, and with the current ones.
-case_procfile() {
+case_procfile() { # slow
   passes() {
     exits 0 "$ORDAIN" test --cluster procfile/Procfile --concurrency 1 --time-limit 1 --no-store
   }
@@ -50,7 +50,7 @@ case_roster() { # slow
 
 # Grading a new submission replaces the marks and files that the release wrote, and keeps only an
 # edited file as a backup.
-case_stamps() {
+case_stamps() { # slow
   needs_runner
   cp submissions/hw1_{s1,team2}_node.py
   echo 'A comment.' >>grades/hw1_team2_node/feedback.txt

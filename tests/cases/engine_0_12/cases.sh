@@ -22,7 +22,7 @@ case_lab() {
 
 # The token and the campaigns of a bundled playground keep their rules, although its file now names
 # later ones. This engine can add the missing shard.
-case_bundled_playground() {
+case_bundled_playground() { # slow
   read -r token digest scenario <playground_token.txt
   read -ra argv <<<"$scenario"
   exits 1 "$ORDAIN" run "${argv[@]}" --seed "$token" --quiet --format json

@@ -12,7 +12,7 @@ case_playgrounds() {
 }
 
 # The resume file of a system's three swarms keeps its runs.
-case_system_campaign() {
+case_system_campaign() { # slow
   exits 0 "$ORDAIN" fuzz paxos --time 1s --jobs 1 --resume system.resume --format json
   holds "r['resumed_runs'] == 18 and len(r['scenarios']) == 3"
 }

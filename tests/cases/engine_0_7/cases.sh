@@ -2,7 +2,7 @@
 . "$CASES/prelude.sh"
 
 # The repros of a Maelstrom program replay.
-case_programs() {
+case_programs() { # slow
   cp -r "$SCENARIOS/../tests/released/0.7/." .
   for f in programs/*.json; do
     IFS=/. read -r _ workload _ <<<"$f"
@@ -12,7 +12,7 @@ case_programs() {
 }
 
 # The repros of a cluster replay, and its file passes without faults.
-case_cluster() {
+case_cluster() { # slow
   cp -r "$SCENARIOS/../tests/released/0.7/." .
   for f in cluster/repro*.json; do
     "$ORDAIN" replay "$f" --quiet --cluster cluster/cluster.json >stdout 2>stderr ||
@@ -46,7 +46,7 @@ case_fix_with_newer_calls() {
 }
 
 # The saved runs of a Maelstrom program that calls fsync keep their verdicts.
-case_fsync_programs() {
+case_fsync_programs() { # slow
   cp -r "$SCENARIOS/../tests/released/0.7/." .
   for f in fsync/bin.*.json; do
     IFS=. read -r _ mode _ <<<"$f"
@@ -58,7 +58,7 @@ case_fsync_programs() {
 }
 
 # The saved runs of a server that calls fsync keep their verdicts.
-case_fsync_clusters() {
+case_fsync_clusters() { # slow
   cp -r "$SCENARIOS/../tests/released/0.7/." .
   for f in fsync/cluster.*.json; do
     IFS=. read -r _ mode _ <<<"$f"

@@ -10,7 +10,7 @@ case_programs() {
 }
 
 # The repros of a cluster replay.
-case_cluster() {
+case_cluster() { # slow
   . ./setup.sh
   for f in programs/cluster.*.json; do
     replays "$f" --cluster programs/cluster.json --var "mode=$(mode_of "$f")"
@@ -26,14 +26,14 @@ case_client_module() {
 }
 
 # The repros of a threaded C server replay: a race, and a stuck disk.
-case_c_server() {
+case_c_server() { # slow
   . ./setup.sh
   cc -w -pthread servers/server.c -o servers/server
   replays_server c
 }
 
 # The repro of a Go server replays.
-case_go_server() { # cpu=30
+case_go_server() { # slow cpu=30
   . ./setup.sh
   GOCACHE=$TMPDIR/go go build -o servers/server servers/server.go
   replays_server go
@@ -77,7 +77,7 @@ case_recording() {
 
 # A teacher's lab accepts its folder of grades and gives the same marks, and the saved feedback
 # replays.
-case_class() {
+case_class() { # slow
   . ./setup.sh
   replays grades/bob/feedback/2-grows.json --bin /usr/bin/python3 grades/bob/node.py
   exits 0 "$ORDAIN" grade lab --class submissions --jobs 1
@@ -88,7 +88,7 @@ case_class() {
 
 # A copy of a bundled lab gives a partial solution the saved marks in a sample of its tests, with
 # the release's library and with the current one.
-case_bundled_lab() { # cpu=30
+case_bundled_lab() { # slow cpu=30
   . ./setup.sh
   unpack_labs
   keeps_marks() {
@@ -115,7 +115,7 @@ case_scenario_lab() {
 
 # Labs in Go and C++ accept a solution with the release's library and with the current one. The test
 # labs.cpp covers the current C++ files.
-case_lab_libraries() { # cpu=60
+case_lab_libraries() { # slow cpu=60
   . ./setup.sh
   unpack_labs
   exits 0 "$ORDAIN" validate raft paxos

@@ -4,7 +4,7 @@
 . ./setup.sh
 
 # Each seed token shows its violation, in a run with the same digest.
-case_tokens() {
+case_tokens() { # slow
   check() {
     while read -r token digest property scenario; do
       read -ra argv <<<"$scenario"
@@ -28,7 +28,7 @@ case_stories() {
 }
 
 # The resume file and the shard reports keep their runs and their failure.
-case_campaign_files() {
+case_campaign_files() { # slow
   check() {
     exits 1 "$ORDAIN" fuzz campaign.json --seed 1 --runs 24 --no-shrink --resume campaign.resume \
       --format json

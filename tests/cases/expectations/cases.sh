@@ -2,7 +2,7 @@
 . "$CASES/prelude.sh"
 
 # A newer property may be violated together with the expected one, and the report names it.
-case_newer_property() {
+case_newer_property() { # slow
   python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
   cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
   exits 0 "$ORDAIN" run s.json --quiet
@@ -11,7 +11,7 @@ case_newer_property() {
 }
 
 # A property that is as old, or that the scenario names, still fails it.
-case_other_properties() {
+case_other_properties() { # slow
   python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
   cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
   exits 1 "$ORDAIN" run s.json --set '/properties=["all"]'
@@ -23,7 +23,7 @@ case_other_properties() {
 }
 
 # A newer property neither replaces the expected violation nor counts as a pass.
-case_newer_property_alone() {
+case_newer_property_alone() { # slow
   python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
   cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
   exits 1 "$ORDAIN" run s.json \

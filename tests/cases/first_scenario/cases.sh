@@ -61,7 +61,7 @@ case_new_story() {
 }
 
 # Each system's first example is one of its stories. No swarm, repro or playground is listed as one.
-case_listed_stories() {
+case_listed_stories() { # slow
   for system in raft paxos 2pc 3pc hashing sharding mapreduce spark multi_paxos pbft; do
     exits 0 "$ORDAIN" list $system
     first=$(awk '$1 == "ordain" { print $3; exit }' stdout)

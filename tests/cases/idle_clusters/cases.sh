@@ -8,7 +8,7 @@ case_small_rings() {
 }
 
 # The idle swarms find endless retransmission, a lost request and a log that is never cut.
-case_swarms_find_mutants() {
+case_swarms_find_mutants() { # slow
   exits 1 "$ORDAIN" fuzz 2pc/swarm_idle --mutant tp.no_acknowledgement --seed 1 --runs 30 \
     --until-failure --no-shrink
   grep -q '^violated  *becomes_idle' stdout

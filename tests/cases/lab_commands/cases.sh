@@ -107,7 +107,7 @@ case_sockets() { # slow cpu=20
 
 # A lab finds a race although `startup` is 0, with the check command of its cluster file. The
 # correct server passes.
-case_lab_seeds_differ() {
+case_lab_seeds_differ() { # slow
   tickets_lab
   graded 1 -j 1 --no-shrink
   sed -i 's/"race"/"correct"/' lab/cluster.json

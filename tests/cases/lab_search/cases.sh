@@ -128,7 +128,7 @@ case_fact_in_each_run() { # slow
 
 # A store that replies put_ok after a fixed wait loses points in the part on requests. The trace has
 # only the failing key, and no message of the driver.
-case_ring_without_confirmations() {
+case_ring_without_confirmations() { # slow
   solved ring
   mv lab/node.py lab/solution.py
   cp ring_without_confirmations.py lab/node.py
@@ -142,7 +142,7 @@ case_ring_without_confirmations() {
 }
 
 # Without shrinking, the feedback shows the vote on the transaction that never ends.
-case_events_of_a_stuck_transaction() {
+case_events_of_a_stuck_transaction() { # slow
   solved two-phase-commit
   edit lab/node.py 'TIMEOUT, ask)' '3600, ask)'
   exits 1 "$ORDAIN" grade lab --jobs 1 --no-shrink --test 'a late decision' \

@@ -74,7 +74,7 @@ case_narrow_election_timeout() {
 }
 
 # As the straggler lesson's notes say, splits of 200 bytes meet the deadline with 7 of 20 seeds.
-case_smaller_splits() {
+case_smaller_splits() { # slow
   passed=0
   for seed in {1..20}; do
     exits 0,1 "$ORDAIN" run "$SCENARIOS"/mapreduce/straggler.json --seed "$seed" \

@@ -2,7 +2,7 @@
 . "$CASES/prelude.sh"
 
 # The program alone, list and list SYSTEM fit a screen, and name their choices.
-case_one_screen() {
+case_one_screen() { # slow
   exits 2 "$ORDAIN"
   (($(wc -l <stderr) <= 24))
   grep -q 'ordain fuzz 2pc' stderr
@@ -22,7 +22,7 @@ case_one_screen() {
 }
 
 # A name works in any folder and is printed as typed. A file hides it, and a folder does not.
-case_names() {
+case_names() { # slow
   mkdir 2pc
   exits 0 "$ORDAIN" run 2pc --seed 3
   grep -q 'run 2pc --seed 3' stdout

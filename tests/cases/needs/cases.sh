@@ -4,7 +4,7 @@
 
 # A loss that a power loss has shown is reported with the clean restart or the kill that suffices,
 # and its repro replays.
-case_mildest_stop() { # cpu=30
+case_mildest_stop() { # slow cpu=30
   store memory --set "$(crash_at 350ms '"loss_seed": 1')"; says "needs one clean restart "
   rm -r found
   store buffered --set "$(crash_at 350ms '"loss_seed": 1')" --format json
@@ -15,25 +15,25 @@ case_mildest_stop() { # cpu=30
 
 # A server that responds before one of its later writes needs only a kill, although a power loss was
 # found first.
-case_kill_at_another_moment() { # cpu=30
+case_kill_at_another_moment() { # slow cpu=30
   store early --set "$(crash_at 350ms '"loss_seed": 1')"; says "needs one kill "
 }
 
 # A file that is emptied and then rewritten needs only a kill, although the power loss came after
 # both calls.
-case_kill_inside_next_update() { # cpu=30
+case_kill_inside_next_update() { # slow cpu=30
   store rewrite --set "$(crash_at 350ms '"loss_seed": 1')"; says "needs one kill "
 }
 
 # Of two power losses, one becomes a kill and the other a clean restart.
-case_each_stop_alone() { # cpu=30
+case_each_stop_alone() { # slow cpu=30
   store marker --set "$(crash_at 350ms '"loss_seed": 1')" \
     --set '/faults/-={"at": "650ms", "crash": "db1", "for": "50ms"}'
   says 'needs one kill and one clean restart'
 }
 
 # A missing sync needs a power loss. The page marks the dropped write and names its bytes.
-case_lost_write() { # cpu=30
+case_lost_write() { # slow cpu=30
   store unsynced --set "$(crash_at 350ms '"loss_seed": 1')"
   says "needs one power loss on ext4 or XFS [^t]"
   grep -qE 'write data/log-10:00, 2 bytes at 0: .* <mark>dropped' found/*-*.html
@@ -44,19 +44,19 @@ case_lost_write() { # cpu=30
 }
 
 # A rename without a sync of the data is reported for XFS alone.
-case_file_system() { # cpu=30
+case_file_system() { # slow cpu=30
   store rename --set /config/file_system='"xfs"' --set "$(crash_at 350ms '"loss_seed": 1')"
   says "needs one power loss on XFS "
 }
 
 # The terminal names a rename that a power loss has undone.
-case_lost_rename() { # cpu=30
+case_lost_rename() { # slow cpu=30
   store folder --set "$(crash_at 350ms '"loss_seed": 1')"; says 'the rename of new to data/log'
 }
 
 # A store that expects pages in order needs a tear between pages, an overwrite inside a page a tear
 # between sectors, and one of two pages only a kill.
-case_tears() { # cpu=30
+case_tears() { # slow cpu=30
   for bug in 'page 4 KiB pages' 'sector 512-byte sectors'; do
     store "${bug%% *}" --nemesis power-loss --runs 20 --until-failure
     says "needs one power loss on ext4 or XFS that tears a write between ${bug#* }"
@@ -66,7 +66,7 @@ case_tears() { # cpu=30
 }
 
 # Two losses with one fingerprint are two failures if they need different faults, and otherwise one.
-case_different_needs() { # cpu=30
+case_different_needs() { # slow cpu=30
   faults='/faults=[{"at": "120ms", "after": ["0s", "900ms"], "crash": "db1", "for": "50ms"}]'
   store two --set "$faults" --runs 12 --format json
   holds 'sorted(list(f["counterexample"]["needs"]["faults"]) for f in r["failures"])
@@ -102,7 +102,7 @@ case_folder_for_a_maintainer() { # cpu=30
 }
 
 # A failure that needs zeros on ext4, but any power loss on XFS, is reported and saved for XFS.
-case_milder_file_system() { # cpu=30
+case_milder_file_system() { # slow cpu=30
   store rename --set /config/file_system='"ext4"' --nemesis power-loss --runs 30 --until-failure \
     --format json
   holds 'r["failures"][0]["counterexample"]["needs"]["text"] == "one power loss on XFS"'

@@ -97,7 +97,7 @@ case_override_in_a_swarm() {
 
 # `--nemesis process-kill` loses no unsynced write of a C++ protocol, as the action `kill` loses
 # none.
-case_process_kill_keeps_writes() {
+case_process_kill_keeps_writes() { # slow
   exits 1 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --nemesis power-loss --runs 100 \
     --jobs 1 --no-shrink
   exits 0 "$ORDAIN" fuzz commit.json --mutant prepare_not_forced --nemesis process-kill --runs 100 \

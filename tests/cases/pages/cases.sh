@@ -72,7 +72,7 @@ case_page_without_its_mutant() {
 
 # The index links the failures of earlier campaigns once each, until their repros are deleted, and
 # names faults by their kind.
-case_index_of_two_campaigns() {
+case_index_of_two_campaigns() { # slow
   fuzz() {
     exits 1 "$ORDAIN" fuzz "$1" --mutant "$2" --until-failure --jobs 1 --no-shrink --out found
   }

@@ -157,7 +157,7 @@ case_stale_reply() {
 }
 
 # Long reads of a set are checked and exported like short ones.
-case_long_reads() {
+case_long_reads() { # slow
   . ./setup.sh
   flags=(-w broadcast --node-count 1 --rate 100 --time-limit 3)
   node 1 loses "${flags[@]}"

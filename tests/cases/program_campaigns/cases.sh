@@ -61,7 +61,7 @@ case_killed_campaign_keeps_its_failure() { # slow
 
 # --expect-pass is undecided for a node that answers nothing, and fails for one that crashes in the
 # unshrunk repro.
-case_broken_fix_does_not_pass() {
+case_broken_fix_does_not_pass() { # slow
   node=(--bin /usr/bin/python3 --arg=-S set.py)
   exits 1 "$ORDAIN" test -w g-set --node-count 1 --time-limit 6 --nemesis process-kill --jobs 1 \
     --out found "${node[@]}" forgets

@@ -92,7 +92,7 @@ case_kill_and_power_loss() { # slow
 }
 
 # A server that never listens again after a restart is a failure.
-case_stuck_after_restart() {
+case_stuck_after_restart() { # slow
   . ./setup.sh
   edited "db['command'][:0] = ['sh', '-c', '[ ! -e value ] || exec sleep 999; exec \"\$@\"', 'sh']"
   cluster_test 1 --time-limit 1 --no-store --no-shrink \

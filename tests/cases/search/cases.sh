@@ -8,7 +8,7 @@ case_leader_catches_up() {
 
 # The messages, timers and BUGGIFY points that no run had are the same for jobs, shards and a
 # resumed campaign.
-case_never_occurred() {
+case_never_occurred() { # slow
   fuzz=("$ORDAIN" fuzz raft/swarm --set /duration=1s --set /clients/operations=5 --runs 130)
   never() {
     python3 -c "import json; print(json.load(open('stdout'))['scenarios'][0]['never_occurred'])"

@@ -8,6 +8,6 @@ case_owner_and_files() {
 }
 
 # A lab's code is built again on request, and only the command line chooses it.
-case_own_program() {
+case_own_program() { # slow
   python3 own_program.py "$ORDAIN"
 }

@@ -2,7 +2,7 @@
 . "$CASES/prelude.sh"
 
 # A livelock shows a whole turn, even if its state last recurred within one step.
-case_livelock_within_a_step() {
+case_livelock_within_a_step() { # slow
   exits 0 "$ORDAIN" run livelock.json --save-repro found.json
   exits 0 "$ORDAIN" replay found.json
   sed -n '/^ *cycle /,$p' stdout >turn
@@ -20,7 +20,7 @@ case_storm_is_shrunk_once() {
 }
 
 # A storm that misses its deadline is shown as its cycle, after a short search.
-case_late_storm() { # cpu=30
+case_late_storm() { # slow cpu=30
   exits 0 "$ORDAIN" shrink mapreduce/swarm_throttling --mutant mr.clone_storm --seed 28 \
     --out small.json
   grep -A6 '^ *cycle ' stdout >turn
@@ -86,7 +86,7 @@ case_shrink_groups() {
 
 # A failure in a late transaction of 3PC shrinks to at most 80 steps, which the correct protocol
 # passes.
-case_late_transaction() { # cpu=40
+case_late_transaction() { # slow cpu=40
   exits 0 "$ORDAIN" shrink late_transaction.json --seed 9 --jobs 1 --out small.json --format json
   holds "r['original']['steps'] > 1000 and r['shrunk']['steps'] <= 80"
   exits 0 "$ORDAIN" replay small.json

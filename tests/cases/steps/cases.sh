@@ -77,7 +77,7 @@ case_steps_crashes() {
 }
 
 # A job, whose work cannot be postponed, shrinks by steps, with less input and a new schedule.
-case_steps_job() {
+case_steps_job() { # slow
   exits 0 "$ORDAIN" shrink "$SCENARIOS/mutants/rdd/append_shuffle.json" --replays 1 --steps 400000 \
     --out small.json --format json
   holds "r['by_steps'] and r['shrunk']['steps'] <= 40
@@ -89,7 +89,7 @@ case_steps_job() {
 
 # A failure that needs several groups shrinks by steps, and is not called minimal while it has idle
 # nodes.
-case_steps_groups() {
+case_steps_groups() { # slow
   exits 0 "$ORDAIN" shrink "$SCENARIOS/sharded_store/groups.json" \
     --set '/mutants=["sh.two_owners"]' --replays 2 --steps 300000 --out small.json --format json
   holds "r['by_steps'] and 'groups' in __import__('json').load(open('small.json'))"

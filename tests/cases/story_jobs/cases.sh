@@ -35,7 +35,7 @@ case_hidden_mutant() {
 }
 
 # Shrinking replaces neither a story's job nor its text with a generated one.
-case_shrinking_keeps_the_job() {
+case_shrinking_keeps_the_job() { # slow
   for story in shrunk_into_another_job text_of_first_job; do
     exits 1 "$ORDAIN" run $story.json --seed 1 --save-repro $story.repro.json
     exits 0 "$ORDAIN" shrink $story.repro.json --jobs 1 --out $story.small.json

@@ -33,7 +33,7 @@ case_nothing_sampled() {
 }
 
 # A workload stays one when it is saved or shrunk, whatever its seed.
-case_saved() {
+case_saved() { # slow
   keys='"properties": ["linearizable"], "swarm": {"chance": "100%", "faults": [{"every": "1s", "crash": "all", "for": "10ms"}]},'
   story '"get": "x", "expect": 2' '"put": {"x": 1}' '"at": "3s", "get": "x", "expect": 1'
   exits 0 "$ORDAIN" run s.json --save-repro saved.json
@@ -89,7 +89,7 @@ case_never_held() {
 }
 
 # Background clients excuse only what their writes explain.
-case_background() {
+case_background() { # slow
   python3 background.py 40
 }
 

@@ -46,7 +46,7 @@ case_not_accused() { # slow
 
 # The last restart of disk-full does not hide a deadlock, but a server may refuse requests until
 # then.
-case_deadlock_on_full_disk() { # cpu=30
+case_deadlock_on_full_disk() { # slow cpu=30
   . ./setup.sh
   tested 4 hangs_when_full --nemesis disk-full; says 'without the restart.*may have deadlocked'
   tested 0 refuses_when_full --nemesis disk-full

@@ -8,19 +8,19 @@ case_long_timeouts_hide_bug() {
 }
 
 # A correct protocol is not accused because its timers are longer than the default grace period.
-case_long_timeouts_accused() {
+case_long_timeouts_accused() { # slow
   exits 0 "$ORDAIN" fuzz long_timeouts_accused.json --runs 60 --until-failure --no-shrink --jobs 1 \
     --format json
 }
 
 # The default swarm keeps delays within the bound that a synchronous protocol assumes.
-case_synchronous_timeout() {
+case_synchronous_timeout() { # slow
   exits 0 "$ORDAIN" fuzz synchronous_timeout.json --runs 60 --until-failure --no-shrink --jobs 1 \
     --format json
 }
 
 # A bug behind a deadline that is compared with a clock is found.
-case_long_lease() {
+case_long_lease() { # slow
   exits 1 "$ORDAIN" fuzz long_lease.json --jobs 1 --format json --runs 300 --until-failure \
     --no-shrink
 }

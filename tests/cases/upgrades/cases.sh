@@ -2,7 +2,7 @@
 . "$CASES/prelude.sh"
 
 # The repro of each quirk keeps its digest, and needs its engine's rules for that.
-case_quirks() {
+case_quirks() { # slow
   exits 0 "$ORDAIN" run ping/happy --format json
   current=$(value "r['engine']")
   for f in "$SCENARIOS"/../tests/released/*/quirks/*.json; do
@@ -158,7 +158,7 @@ case_playground_campaigns() {
 }
 
 # A failure in the shards of an older engine has a seed command, which repeats its run.
-case_merged_seed_commands() {
+case_merged_seed_commands() { # slow
   for shards in 0.10/shards 0.11/{shards,random_shard,more/shards} 0.12/shards; do
     folder=$SCENARIOS/../tests/released/$shards
     cp "$folder/../campaign.json" .

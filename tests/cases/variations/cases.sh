@@ -17,7 +17,7 @@ case_budget() {
 }
 
 # The failure does not depend on the jobs, replays, has a page, and can be expected.
-case_failure() {
+case_failure() { # slow
   for jobs in 1 3; do
     exits 1 "$ORDAIN" explore raft/short_story --mutant rf.log_volatile --jobs $jobs \
       --save-repro $jobs.json --format json
