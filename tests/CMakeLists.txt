@@ -264,9 +264,21 @@ target_link_libraries(ledger PRIVATE ordain::ordain)
 ordain_area(page visits ledger)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow.txt)
-file(STRINGS slow.txt slow_scripts REGEX "^[^#]")
+file(STRINGS slow.txt slow_tests REGEX "^[^#]")
 if(NOT ORDAIN_SANITIZE)
-  set_property(TEST ${slow_scripts} APPEND PROPERTY LABELS slow)
+  set(labelling "")
+  foreach(name ${slow_tests})
+    string(REGEX MATCH "^[^.]+" folder ${name})
+    if(TEST ${name} OR NOT TARGET tests_${folder})
+      set_property(TEST ${name} APPEND PROPERTY LABELS slow)
+    else()  # Only ctest knows the tests of an executable. There, this command adds to the labels.
+      string(APPEND labelling "set_tests_properties(${name} PROPERTIES LABELS slow)\n")
+      ordain_area(slow tests_${folder})
+    endif()
+  endforeach()
+  file(CONFIGURE OUTPUT slow_labels.cmake CONTENT "${labelling}")
+  set_property(DIRECTORY APPEND PROPERTY
+    TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/slow_labels.cmake)
 endif()
 ordain_write_areas()
 
