@@ -126,7 +126,7 @@ set_tests_properties(configurations.sample PROPERTIES LABELS configurations TIME
 add_test(NAME search.seed_tokens COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptance/seed_tokens.py
   $<TARGET_FILE:ordain> --part 13 --runs 12 --seed 201)
 set_tests_properties(search.seed_tokens PROPERTIES LABELS search TIMEOUT 600)
-add_test(NAME stories.oracle COMMAND sh -c [["$0" "$1" --stories $((ORDAIN_QUICK == 1 ? 36 : 180))]]
+add_test(NAME stories.oracle COMMAND sh -c [["$0" "$1" --stories $((ORDAIN_QUICK == 1 ? 16 : 180))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/stories/stories_test.py $<TARGET_FILE:ordain>)
 add_test(NAME stories.counts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/counts_test.py $<TARGET_FILE:ordain>)
@@ -136,7 +136,7 @@ add_test(NAME stories.comparison
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/stories/compare_test.py $<TARGET_FILE:ordain>)
 set_tests_properties(stories.oracle stories.counts stories.lies stories.comparison
   PROPERTIES LABELS stories TIMEOUT 600)
-add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 40 : 160))]]
+add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 16 : 160))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/requests/requests_test.py $<TARGET_FILE:ordain>)
 set_tests_properties(requests.oracle PROPERTIES LABELS requests TIMEOUT 600)
 foreach(part python go javascript workloads fsync facts shrink)
@@ -237,9 +237,21 @@ target_link_libraries(ledger PRIVATE ordain::ordain)
 ordain_area(page visits ledger)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow.txt)
-file(STRINGS slow.txt slow_scripts REGEX "^[^#]")
+file(STRINGS slow.txt slow_tests REGEX "^[^#]")
 if(NOT ORDAIN_SANITIZE)
-  set_property(TEST ${slow_scripts} APPEND PROPERTY LABELS slow)
+  set(labelling "")
+  foreach(name ${slow_tests})
+    string(REGEX MATCH "^[^.]+" folder ${name})
+    if(TEST ${name} OR NOT TARGET tests_${folder})
+      set_property(TEST ${name} APPEND PROPERTY LABELS slow)
+    else()  # Only ctest knows the tests of an executable. There, this command adds to the labels.
+      string(APPEND labelling "set_tests_properties(${name} PROPERTIES LABELS slow)\n")
+      ordain_area(slow tests_${folder})
+    endif()
+  endforeach()
+  file(CONFIGURE OUTPUT slow_labels.cmake CONTENT "${labelling}")
+  set_property(DIRECTORY APPEND PROPERTY
+    TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/slow_labels.cmake)
 endif()
 ordain_write_areas()
 
