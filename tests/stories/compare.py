@@ -90,7 +90,8 @@ def compare(options, command, folder, counts):
     counts.update(('runs with faults', kind) for kind in first.old.report.get('faults', ()))
     if options.verbose:
         print(f'{command}: status {first.old.status}\n{first.old.errors}'.strip(), flush=True)
-    if options.family == 'subcommands' and first.old.status == REFUSED and not command.may_be_refused:
+    must_work = options.family == 'subcommands' and not command.may_be_refused
+    if must_work and first.old.status == REFUSED:
         yield f'{command} is refused, so it compares no report: {first.old.errors}'
     if first.differences:
         if reason := first.intended_change():

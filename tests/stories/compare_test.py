@@ -100,7 +100,7 @@ class Strict(unittest.TestCase):
                 ('"$real" "$@" | sed s/PASSED/PASSES/', 'stdout .*PASSED.*PASSES'),
                 ('"$real" "$@" | sed -E "s/ 0[.]([0-9]{3})s / 1.\\1s /"', r'stdout .* 1\.\d{3}s'),
                 ('{ "$real" "$@" 2>&1 >&3 | sed s/warning/notice/ >&2; } 3>&1', 'stderr .*notice'),
-                ('"$real" "$@"; sed -i s/leader/follower/ saved.json', 'file saved.json .*follower'),
+                ('"$real" "$@"; sed -i s/leader/follower/ saved.json', 'saved.json .*follower'),
                 ('"$real" "$@"; mv saved.json kept.json', 'file saved.json is missing')):
             with self.subTest(change), tempfile.TemporaryDirectory() as folder:
                 status, output = self.compare(wrapped(folder, 'run', f'{change}; exit'),

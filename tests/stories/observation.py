@@ -106,7 +106,8 @@ class Observation:
             streams += [(name, (scratch / name).read_bytes()) for name in ('stdout', 'stderr')]
         output, self.errors = (data.decode(errors='replace') for _, data in streams[-2:])
         if masks:
-            self.saved_files = sum(each.is_file() for each in folder.rglob('*')) - len(command.files)
+            files = [path for path in folder.rglob('*') if path.is_file()]
+            self.saved_files = len(files) - len(command.files)
             parts = [*streams, *outputs.saved_files(folder, program)]
             live = outputs.LIVE_TIMES if command.words[:1] == ['live'] else []
             for name, lines in outputs.lines_of(parts, masks + live):
