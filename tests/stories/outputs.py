@@ -24,7 +24,8 @@ REAL_TIMES = [re.compile(pattern, re.MULTILINE) for pattern in (
 LIVE_TIMES = [re.compile(pattern) for pattern in (
     rb'"digest":"(\w+)', rb'"virtual_time_ns":(\d+)', rb'([\d.]+)s of real time')]
 VERSION = re.compile(r'ordain (?P<library>\S+), engine (?P<engine>[\d.]*\d)')
-BEFORE_ENGINE = rb'(?:engine|fault_semantics|[Oo]rdain)(?:\W|value|content|quot){1,20}?'
+BEFORE_ENGINE = (rb'(?:engine|fault_semantics|[Oo]rdain|"catalogue":\{"version")'
+                 rb'(?:\W|value|content|quot){1,20}?')
 SHARD_MARK = b'ordain shard'
 RESUME_MARK = b'ordain campaign'
 
