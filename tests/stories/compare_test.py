@@ -88,11 +88,13 @@ class Strict(unittest.TestCase):
         with mock.patch('subcommands.subcommands', lambda *_: commands):
             return compared(program, baseline, 'subcommands', '--strict', '--only', 0)
 
-    def test_the_program_passes_in_another_tree(self):
+    def test_another_build_in_another_tree_passes(self):
         with tempfile.TemporaryDirectory(prefix='a_long_name' * 5) as folder:
             pathlib.Path(folder, 'scenarios').symlink_to(HERE.parents[1] / 'scenarios')
-            status, output = self.compare(shutil.copy(PROGRAM, folder), PROGRAM, self.RUN,
-                                          '--help', *self.WITH_REAL_TIMES)
+            with open(shutil.copy(PROGRAM, folder), 'ab') as copy:
+                copy.write(b'another hash')
+            status, output = self.compare(copy.name, PROGRAM, self.RUN, '--help',
+                                          *self.WITH_REAL_TIMES)
         self.assertEqual(status, 0, output)
 
     def test_one_changed_word_fails(self):

@@ -24,8 +24,8 @@ REAL_TIMES = [re.compile(pattern, re.MULTILINE) for pattern in (
 LIVE_TIMES = [re.compile(pattern) for pattern in (
     rb'"digest":"(\w+)', rb'"virtual_time_ns":(\d+)', rb'([\d.]+)s of real time')]
 VERSION = re.compile(r'ordain (?P<library>\S+), engine (?P<engine>[\d.]*\d)')
-BEFORE_ENGINE = (rb'(?:engine|fault_semantics|[Oo]rdain|"catalogue":\{"version")'
-                 rb'(?:\W|value|content|quot){1,20}?')
+BEFORE_ENGINE = (rb'(?:engine|fault_semantics|[Oo]rdain|"catalogue":\{"version"'
+                 rb'|replayed\s+by|that\s+key\s+to)(?:\W|value|content|quot){1,20}?')
 SHARD_MARK = b'ordain shard'
 RESUME_MARK = b'ordain campaign'
 
@@ -67,7 +67,8 @@ def version_masks(*versions):
     """Takes each program's match of VERSION."""
     libraries, engines = ({re.escape(each[part]).encode() for each in versions}
                           for part in ('library', 'engine'))
-    out = [rb'^ordain \S+, engine [\d.]+((?:, built from .*)?)$']
+    out = [rb'^ordain \S+, engine [\d.]+((?:, built from .*)?)$',
+           rb'the executable with the protocol\x10\0{7}(\w{16})']  # a campaign records its hash
     if len(libraries) > 1:
         out.append(rb'\b(%s)\b' % b'|'.join(libraries))
     if len(engines) > 1:
