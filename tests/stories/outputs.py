@@ -75,7 +75,7 @@ def version_masks(*versions):
         either = b'|'.join(engines)
         out += [BEFORE_ENGINE + rb'(%s)\b' % either,
                 rb'(?:\x04\0{7}|\Aordain campaign .*\n.*\n.*\n)(%s)' % either,  # in records
-                rb'\b\d+-(h[0-9a-z]{7,})']  # a seed token encodes its engine
+                rb'\d-(h[0-9a-z]{7,})']  # a seed token encodes its engine
     return [re.compile(each, re.MULTILINE) for each in out]
 
 
