@@ -88,11 +88,13 @@ class Strict(unittest.TestCase):
         with mock.patch('subcommands.subcommands', lambda *_: commands):
             return compared(program, baseline, 'subcommands', '--strict', '--only', 0)
 
-    def test_the_program_passes_in_another_tree(self):
+    def test_another_build_in_another_tree_passes(self):
         with tempfile.TemporaryDirectory(prefix='a_long_name' * 5) as folder:
             pathlib.Path(folder, 'scenarios').symlink_to(HERE.parents[1] / 'scenarios')
-            status, output = self.compare(shutil.copy(PROGRAM, folder), PROGRAM, self.RUN,
-                                          '--help', *self.WITH_REAL_TIMES)
+            with open(shutil.copy(PROGRAM, folder), 'ab') as copy:
+                copy.write(b'another hash')
+            status, output = self.compare(copy.name, PROGRAM, self.RUN, '--help',
+                                          *self.WITH_REAL_TIMES)
         self.assertEqual(status, 0, output)
 
     def test_one_changed_word_fails(self):
@@ -100,7 +102,7 @@ class Strict(unittest.TestCase):
                 ('"$real" "$@" | sed s/PASSED/PASSES/', 'stdout .*PASSED.*PASSES'),
                 ('"$real" "$@" | sed -E "s/ 0[.]([0-9]{3})s / 1.\\1s /"', r'stdout .* 1\.\d{3}s'),
                 ('{ "$real" "$@" 2>&1 >&3 | sed s/warning/notice/ >&2; } 3>&1', 'stderr .*notice'),
-                ('"$real" "$@"; sed -i s/leader/follower/ saved.json', 'file saved.json .*follower'),
+                ('"$real" "$@"; sed -i s/leader/follower/ saved.json', 'saved.json .*follower'),
                 ('"$real" "$@"; mv saved.json kept.json', 'file saved.json is missing')):
             with self.subTest(change), tempfile.TemporaryDirectory() as folder:
                 status, output = self.compare(wrapped(folder, 'run', f'{change}; exit'),
