@@ -9,7 +9,7 @@ set(together ${CMAKE_UNITY_BUILD})
 set(CMAKE_UNITY_BUILD OFF)  # done here, as test files call their helpers alike
 include(GoogleTest)
 
-# The support code is in three libraries, so that an area builds only the layers that it tests.
+# The support code is in three libraries, so that an area builds only the units that it tests.
 set(outside support/paths.cc support/process.cc)  # what lies outside a test's binary: needs no part of Ordain
 add_library(tests_outside STATIC ${outside})
 target_link_libraries(tests_outside PUBLIC GTest::gtest)
@@ -25,8 +25,10 @@ ordain_test_code(tests_support)
 add_library(tests_scenarios STATIC support/scenarios.cc)
 target_link_libraries(tests_scenarios PUBLIC protocols tests_support)
 ordain_test_code(tests_scenarios)
-set_source_files_properties(support/paths.cc PROPERTIES COMPILE_DEFINITIONS
+set(ordain_test_paths
   "ORDAIN_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";ORDAIN_BINARY_DIR=\"${PROJECT_BINARY_DIR}\"")
+set(ordain_test_paths "${ordain_test_paths}" PARENT_SCOPE)  # for tests/bench
+set_source_files_properties(support/paths.cc PROPERTIES COMPILE_DEFINITIONS "${ordain_test_paths}")
 
 if(NOT ORDAIN_TESTS)
   return()
