@@ -61,10 +61,10 @@ configure() {
 }
 
 # Adds the source files that differ from HEAD to edited.txt. CMake compiles each of those alone, and
-# they stay there, since a file that returned would make its unit compile again. The optimised
-# builds keep their units, because their speed depends on them.
+# they stay there, since a file that returned would make its unit compile again. The builds
+# that are measured or packaged keep their units, because their code depends on them.
 list_edited_files() {
-  [[ ! $preset =~ ^(release|first-fuzz|package) && -e $root/.git ]] || return 0
+  [[ ! $preset =~ ^(release|first-fuzz|package|wasm) && -e $root/.git ]] || return 0
   local list=$build/edited.txt edited all
   local most=32 # so many single files cost about as much as a merged unit when a header changes
   edited=$(git -C "$root" --no-optional-locks status --porcelain --no-renames --untracked-files=all \
@@ -81,7 +81,9 @@ announce() {
   local units what=Ordain seconds=10 jobs # a unit's mean CPU time
   # Ninja's dry run ends at CMake's check for new files, unless it reads a copy of its manifest.
   cp "$build/build.ninja" "$build/dry_run.ninja"
-  units=$(ninja -C "$build" -f dry_run.ninja -n "$@" 2>/dev/null | grep -c 'Building CXX') || true
+  # A merged unit takes about as long as five others.
+  units=$(ninja -C "$build" -f dry_run.ninja -n "$@" 2>/dev/null |
+    awk '/Building CXX/ {units += /unity_merged/ ? 5 : 1} END {print units + 0}') || true
   ((units >= 6)) || return 0
   case $* in
     ordain_core) what='the simulator as WebAssembly' ;;
