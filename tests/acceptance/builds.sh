@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Build costs in fresh clones without caches, as CPU time relative to release 0.10.0 on this machine.
+# Build costs in fresh clones without caches, as CPU time relative to release 0.13.0 on this machine.
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 unset ORDAIN_PRESET
@@ -13,8 +13,7 @@ cpu_seconds() {
     tail -n 30 "$home/log" >&2
     return 1
   fi
-  awk '{ printf "%d", $1 + $2 }' "$home/time" | tee -a "$home/costs"
-  echo >>"$home/costs"
+  awk '{ printf "%d", $1 + $2 }' "$home/time"
 }
 
 # within RATIO NEW OLD
@@ -26,22 +25,23 @@ within() {
 # at_most RATIO COMMAND...
 at_most() {
   local old new
-  old=$(cpu_seconds eae9713a "${@:2}") && new=$(cpu_seconds HEAD "${@:2}") && within "$1" "$new" "$old"
+  old=$(cpu_seconds 347edc95 "${@:2}") && new=$(cpu_seconds HEAD "${@:2}") && within "$1" "$new" "$old"
 }
 
-# readme_seconds COMMIT: builds what the README's other commands need, and prints the sum of all.
-readme_seconds() {
-  cpu_seconds "$1" sh -c './dev fuzz raft --runs 10 && ./dev page' >/dev/null &&
-    awk '{ sum += $1 } END { print sum }' "$work/$1/costs"
+# edit_seconds COMMIT: prints the cost of a second edit of one of Raft's handlers, with its tests.
+edit_seconds() {
+  local edit='echo "static_assert(true);" >>protocols/raft/request_vote.cc &&
+    ./dev test paper -R "Raft.*Vote"'
+  cpu_seconds "$1" sh -c "$edit" >/dev/null && cpu_seconds "$1" sh -c "$edit"
 }
 
-readme_at_most() {
+edit_at_most() {
   local old new
-  old=$(readme_seconds eae9713a) && new=$(readme_seconds HEAD) && within "$1" "$new" "$old"
+  old=$(edit_seconds 347edc95) && new=$(edit_seconds HEAD) && within "$1" "$new" "$old"
 }
 
-line 'the first command costs at most 1.5' at_most 1.5 ./dev run raft --seed 7
-line 'the tests then cost at most 0.8' at_most 0.8 ./dev test
-line "all of the README's commands cost at most 0.7" readme_at_most 0.7
+line 'the first command costs at most 0.75' at_most 0.75 ./dev run raft --seed 7
+line 'the tests then cost at most 0.75' at_most 0.75 ./dev test
+line 'a second edit reaches its test in at most 0.25' edit_at_most 0.25
 rm -rf "${work:?}"/*
-full_line 'a cold CI run costs at most 1.0' at_most 1.0 .ci/run
+full_line 'a cold CI run costs at most 0.85' at_most 0.85 .ci/run

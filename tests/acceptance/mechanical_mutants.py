@@ -67,6 +67,8 @@ def compile_library(build, library, sites, work, *flags):
         objects.append(unit.with_suffix(".o"))
         subprocess.run([*words[:words.index("-o")], "-w", *flags, "-o", objects[-1], "-c", unit],
                        cwd=build, check=True)
+    if not objects:
+        raise SystemExit(f"{build} merges {library} with other layers; use a build with GCC")
     assert not copies, f"{library} does not compile {list(copies)}"
     return objects
 

@@ -137,7 +137,7 @@ accept() {
     elif [[ $1 =~ ^[1-9][0-9]*$ || $checks == arm64 ]]; then
       part=$1
     else
-      say "unexpected \"$1\"; write ./dev accept NAME [PART] [--without NAME,...]"
+      say "unexpected \"$1\"; write ./dev accept NAME [PART] [--without NAME,...] [--strict COMMIT]"
       exit 2
     fi
   done
