@@ -321,6 +321,31 @@ class Builds(unittest.TestCase):
             self.assertEqual(self.option("quick", "TESTS"), "OFF")
 
 
+class Cases(unittest.TestCase):
+    """Gives tests/cases/run an area with a right case and a wrong one."""
+    SCRIPT = ('# It passes.\ncase_right() {\n  [ -z "${SHARD-}" ]\n}\n'
+              '# It should pass.\ncase_wrong() { # slow cpu=5\n  echo why; false\n  true\n}\n')
+
+    def run_cases(self, *words, script=SCRIPT, **environment):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "area").mkdir()
+            Path(folder, "area/cases.sh").write_text(script)
+            done = subprocess.run(
+                ["tests/cases/run", "/bin/true", "--cases", folder, *words], cwd=SETUP.parents[1],
+                env={**os.environ, **environment}, text=True, capture_output=True, check=False)
+        return done.returncode, done.stdout
+
+    def test_a_wrong_case_fails_in_any_environment(self):
+        for environment in ({}, {"SHELLOPTS": "monitor"}, {"SHARD": "1"}):
+            self.assertEqual(self.run_cases(**environment),
+                             (1, "WRONG area/wrong: It should pass. [why]\n1 passed, 1 failed\n"))
+
+    def test_a_case_that_would_never_run_is_refused(self):
+        self.assertEqual(self.run_cases("--only", "area/right"), (0, "1 passed, 0 failed\n"))
+        self.assertEqual(self.run_cases("--only", "area/rihgt"), (2, ""))
+        self.assertEqual(self.run_cases(script=self.SCRIPT + "case_odd () {\n  :\n}\n"), (2, ""))
+
+
 class Ci(unittest.TestCase):
     """Runs .ci/run with sections that do nothing but fail if their name has a given word."""
 
