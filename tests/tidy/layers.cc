@@ -130,6 +130,8 @@ std::optional<std::string> refused_layer(const SourceFile& file, const std::stri
   if (both_protocols && (from == to || !is_registration(header))) return std::nullopt;
   // A protocol registers an action beside the type that its nodes receive.
   if (from.starts_with("protocols/") && header == "sim/scenario/actions.h") return std::nullopt;
+  // A registration reads the entries of ClusterPlan::story. That header does not reach the world.
+  if (is_registration(file.path) && header == "sim/story/story.h") return std::nullopt;
   // Its child processes cannot change a run.
   if ((from == "sim/world" || from == "sim/run") && header == "sim/platform/run_ahead.h")
     return std::nullopt;
