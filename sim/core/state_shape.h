@@ -20,6 +20,8 @@
 namespace ordain {
 
 class Payload;
+template <class T>
+class Signed;
 
 struct StateShape {
   enum class Kind : uint8_t {
@@ -50,6 +52,7 @@ struct StateShape {
   bool is_found_by_key = false;
   std::string_view (*pattern)() = nullptr;  // null without a display_name()
   NumberPattern number_pattern = nullptr;   // null without a display_number()
+  bool is_signed = false;                   // its JSON also has a signature's fields
 };
 
 // The display_pattern() of a field whose unsigned numbers are keys, printed as a story's words.
@@ -108,12 +111,19 @@ consteval StateShape range_shape() {
   }
 }
 
+template <class T>
+inline constexpr bool kIsSigned = false;
+template <class T>
+inline constexpr bool kIsSigned<Signed<T>> = true;
+
 // The cases are those of write_json().
 template <class T>
 consteval StateShape unnamed_shape() {
   using Kind = StateShape::Kind;
   if constexpr (requires { typename T::JsonShape; }) {
-    return unnamed_shape<typename T::JsonShape>();
+    StateShape out = unnamed_shape<typename T::JsonShape>();
+    out.is_signed = out.is_signed || kIsSigned<T>;
+    return out;
   } else if constexpr (WritesJson<T>) {
     return {std::is_same_v<T, Payload> ? Kind::payload : Kind::opaque};
   } else if constexpr (std::is_same_v<T, bool>) {

@@ -187,8 +187,8 @@ void add_normal_forms(const Matcher& matcher, std::string path, std::set<std::st
 }  // namespace matching
 
 bool Matcher::cannot_match() const {
-  if (kind == Kind::any || kind == Kind::none) return false;
-  return is_impossible ||
+  if (is_impossible) return true;
+  return kind != Kind::any && kind != Kind::none &&
          std::any_of(parts.begin(), parts.end(), std::mem_fn(&Matcher::cannot_match));
 }
 

@@ -60,7 +60,7 @@ struct Matcher {
   bool needs_presence = false;  // an absent value matches nothing
   bool allows_repeats = false;  // otherwise a set has as many elements as parts
   bool shows_whole = false;     // reports print the value, and not what the parts select
-  bool is_impossible = false;   // its parts contradict each other
+  bool is_impossible = false;   // its parts contradict each other, or the type of the value
 
   bool cannot_match() const;    // because it requires an impossible part
   bool has(Kind wanted) const;  // itself, or at any depth

@@ -20,6 +20,8 @@ using Shape = StateShape::Kind;
 
 Matcher equal_to(std::string json) { return {Match::equals, std::move(json)}; }
 
+Matcher impossible() { return {.is_impossible = true}; }
+
 Matcher of_size(size_t size) { return {Match::size, "size", {equal_to(std::to_string(size))}}; }
 
 bool may_be_display_name(const std::string& text, const StateType& type) {
@@ -102,19 +104,23 @@ class MatcherReader {
            (field.kind() == FieldKind::other || (!rules_.is_typed && field.fact == nullptr));
   }
 
+  // A condition that does not fit its type may still match, as its negation does.
+  enum class Fit : uint8_t { exact, doubtful, none };
+
   // Warns if the condition does not fit the type.
   template <class Read>
-  bool fits(const At& at, const StateType& type, const Read& read_as) {
+  Fit fit(const At& at, const StateType& type, const Read& read_as) {
     Reading trial = trial_reading(reading_);
     MatcherReader strict({rules_, nodes_, words_}, trial);
     strict.is_lenient_ = true;
-    read_as(strict, type);
-    if (trial.clean()) return true;
+    const bool cannot_match = read_as(strict, type).cannot_match();
+    if (trial.clean()) return Fit::exact;
     const Problem problem = trial.problems().front();
-    reading_.warn(at, "cannot check this condition, and it may never match: " + problem.message,
-                  problem.suggestion);
+    const char* verdict = cannot_match ? "this condition cannot match: "
+                                       : "cannot check this condition, and it may never match: ";
+    reading_.warn(at, verdict + problem.message, problem.suggestion);
     has_warned_ = true;
-    return false;
+    return cannot_match ? Fit::none : Fit::doubtful;
   }
 
   // A condition that does not fit the type is compared as it is written.
@@ -122,7 +128,9 @@ class MatcherReader {
   Matcher leniently(const At& at, const StateType& type, const Read& read_as) {
     const bool is_known = !compares_whole() && !type.empty() && !type.may_be(Shape::opaque);
     const bool was_lenient = std::exchange(is_lenient_, true);
-    Matcher out = read_as(*this, is_known && fits(at, type, read_as) ? type : unknown_type());
+    const Fit found = is_known ? fit(at, type, read_as) : Fit::doubtful;
+    Matcher out = read_as(*this, found == Fit::exact ? type : unknown_type());
+    out.is_impossible |= found == Fit::none;
     is_lenient_ = was_lenient;
     return out;
   }
@@ -137,9 +145,10 @@ class MatcherReader {
       reader.is_in_operand_ = false;
       return out;
     };
-    if (!at.value.items.empty() && !fits(at, unknown_type(), read_as))
-      return read_literal(at, sign);
-    return leniently(at, type, read_as);
+    const Fit found = at.value.items.empty() ? Fit::exact : fit(at, unknown_type(), read_as);
+    Matcher out = found == Fit::exact ? leniently(at, type, read_as) : read_literal(at, sign);
+    out.is_impossible |= found == Fit::none;
+    return out;
   }
 
   void warn_of_unchecked(const At& at) {
@@ -153,7 +162,7 @@ class MatcherReader {
   Matcher read_literal(const At& at, Comparison sign) {
     std::string json = compact_json(at.value);
     const std::optional<int128> quantity = parse_quantity(json);
-    if (sign != Comparison::equal && !quantity) reading_.expected(at, "a whole number");
+    if (sign != Comparison::equal && !quantity) return refuse_bound(at, "a whole number");
     warn_of_unchecked(at);
     if (quantity && at.value.is(Value::Kind::string))
       json = std::to_string(static_cast<int64_t>(*quantity));
@@ -188,10 +197,10 @@ class MatcherReader {
     }
     if (owner.is_list()) return read_member(object, index, place);
     if (owner.is_struct() && is_listed(name, {"signed_by", "forged"}))
-      return read_signature(object.key(index), name);
+      return read_signature(object.key(index), name, place.type);
     refuse_field(object, index, place.type, field_names(owner.shape),
                  std::string(owner.is_struct() ? owner.shape.name : ""), reading_);
-    return {};
+    return impossible();
   }
 
   // The story's keys and the value's fields take precedence over the words of the grammar.
@@ -203,12 +212,13 @@ class MatcherReader {
     if (const auto sign = comparison_named(name); sign && !words_.find_key(name))
       return compare(at, *sign, place);
     if (is_unknown(place)) {
-      if (name.find_first_of("=<>!") == 0)
+      if (name.find_first_of("=<>!") == 0) {
         refuse_field(object, index, unknown_type(), {}, "", reading_);
+        return impossible();
+      }
       return select(compares_whole() ? Match::field : Match::member, name,
                     read_field(at, {unknown_type()}));
     }
-    if (type.may_be(Shape::payload) && !rules_.is_state) warn_of_unchecked(at);
     std::vector<std::string> known = type.names(Shape::record);
     if (type.may_be_list()) {
       for (const std::string& field : type.element().names(Shape::record)) known.push_back(field);
@@ -222,17 +232,22 @@ class MatcherReader {
     const bool may_be_list = is_container(field) || field.may_be(Shape::pair);
     if (!column.empty() && (field.empty() || (asks_for_list && !may_be_list)))
       return select(Match::column, name, read_field(at, {column}));
-    if (!field.empty()) return select(Match::field, name, read_field(at, {field}));
+    if (!field.empty()) {
+      // A payload can hold a message too, but only its records are declared as its contents.
+      if (type.may_be(Shape::payload) && !rules_.is_state && !type.is_field_of_records(name))
+        warn_of_unchecked(at);
+      return select(Match::field, name, read_field(at, {field}));
+    }
     if (type.may_be(Shape::map)) {
       Value word = Value::string(name);
       word.place = key.place;
       return read_entry({word, &object, ""}, at, type);
     }
     if (type.may_be(Shape::record) && is_listed(name, {"signed_by", "forged"}))
-      return read_signature(at, name);
+      return read_signature(at, name, type);
     if (type.may_be_list()) known.insert(known.end(), {"size", "contains"});
     refuse_field(object, index, type, known, known.empty() ? "" : "this value", reading_);
-    return {};
+    return impossible();
   }
 
   std::optional<Matcher> read_form(const At& at, const std::string& name,
@@ -256,20 +271,28 @@ class MatcherReader {
     return {};
   }
 
-  // A signed value has the type of its contents, so any struct may have these two fields.
-  Matcher read_signature(const At& at, const std::string& name) {
+  // Released scenarios may name these two fields in any struct. In a state, an absent one is null.
+  Matcher read_signature(const At& at, const std::string& name, const StateType& owner) {
     const bool is_flag = name == "forged";
     if (is_flag && !at.value.flag) {
       reading_.problem(at, R"(only an invalid signature has "forged")", "true");
       return {};
     }
-    warn_of_unchecked(at);
+    const bool is_absent = !owner.may_be_signed() && !owner.empty() &&
+                           !owner.may_be(Shape::opaque) && !rules_.is_state;
+    if (is_absent) {
+      reading_.warn(at, "this condition cannot match: the value is not signed", "remove it");
+    } else if (!owner.may_be_signed()) {
+      warn_of_unchecked(at);
+    }
     const StateType type = is_flag ? type_of_value<bool>() : type_of_value<NodeId>();
     const bool is_open = at.value.is(Value::Kind::object) && !rules_.is_state;
     const auto read_as = [&](MatcherReader& reader, const StateType& assumed) {
       return reader.read_field(at, {assumed});
     };
-    return select(Match::field, name, is_open ? leniently(at, type, read_as) : read(at, {type}));
+    Matcher inner = is_open ? leniently(at, type, read_as) : read(at, {type});
+    inner.is_impossible |= is_absent;
+    return select(Match::field, name, std::move(inner));
   }
 
   Matcher read_entry(const At& key, const At& value, const StateType& map) {
@@ -358,7 +381,7 @@ class MatcherReader {
       reading_.problem(at, "this value is not a number",
                        "one of: =, !=", is_container(type) ? R"(compare its "size")" : "");
     } else if (!parse_whole_number(bound)) {
-      reading_.expected(at, type.may_be(Shape::time) ? "a duration" : "a whole number");
+      return refuse_bound(at, type.may_be(Shape::time) ? "a duration" : "a whole number");
     }
     return {Match::compares, bound, {}, sign};
   }
@@ -420,6 +443,11 @@ class MatcherReader {
     return server ? *server : refuse_value(at, type);
   }
 
+  Matcher refuse_bound(const At& at, const char* expected) {
+    reading_.expected(at, expected);
+    return impossible();
+  }
+
   Matcher refuse_unchecked(const At& at, const std::string& declaration) {
     reading_.problem(
         at, R"(cannot check this value against its type, so "never" could pass by mistake)", "",
@@ -438,7 +466,7 @@ class MatcherReader {
     if (type.may_be(Shape::node)) allowed = allowed_nodes(nodes_);
     reading_.problem(at, "expected " + type.description() + ", got " + describe(at.value),
                      with_comparison(at.value, allowed), reading_.suggest(at.value.text, known));
-    return {};
+    return impossible();
   }
 
   const PatternRules& rules_;

@@ -60,6 +60,15 @@ bool StateType::is_found_by_key() const {
                      [](const StateShape* shape) { return shape->is_found_by_key; });
 }
 
+bool StateType::may_be_signed() const {
+  return std::any_of(shapes_.begin(), shapes_.end(),
+                     [](const StateShape* shape) { return shape->is_signed; });
+}
+
+bool StateType::is_field_of_records(std::string_view name) const {
+  return is_listed(name, StateType({node_.records}).names(Kind::record));
+}
+
 std::vector<std::string> StateType::names(Kind kind) const {
   std::vector<std::string> out;
   for (const StateShape* shape : shapes_) {

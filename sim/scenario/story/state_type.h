@@ -22,8 +22,10 @@ class StateType {
   bool holds_keys() const;                         // its numbers are printed as a story's keys
   std::vector<std::string_view> patterns() const;  // of its display names (field_format.h)
   bool is_found_by_key() const;
-  std::vector<std::string> names(Kind kind) const;  // of the fields, or of the enumerators
-  std::string description() const;                  // "a node or null"
+  bool may_be_signed() const;
+  bool is_field_of_records(std::string_view name) const;  // of a type in the node's Records
+  std::vector<std::string> names(Kind kind) const;        // of the fields, or of the enumerators
+  std::string description() const;                        // "a node or null"
 
   // These are empty if there is no such part. Every part of an opaque type is opaque.
   StateType field(std::string_view name) const;

@@ -68,7 +68,7 @@ case_other_types_are_refused() {
   ends 2 '"put": {"x": "red"}' \
     '"never": {"sent": "AppendEntries", "where": {"entries": {"term": 1}}}'
   ends 0 '"put": {"x": "red"}' '"never": {"sent": "AppendEntries", "where": {"entries": ["red"]}}'
-  prints 'cannot check'
+  prints 'cannot match'
   protocol=paxos ends 2 '"propose": "red", "to": "n1"' \
     '"never": {"sent": "Prepare", "where": {"ballot": 1}}'
   prints '"1.n1"'

@@ -145,7 +145,7 @@ case_impossible_patterns() {
   ends 1 "$put" '"expect": {"sent": "AppendEntries", "where": {"entries": [{"trem": 1}]}}'
   prints 'did you mean "term"?'
   ends 0 "$put" '"never": {"sent": "AppendEntries", "where": {"entries": [{"<": "a"}]}}'
-  prints 'may never match'
+  prints 'line 3 was not exercised'
   quietly 0 "$put" '"never": {"fact": "elected", "where": {"term": {">": 3, "<": 6, "!=": 4}}}'
 }
 
@@ -156,6 +156,32 @@ case_impossible_requirement() {
     '"never": {"fact": "elected", "where": {"term": {"!=": {"<": 0}}}}, "required": true'
   ends 2 '"never": {"fact": "elected", "required": true}'
   prints 'move it beside'
+}
+
+# A required "never" whose condition does not fit the message is undecided, unless it is negated.
+case_requirement_that_does_not_fit() {
+  required() { echo "\"never\": {\"sent\": \"AppendEntries\", \"where\": $1}, \"required\": true"; }
+  for where in '{"entries": [{"trem": 1}]}' '{"entries": {"contains": {"trem": 1}}}' \
+    '{"entries": [{"command": {"kye": "x"}}]}' '{"entries": [{"term": {"<": "a"}}]}' \
+    '{"entries": {"contains": {"term": true}}}' '{"signed_by": "n1"}'; do
+    ends 4 "$put" "$(required "$where")"
+    prints 'cannot match'
+  done
+  ends 0 "$put" "$(required '{"term": 99, "entries": {"!=": [{"trem": 1}]}}')"
+  ends 0 "$put" "$(required '{"term": 99, "entries": [{"term": {"!=": true}}]}')"
+}
+
+# The manual's forms of a condition get no warning, also inside a payload or a signature.
+case_correct_conditions_are_quiet() {
+  for where in '{"entries": [{"term": 8}, {"term": 9}]}' '{"entries": {"term": [8, 9]}}' \
+    '{"entries": {"contains": {"term": 9, "command": {"key": "x"}}}}'; do
+    quietly 0 "$put" "\"never\": {\"sent\": \"AppendEntries\", \"where\": $where}, \"required\": true"
+  done
+  protocol=2pc quietly 0 "$transaction" \
+    '"never": {"sent": "Execute", "where": {"parts": {"key": ["x", "x", "x"]}}}'
+  story "$put" '"never": {"sent": "Commit", "where": {"signed_by": "n2", "forged": true}}'
+  exits 0 "$ORDAIN" run s.json --set /protocol=pbft --set /nodes=4
+  [[ ! -s stderr ]] || fail "it warns: $(cat stderr)"
 }
 
 # "any" leaves out clients, so it differs from an omitted end, and a Reply never goes there.
