@@ -43,7 +43,8 @@ class Monitor {
   void broken(NodeId node, const std::string& what, uint64_t event, Time time);
   void broken(const NodeFailure& failure);
 
-  bool goals_reached();  // every `eventually` property holds
+  bool has_goals() const;  // liveness properties that are not switched off
+  bool goals_reached();    // every `eventually` property holds
   // Reports each goal that was missed as a violation, with what is still pending.
   void report_missed_goals(uint64_t event, Time now);
 

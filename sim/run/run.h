@@ -27,7 +27,8 @@ namespace ordain {
 BOOST_DEFINE_ENUM_CLASS(Verdict, pass, violation, undecided)
 
 // How the liveness phase ended.
-//   unchecked        it did not begin, a safety violation ended it, or it is undecided
+//   unchecked        it did not begin, a safety violation ended it, it is undecided, or the run has
+//                    no liveness property
 //   on_time          every liveness property held within the bound
 //   late             every one held within the grace period
 //   missed_deadline  one was pending at the bound, and there is no grace period
@@ -83,6 +84,9 @@ struct RunResult {
   std::optional<Time> last_data_loss{};   // when a fault last dropped or refused a program's data
   std::vector<StoryNote> story_notes{};
   std::shared_ptr<StoryAccount> story_account{};  // null without a story
+  // The next two are internal.
+  bool lacks_liveness_property = false;  // although its liveness phase is on
+  bool ends_in_recovery = false;         // a running server has not reported its recovery fact
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);
@@ -163,6 +167,7 @@ class Run {
   bool ends_alike_after_grace(const Report& at_bound, Duration grace) const;
   bool is_unanswered() const;
   void apply_run_rules();
+  void note_unchecked_recovery();
 
   SwarmDraw swarm_;  // drawn while the world is made
   RunOptions options_;

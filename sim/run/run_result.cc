@@ -68,12 +68,23 @@ void Run::apply_run_rules() {
   result_.set_undecided({UndecidedKind::too_few_results, result_.objections.front().text});
 }
 
+// Without a liveness property, all goals count as reached even if every client waits for ever.
+void Run::note_unchecked_recovery() {
+  result_.lacks_liveness_property = phases_.liveness().on && !monitor_.has_goals();
+  if (result_.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
+  for (const NodeId server : world_.groups().servers()) {
+    result_.ends_in_recovery |=
+        world_.awaits_recovery_fact(server) && world_.is_up(server) && !world_.is_faulty(server);
+  }
+}
+
 RunResult Run::finish() {
   SIM_ASSERT(phases_.is(State::ended));
   if (!abandoned_) monitor_.finish();  // the properties may have seen half a step
   policy_->last_check(context());
   result_.objections = report().objections();
   if (result_.undecided.empty() && report().undecided().empty()) apply_run_rules();
+  note_unchecked_recovery();
   RunResult out = std::move(result_);
   out.digest = world_.final_digest();
   out.conclude(monitor_);

@@ -171,6 +171,8 @@ class World {
   bool is_damaged(NodeId node) const { return disks_.is_damaged(node); }
   // Whether a server counts against WorldSpec::max_down: it is down or recovering.
   bool is_unavailable(NodeId node) const;
+  // Whether a restarted server has yet to report the fact that ends its recovery.
+  bool awaits_recovery_fact(NodeId node) const { return down_limit_.awaits_fact(node); }
   // How many more servers of the group max_down allows to stop.
   uint32_t room_to_stop(uint16_t group) const;
   // The ids of the rules whose crashes spared a target because of max_down.

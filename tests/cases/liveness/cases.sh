@@ -64,6 +64,36 @@ case_evidence() {
   holds 'r["operations"]["runs_without_ok"] == 8'
 }
 
+# Without a liveness property, no run counts as recovered, and a merged campaign says so too.
+case_no_liveness_property() {
+  unchecked=(raft/leader_crash --set '/properties=["election_safety"]')
+  exits 0 "$ORDAIN" run "${unchecked[@]}" --format json
+  holds 'r["liveness"]["outcome"] == "unchecked"'
+  exits 0 "$ORDAIN" fuzz "${unchecked[@]}" --runs 2 --shard 0/1 --report shards/
+  exits 0 "$ORDAIN" merge shards --format json
+  holds 'r["liveness"] == {"recovered_runs": 0, "late_runs": 0, "longest_recovery_ns": 0}'
+  exits 0 "$ORDAIN" merge shards
+  grep -q 'not checked: 2 runs had no liveness property' stdout
+  ! grep recovered stdout || fail 'a run counts as recovered'
+}
+
+# A campaign counts the runs that end before a restarted server reports its recovery fact.
+case_still_recovering() {
+  recovering() {
+    rm -rf shards
+    exits 0 "$ORDAIN" fuzz raft/leader_crash --runs 2 --shard 0/1 --report shards/ \
+      --set /faults='[{"at": "1s", "crash": "follower", "for": "10ms"}]' --set /duration=3s \
+      --set /max_down="{\"nodes\": 1, \"recovering_until\": \"$1\"}"
+    exits 0 "$ORDAIN" merge shards --format json
+  }
+  recovering elected
+  holds 'r["liveness"]["runs_still_recovering"] == 2'
+  exits 0 "$ORDAIN" merge shards
+  grep -q '2 runs ended with a server still recovering' stdout
+  recovering applied
+  holds '"runs_still_recovering" not in r["liveness"]'
+}
+
 # A late run passes and is counted, also under a strategy that moves the bound.
 case_late_in_a_campaign() {
   exits 0 "$ORDAIN" fuzz client_backs_off.json --set /duration=10s --set /liveness/grace=90s \

@@ -77,17 +77,6 @@ std::vector<std::string> safety_properties(const RunReport& report) {
   return out;
 }
 
-bool lacks_liveness_property(const RunReport& report) {
-  const Scenario& scenario = report.scenario;
-  const std::vector<std::string> unchecked = unchecked_properties(report);
-  bool has_one = false;
-  const auto note = [&](const PropertyEntry& entry, const ClusterPlan&) {
-    has_one |= entry.kind == PropertyKind::eventually && !is_listed(entry.name, unchecked);
-  };
-  return scenario.nodes.subject() == TestSubject::protocol && visit_properties(scenario, note) &&
-         !has_one;
-}
-
 std::string core_text(const RunReport& report) {
   const std::vector<NodeId>& core = report.result.core;
   std::vector<NodeId> healed, stopped;
@@ -159,7 +148,8 @@ std::string liveness_text(const RunReport& report) {
     if (liveness.outcome != LivenessOutcome::late || !report.conclusion.passed()) return "";
     return "late: recovered within " + approximate_duration(liveness.waited) + " of healing";
   }
-  if (lacks_liveness_property(report)) return "not checked: this run has no liveness property";
+  if (report.result.lacks_liveness_property)
+    return "not checked: this run has no liveness property";
   if (report.is_brief && liveness.outcome == LivenessOutcome::unchecked) return "undecided";
   if (!report.is_brief || liveness.outcome != LivenessOutcome::on_time)
     return core_text(report) + lateness_text(report);

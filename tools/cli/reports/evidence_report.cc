@@ -48,6 +48,30 @@ std::string coverage_lines(const Evidence& evidence, const std::string& missed,
   return out;
 }
 
+std::string liveness_rows(const Evidence& evidence, const Palette& palette) {
+  std::string out;
+  const auto add = [&](const std::string& text) {
+    out += labelled(palette, out.empty() ? "liveness" : "", text);
+  };
+  if (evidence.longest_recovery > Duration{}) {
+    const std::string late = ", " + std::to_string(evidence.late_runs) + " of them late";
+    add(count(evidence.recovered_runs, "run") + " recovered within " +
+        approximate_duration(evidence.longest_recovery) + " of healing" +
+        (evidence.late_runs > 0 ? late : ""));
+  }
+  if (const uint64_t runs = evidence.runs_without_liveness_property; runs > 0) {
+    add("not checked: " + count(runs, "run") +
+        " had no liveness property; select one in /properties, or add one with "
+        "add_completion_check() or add_eventual_invariant()");
+  }
+  if (const uint64_t runs = evidence.runs_ending_in_recovery; runs > 0) {
+    add(count(runs, "run") +
+        " ended with a server still recovering; to require that it finishes, use "
+        "add_eventual_invariant()");
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string evidence_text(const Evidence& evidence, uint64_t runs,
@@ -79,12 +103,7 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
     out += labelled(palette, "properties",
                     "none received a fact or an operation, so a pass shows little");
   }
-  if (evidence.longest_recovery > Duration{}) {
-    std::string text = count(evidence.recovered_runs, "run") + " recovered within " +
-                       approximate_duration(evidence.longest_recovery) + " of healing";
-    if (evidence.late_runs > 0) text += ", " + std::to_string(evidence.late_runs) + " of them late";
-    out += labelled(palette, "liveness", text);
-  }
+  out += liveness_rows(evidence, palette);
   std::vector<std::string> idle = evidence.faults_without_effect();
   std::erase_if(idle, [](const std::string& pointer) {  // the account has a story's faults
     return pointer.starts_with("/events/") || pointer.starts_with("/continuation/");
@@ -157,6 +176,8 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   out.field("recovered_runs", evidence.recovered_runs);
   out.field("late_runs", evidence.late_runs);
   out.field("longest_recovery_ns", evidence.longest_recovery.ns);
+  if (evidence.runs_ending_in_recovery > 0)
+    out.field("runs_still_recovering", evidence.runs_ending_in_recovery);
   out.end_object();
 }
 
