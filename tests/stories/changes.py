@@ -7,7 +7,8 @@ a saved run's result.
 import functools
 import json
 
-from commands import DRIFT_BOUND
+import running
+from commands import DRIFT_BOUND, listed
 from corrections import EqualBySpelling, RolesAfterTheFact, WholeElements, is_corrected
 
 RECOVERY_PROPERTIES = {'ac5_termination', 'decided_in_core', 'durability', 'promise_monotonic'}
@@ -15,7 +16,8 @@ DISK_LOSSES = {'wipe', 'bit_rot', 'lying_fsync'}
 
 
 def without_additions(part):
-    """Takes an object of a report, and removes what the baseline lacks: a story's account."""
+    """Takes an object of a report, and removes what the baseline lacks."""
+    part.pop('runs_still_recovering', None)
     part.pop('account', None)
     part.pop('shrunk_story', None)
     if 'reasons' in part:
@@ -71,6 +73,26 @@ def marks_requests(runs):
         return False
     was, now = evidence(runs.old), evidence(runs.new)
     return was.keys() < now.keys() and all('op' in now[event] for event in now.keys() - was.keys())
+
+
+def claims_no_recovery(runs):
+    """The scenario selects no liveness property, and only the claims of a recovery have gone.
+
+    That changes no status, so it applies to saved runs.
+    """
+    claims = {'outcome': 'unchecked', 'recovered_runs': 0, 'late_runs': 0, 'longest_recovery_ns': 0}
+    for path in runs.differences:
+        wanted = claims.get(path.rpartition('/liveness/')[2])
+        if wanted is None or set(runs.new.values.get(path, [None])) != {wanted}:
+            return False
+    baseline = runs.options.baseline
+    tree = running.ordain(baseline, 'validate', '--print', runs.command.words[1], statuses=[0],
+                          cwd=runs.folder).report
+    names = tree.get('properties', ['all'])
+    has_all = 'all' in names or all(name.startswith('-') for name in names)
+    goals = {each['name'] for each in listed(baseline, 'properties')
+             if each['protocol'] == tree['protocol'] and each['kind'] == 'eventually'}
+    return not any(f'-{name}' not in names and (has_all or name in names) for name in goals)
 
 
 def shrinks_further(runs):

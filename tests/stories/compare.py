@@ -17,7 +17,7 @@ import traceback
 
 import commands
 import running
-from changes import CHANGES, marks_requests, shrinks_further
+from changes import CHANGES, claims_no_recovery, marks_requests, shrinks_further
 from commands import Command
 from observation import Observation, differences
 
@@ -48,6 +48,8 @@ class Comparison:
     def intended_change(self):
         if marks_requests(self):
             return "PBFT's evidence includes the requests"
+        if claims_no_recovery(self):
+            return 'a run without a liveness property does not count as recovered'
         if 'old_rules' in self.old.report:
             return None
         if shrinks_further(self):
@@ -87,7 +89,7 @@ def compare(options, command, folder, counts):
     for saved in first.saved_runs():
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
         again = Comparison(options, saved, folder)
-        if again.differences and not marks_requests(again):
+        if again.differences and not (marks_requests(again) or claims_no_recovery(again)):
             yield f'{command} in the baseline, and then {again}'
 
 

@@ -49,6 +49,8 @@ class Planted(unittest.TestCase):
                  r'status was \[0\].*report/wall_ms is missing.*report/ms is new'),
                 ('run', '"$real" "$@"; sed -i /seed/s/11/12/ saved.json; exit',
                  'explorer/steps was.*explorer/step_of_event'),
+                ('run', '"$real" "$@" | sed s/on_time/unchecked/; exit "${PIPESTATUS[0]}"',
+                 'report/liveness/outcome was'),
                 ('replay', DELAY, 'and then ordain replay')):
             with self.subTest(change):
                 status, output = self.compare(subcommand, change)
