@@ -22,6 +22,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/base/assert.h"
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
 #include "sim/base/time.h"
@@ -112,8 +113,8 @@ requires std::is_integral_v<T> || std::is_enum_v<T>
 constexpr uint64_t word_of(const Encoder& out, T value) {
   if constexpr (std::is_enum_v<T>) {
     return word_of(out, static_cast<std::underlying_type_t<T>>(value));
-  } else if constexpr (std::is_signed_v<T>) {
-    return static_cast<uint64_t>(static_cast<int64_t>(value));
+  } else if constexpr (sizeof(T) > sizeof(uint64_t)) {
+    return detail::number_word(value);
   } else {
     return static_cast<uint64_t>(value);
   }

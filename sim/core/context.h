@@ -115,7 +115,7 @@ class Ctx {
   template <class Timer>
   void cancel_timer(Timer timer, uint64_t key = 0) {
     Effect& effect = record(EffectKind::cancel_timer, source_.node);
-    effect.name = static_cast<uint8_t>(timer);
+    effect.name = detail::enumerator_byte(timer);
     effect.number = key;
   }
 
@@ -140,7 +140,7 @@ class Ctx {
   }
   template <class Area>
   void put_payload(Area area, Payload value) {
-    write(EffectKind::put, static_cast<uint8_t>(area), 0).payload = std::move(value);
+    write(EffectKind::put, detail::enumerator_byte(area), 0).payload = std::move(value);
   }
   template <class Area, class M>
   void append(Area area, uint64_t index, M record_value) {
@@ -148,23 +148,23 @@ class Ctx {
   }
   template <class Area>
   void append_payload(Area area, uint64_t index, Payload value) {
-    write(EffectKind::append, static_cast<uint8_t>(area), index).payload = std::move(value);
+    write(EffectKind::append, detail::enumerator_byte(area), index).payload = std::move(value);
   }
   // A record that nothing waits for (a write that is not forced): it goes to the disk with the next
   // one that something waits for, and a crash before that loses it.
   template <class Area, class M>
   void append_unforced(Area area, uint64_t index, M record_value) {
-    Effect& effect = write(EffectKind::append, static_cast<uint8_t>(area), index);
+    Effect& effect = write(EffectKind::append, detail::enumerator_byte(area), index);
     effect.payload = Payload::make(std::move(record_value));
     effect.urgent = true;
   }
   template <class Area>
   void truncate_from(Area area, uint64_t index) {
-    write(EffectKind::truncate_from, static_cast<uint8_t>(area), index);
+    write(EffectKind::truncate_from, detail::enumerator_byte(area), index);
   }
   template <class Area>
   void truncate_before(Area area, uint64_t index) {
-    write(EffectKind::truncate_before, static_cast<uint8_t>(area), index);
+    write(EffectKind::truncate_before, detail::enumerator_byte(area), index);
   }
   void flush() { write(EffectKind::flush, 0, 0); }
   // Fires the timer when all writes so far are durable.
@@ -210,7 +210,7 @@ class Ctx {
   // --- named random choices: the n-th pick of this name by this node, in [0, bound)
   template <class Pick>
   uint64_t pick(Pick name, uint64_t bound) {
-    const auto aspect = static_cast<uint8_t>(name);
+    const auto aspect = detail::enumerator_byte(name);
     return source_.choices->pick(
         {Stream::node, aspect, source_.node.value, 0, source_.picks[aspect]++}, bound);
   }
@@ -227,7 +227,7 @@ class Ctx {
   template <class Pick>
   bool buggify(Pick point) {
     return source_.choices != nullptr && source_.choices->may_buggify() &&
-           fires(static_cast<uint8_t>(point), enum_name(point));
+           fires(detail::enumerator_byte(point), enum_name(point));
   }
 
   // One that was recorded through another window, into `from`: by a node inside of this one
@@ -271,7 +271,7 @@ class Ctx {
   template <class Timer>
   void wait_for(EffectKind kind, Timer timer, Duration how_long, uint64_t key) {
     Effect& effect = record(kind, source_.node);
-    effect.name = static_cast<uint8_t>(timer);
+    effect.name = detail::enumerator_byte(timer);
     effect.number = key;
     effect.delay = how_long;
   }

@@ -65,21 +65,21 @@ class Durable {
   // The area's single record as an M, or nullptr when it is absent, rotten or of another type.
   template <class M, class Area>
   const M* find(Area area_name) const {
-    const Record& record = area(static_cast<uint8_t>(area_name)).single;
+    const Record& record = area(detail::enumerator_byte(area_name)).single;
     return !record.rotten && record.value.is<M>() ? &record.value.as<M>() : nullptr;
   }
 
   // Whether the area has a single record that cannot be read as an M.
   template <class M, class Area>
   bool has_lost(Area area_name) const {
-    return area(static_cast<uint8_t>(area_name)).single.value && find<M>(area_name) == nullptr;
+    return area(detail::enumerator_byte(area_name)).single.value && find<M>(area_name) == nullptr;
   }
 
   // Hands the records of an area's log to `take` in their order, as far as they can be read and are
   // of these types (none: of any).
   template <class... M, class Area, class Take>
   LogEnd read_log(Area area_name, Take&& take) const {
-    const DurableArea& of = area(static_cast<uint8_t>(area_name));
+    const DurableArea& of = area(detail::enumerator_byte(area_name));
     LogEnd end{of.first_index - 1};
     for (const Record& record : of.log) {
       if (record.torn) {

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string_view>
 
+#include "sim/base/assert.h"
 #include "sim/base/id.h"
 
 namespace ordain {
@@ -22,11 +23,11 @@ template <class E>
 class MutantSet {
  public:
   bool has(E mutant) const {
-    const auto bit = static_cast<uint8_t>(mutant);
+    const auto bit = detail::enumerator_byte(mutant);
     return (bits_[bit >> 6] >> (bit & 63)) & 1;
   }
   void add(E mutant) {
-    const auto bit = static_cast<uint8_t>(mutant);
+    const auto bit = detail::enumerator_byte(mutant);
     bits_[bit >> 6] |= uint64_t{1} << (bit & 63);
   }
 

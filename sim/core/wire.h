@@ -202,7 +202,7 @@ void ByteReader::get(T& value) {
     if constexpr (DescribedEnum<T>) {
       if (enum_name(value) == "?") fail();
     }
-  } else if constexpr (requires { value.ns; }) {
+  } else if constexpr (OneWord<T> && requires { value.ns; }) {
     value.ns = static_cast<int64_t>(word());
   } else if constexpr (detail::IsId<T>::value) {
     const uint64_t read = word();

@@ -32,7 +32,7 @@ void add_log_bound(Protocol& protocol, typename N::Area area, Bound most_records
                    CheckedWhen when = CheckedWhen::by_default) {
   const auto check = [area, most_records](const NodeStates& nodes, const ClusterPlan& plan) {
     for (const auto& node : nodes.running<N>()) {
-      std::string excess = detail::log_excess(nodes, node.id, static_cast<uint8_t>(area),
+      std::string excess = detail::log_excess(nodes, node.id, detail::enumerator_byte(area),
                                               most_records(node.state, plan));
       if (!excess.empty()) return excess;
     }

@@ -120,6 +120,19 @@ TEST(Signed, MayPrecedeTheDescriptionOfItsValue) {
   EXPECT_EQ(state_shape<Signed<uint64_t>>().kind, StateShape::Kind::opaque);
 }
 
+struct Lookup {
+  uint64_t ns = 0;  // a namespace
+  uint64_t key = 0;
+};
+BOOST_DESCRIBE_STRUCT(Lookup, (), (ns, key))
+
+TEST(Wire, AStructWithAMemberNsIsNoDuration) {
+  Catalogue wire;
+  wire.add<Lookup>();
+  const Payload sent = Payload::make(Lookup{3, 7});
+  EXPECT_EQ(wire.read(wire.write(sent).value_or("")).value_or(Payload()), sent);
+}
+
 TEST(Signed, SurvivesCorruptionTheWireAndRenaming) {
   using Chain = Signed<Signed<std::string>>;
   const Payload chain = Payload::make(signed_by(0, signed_by(1, std::string("attack"))));
