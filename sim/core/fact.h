@@ -4,10 +4,10 @@
 // words, so that recording one does not allocate. Invariants subscribe to facts, faults are
 // triggered by them, and stories are told from them; none of those reads a node's state.
 //
-// A field is a word: a number, an enumerator, a node, a set of nodes, a time. Or it is a struct of
-// such that names them in `kFactParts`, and is then so many fields to whoever reads or waits for
-// the fact: `Ballot promised` is promised_round and promised_proposer; `Ballot ballot`, named like
-// its type, round and proposer.
+// A field is a word: a number, an enumerator, a node, a set of nodes, a time. A described struct of
+// these has a field for each part: `Ballot promised` is promised_round and promised_proposer. The
+// struct may name its parts in `kFactParts`. A member that is named like such a type then adds no
+// prefix: `Ballot ballot` is round and proposer.
 #pragma once
 
 #include <array>
@@ -91,7 +91,7 @@ namespace detail {
 
 // "TermAdvanced" -> "term_advanced", at compile time.
 struct SnakeName {
-  std::array<char, 48> text{};
+  std::array<char, 80> text{};
   size_t size = 0;
   constexpr std::string_view view() const { return {text.data(), size}; }
   constexpr SnakeName& append(std::string_view more) {
@@ -113,36 +113,96 @@ constexpr SnakeName snake_case(std::string_view pascal) {
 template <class F>
 inline constexpr SnakeName kFactName = snake_case(type_name<F>());
 
+// Returns whether T certainly has a member that its description lacks. Unlike describes_all(), this
+// accepts the members in any order, because a fact is copied member by member.
+template <class T, template <class...> class List, class... Field>
+constexpr bool omits_member(List<Field...> fields) {
+  constexpr size_t kMostBytes = (aligned(sizeof(FieldType<T, Field>), alignof(T)) + ... + 0);
+  if constexpr (std::is_empty_v<T> || std::is_polymorphic_v<T>) {
+    return false;
+  } else if constexpr (std::is_aggregate_v<T>) {
+    return sizeof(T) > kMostBytes || hides_field<T>(fields);
+  } else {
+    describes_all<T>();  // warns of a member that may hide in the padding
+    return sizeof(T) > kMostBytes;
+  }
+}
+
+template <class T, class Member>
+concept HasOnlyMember = sizeof(T) == sizeof(Member) ||
+                        (kFieldCount<T> == 1 && !omits_member<T>(FieldsOf<T>{}));
+
+// These structs wrap one number, as times and identifiers do, and are one field.
 template <class T>
-concept HasParts = requires {
-  T::kFactParts;
+concept WrapsNs = requires(T& wrapper) {
+  wrapper.ns = static_cast<decltype(wrapper.ns)>(static_cast<uint64_t>(wrapper.ns));
+  requires HasOnlyMember<T, decltype(wrapper.ns)>;
+};
+template <class T>
+concept WrapsValue = requires(T& wrapper) {
+  wrapper.value = static_cast<decltype(wrapper.value)>(static_cast<uint64_t>(wrapper.value));
+  requires HasOnlyMember<T, decltype(wrapper.value)>;
 };
 
-template <HasParts T, class Field>
-inline constexpr auto kPartNames = [] {
-  std::array<SnakeName, kFieldCount<T>> out{};
-  for (size_t i = 0; i < out.size(); ++i) {
-    if (kFactName<T>.view() != Field::name) out[i].append(Field::name).append("_");
-    out[i].append(T::kFactParts[i]);
-  }
-  return out;
-}();
+template <class T>
+concept NamesParts = requires {
+  T::kFactParts;
+};
+template <class T>
+concept HasParts = NamesParts<T> ||(DescribedStruct<T> && !std::is_same_v<T, NodeBits> &&
+                                    !WrapsNs<T> && !WrapsValue<T> && !std::is_empty_v<T>);
 
 template <class T>
 inline constexpr size_t kWordsOf = 1;
+
+template <class T, template <class...> class List, class... Field>
+constexpr size_t count_words(List<Field...> fields) {
+  static_assert(!omits_member<T>(decltype(fields){}),
+                "a member is missing from the description of this fact, or of a struct inside it, "
+                "so no property would receive it: list every member, and use no base class");
+  return (kWordsOf<FieldType<T, Field>> + ... + 0);
+}
+
 template <HasParts T>
-inline constexpr size_t kWordsOf<T> = kFieldCount<T>;
+inline constexpr size_t kWordsOf<T> = count_words<T>(FieldsOf<T>{});
+
+struct FactPart {
+  SnakeName name;
+  const FieldFormat* format = nullptr;
+  bool counts = false;
+};
 
 template <class T>
 inline constexpr bool kCounts = std::is_integral_v<T> && !std::is_same_v<T, bool>;
-template <HasParts T>
-inline constexpr bool kCounts<T> = kCounts<FieldType<T, boost::mp11::mp_first<FieldsOf<T>>>>;
 
-template <class T, template <class...> class List, class... Part>
-constexpr void set_part_formats(FactType& to, List<Part...> /*parts*/) {
-  uint32_t next = to.fields;
-  ((to.formats[next++] = &kFieldFormat<FieldType<T, Part>>), ...);
+// Appends the words of a T. `name` is that of the T, and is the prefix of its parts.
+template <class T>
+constexpr void list_parts(SnakeName name, FactPart*& next) {
+  if constexpr (HasParts<T>) {
+    if (name.size > 0) name.append("_");
+    size_t index = 0;
+    boost::mp11::mp_for_each<FieldsOf<T>>([&](auto part) {
+      std::string_view own = part.name;
+      if constexpr (NamesParts<T>) own = T::kFactParts[index];
+      ++index;
+      list_parts<FieldType<T, decltype(part)>>(SnakeName(name).append(own), next);
+    });
+  } else {
+    *next++ = {name, &kFieldFormat<T>, kCounts<T>};
+  }
 }
+
+template <HasParts T, class Field>
+inline constexpr auto kParts = [] {
+  SnakeName name = SnakeName().append(Field::name);
+  if constexpr (NamesParts<T>) {
+    if (kFactName<T>.view() == Field::name) name = {};
+  }
+  std::array<FactPart, kWordsOf<T>> out{};
+  FactPart* next = out.data();
+  list_parts<T>(name, next);
+  return out;
+}();
 
 constexpr bool lists_name(std::string_view names, std::string_view name) {
   while (names.substr(0, names.find(' ')) != name) {
@@ -206,8 +266,11 @@ constexpr void add_field(FactType& to) {
   if (to.meaning.peer == Field::name) to.peer_word = to.fields;
   if (to.meaning.key == Field::name) to.key_word = to.fields;
   if constexpr (HasParts<T>) {
-    set_part_formats<T>(to, FieldsOf<T>{});
-    for (const SnakeName& part : kPartNames<T, Field>) to.field_names[to.fields++] = part.view();
+    for (const FactPart& part : kParts<T, Field>) {
+      if (to.fields == 0) to.counts = part.counts;
+      to.formats[to.fields] = part.format;
+      to.field_names[to.fields++] = part.name.view();
+    }
   } else {
     to.formats[to.fields] = &kFieldFormat<T>;
     to.field_names[to.fields++] = Field::name;
@@ -236,8 +299,10 @@ void write_fact(JsonWriter& out, const Fact& fact) {
 
 template <class F, template <class...> class List, class... Field>
 constexpr FactType describe_fact(List<Field...>) {
-  static_assert((0 + ... + kWordsOf<FieldType<F, Field>>) <= kFactWords,
-                "a fact has at most six fields");
+  constexpr bool kFits = count_words<F>(List<Field...>{}) <= kFactWords;
+  static_assert(kFits,
+                "a fact has at most six fields, counting each member of a struct inside it: report "
+                "hash_of(value) in place of some, or split the fact into two");
   const std::string_view name = kFactName<F>.view();
   FactType out{name, name_tag(name), 0, {}, &write_fact<F>, false, {}, &pattern_of_number<F>};
   if constexpr (DeclaresMeaning<F>) {
@@ -253,7 +318,7 @@ constexpr FactType describe_fact(List<Field...>) {
                   "the key of a fact must name one of its members");
     out.meaning = meaning;
   }
-  (add_field<FieldType<F, Field>, Field>(out), ...);
+  if constexpr (kFits) (add_field<FieldType<F, Field>, Field>(out), ...);
   if constexpr (!DeclaresMeaning<F>) {
     uint32_t node_words = 0;
     for (uint32_t i = 0; i < out.fields; ++i)
@@ -265,33 +330,46 @@ constexpr FactType describe_fact(List<Field...>) {
 
 template <class T>
 uint64_t to_word(const T& value) {
-  if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
-    return static_cast<uint64_t>(value);
+  if constexpr (std::is_integral_v<T>) {
+    return number_word(value);
+  } else if constexpr (std::is_enum_v<T>) {
+    return number_word(static_cast<std::underlying_type_t<T>>(value));
   } else if constexpr (std::is_same_v<T, NodeBits>) {
     return value.bits;
-  } else if constexpr (requires { value.ns; }) {
-    return static_cast<uint64_t>(value.ns);
-  } else if constexpr (requires { static_cast<uint64_t>(value.value); }) {
-    return static_cast<uint64_t>(value.value);
+  } else if constexpr (WrapsNs<T>) {
+    return number_word(value.ns);
+  } else if constexpr (WrapsValue<T>) {
+    return number_word(value.value);
   } else {
     return 0;  // from_word() rejects the type
+  }
+}
+
+template <class Number>
+Number word_number(uint64_t word) {
+  if constexpr (std::is_enum_v<Number>) {
+    return static_cast<Number>(word_number<std::underlying_type_t<Number>>(word));
+  } else {
+    using Word = std::conditional_t<std::is_signed_v<Number>, int64_t, uint64_t>;
+    return static_cast<Number>(static_cast<Word>(word));
   }
 }
 
 template <class T>
 void from_word(uint64_t word, T& value) {
   if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
-    value = static_cast<T>(word);
+    value = word_number<T>(word);
   } else if constexpr (std::is_same_v<T, NodeBits>) {
     value.bits = word;
-  } else if constexpr (requires { value.ns; }) {
-    value.ns = static_cast<int64_t>(word);
-  } else if constexpr (requires { value.value = static_cast<decltype(value.value)>(word); }) {
-    value.value = static_cast<decltype(value.value)>(word);
+  } else if constexpr (WrapsNs<T>) {
+    value.ns = word_number<decltype(value.ns)>(word);
+  } else if constexpr (WrapsValue<T>) {
+    value.value = word_number<decltype(value.value)>(word);
   } else {
     static_assert(sizeof(T) == 0,
-                  "a field of a fact is an integer, enum, node, NodeBits, time or duration: in "
-                  "place of a string or container, report a number or a hash");
+                  "a field of a fact is an integer, enum, node, NodeBits, time or duration, or a "
+                  "struct of these with BOOST_DESCRIBE_STRUCT: in place of a string or container, "
+                  "report a number or a hash");
   }
 }
 

@@ -206,7 +206,12 @@ class TypedNodes final : public NodeTable {
 
   TypedNodes(std::shared_ptr<const Config> config, uint32_t count) : config_(std::move(config)) {
     nodes_.reserve(count);
-    for (uint32_t i = 0; i < count; ++i) nodes_.emplace_back(*config_, kNoNode);
+    static_assert(kHasConstructor,
+                  "a node needs a public constructor Node(const Config&, NodeId self), even if it "
+                  "ignores both arguments");
+    if constexpr (kHasConstructor) {
+      for (uint32_t i = 0; i < count; ++i) nodes_.emplace_back(*config_, kNoNode);
+    }
     locate();
   }
   TypedNodes(const TypedNodes& other)
@@ -255,7 +260,7 @@ class TypedNodes final : public NodeTable {
         return;
       }
     }
-    nodes_[slot] = N(*config_, self);
+    if constexpr (kHasConstructor) nodes_[slot] = N(*config_, self);
   }
   void start(uint32_t slot, const CtxSource& window) override {
     Context<N> ctx(window, *config_);
@@ -346,7 +351,7 @@ class TypedNodes final : public NodeTable {
     return NodeTable::area_name(area);
   }
   void abandon(uint32_t slot) override {
-    std::construct_at(nodes_.data() + slot, *config_, kNoNode);
+    if constexpr (kHasConstructor) std::construct_at(nodes_.data() + slot, *config_, kNoNode);
   }
   std::shared_ptr<const FileImage> program_folder([[maybe_unused]] uint32_t slot) const override {
     if constexpr (requires { nodes_[slot].program_folder(); }) return nodes_[slot].program_folder();
@@ -363,6 +368,8 @@ class TypedNodes final : public NodeTable {
   const Config& shared_config() const { return *config_; }
 
  private:
+  static constexpr bool kHasConstructor = std::is_constructible_v<N, const Config&, const NodeId&>;
+
   void locate() {
     base_ = reinterpret_cast<const char*>(nodes_.data());
     stride_ = sizeof(N);

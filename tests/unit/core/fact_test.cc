@@ -53,6 +53,62 @@ TEST(Fact, AFieldWithPartsIsSoManyFields) {
   EXPECT_EQ(fact.as<Overwritten>().older.node, NodeId(2));
 }
 
+struct Accepted {
+  uint64_t ballot = 0;
+  int64_t value = 0;
+  BOOST_DESCRIBE_CLASS(Accepted, (), (ballot, value), (), ())
+};
+struct Lease {
+  Accepted grant;
+  uint32_t ns = 0;
+  Stamp stamp;
+  BOOST_DESCRIBE_CLASS(Lease, (), (grant, ns, stamp), (), ())
+};
+struct Leased {
+  Lease lease;
+  int64_t value = 0;
+  BOOST_DESCRIBE_CLASS(Leased, (), (lease, value), (), ())
+};
+
+TEST(Fact, KeepsEveryMemberOfANestedStruct) {
+  const Fact fact = Fact::of(Leased{{{3, -7}, 9, {5, NodeId(2)}}, 1});
+  EXPECT_EQ(to_json(fact), R"({"lease_grant_ballot":3,"lease_grant_value":-7,"lease_ns":9,)"
+                           R"("lease_stamp_count":5,"lease_stamp_writer":2,"value":1})");
+  EXPECT_EQ(fact.as<Leased>().lease.grant.ballot, 3U);
+  EXPECT_EQ(fact.type->formats[4]->kind, FieldKind::server);
+}
+
+struct Slot {
+  int32_t value = 0;
+  BOOST_DESCRIBE_CLASS(Slot, (), (value), (), ())
+};
+struct Filled {
+  bool is_new = false;
+  Slot slot;
+  bool is_last = false;
+  BOOST_DESCRIBE_CLASS(Filled, (), (slot, is_new, is_last), (), ())  // in another order
+};
+
+TEST(Fact, AWrappedNumberIsOneField) {
+  const Fact fact = Fact::of(Filled{true, {-2}, false});
+  EXPECT_EQ(to_json(fact), R"({"slot":{"value":-2},"is_new":true,"is_last":false})");
+  EXPECT_EQ(fact.words[0], ~uint64_t{1});
+}
+
+struct Weight {
+  double value = 0;
+  void write_json(JsonWriter& out) const { out.null(); }
+};
+struct Weighed {
+  Weight weight;
+  BOOST_DESCRIBE_CLASS(Weighed, (), (weight), (), ())
+};
+
+TEST(Fact, RefusesOnlyTheValuesThatAWordWouldChange) {
+  EXPECT_EQ(Fact::of(Weighed{{-2}}).as<Weighed>().weight.value, -2);
+  EXPECT_THROW(Fact::of(Weighed{{0.5}}), std::out_of_range);
+}
+
 TEST(Fact, ComesBackAsItWentIn) {
   const TermAdvanced in{9, NodeId(3), Side::right, -5, milliseconds(-7), true};
   const Fact fact = Fact::of(in);

@@ -4,8 +4,10 @@
 //
 // A fact is a described struct that a node reports with ctx.fact(). It has at most six members,
 // each an integer, bool, enum, NodeId, NodeBits, time or duration; report a hash of anything
-// larger. Scenarios name it in snake case: `ViewStarted` is "view_started". A fact that follows a
-// disk write is reported only once the write is durable.
+// larger. A member may also be a described struct of these, whose own members then count towards
+// the six. Scenarios use snake case: `ViewStarted` is "view_started", and the `ballot` of its
+// member `vote` is "vote_ballot". A struct whose only member is `value` or `ns` keeps the outer
+// name. A fact that follows a disk write is reported only once the write is durable.
 //
 // PROPERTIES
 //
@@ -44,7 +46,8 @@
 // A property may also override:
 //
 //   void on_operation(const OpRecord&, Report&)
-//       Receives the client history, if `bool wants_operations() const` returns true.
+//       Receives the client history, if `bool wants_operations() const` returns true. A record
+//       has the OpEvent in `op` (node.h), the `client`, the true `time` and the `event` number.
 //   void on_lifecycle(NodeId, Lifecycle, const FactEvent&, Report&)
 //       Receives starts, crashes and restarts.
 //   void on_byzantine(NodeId)
