@@ -28,6 +28,7 @@ void shrink_found_run(const Registry& registry, const Scenario& failing, const F
   limits.stop = [&plan, is_spent = limits.stop] {
     return (plan.stop && plan.stop()) || (is_spent && is_spent());
   };
+  if (plan.store != nullptr) plan.store->announce_shrinking();
   ShrinkOutcome outcome = ordain::shrink(failing, registry, limits);
   if (!outcome.recurs) return;
   Scenario run = read_scenario(outcome.scenario, failing.source, registry);

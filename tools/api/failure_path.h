@@ -33,6 +33,8 @@ class FailureStore {
   virtual void save_found() {}
   // Returns why that file does not replay, or "".
   virtual std::string replay_found() { return ""; }
+  // Tells the user where the run is saved, in case this process does not survive the shrinking.
+  virtual void announce_shrinking() {}
   // Returns false if the store keeps the run as it was found instead of this one.
   virtual bool save_shrunk(const ShrinkOutcome& outcome, const Scenario& run) = 0;
   // Comes last if no shrunk run is kept, even after an interrupt.

@@ -6,12 +6,14 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/teller.h"
+#include "tools/api/shrinking_notice.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/check_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/story.h"
+#include "tools/cli/terminal.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::gtest::detail {
@@ -129,6 +131,7 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
 
 Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   set_program_name(options_.program);
+  const api::ShrinkingNotices notices([](const std::string& line) { cli::write_to(stderr, line); });
   api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, options);
   api::set_seed_commands(outcome, command("run"));
   const cli::FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures,

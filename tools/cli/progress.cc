@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/program_files.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -68,6 +69,12 @@ void Progress::advance(uint64_t done, const std::string& note) {
 void Progress::finish() {
   if (shown_ && moving_) erase_line();
 }
+
+// Only a user's own protocol can end the process, so the others need no notice.
+ProgressDisplay::ProgressDisplay(bool quiet)
+    : quiet_(quiet), notices_([this](const std::string& line) {
+        if (!quiet_ && !has_only_bundled_protocols()) note(line);
+      }) {}
 
 api::Control ProgressDisplay::control() {
   return {interrupted, [this](const api::Progress& now) {

@@ -9,6 +9,8 @@
 #include <optional>
 #include <string>
 
+#include "tools/api/shrinking_notice.h"
+
 namespace ordain::cli {
 
 class Progress {
@@ -46,7 +48,7 @@ class Stopwatch {
 // Connects a call of the library to the terminal: shows its progress, and stops it on Ctrl-C.
 class ProgressDisplay {
  public:
-  explicit ProgressDisplay(bool quiet) : quiet_(quiet) {}
+  explicit ProgressDisplay(bool quiet);
   ~ProgressDisplay() { finish(); }
   ProgressDisplay(const ProgressDisplay&) = delete;
   ProgressDisplay& operator=(const ProgressDisplay&) = delete;
@@ -60,6 +62,7 @@ class ProgressDisplay {
   std::string unit_;
   std::optional<Progress> progress_;
   api::Progress latest_;  // repeated while a program runs
+  api::ShrinkingNotices notices_;
 };
 
 }  // namespace ordain::cli
