@@ -40,7 +40,7 @@ struct OpEvent {
   int64_t value = 0;       // written, expected (cas), read, or an acquired or released lock's token
   int64_t new_value = 0;   // cas: what to write; write: the token of the lock that guards it, or 0
   bool has_value = false;  // a read's result: false is nil
-  Payload body;       // txn: a Transaction, with what it read once ok; call: argument, then result
+  Payload body{};     // txn: a Transaction, with what it read once ok; call: argument, then result
   bool asked = true;  // false: it failed before anybody was asked, and has observed nothing
   // Of an invocation: the liveness check waits for this operation. Of a completion: the response
   // satisfies the check.

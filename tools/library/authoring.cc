@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "protocols/kv/client.h"
+#include "protocols/kv/own_operations_complete.h"
 #include "protocols/kv/voting_client.h"
 #include "sim/check/eventual_invariant.h"
 
@@ -24,6 +25,15 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.about = std::move(text.about);
   entry.violates = std::move(text.violates);
   entry.slip = mutator;
+}
+
+void add_completion_check(Protocol& protocol) {
+  const auto is_same = [](const PropertyEntry& entry) {
+    return entry.name == kv::OwnOperationsComplete::kText.name;
+  };
+  // The bundled clients bring their own, which is stricter.
+  if (std::none_of(protocol.properties.begin(), protocol.properties.end(), is_same))
+    add_property<kv::OwnOperationsComplete>(protocol);
 }
 
 void detail::declare_log_reader(Protocol& protocol,

@@ -3,7 +3,7 @@
 // A scenario enables them by name, as in "mutants": ["my_kv.skips_quorum"]. They are off otherwise.
 // add_mutant() in protocol.h registers both kinds.
 //
-// A branch in the protocol is an enumerator, which a handler tests:
+// A branch in the protocol is an enumerator, which a handler of a server or a client tests:
 //
 //   BOOST_DEFINE_ENUM_CLASS(Mutant, skips_quorum)     // at most 256, counting from 0
 //   struct Config : Planted<Mutant> { ... };

@@ -10,7 +10,7 @@
 //     using Messages = std::variant<A, B>;        // the types that it handles
 //     // Optional:
 //     using IgnoredMessages = std::variant<C>;    // the types that it drops on purpose
-//     using Timer = MyTimer;                      // described enums that count from 0
+//     using Timer = MyTimer;                      // described enums that count from 0, up to 255
 //     using Pick = MyPick;
 //     using Area = MyArea;                        // gives the node a disk
 //     using Records = std::variant<D>;            // required with Area: the types on the disk,
@@ -84,7 +84,9 @@
 //       Reports a fact to properties, fault triggers and the timeline (property.h).
 //   operation(OpEvent)
 //       Adds to the client history. A client numbers its operations, and reports `invoke` and then
-//       `ok`, `failed` (it had no effect) or `indeterminate` (it may take effect at any time).
+//       `ok`, `failed` (it had no effect) or `indeterminate` (it may take effect at any time). An
+//       OpEvent has a `phase`, a `function` and a `number`, and optionally a `key`, a `value`, a
+//       `new_value`, `has_value` and a `body` (sim/core/operation.h).
 //   output(name, contents)
 //       Adds a file to those that `run --output` writes.
 //

@@ -118,7 +118,8 @@
 //
 // The functions below fill `config`, `build`, `workloads`, `properties`, `mutants`, `facts` and
 // `tell`. A protocol with several kinds of server sets `build` itself: it calls add_nodes<N>() for
-// each kind, servers first, and must make exactly the plan's numbers of servers and clients.
+// each kind, servers first, and must make exactly the plan's numbers of servers and clients. It
+// first passes each Config that derives from Planted to enable_mutants().
 #pragma once
 
 // IWYU pragma: begin_exports
@@ -143,15 +144,35 @@
 // IWYU pragma: end_exports
 
 namespace ordain {
-namespace detail {
 
-template <class Mutant>
+// Enables the scenario's mutants in a Config. Only a custom `build` has to call it.
+template <DescribedEnum Mutant>
 void enable_mutants(Planted<Mutant>& config, const std::string& protocol, const ClusterPlan& plan) {
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
     for (const std::string& enabled : plan.mutants) {
       if (enabled == protocol + "." + mutant.name) config.mutants.add(mutant.value);
     }
   });
+}
+
+namespace detail {
+
+using ordain::enable_mutants;
+
+// Adds nodes with the plan's mutants. `given` is their Config, or a shared pointer to it.
+template <class N, class Given>
+void add_planned_nodes(Given given, uint32_t count, const std::string& protocol,
+                       const ClusterPlan& plan, std::vector<std::unique_ptr<NodeTable>>& to) {
+  using Config = typename N::Config;
+  if constexpr (!requires(Config & config) { ordain::enable_mutants(config, protocol, plan); }) {
+    add_nodes<N>(std::move(given), count, to);
+  } else if constexpr (std::is_convertible_v<Given, std::shared_ptr<const Config>>) {
+    add_planned_nodes<N, Config>(*given, count, protocol, plan, to);
+  } else {
+    Config config = std::move(given);
+    ordain::enable_mutants(config, protocol, plan);
+    add_nodes<N>(std::move(config), count, to);
+  }
 }
 
 template <class Text, class F>
@@ -168,12 +189,9 @@ Protocol make_protocol(const std::string& name, const std::string& about,
   protocol.about = about;
   protocol.config = settings.share();
   protocol.build = [name](const ClusterPlan& plan) {
-    auto config = plan.config_as<typename Server::Config>();
-    if constexpr (requires { detail::enable_mutants(config, name, plan); }) {
-      detail::enable_mutants(config, name, plan);
-    }
     std::vector<std::unique_ptr<NodeTable>> nodes;
-    add_nodes<Server>(std::move(config), plan.servers, nodes);
+    detail::add_planned_nodes<Server>(plan.config_as<typename Server::Config>(), plan.servers, name,
+                                      plan, nodes);
     return nodes;
   };
   return protocol;
@@ -184,17 +202,26 @@ Protocol make_protocol(const std::string& name, const std::string& about) {
   return make_protocol<Server>(name, about, Table<typename Server::Config>(name));
 }
 
-// Adds clients of your own type; kv.h has ready-made ones. `config_of(plan)` returns their Config.
-// Call it once, after `build` is set.
+// Adds clients of your own type; kv.h has ready-made ones. `config_of(plan)` returns their Config,
+// and is never called for a plan without clients. If that Config derives from Planted, it then gets
+// the scenario's mutants. Call this function once, after `build` is set.
 template <class Client, class ConfigOf>
 void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
   protocol.workloads.push_back(std::move(workload));
-  protocol.build = [servers = protocol.build, config_of](const ClusterPlan& plan) {
+  protocol.build = [servers = protocol.build, name = protocol.name,
+                    config_of](const ClusterPlan& plan) {
     std::vector<std::unique_ptr<NodeTable>> nodes = servers(plan);
-    add_nodes<Client>(config_of(plan), plan.clients, nodes);
+    if (plan.clients > 0)
+      detail::add_planned_nodes<Client>(config_of(plan), plan.clients, name, plan, nodes);
     return nodes;
   };
 }
+
+// Adds the liveness property `operations_complete` for your own clients. After healing, each
+// healthy client must invoke an operation and get a response to it, which is `ok` or `failed`. It
+// must also end the operations that were in flight. The client therefore retries, and its
+// on_liveness_phase() makes sure that it issues one more operation. A story's clients are exempt.
+void add_completion_check(Protocol& protocol);
 
 // Adds a property (property.h). It is constructed from the ClusterPlan if it has such a
 // constructor.
@@ -320,7 +347,7 @@ struct MutantText {
 
 // Adds an effect mutator (mutant.h) under the name "PROTOCOL.NAME".
 void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text);
-// Adds an enumerator of the servers' Config under the name "PROTOCOL.ENUMERATOR". Requires a
+// Adds an enumerator of a node's Config under the name "PROTOCOL.ENUMERATOR". Requires a
 // protocol from make_protocol() that still has its name.
 template <DescribedEnum Mutant>
 void add_mutant(Protocol& protocol, Mutant mutant, MutantText text) {

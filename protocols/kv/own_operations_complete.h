@@ -1,0 +1,42 @@
+// Applies operations_complete.h to a user's own clients, which have no known share of the
+// operations and mark none as fresh. After healing, every operation of a client is fresh until one
+// of them has a response.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "protocols/kv/operations_complete.h"
+#include "sim/scenario/protocol.h"
+
+namespace ordain::kv {
+
+class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
+ public:
+  static constexpr PropertyText kText = OperationsComplete::kText;
+  explicit OwnOperationsComplete(const ClusterPlan& plan);
+  bool wants_operations() const override { return true; }
+  void on_operation(const OpRecord& record, Report& report) override;
+  void on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place, Report& report) override;
+  void on_heal(const std::vector<NodeId>& core) override;
+  bool reached() const override;
+  std::string pending() const override;
+  std::string pending_signature() const override;
+  GoalSubject pending_subject() const override;
+  std::string progress(Time now) const override { return inner_.progress(now); }
+
+ private:
+  struct Progress {
+    std::map<uint64_t, bool> open{};  // by number: whether the operation is fresh
+    bool owes_response = false;       // it is healthy, and no fresh operation has had a response
+    bool has_invoked = false;         // since healing
+  };
+  // Returns a client that has invoked nothing since healing, unless it is waiting for a response.
+  NodeId idle_client() const;
+
+  uint32_t servers_;
+  OperationsComplete inner_;
+  std::map<NodeId, Progress> clients_;  // without those of a story
+};
+
+}  // namespace ordain::kv
