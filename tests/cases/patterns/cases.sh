@@ -158,9 +158,11 @@ case_impossible_requirement() {
   prints 'move it beside'
 }
 
+# required WHERE: prints an entry that forbids such an AppendEntries.
+required() { echo "\"never\": {\"sent\": \"AppendEntries\", \"where\": $1}, \"required\": true"; }
+
 # A required "never" whose condition does not fit the message is undecided, unless it is negated.
 case_requirement_that_does_not_fit() {
-  required() { echo "\"never\": {\"sent\": \"AppendEntries\", \"where\": $1}, \"required\": true"; }
   for where in '{"entries": [{"trem": 1}]}' '{"entries": {"contains": {"trem": 1}}}' \
     '{"entries": [{"command": {"kye": "x"}}]}' '{"entries": [{"term": {"<": "a"}}]}' \
     '{"entries": {"contains": {"term": true}}}' '{"signed_by": "n1"}'; do
@@ -175,7 +177,7 @@ case_requirement_that_does_not_fit() {
 case_correct_conditions_are_quiet() {
   for where in '{"entries": [{"term": 8}, {"term": 9}]}' '{"entries": {"term": [8, 9]}}' \
     '{"entries": {"contains": {"term": 9, "command": {"key": "x"}}}}'; do
-    quietly 0 "$put" "\"never\": {\"sent\": \"AppendEntries\", \"where\": $where}, \"required\": true"
+    quietly 0 "$put" "$(required "$where")"
   done
   protocol=2pc quietly 0 "$transaction" \
     '"never": {"sent": "Execute", "where": {"parts": {"key": ["x", "x", "x"]}}}'
