@@ -65,7 +65,7 @@ case_evidence() {
 }
 
 # Without a liveness property, no run counts as recovered, and a merged campaign says so too.
-case_no_liveness_property() {
+case_no_recovery_without_property() {
   unchecked=(raft/leader_crash --set '/properties=["election_safety"]')
   exits 0 "$ORDAIN" run "${unchecked[@]}" --format json
   holds 'r["liveness"]["outcome"] == "unchecked"'
