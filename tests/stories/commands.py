@@ -16,7 +16,6 @@ from stories_test import stories_of
 
 RELEASED = pathlib.Path(__file__).resolve().parents[1] / 'released'
 SAVE = ['--save-repro', 'saved.json']
-DRIFT_BOUND = '/clocks/drift_ppm=[-1000,1000]'
 CAMPAIGN = ['--jobs', 1, '--out', '.']
 # A fact and a message that occur in most runs of a system or a scenario.
 SUBJECTS = {**{name: row[1:3] for name, row in SYSTEMS.items()},
@@ -40,12 +39,18 @@ class Command:
     files: dict = dataclasses.field(default_factory=dict)
     tested: tuple = ()  # the options that name a program or a cluster
     subject: tuple = ()  # of a campaign: the words with which `run` takes its seed tokens
+    earlier: tuple = ()  # the words of commands that come first, in the same folder
+    has_report: bool = True  # it gets `--format json`, and its report and repros are read
+    may_be_refused: bool = False  # as for a deliberate mistake
 
     def __post_init__(self):
         self.words = [str(word) for word in self.words]
 
     def __str__(self):
-        return shlex.join(['ordain', *self.words, *map(str, self.tested)])
+        return '; '.join(shlex.join(['ordain', *map(str, words)]) for words in self.lines())
+
+    def lines(self):
+        return [*self.earlier, [*self.words, *['--format', 'json'] * self.has_report, *self.tested]]
 
 
 @functools.cache
@@ -67,7 +72,7 @@ def bundled(baseline, number, _):
 
 
 def stories(baseline, number, folder):
-    for _, run, _ in stories_of(baseline, number, folder, is_baseline=True):
+    for _, run, _ in stories_of(baseline, number, folder):
         yield Command(['run', 'story.json', *SAVE], {'story.json': text_of(run.story)})
 
 
@@ -142,7 +147,7 @@ def system_options(source, system):
     options = [['--nemesis', source.choice(['auto', ','.join(source.sample(nemeses, 2))])],
                ['--loss', f'{source.randint(1, 20)}%'], ['--delay', f'{source.randint(1, 30)}ms'],
                ['--duration', f'{source.randint(1, 4)}s'], ['--set', '/buggify=20%'],
-               ['--set', DRIFT_BOUND]]
+               ['--set', '/clocks/drift_ppm=[-1000,1000]']]
     if '/' not in system:
         options.append(['--nodes', source.randint(4, 7)])
     return [word for option in source.sample(options, source.randint(0, 2)) for word in option]
