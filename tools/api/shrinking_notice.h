@@ -12,18 +12,18 @@ namespace ordain::api {
 class ShrinkingNotices {
  public:
   explicit ShrinkingNotices(std::function<void(const std::string& line)> print)
-      : print_(std::move(print)), outer_(std::exchange(current_, this)) {}
-  ~ShrinkingNotices() { current_ = outer_; }
+      : print_(std::move(print)), outer_(std::exchange(current, this)) {}
+  ~ShrinkingNotices() { current = outer_; }
   ShrinkingNotices(const ShrinkingNotices&) = delete;
   ShrinkingNotices& operator=(const ShrinkingNotices&) = delete;
 
   static void announce(const std::string& property, const std::string& repro) {
-    if (current_ != nullptr)
-      current_->print_("shrinking a failure of " + property + ", saved as " + repro + "\n");
+    if (current != nullptr)
+      current->print_("shrinking a failure of " + property + ", saved as " + repro + "\n");
   }
 
  private:
-  static inline thread_local const ShrinkingNotices* current_ = nullptr;
+  static inline thread_local const ShrinkingNotices* current = nullptr;
   std::function<void(const std::string&)> print_;
   const ShrinkingNotices* outer_;
 };
