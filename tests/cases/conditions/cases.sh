@@ -68,13 +68,13 @@ case_other_types_are_refused() {
   ends 2 '"put": {"x": "red"}' \
     '"never": {"sent": "AppendEntries", "where": {"entries": {"term": 1}}}'
   ends 0 '"put": {"x": "red"}' '"never": {"sent": "AppendEntries", "where": {"entries": ["red"]}}'
-  prints 'cannot match'
+  prints 'cannot check'
   protocol=paxos ends 2 '"propose": "red", "to": "n1"' \
     '"never": {"sent": "Prepare", "where": {"ballot": 1}}'
   prints '"1.n1"'
 }
 
-# A hash is not the value, and never warns of a condition on a payload.
+# A hash is not the value, and never warns of a condition that no record in a payload meets.
 case_hashes_and_payloads() {
   protocol=multi_paxos ends 2 '"put": {"x": "red"}' \
     '"never": {"fact": "chosen", "where": {"value": "red"}}'
@@ -85,6 +85,9 @@ case_hashes_and_payloads() {
   prints 'is a hash'
   protocol=2pc ends 0 '"put": {"x": 1}' \
     '"never": {"sent": "Execute", "where": {"parts": {"key": "x"}}}'
+  prints 'cannot match'
+  ends 0 '"put": {"x": 1}' \
+    '"never": {"sent": "AppendEntries", "where": {"entries": [{"leader_commit": 1}]}}'
   prints 'cannot check'
   ends 1 '"put": {"x": 1}' '"never": {"sent": "AppendEntries", "where": {"entries": {"!=": []}}}'
 }

@@ -83,10 +83,10 @@ case_still_recovering() {
     rm -rf shards
     exits 0 "$ORDAIN" fuzz raft/leader_crash --runs 2 --shard 0/1 --report shards/ \
       --set /faults='[{"at": "1s", "crash": "follower", "for": "10ms"}]' --set /duration=3s \
-      --set /max_down="{\"nodes\": 1, \"recovering_until\": \"$1\"}"
+      --set /shutdowns=false --set /max_down="{\"nodes\": 1, \"recovering_until\": \"$1\"}"
     exits 0 "$ORDAIN" merge shards --format json
   }
-  recovering elected
+  recovering halted
   holds 'r["liveness"]["runs_still_recovering"] == 2'
   exits 0 "$ORDAIN" merge shards
   grep -q '2 runs ended with a server still recovering' stdout
