@@ -5,6 +5,7 @@
 #include <set>
 
 #include "protocols/builtin.h"
+#include "sim/check/named_call.h"
 #include "sim/core/output.h"
 #include "sim/run/run.h"
 #include "sim/scenario/payloads.h"
@@ -74,6 +75,22 @@ TEST(WireOfSignatures, ReadsBackNestedCertificates) {
   expect_read_back(
       test::load(test::scenario_path("pbft/swarm"),
                  {"/swarm={}", R"(/faults=[{"at": "200ms", "crash": "n1", "for": "2s"}])"}));
+}
+
+TEST(WireOfNamedCalls, KeepsEachKindOfValue) {
+  using check::Value;
+  const Scenario scenario = test::load(test::scenario_path("ping/happy"));
+  const Catalogue catalogue = payloads_of(make_cast(make_run_spec(scenario, builtin_registry())));
+  const Value items = Value::vector({{}, Value::boolean(true), -7, Value::symbol("1.5"), "text"});
+  const check::NamedCall call{.f = "add",
+                              .key = Value::set({1, 2}),
+                              .value = Value::map({Value::keyword("items"), items}),
+                              .is_final = true};
+  const std::string bytes = catalogue.write(Payload::make(call)).value();
+  const Payload read = catalogue.read(bytes).value();
+  EXPECT_EQ(read.as<check::NamedCall>().history_value(), call.history_value());
+  EXPECT_EQ(catalogue.write(read), bytes);
+  EXPECT_FALSE(catalogue.read(bytes.substr(0, bytes.size() / 2)).has_value());
 }
 
 // Every cut, and every byte changed: an answer or none, and no more.
