@@ -74,12 +74,13 @@ std::string lesson_called(const Registry& registry, const std::string& word) {
 }  // namespace
 
 ServeTarget serve_target(const Registry& registry, const std::string& word) {
+  std::error_code error;
   if (word.empty() && scenarios_folder().empty()) {
+    if (fs::is_directory("scenarios", error)) return {"scenarios"};  // a project's has no schema
     throw InputError("serve", Problem{"", "the bundled scenarios were not found", "",
                                       "name a folder of scenarios"});
   }
   if (word.empty()) return {scenarios_folder()};
-  std::error_code error;
   if (fs::is_directory(word, error)) return folder_target(word);
   if (!may_be_scenario_name(word)) return single_file_target(registry, shipped_file(word));
   const std::string bundled = bundled_folder(), lesson = lesson_called(registry, word);
