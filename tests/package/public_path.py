@@ -5,10 +5,13 @@ The argument is a project of `ordain new`. Its protocol is replaced with tests/c
 its CMake file stays. Each row's command must pass, and must report the row's planted fault.
 """
 import json
+import re
 import shlex
 import shutil
 import subprocess
 import sys
+import tempfile
+import urllib.request
 from pathlib import Path
 from typing import Callable, NamedTuple
 from xml.etree import ElementTree
@@ -18,9 +21,9 @@ FEW_RUNS = "--runs 40 --jobs 1 --no-shrink"
 
 
 class Project:
-    def __init__(self, folder):
-        self.folder = Path(folder).resolve()
-        self.program = self.folder / "build" / self.folder.name
+    def __init__(self, root, folder):
+        self.root, self.folder = root, folder  # commands run and write their files in the folder
+        self.program = root / "build" / root.name
         self.output = ""  # of the latest command
 
     def shell(self, words, status=0):
@@ -31,9 +34,10 @@ class Project:
         return done.stdout
 
     def build(self):
-        shutil.copytree(SOURCE, self.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
-        (self.folder / "src/server.cc").write_text("")
-        self.shell(["cmake", "--build", "build", "--target", self.program.name,
+        shutil.copytree(SOURCE, self.root, dirs_exist_ok=True, copy_function=shutil.copyfile)
+        shutil.copytree(SOURCE / "scenarios", self.folder / "scenarios")
+        (self.root / "src/server.cc").write_text("")
+        self.shell(["cmake", "--build", self.program.parent, "--target", self.program.name,
                     f"{self.program.name}_test"])
         assert "warning" not in self.output, self.output
 
@@ -77,7 +81,6 @@ def replays(project, report):
 
 
 def shrinks(project, report):
-    """Without faults, two clients need a start, two requests and two answers each."""
     project.ordain("shrink failure.json --out shrunk.json --jobs 1")
     return project.json("replay shrunk.json --strict")["events"] < report["events"]
 
@@ -97,7 +100,7 @@ def fails_in_junit(project, _report):
 
 
 def fails_as_a_history(project, _report):
-    return project.ordain("check history.ndjson --property linearizable", 1)
+    return project.ordain("check history.ndjson --property workload --model unique-ids", 1)
 
 
 def resumes(project, report):
@@ -107,7 +110,7 @@ def resumes(project, report):
 
 
 def replays_the_recording(project, _report):
-    return "one_winner" in project.ordain("replay recording")
+    return "one_winner" in project.ordain("replay ballots.ignores_votes")
 
 
 RACE, SWARM = "scenarios/race.json", "scenarios/swarm.json"
@@ -121,8 +124,8 @@ TABLE = [
     Row("a state invariant and an effect mutator",
         f"run {RACE} --set /disk/latency=50ms {only('wins_are_durable')}", "answers_early",
         "wins_are_durable"),
-    Row("a history check", f"run {RACE} {only('linearizable')} --history history.ndjson",
-        "ignores_votes", "linearizable", fails_as_a_history),
+    Row("a history check", f"run {RACE} {only('workload')} --history history.ndjson",
+        "ignores_votes", "workload", fails_as_a_history),
     Row("a story", "run scenarios/story.json", "forgets_votes", "one_winner"),
     Row("a story's expectation", f"run scenarios/story.json {only('operations_complete')}",
         "ignores_votes", "story"),
@@ -138,8 +141,8 @@ TABLE = [
     Row("the model checker", "explore scenarios/model.json", "forgets_votes", "one_winner"),
     Row("placements", "explore scenarios/short_story.json --faults 1 --jobs 1", "never_retries",
         "story"),
-    Row("the explorer's page", f"run {RACE} --html run.html", "ignores_votes", "one_winner",
-        names_in("run.html", "ordain-inside")),
+    Row("the explorer's page", f"run {RACE} --html MUTANT.html", "ignores_votes", "one_winner",
+        names_in("ballots.ignores_votes.html", "ordain-recording", "one_winner")),
     Row("a failure's page", f"run {RACE} --report failure.html", "ignores_votes", "one_winner",
         names_in("failure.html", "has two winners")),
     Row("a trace", f"run {RACE} --trace run.ndjson", "ignores_votes", "one_winner",
@@ -148,7 +151,7 @@ TABLE = [
         fails_in_junit),
     Row("the protocol's name, and resuming", f"fuzz ballots {FEW_RUNS} --resume MUTANT.resume",
         "ignores_votes", "one_winner", resumes),
-    Row("live mode", f"live {RACE} --record recording", "ignores_votes", "one_winner",
+    Row("live mode", f"live {RACE} --record MUTANT", "ignores_votes", "one_winner",
         replays_the_recording),
 ]
 
@@ -195,16 +198,38 @@ def endless_recovery(project):
     assert project.json(f"{command} --set rejoins=false")["liveness"]["runs_still_recovering"] > 0
 
 
+def explorer(project):
+    """The page sends this request, which the user's program answers with a run of its own."""
+    def violations(url, mutants):
+        scenario = json.dumps({**json.loads(project.read(RACE)), "mutants": mutants})
+        request = urllib.request.Request(
+            f"{url}cores/a", json.dumps({"do": "open", "scenario": scenario}).encode(),
+            {"Content-Type": "application/json"})
+        without_proxy = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        with without_proxy.open(request) as response:
+            return values_of("property", json.load(response)["violations"])
+
+    with subprocess.Popen([project.program, "serve", "--port", "0"], cwd=project.folder, text=True,
+                          stdout=subprocess.PIPE) as server:
+        try:
+            address = re.match(r"http://127\.0\.0\.1:\d+/", server.stdout.readline())
+            assert address, "the server has printed no address"
+            assert violations(address[0], []) == []
+            assert violations(address[0], ["ballots.ignores_votes"]) == ["one_winner"]
+        finally:
+            server.kill()
+
+
 def googletest(project):
     assert "[  PASSED  ] 3 tests" in project.shell([f"{project.program}_test"])
 
 
 # The faults of these rows are not reported as one command's violation.
-OTHER_ROWS = [shards, sweep, lists_and_validates, unchecked_liveness, endless_recovery, googletest]
+OTHER_ROWS = [shards, sweep, lists_and_validates, unchecked_liveness, endless_recovery, explorer,
+              googletest]
 
 
-def failures(folder):
-    project = Project(folder)
+def failures(project):
     project.build()
     checks = [(row.feature, check_row, row) for row in TABLE]
     for feature, check, *arguments in checks + [(each.__name__, each) for each in OTHER_ROWS]:
@@ -215,4 +240,6 @@ def failures(folder):
 
 
 if __name__ == "__main__":
-    sys.exit("\n\n".join(failures(sys.argv[1])) or None)
+    with tempfile.TemporaryDirectory() as scratch:
+        found = list(failures(Project(Path(sys.argv[1]).resolve(), Path(scratch))))
+    sys.exit("\n\n".join(found) or None)

@@ -4,6 +4,7 @@
 // majority has voted for its value. The protocol uses only the public headers.
 #pragma once
 
+#include <ordain/history.h>
 #include <ordain/protocol.h>
 
 #include <cassert>
@@ -149,12 +150,11 @@ struct Client {
     ctx.cancel_timer(Timer::retry);
     if (number < last) ctx.set_timer(Timer::next, ordain::milliseconds(100));
   }
-  // In the history, a ballot is a lock that is never released.
+  // In the history, a ballot that is won is a unique ID.
   void report(OpPhase phase, Ctx& ctx) const {
-    ctx.operation({.phase = phase,
-                   .function = ordain::Function::acquire,
-                   .number = number,
-                   .key = wanted.ballot});
+    ordain::check::NamedCall call{.f = "generate"};
+    if (phase == OpPhase::ok) call.value = static_cast<int64_t>(wanted.ballot);
+    ctx.operation(ordain::own_operation(phase, number, call));
   }
   BOOST_DESCRIBE_CLASS(Client, (), (number, last, wanted, won, is_waiting, is_outvoted, answers),
                        (), ())

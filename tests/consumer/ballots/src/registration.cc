@@ -1,6 +1,5 @@
 #include "registration.h"
 
-#include <ordain/history.h>
 #include <ordain/property.h>
 
 #include "nodes.h"
@@ -69,7 +68,7 @@ void register_protocol(ordain::Registry& registry) {
   ordain::add_property<OneWinner>(protocol);
   ordain::add_invariant(protocol, {"wins_are_durable", "a majority remembers a ballot that is won"},
                         wins_are_durable);
-  ordain::add_history_check(protocol, "linearizable");
+  ordain::add_history_check(protocol, "workload", "unique-ids");
   ordain::add_completion_check(protocol);
   add_mutants(protocol);
 
