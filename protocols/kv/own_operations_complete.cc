@@ -6,21 +6,17 @@ namespace ordain::kv {
 namespace {
 
 // No client is excused because it has issued its share.
-ClientConfig endless_clients(const ClusterPlan& plan) {
-  ClientConfig config;
-  config.servers = plan.servers;
-  config.clients = plan.clients;
-  config.story_clients = plan.story_clients;
+ClientConfig endless_clients(ClientConfig config) {
   config.operations = UINT64_MAX;
   return config;
 }
 
 }  // namespace
 
-OwnOperationsComplete::OwnOperationsComplete(const ClusterPlan& plan)
-    : servers_(plan.servers), inner_(endless_clients(plan)) {
-  for (uint32_t i = 0; i + plan.story_clients < plan.clients; ++i)
-    clients_[NodeId(plan.servers + i)] = {};
+OwnOperationsComplete::OwnOperationsComplete(const ClientConfig& config)
+    : servers_(config.servers), inner_(endless_clients(config)) {
+  for (uint32_t i = 0; i + config.story_clients < config.clients; ++i)
+    clients_[NodeId(config.servers + i)] = {};
 }
 
 void OwnOperationsComplete::on_operation(const OpRecord& record, Report& report) {

@@ -7,14 +7,13 @@
 #include <set>
 
 #include "protocols/kv/operations_complete.h"
-#include "sim/scenario/protocol.h"
 
 namespace ordain::kv {
 
 class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
  public:
   static constexpr PropertyText kText = OperationsComplete::kText;
-  explicit OwnOperationsComplete(const ClusterPlan& plan);
+  explicit OwnOperationsComplete(const ClientConfig& config);
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report& report) override;
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place, Report& report) override;

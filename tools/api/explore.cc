@@ -98,6 +98,7 @@ void examine_timed_run(const Registry& registry, const Scenario& scenario, const
   ReproFiles files(registry, {path, scenario.source, false, shrinks}, tree, saved);
   FailurePlan plan{
       .store = path.empty() ? nullptr : &files, .verifies = true, .violation = &out.violation};
+  plan.progress = options.control.progress;
   if (shrinks) plan.shrinking.emplace().stop = options.control.stop;
   const Scenario found = read_scenario(tree, scenario.source, registry);
   ExaminedFailure examined = examine_failure(registry, found, plan);

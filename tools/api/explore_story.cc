@@ -100,7 +100,8 @@ void examine_variation(const Registry& registry, const Scenario& scenario, const
   FailurePlan plan{.store = path.empty() ? nullptr : &files,
                    .verifies = true,
                    .violation = violation,
-                   .stop = options.control.stop};
+                   .stop = options.control.stop,
+                   .progress = options.control.progress};
   const TimeLimit time(options.budget.time, milliseconds(out.wall_ms));
   bool is_late = false;
   if (can_shrink(run))

@@ -21,6 +21,14 @@ void verify_found_run(const Registry& registry, const Scenario& failing, const F
   out.is_verified = !out.divergence;
 }
 
+void announce_shrinking(const Scenario& failing, const FailurePlan& plan) {
+  const std::string path = plan.store != nullptr ? plan.store->found_path() : "";
+  const Value* property = failing.repro() != nullptr ? failing.repro()->find("property") : nullptr;
+  if (!plan.progress || path.empty() || property == nullptr) return;
+  plan.progress(
+      {kShrinkingStage, 0, 0, "shrinking a failure of " + property->text + ", saved as " + path});
+}
+
 void shrink_found_run(const Registry& registry, const Scenario& failing, const FailurePlan& plan,
                       ExaminedFailure& out) {
   if (!plan.shrinking) return;
@@ -28,7 +36,7 @@ void shrink_found_run(const Registry& registry, const Scenario& failing, const F
   limits.stop = [&plan, is_spent = limits.stop] {
     return (plan.stop && plan.stop()) || (is_spent && is_spent());
   };
-  if (plan.store != nullptr) plan.store->announce_shrinking();
+  announce_shrinking(failing, plan);
   ShrinkOutcome outcome = ordain::shrink(failing, registry, limits);
   if (!outcome.recurs) return;
   Scenario run = read_scenario(outcome.scenario, failing.source, registry);

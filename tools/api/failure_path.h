@@ -33,8 +33,8 @@ class FailureStore {
   virtual void save_found() {}
   // Returns why that file does not replay, or "".
   virtual std::string replay_found() { return ""; }
-  // Tells the user where the run is saved, in case this process does not survive the shrinking.
-  virtual void announce_shrinking() {}
+  // Returns that file, or "" if there is none.
+  virtual std::string found_path() const { return ""; }
   // Returns false if the store keeps the run as it was found instead of this one.
   virtual bool save_shrunk(const ShrinkOutcome& outcome, const Scenario& run) = 0;
   // Comes last if no shrunk run is kept, even after an interrupt.
@@ -51,7 +51,12 @@ struct FailurePlan {
   std::function<bool()> stop{};
   bool may_repeat = true;  // if not, the run is only saved
   bool resumes = false;    // an earlier call has taken the run as far as its shrinking
+  std::function<void(const Progress&)> progress{};  // receives kShrinkingStage
 };
+
+// The unit of a Progress whose note names a saved failure that is about to be shrunk. Shrinking
+// gives a user's code new scenarios in this process, so the final report may never come.
+inline constexpr std::string_view kShrinkingStage = "shrinking";
 
 // Saves, verifies, shrinks and describes the run of the scenario's seed. A nondeterministic run is
 // not shrunk.

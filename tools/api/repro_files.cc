@@ -3,7 +3,6 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
-#include "tools/api/shrinking_notice.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
@@ -67,13 +66,6 @@ std::string ReproFiles::replay_found() {
     saved_.trouble = error.problems().front().text();
     return "";
   }
-}
-
-void ReproFiles::announce_shrinking() {
-  const Value* repro = found_.find("repro");
-  const Value* property = repro != nullptr ? repro->find("property") : nullptr;
-  if (property != nullptr && !saved_.repro.empty())
-    ShrinkingNotices::announce(property->text, saved_.repro);
 }
 
 bool ReproFiles::save_shrunk(const ShrinkOutcome& outcome, const Scenario& /*run*/) {

@@ -27,7 +27,7 @@ class ReproFiles final : public FailureStore {
 
   void save_found() override;
   std::string replay_found() override;  // the file then lists all files that its program reads
-  void announce_shrinking() override;
+  std::string found_path() const override { return saved_.repro; }
   bool save_shrunk(const ShrinkOutcome& outcome, const Scenario& run) override;
   void keep_found() override;
 

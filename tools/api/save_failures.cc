@@ -193,7 +193,7 @@ class Saver {
   }
 
   FailurePlan shrinking_plan() const {
-    FailurePlan plan{.stop = control_.stop, .resumes = true};
+    FailurePlan plan{.stop = control_.stop, .resumes = true, .progress = control_.progress};
     ordain::ShrinkOptions& how = plan.shrinking.emplace();
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;

@@ -6,14 +6,14 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/teller.h"
-#include "tools/api/shrinking_notice.h"
+#include "tools/api/failure_path.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/progress.h"
 #include "tools/cli/reports/check_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/story.h"
-#include "tools/cli/terminal.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::gtest::detail {
@@ -131,8 +131,13 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
 
 Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   set_program_name(options_.program);
-  const api::ShrinkingNotices notices([](const std::string& line) { cli::write_to(stderr, line); });
-  api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, options);
+  cli::ProgressDisplay display(/*quiet=*/false);
+  api::FuzzOptions announced = options;
+  announced.control.progress = [&](const api::Progress& now) {
+    if (now.unit == api::kShrinkingStage) display.note(now.note + "\n");
+    options.control.report(now);
+  };
+  api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, announced);
   api::set_seed_commands(outcome, command("run"));
   const cli::FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures,
                                outcome.options};

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "tools/api/failure_path.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/program_files.h"
 #include "tools/process/interrupt.h"
@@ -70,14 +71,13 @@ void Progress::finish() {
   if (shown_ && moving_) erase_line();
 }
 
-// Only a user's own protocol can end the process, so the others need no notice.
-ProgressDisplay::ProgressDisplay(bool quiet)
-    : quiet_(quiet), notices_([this](const std::string& line) {
-        if (!quiet_ && !has_only_bundled_protocols()) note(line);
-      }) {}
-
 api::Control ProgressDisplay::control() {
   return {interrupted, [this](const api::Progress& now) {
+            if (now.unit == api::kShrinkingStage) {
+              // Only a user's own protocol can end the process before the report.
+              if (!quiet_ && !has_only_bundled_protocols()) note(now.note + "\n");
+              return;
+            }
             if (now.unit != unit_) finish();
             if (!progress_) {
               progress_.emplace(quiet_, now.total, unit_ = now.unit);

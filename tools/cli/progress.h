@@ -9,8 +9,6 @@
 #include <optional>
 #include <string>
 
-#include "tools/api/shrinking_notice.h"
-
 namespace ordain::cli {
 
 class Progress {
@@ -48,7 +46,7 @@ class Stopwatch {
 // Connects a call of the library to the terminal: shows its progress, and stops it on Ctrl-C.
 class ProgressDisplay {
  public:
-  explicit ProgressDisplay(bool quiet);
+  explicit ProgressDisplay(bool quiet) : quiet_(quiet) {}
   ~ProgressDisplay() { finish(); }
   ProgressDisplay(const ProgressDisplay&) = delete;
   ProgressDisplay& operator=(const ProgressDisplay&) = delete;
@@ -62,7 +60,6 @@ class ProgressDisplay {
   std::string unit_;
   std::optional<Progress> progress_;
   api::Progress latest_;  // repeated while a program runs
-  api::ShrinkingNotices notices_;
 };
 
 }  // namespace ordain::cli

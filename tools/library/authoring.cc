@@ -17,6 +17,14 @@ StateInvariant invariant_for(const ClusterPlan& plan, const InvariantText& text,
           text.symmetric};
 }
 
+kv::ClientConfig client_counts(const ClusterPlan& plan) {
+  kv::ClientConfig config;
+  config.servers = plan.servers;
+  config.clients = plan.clients;
+  config.story_clients = plan.story_clients;
+  return config;
+}
+
 }  // namespace
 
 void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
@@ -33,7 +41,8 @@ void add_completion_check(Protocol& protocol) {
   };
   // The bundled clients bring their own, which is stricter.
   if (std::none_of(protocol.properties.begin(), protocol.properties.end(), is_same))
-    add_property<kv::OwnOperationsComplete>(protocol);
+    add_properties(property_rows<kv::ClientConfig, kv::OwnOperationsComplete>(), client_counts,
+                   protocol.properties);
 }
 
 void detail::declare_log_reader(Protocol& protocol,
