@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
-#include "sim/check/healing_adviser.h"
 #include "sim/run/node_failure_signature.h"
 
 namespace ordain {
@@ -109,16 +108,6 @@ void Monitor::finish() {
         "nothing_to_check",
         "every server" + of_group + " is Byzantine, and properties count only honest ones");
   }
-}
-
-bool Monitor::has_goals() const {
-  const auto is_goal = [](const std::unique_ptr<Property>& property) {
-    return property->kind() == PropertyKind::eventually &&
-           dynamic_cast<const HealingAdviser*>(property.get()) == nullptr;
-  };
-  return std::any_of(groups_.begin(), groups_.end(), [&](const GroupMonitor& group) {
-    return std::any_of(group.properties().begin(), group.properties().end(), is_goal);
-  });
 }
 
 bool Monitor::goals_reached() {

@@ -43,8 +43,7 @@ class Monitor {
   void broken(NodeId node, const std::string& what, uint64_t event, Time time);
   void broken(const NodeFailure& failure);
 
-  bool has_goals() const;  // liveness properties that are not switched off
-  bool goals_reached();    // every `eventually` property holds
+  bool goals_reached();  // every `eventually` property holds
   // Reports each goal that was missed as a violation, with what is still pending.
   void report_missed_goals(uint64_t event, Time now);
 

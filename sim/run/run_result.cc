@@ -3,6 +3,7 @@
 
 #include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
+#include "sim/check/healing_adviser.h"
 #include "sim/run/fault_effects.h"
 #include "sim/run/faults_so_far.h"
 #include "sim/run/policy.h"
@@ -22,6 +23,18 @@ void fail_at_end(Violation violation, const World& world, RunResult& out) {
   out.violations = {std::move(violation)};
   out.set_undecided({});
   out.verdict = Verdict::violation;
+}
+
+// An adviser stands for a liveness property that is switched off.
+bool has_liveness_property(const Monitor& monitor, const Groups& groups) {
+  for (uint16_t group = 0; group < groups.size(); ++group) {
+    for (const auto& property : monitor.of(group).properties()) {
+      if (property->kind() == PropertyKind::eventually &&
+          dynamic_cast<const HealingAdviser*>(property.get()) == nullptr)
+        return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -70,7 +83,8 @@ void Run::apply_run_rules() {
 
 // Without a liveness property, all goals count as reached even if every client waits for ever.
 void Run::note_unchecked_recovery() {
-  result_.lacks_liveness_property = phases_.liveness().on && !monitor_.has_goals();
+  result_.lacks_liveness_property =
+      phases_.liveness().on && !has_liveness_property(monitor_, world_.groups());
   if (result_.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
   for (const NodeId server : world_.groups().servers()) {
     result_.ends_in_recovery |=

@@ -93,9 +93,11 @@ void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes
 // Likewise for engine 0.12.
 void write_story_evidence(WireWriter& out, const StoryEvidence& story);
 StoryEvidence read_story_evidence(WireReader& in);
+namespace detail {
 // The part that follows all those of engine 0.13.
 void write_recovery_evidence(WireWriter& out, const Evidence& evidence);
 void read_recovery_evidence(WireReader& in, Evidence& out);
+}  // namespace detail
 
 void write_violation(WireWriter& out, const Violation& violation);
 Violation read_violation(WireReader& in);
