@@ -380,6 +380,7 @@ class MatcherReader {
     if (!is_time && (!type.may_be_number() || (type.holds_keys() && !is_lenient_))) {
       reading_.problem(at, "this value is not a number",
                        "one of: =, !=", is_container(type) ? R"(compare its "size")" : "");
+      if (!type.holds_keys()) return impossible();  // a key is stored as a number
     } else if (!parse_whole_number(bound)) {
       return refuse_bound(at, type.may_be(Shape::time) ? "a duration" : "a whole number");
     }

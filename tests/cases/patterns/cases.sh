@@ -164,7 +164,8 @@ required() { echo "\"never\": {\"sent\": \"AppendEntries\", \"where\": $1}, \"re
 # A required "never" whose condition does not fit the message is undecided, unless it is negated.
 case_requirement_that_does_not_fit() {
   for where in '{"entries": [{"trem": 1}]}' '{"entries": [{"command": {"kye": "x"}}]}' \
-    '{"entries": [{"term": {"<": "a"}}]}' '{"entries": [{"term": true}]}' '{"signed_by": "n1"}'; do
+    '{"entries": [{"term": {"<": "a"}}]}' '{"entries": [{"term": true}]}' \
+    '{"entries": [{"command": {">": 1}}]}' '{"signed_by": "n1"}'; do
     ends 4 "$put" "$(required "$where")"
     prints 'cannot match'
   done
