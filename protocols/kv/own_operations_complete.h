@@ -26,12 +26,16 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
 
  private:
   struct Progress {
-    std::map<uint64_t, bool> open{};  // by number: whether the operation is fresh
-    bool owes_response = false;       // it is healthy, and no fresh operation has had a response
-    bool has_invoked = false;         // since healing
+    std::set<uint64_t> open{};                     // the numbers of its operations in flight
+    std::map<uint64_t, std::string_view> fresh{};  // the functions of the fresh ones among them
+    bool owes_response = false;  // it is healthy, and no fresh operation has had a response
+    bool has_invoked = false;    // since healing
+    bool has_failed = false;     // a fresh operation has failed without a response
+    bool is_pending() const { return owes_response || !fresh.empty(); }
   };
   // Returns a client that has invoked nothing since healing, unless it is waiting for a response.
   NodeId idle_client() const;
+  std::string name_of_client(NodeId client) const;
 
   uint32_t servers_;
   OperationsComplete inner_;

@@ -113,36 +113,66 @@ constexpr SnakeName snake_case(std::string_view pascal) {
 template <class F>
 inline constexpr SnakeName kFactName = snake_case(type_name<F>());
 
+template <class T>
+struct AnyBaseWithMembers {
+  template <class Base>
+  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T> && !std::is_empty_v<Base>)
+  operator Base() const {
+    __builtin_unreachable();
+  }
+};
+
+template <class T, class Member, class Owner>
+constexpr bool is_inherited(Member Owner::* /*member*/) {
+  return !std::is_same_v<T, Owner>;
+}
+
 // Returns whether T certainly has a member that its description lacks. Unlike describes_all(), this
 // accepts the members in any order, because a fact is copied member by member.
 template <class T, template <class...> class List, class... Field>
-constexpr bool omits_member(List<Field...> fields) {
+constexpr bool omits_member([[maybe_unused]] List<Field...> fields) {
   constexpr size_t kMostBytes = (aligned(sizeof(FieldType<T, Field>), alignof(T)) + ... + 0);
   if constexpr (std::is_empty_v<T> || std::is_polymorphic_v<T>) {
     return false;
-  } else if constexpr (std::is_aggregate_v<T>) {
-    return sizeof(T) > kMostBytes || hides_field<T>(fields);
+  } else if constexpr (sizeof(T) > kMostBytes) {
+    return true;
+  } else if constexpr (!std::is_aggregate_v<T>) {
+    // Its size cannot tell an omitted member from another order.
+    if constexpr (!describes_all<T>()) warn<FieldUndescribed, T>();
+    return false;
+  } else if constexpr (requires { T{AnyBaseWithMembers<T>{}}; }) {
+    return !(is_inherited<T>(Field::pointer) || ...);
   } else {
-    describes_all<T>();  // warns of a member that may hide in the padding
-    return sizeof(T) > kMostBytes;
+    return hides_field<T>(fields);
   }
 }
 
-template <class T, class Member>
-concept HasOnlyMember = sizeof(T) == sizeof(Member) ||
+template <class T>
+concept TakesOneInitializer = std::is_aggregate_v<T> && !requires {
+  T{AnyElement<T>{}, AnyElement<T>{}};
+}
+&&!requires { T{AnyBase<T>{}}; };
+
+// A bit-field has no address, and may share its bytes with another one.
+template <class T, class Member, bool kHasAddress>
+concept HasOnlyMember = (kHasAddress && sizeof(T) == sizeof(Member)) || TakesOneInitializer<T> ||
                         (kFieldCount<T> == 1 && !omits_member<T>(FieldsOf<T>{}));
 
 // These structs wrap one number, as times and identifiers do, and are one field.
 template <class T>
 concept WrapsNs = requires(T& wrapper) {
   wrapper.ns = static_cast<decltype(wrapper.ns)>(static_cast<uint64_t>(wrapper.ns));
-  requires HasOnlyMember<T, decltype(wrapper.ns)>;
-};
+  requires HasOnlyMember < T, decltype(wrapper.ns), requires {&T::ns;
+}
+> ;
+};  // namespace detail
 template <class T>
 concept WrapsValue = requires(T& wrapper) {
   wrapper.value = static_cast<decltype(wrapper.value)>(static_cast<uint64_t>(wrapper.value));
-  requires HasOnlyMember<T, decltype(wrapper.value)>;
-};
+  requires HasOnlyMember < T, decltype(wrapper.value), requires {&T::value;
+}
+> ;
+};  // namespace ordain
 
 template <class T>
 concept NamesParts = requires {
@@ -277,6 +307,18 @@ constexpr void add_field(FactType& to) {
   }
 }
 
+template <class F, class... Field>
+constexpr bool has_distinct_names() {
+  FactType type{};
+  (add_field<FieldType<F, Field>, Field>(type), ...);
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    for (uint32_t j = 0; j < i; ++j) {
+      if (type.field_names[i] == type.field_names[j]) return false;
+    }
+  }
+  return true;
+}
+
 struct WriteWords {
   JsonWriter& out;
   const std::string_view* name;
@@ -317,6 +359,12 @@ constexpr FactType describe_fact(List<Field...>) {
     static_assert((meaning.key.empty() || ... || (meaning.key == Field::name)),
                   "the key of a fact must name one of its members");
     out.meaning = meaning;
+  }
+  if constexpr (kFits &&
+                ((HasParts<FieldType<F, Field>> && !NamesParts<FieldType<F, Field>>) || ...)) {
+    static_assert(has_distinct_names<F, Field...>(),
+                  "two fields of a fact have the same name, since the member b of a struct a is "
+                  "the field a_b: rename one of them");
   }
   if constexpr (kFits) (add_field<FieldType<F, Field>, Field>(out), ...);
   if constexpr (!DeclaresMeaning<F>) {

@@ -177,6 +177,44 @@ TEST(OwnClient, IsNotConfiguredForZeroClients) {
   EXPECT_EQ(protocol.build(plan).size(), 2U);
 }
 
+TEST(OwnClient, ASharedConfigMustBringItsMutants) {
+  Protocol protocol = make_protocol<Server>("echo", "");
+  add_clients<Client>(protocol, {},
+                      [](const ClusterPlan&) { return std::make_shared<const EchoConfig>(); });
+  ClusterPlan plan;
+  plan.servers = plan.clients = 1;
+  plan.config = std::make_shared<const EchoConfig>();
+  plan.mutants = {"echo.abandons"};
+  EXPECT_THROW(protocol.build(plan), InputError);
+}
+
+// Returns what is pending after these events of one healed client.
+std::string pending_after(const std::vector<OpEvent>& events) {
+  ClusterPlan plan;
+  plan.servers = plan.clients = 1;
+  const std::unique_ptr<Property> property = echo_protocol<Client>().properties.at(0).make(plan);
+  property->on_heal({NodeId(0), NodeId(1)});
+  Report report;
+  for (const OpEvent& op : events) property->on_operation({op, NodeId(1), Time{}}, report);
+  EXPECT_EQ(property->reached(), property->pending().empty());
+  return property->pending();
+}
+
+TEST(OwnClient, OnlyAMarkedFailureIsAResponse) {
+  const OpEvent invoke{.number = 1};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "have only failed",
+                      pending_after({invoke, {.phase = OpPhase::failed, .number = 1}}));
+  EXPECT_EQ(pending_after({invoke, {.phase = OpPhase::failed, .number = 1, .fresh = true}}), "");
+}
+
+TEST(OwnClient, OneResponseDoesNotExcuseAnOperationBesideIt) {
+  const OpEvent read{.function = Function::read, .number = 1};
+  const OpEvent write{.function = Function::write, .number = 2};
+  const OpEvent answer{.phase = OpPhase::ok, .function = Function::read, .number = 1};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "c1's write", pending_after({read, write, answer}));
+  EXPECT_EQ(pending_after({read, answer, write}), "");
+}
+
 // Ends the process as soon as the shrinker tries fewer operations.
 void register_unshrinkable(Registry& registry) {
   Protocol protocol = echo_protocol<Client>();

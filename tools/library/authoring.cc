@@ -45,6 +45,12 @@ void add_completion_check(Protocol& protocol) {
                    protocol.properties);
 }
 
+void detail::reject_shared_config(const std::string& mutant) {
+  throw InputError(mutant, Problem{"", "this mutant cannot be enabled in a shared Config", "",
+                                   "return the clients' Config by value, or pass it to "
+                                   "enable_mutants() before you share it"});
+}
+
 void detail::declare_log_reader(Protocol& protocol,
                                 std::function<LogReader(const ClusterPlan&)> make) {
   protocol.truth = [rule = protocol.truth, own = std::move(make)](const ClusterPlan& plan,

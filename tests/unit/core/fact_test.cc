@@ -95,6 +95,26 @@ TEST(Fact, AWrappedNumberIsOneField) {
   EXPECT_EQ(fact.words[0], ~uint64_t{1});
 }
 
+struct alignas(8) Aligned {
+  uint32_t value = 0;
+  void write_json(JsonWriter& out) const { out.null(); }
+};
+struct Constructed {
+  Constructed() = default;
+  explicit Constructed(uint32_t number) : aligned{number} {}
+  Aligned aligned;
+  BOOST_DESCRIBE_CLASS(Constructed, (), (aligned), (), ())
+};
+struct Derived : Other {
+  uint64_t index = 0;
+};
+BOOST_DESCRIBE_STRUCT(Derived, (), (term, index))
+
+TEST(Fact, AcceptsUnusualTypesThatLoseNothing) {
+  EXPECT_EQ(Fact::of(Constructed(4)).as<Constructed>().aligned.value, 4U);
+  EXPECT_EQ(to_json(Fact::of(Derived{{1}, 2})), R"({"term":1,"index":2})");
+}
+
 struct Weight {
   double value = 0;
   void write_json(JsonWriter& out) const { out.null(); }

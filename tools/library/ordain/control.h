@@ -12,6 +12,7 @@
 
 namespace ordain::api {
 
+// Before a saved failure is shrunk, a report with the unit "shrinking" names it in its note.
 struct Progress {
   std::string_view unit;  // "runs", "events", "states"; changes when the next stage begins
   uint64_t done = 0;

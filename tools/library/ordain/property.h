@@ -6,7 +6,7 @@
 // each an integer, bool, enum, NodeId, NodeBits, time or duration; report a hash of anything
 // larger. A member may also be a described struct of these, whose own members then count towards
 // the six. Scenarios use snake case: `ViewStarted` is "view_started", and the `ballot` of its
-// member `vote` is "vote_ballot". A struct whose only member is `value` or `ns` keeps the outer
+// member `vote` is "vote_ballot". A struct of one number named `value` or `ns` keeps the outer
 // name. A fact that follows a disk write is reported only once the write is durable.
 //
 // PROPERTIES

@@ -145,7 +145,8 @@
 
 namespace ordain {
 
-// Enables the scenario's mutants in a Config. Only a custom `build` has to call it.
+// Enables the scenario's mutants in a Config. Only a custom `build` has to call it, and a
+// function that returns its clients' Config as a shared pointer.
 template <DescribedEnum Mutant>
 void enable_mutants(Planted<Mutant>& config, const std::string& protocol, const ClusterPlan& plan) {
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
@@ -159,6 +160,20 @@ namespace detail {
 
 using ordain::enable_mutants;
 
+[[noreturn]] void reject_shared_config(const std::string& mutant);
+
+// A shared Config is constant and may not be copyable, so it must come with its mutants.
+template <class Mutant>
+void require_mutants(const Planted<Mutant>& config, const std::string& protocol,
+                     const ClusterPlan& plan) {
+  Planted<Mutant> wanted;
+  ordain::enable_mutants(wanted, protocol, plan);
+  boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
+    if (wanted.broken(mutant.value) && !config.broken(mutant.value))
+      reject_shared_config(protocol + "." + mutant.name);
+  });
+}
+
 // Adds nodes with the plan's mutants. `given` is their Config, or a shared pointer to it.
 template <class N, class Given>
 void add_planned_nodes(Given given, uint32_t count, const std::string& protocol,
@@ -167,7 +182,8 @@ void add_planned_nodes(Given given, uint32_t count, const std::string& protocol,
   if constexpr (!requires(Config & config) { ordain::enable_mutants(config, protocol, plan); }) {
     add_nodes<N>(std::move(given), count, to);
   } else if constexpr (std::is_convertible_v<Given, std::shared_ptr<const Config>>) {
-    add_planned_nodes<N, Config>(*given, count, protocol, plan, to);
+    require_mutants(*given, protocol, plan);
+    add_nodes<N>(std::move(given), count, to);
   } else {
     Config config = std::move(given);
     ordain::enable_mutants(config, protocol, plan);
@@ -218,9 +234,10 @@ void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of)
 }
 
 // Adds the liveness property `operations_complete` for your own clients. After healing, each
-// healthy client must invoke an operation and get a response to it, which is `ok` or `failed`. It
-// must also end the operations that were in flight. The client therefore retries, and its
-// on_liveness_phase() makes sure that it issues one more operation. A story's clients are exempt.
+// healthy client must invoke an operation and get a response to it: `ok`, or `failed` with
+// `.fresh = true` for a refusal that is a real answer. It must also end the operations that were in
+// flight at healing or at that response. The client therefore retries, and its on_liveness_phase()
+// makes sure that it issues one more operation. A story's clients are exempt.
 void add_completion_check(Protocol& protocol);
 
 // Adds a property (property.h). It is constructed from the ClusterPlan if it has such a
