@@ -4,10 +4,10 @@
 // words, so that recording one does not allocate. Invariants subscribe to facts, faults are
 // triggered by them, and stories are told from them; none of those reads a node's state.
 //
-// A field is a word: a number, an enumerator, a node, a set of nodes, a time. Or it is a struct of
-// such that names them in `kFactParts`, and is then so many fields to whoever reads or waits for
-// the fact: `Ballot promised` is promised_round and promised_proposer; `Ballot ballot`, named like
-// its type, round and proposer.
+// A field is a word: a number, an enumerator, a node, a set of nodes, a time. A described struct of
+// these has a field for each part: `Ballot promised` is promised_round and promised_proposer. The
+// struct may name its parts in `kFactParts`. A member that is named like such a type then adds no
+// prefix: `Ballot ballot` is round and proposer.
 #pragma once
 
 #include <array>
@@ -91,7 +91,7 @@ namespace detail {
 
 // "TermAdvanced" -> "term_advanced", at compile time.
 struct SnakeName {
-  std::array<char, 48> text{};
+  std::array<char, 80> text{};
   size_t size = 0;
   constexpr std::string_view view() const { return {text.data(), size}; }
   constexpr SnakeName& append(std::string_view more) {
@@ -114,35 +114,125 @@ template <class F>
 inline constexpr SnakeName kFactName = snake_case(type_name<F>());
 
 template <class T>
-concept HasParts = requires {
-  T::kFactParts;
+struct AnyBaseWithMembers {
+  template <class Base>
+  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T> && !std::is_empty_v<Base>)
+  operator Base() const {
+    __builtin_unreachable();
+  }
 };
 
-template <HasParts T, class Field>
-inline constexpr auto kPartNames = [] {
-  std::array<SnakeName, kFieldCount<T>> out{};
-  for (size_t i = 0; i < out.size(); ++i) {
-    if (kFactName<T>.view() != Field::name) out[i].append(Field::name).append("_");
-    out[i].append(T::kFactParts[i]);
+template <class T, class Member, class Owner>
+constexpr bool is_inherited(Member Owner::* /*member*/) {
+  return !std::is_same_v<T, Owner>;
+}
+
+// Returns whether T certainly has a member that its description lacks. Unlike describes_all(), this
+// accepts the members in any order, because a fact is copied member by member.
+template <class T, template <class...> class List, class... Field>
+constexpr bool omits_member([[maybe_unused]] List<Field...> fields) {
+  constexpr size_t kMostBytes = (aligned(sizeof(FieldType<T, Field>), alignof(T)) + ... + 0);
+  if constexpr (std::is_empty_v<T> || std::is_polymorphic_v<T>) {
+    return false;
+  } else if constexpr (sizeof(T) > kMostBytes) {
+    return true;
+  } else if constexpr (!std::is_aggregate_v<T>) {
+    // Its size cannot tell an omitted member from another order.
+    if constexpr (!describes_all<T>()) warn<FieldUndescribed, T>();
+    return false;
+  } else if constexpr (requires { T{AnyBaseWithMembers<T>{}}; }) {
+    return !(is_inherited<T>(Field::pointer) || ...);
+  } else {
+    return hides_field<T>(fields);
   }
-  return out;
-}();
+}
+
+template <class T>
+concept TakesOneInitializer = std::is_aggregate_v<T> && !requires {
+  T{AnyElement<T>{}, AnyElement<T>{}};
+}
+&&!requires { T{AnyBase<T>{}}; };
+
+// A bit-field has no address, and may share its bytes with another one.
+template <class T, class Member, bool kHasAddress>
+concept HasOnlyMember = (kHasAddress && sizeof(T) == sizeof(Member)) || TakesOneInitializer<T> ||
+                        (kFieldCount<T> == 1 && !omits_member<T>(FieldsOf<T>{}));
+
+// These structs wrap one number, as times and identifiers do, and are one field.
+template <class T>
+concept WrapsNs = requires(T& wrapper) {
+  wrapper.ns = static_cast<decltype(wrapper.ns)>(static_cast<uint64_t>(wrapper.ns));
+  requires HasOnlyMember < T, decltype(wrapper.ns), requires {&T::ns;
+}
+> ;
+};  // namespace detail
+template <class T>
+concept WrapsValue = requires(T& wrapper) {
+  wrapper.value = static_cast<decltype(wrapper.value)>(static_cast<uint64_t>(wrapper.value));
+  requires HasOnlyMember < T, decltype(wrapper.value), requires {&T::value;
+}
+> ;
+};  // namespace ordain
+
+template <class T>
+concept NamesParts = requires {
+  T::kFactParts;
+};
+template <class T>
+concept HasParts = NamesParts<T> ||(DescribedStruct<T> && !std::is_same_v<T, NodeBits> &&
+                                    !WrapsNs<T> && !WrapsValue<T> && !std::is_empty_v<T>);
 
 template <class T>
 inline constexpr size_t kWordsOf = 1;
+
+template <class T, template <class...> class List, class... Field>
+constexpr size_t count_words(List<Field...> fields) {
+  static_assert(!omits_member<T>(decltype(fields){}),
+                "a member is missing from the description of this fact, or of a struct inside it, "
+                "so no property would receive it: list every member, and use no base class");
+  return (kWordsOf<FieldType<T, Field>> + ... + 0);
+}
+
 template <HasParts T>
-inline constexpr size_t kWordsOf<T> = kFieldCount<T>;
+inline constexpr size_t kWordsOf<T> = count_words<T>(FieldsOf<T>{});
+
+struct FactPart {
+  SnakeName name;
+  const FieldFormat* format = nullptr;
+  bool counts = false;
+};
 
 template <class T>
 inline constexpr bool kCounts = std::is_integral_v<T> && !std::is_same_v<T, bool>;
-template <HasParts T>
-inline constexpr bool kCounts<T> = kCounts<FieldType<T, boost::mp11::mp_first<FieldsOf<T>>>>;
 
-template <class T, template <class...> class List, class... Part>
-constexpr void set_part_formats(FactType& to, List<Part...> /*parts*/) {
-  uint32_t next = to.fields;
-  ((to.formats[next++] = &kFieldFormat<FieldType<T, Part>>), ...);
+// Appends the words of a T. `name` is that of the T, and is the prefix of its parts.
+template <class T>
+constexpr void list_parts(SnakeName name, FactPart*& next) {
+  if constexpr (HasParts<T>) {
+    if (name.size > 0) name.append("_");
+    size_t index = 0;
+    boost::mp11::mp_for_each<FieldsOf<T>>([&](auto part) {
+      std::string_view own = part.name;
+      if constexpr (NamesParts<T>) own = T::kFactParts[index];
+      ++index;
+      list_parts<FieldType<T, decltype(part)>>(SnakeName(name).append(own), next);
+    });
+  } else {
+    *next++ = {name, &kFieldFormat<T>, kCounts<T>};
+  }
 }
+
+template <HasParts T, class Field>
+inline constexpr auto kParts = [] {
+  SnakeName name = SnakeName().append(Field::name);
+  if constexpr (NamesParts<T>) {
+    if (kFactName<T>.view() == Field::name) name = {};
+  }
+  std::array<FactPart, kWordsOf<T>> out{};
+  FactPart* next = out.data();
+  list_parts<T>(name, next);
+  return out;
+}();
 
 constexpr bool lists_name(std::string_view names, std::string_view name) {
   while (names.substr(0, names.find(' ')) != name) {
@@ -206,12 +296,27 @@ constexpr void add_field(FactType& to) {
   if (to.meaning.peer == Field::name) to.peer_word = to.fields;
   if (to.meaning.key == Field::name) to.key_word = to.fields;
   if constexpr (HasParts<T>) {
-    set_part_formats<T>(to, FieldsOf<T>{});
-    for (const SnakeName& part : kPartNames<T, Field>) to.field_names[to.fields++] = part.view();
+    for (const FactPart& part : kParts<T, Field>) {
+      if (to.fields == 0) to.counts = part.counts;
+      to.formats[to.fields] = part.format;
+      to.field_names[to.fields++] = part.name.view();
+    }
   } else {
     to.formats[to.fields] = &kFieldFormat<T>;
     to.field_names[to.fields++] = Field::name;
   }
+}
+
+template <class F, class... Field>
+constexpr bool has_distinct_names() {
+  FactType type{};
+  (add_field<FieldType<F, Field>, Field>(type), ...);
+  for (uint32_t i = 0; i < type.fields; ++i) {
+    for (uint32_t j = 0; j < i; ++j) {
+      if (type.field_names[i] == type.field_names[j]) return false;
+    }
+  }
+  return true;
 }
 
 struct WriteWords {
@@ -236,8 +341,10 @@ void write_fact(JsonWriter& out, const Fact& fact) {
 
 template <class F, template <class...> class List, class... Field>
 constexpr FactType describe_fact(List<Field...>) {
-  static_assert((0 + ... + kWordsOf<FieldType<F, Field>>) <= kFactWords,
-                "a fact has at most six fields");
+  constexpr bool kFits = count_words<F>(List<Field...>{}) <= kFactWords;
+  static_assert(kFits,
+                "a fact has at most six fields, counting each member of a struct inside it: report "
+                "hash_of(value) in place of some, or split the fact into two");
   const std::string_view name = kFactName<F>.view();
   FactType out{name, name_tag(name), 0, {}, &write_fact<F>, false, {}, &pattern_of_number<F>};
   if constexpr (DeclaresMeaning<F>) {
@@ -253,7 +360,13 @@ constexpr FactType describe_fact(List<Field...>) {
                   "the key of a fact must name one of its members");
     out.meaning = meaning;
   }
-  (add_field<FieldType<F, Field>, Field>(out), ...);
+  if constexpr (kFits &&
+                ((HasParts<FieldType<F, Field>> && !NamesParts<FieldType<F, Field>>) || ...)) {
+    static_assert(has_distinct_names<F, Field...>(),
+                  "two fields of a fact have the same name, since the member b of a struct a is "
+                  "the field a_b: rename one of them");
+  }
+  if constexpr (kFits) (add_field<FieldType<F, Field>, Field>(out), ...);
   if constexpr (!DeclaresMeaning<F>) {
     uint32_t node_words = 0;
     for (uint32_t i = 0; i < out.fields; ++i)
@@ -265,33 +378,46 @@ constexpr FactType describe_fact(List<Field...>) {
 
 template <class T>
 uint64_t to_word(const T& value) {
-  if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
-    return static_cast<uint64_t>(value);
+  if constexpr (std::is_integral_v<T>) {
+    return number_word(value);
+  } else if constexpr (std::is_enum_v<T>) {
+    return number_word(static_cast<std::underlying_type_t<T>>(value));
   } else if constexpr (std::is_same_v<T, NodeBits>) {
     return value.bits;
-  } else if constexpr (requires { value.ns; }) {
-    return static_cast<uint64_t>(value.ns);
-  } else if constexpr (requires { static_cast<uint64_t>(value.value); }) {
-    return static_cast<uint64_t>(value.value);
+  } else if constexpr (WrapsNs<T>) {
+    return number_word(value.ns);
+  } else if constexpr (WrapsValue<T>) {
+    return number_word(value.value);
   } else {
     return 0;  // from_word() rejects the type
+  }
+}
+
+template <class Number>
+Number word_number(uint64_t word) {
+  if constexpr (std::is_enum_v<Number>) {
+    return static_cast<Number>(word_number<std::underlying_type_t<Number>>(word));
+  } else {
+    using Word = std::conditional_t<std::is_signed_v<Number>, int64_t, uint64_t>;
+    return static_cast<Number>(static_cast<Word>(word));
   }
 }
 
 template <class T>
 void from_word(uint64_t word, T& value) {
   if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
-    value = static_cast<T>(word);
+    value = word_number<T>(word);
   } else if constexpr (std::is_same_v<T, NodeBits>) {
     value.bits = word;
-  } else if constexpr (requires { value.ns; }) {
-    value.ns = static_cast<int64_t>(word);
-  } else if constexpr (requires { value.value = static_cast<decltype(value.value)>(word); }) {
-    value.value = static_cast<decltype(value.value)>(word);
+  } else if constexpr (WrapsNs<T>) {
+    value.ns = word_number<decltype(value.ns)>(word);
+  } else if constexpr (WrapsValue<T>) {
+    value.value = word_number<decltype(value.value)>(word);
   } else {
     static_assert(sizeof(T) == 0,
-                  "a field of a fact is an integer, enum, node, NodeBits, time or duration: in "
-                  "place of a string or container, report a number or a hash");
+                  "a field of a fact is an integer, enum, node, NodeBits, time or duration, or a "
+                  "struct of these with BOOST_DESCRIBE_STRUCT: in place of a string or container, "
+                  "report a number or a hash");
   }
 }
 

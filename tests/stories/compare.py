@@ -20,7 +20,7 @@ import commands
 import outputs
 import running
 import subcommands
-from changes import CHANGES
+from changes import CHANGES, REPORT_CHANGES
 from commands import Command
 from observation import Observation, differences
 
@@ -53,6 +53,11 @@ class Comparison:
         other = Comparison(self.options, dataclasses.replace(self.command, words=words),
                            self.folder)
         return other.old.status != REFUSED and not other.differences
+
+    def report_change(self):
+        if self.options.strict:
+            return None
+        return next((reason for reason, explains in REPORT_CHANGES.items() if explains(self)), None)
 
     def intended_change(self):
         if self.options.strict or 'old_rules' in self.old.report:
@@ -94,7 +99,7 @@ def compare(options, command, folder, counts):
     if must_work and first.old.status == REFUSED:
         yield f'{command} is refused, so it compares no report: {first.old.errors}'
     if first.differences:
-        if reason := first.intended_change():
+        if reason := first.report_change() or first.intended_change():
             counts['intended', reason] += 1
         else:
             yield str(first)
@@ -103,7 +108,7 @@ def compare(options, command, folder, counts):
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
         # A later engine rightly adds that the saved run has old rules.
         again = Comparison(options, saved, folder, options.strict and options.has_same_engine)
-        if again.differences:
+        if again.differences and not again.report_change():
             yield f'{command} in the baseline, and then {again}'
 
 

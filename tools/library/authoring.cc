@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "protocols/kv/client.h"
+#include "protocols/kv/own_operations_complete.h"
 #include "protocols/kv/voting_client.h"
 #include "sim/check/eventual_invariant.h"
 
@@ -16,6 +17,14 @@ StateInvariant invariant_for(const ClusterPlan& plan, const InvariantText& text,
           text.symmetric};
 }
 
+kv::ClientConfig client_counts(const ClusterPlan& plan) {
+  kv::ClientConfig config;
+  config.servers = plan.servers;
+  config.clients = plan.clients;
+  config.story_clients = plan.story_clients;
+  return config;
+}
+
 }  // namespace
 
 void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
@@ -24,6 +33,22 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.about = std::move(text.about);
   entry.violates = std::move(text.violates);
   entry.slip = mutator;
+}
+
+void add_completion_check(Protocol& protocol) {
+  const auto is_same = [](const PropertyEntry& entry) {
+    return entry.name == kv::OwnOperationsComplete::kText.name;
+  };
+  // The bundled clients bring their own, which is stricter.
+  if (std::none_of(protocol.properties.begin(), protocol.properties.end(), is_same))
+    add_properties(property_rows<kv::ClientConfig, kv::OwnOperationsComplete>(), client_counts,
+                   protocol.properties);
+}
+
+void detail::reject_shared_config(const std::string& mutant) {
+  throw InputError(mutant, Problem{"", "this mutant cannot be enabled in a shared Config", "",
+                                   "return the clients' Config by value, or pass it to "
+                                   "enable_mutants() before you share it"});
 }
 
 void detail::declare_log_reader(Protocol& protocol,

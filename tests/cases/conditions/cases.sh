@@ -74,7 +74,7 @@ case_other_types_are_refused() {
   prints '"1.n1"'
 }
 
-# A hash is not the value, and never warns of a condition on a payload.
+# A hash is not the value, and never warns of a condition that no record in a payload meets.
 case_hashes_and_payloads() {
   protocol=multi_paxos ends 2 '"put": {"x": "red"}' \
     '"never": {"fact": "chosen", "where": {"value": "red"}}'
@@ -85,6 +85,9 @@ case_hashes_and_payloads() {
   prints 'is a hash'
   protocol=2pc ends 0 '"put": {"x": 1}' \
     '"never": {"sent": "Execute", "where": {"parts": {"key": "x"}}}'
+  prints 'cannot match'
+  ends 0 '"put": {"x": 1}' \
+    '"never": {"sent": "AppendEntries", "where": {"entries": [{"leader_commit": 1}]}}'
   prints 'cannot check'
   ends 1 '"put": {"x": 1}' '"never": {"sent": "AppendEntries", "where": {"entries": {"!=": []}}}'
 }
