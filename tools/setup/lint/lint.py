@@ -106,7 +106,7 @@ def concatenated(files: list[str]) -> list[tuple[str, str]]:
 def batch_of(file: str) -> tuple[str, ...]:
     """Names the files that are checked as one unit, since each unit pays for the same headers."""
     # These define the same functions as the files that they replace.
-    replacements = ("api/without_explain.h", "code/unavailable.cc", "simulator/entry.cc")
+    replacements = ("api/without_explain.h", "code/without_libdw.cc", "simulator/entry.cc")
     if file.endswith(replacements) or has_coroutines(file):
         return (file,)
     parts = Path(file).parent.parts
