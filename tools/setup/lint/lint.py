@@ -110,7 +110,7 @@ def batch_of(file: str) -> tuple[str, ...]:
     if file.endswith(replacements) or has_coroutines(file):
         return (file,)
     parts = Path(file).parent.parts
-    if re.match("tools/(library/new/template|setup|labs|examples)/", file):
+    if re.match("tools/(library/new/template|setup|labs|examples)/|tests/consumer/ballots/", file):
         return parts[:3]
     is_small_suite = file.endswith(".cc") and not file.startswith(("tests/unit/", "tests/fuzz/"))
     return parts[:2] if is_test(file) and not is_small_suite else parts[:1]
