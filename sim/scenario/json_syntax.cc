@@ -9,7 +9,7 @@
 namespace ordain {
 namespace {
 
-constexpr std::string_view kJsonBlanks = " \t\r\n";
+constexpr std::string_view kWhitespace = " \t\r\n";
 constexpr const char* kStraightQuotes = "replace curly (smart) quotes with straight ones: \"";
 
 // Returns the length of the comment at the start of `text`; 0 if there is none, or it has no end.
@@ -64,7 +64,7 @@ std::string usual_mistake(std::string_view text, size_t at) {
   }
   const size_t start = end == '"' && at > 0 ? text.rfind('"', at - 1) : at;
   const size_t before =
-      start == 0 || start == text.npos ? text.npos : text.find_last_not_of(kJsonBlanks, start - 1);
+      start == 0 || start == text.npos ? text.npos : text.find_last_not_of(kWhitespace, start - 1);
   if (before == text.npos) return "";
   if ((end == '}' || end == ']' || end == ',') && text[before] == ',') {
     return "remove the comma before it";
