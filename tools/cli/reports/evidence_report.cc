@@ -62,7 +62,7 @@ std::string liveness_rows(const Evidence& evidence, const Palette& palette) {
   if (const uint64_t runs = evidence.runs_without_liveness_property; runs > 0) {
     add("not checked: " + count(runs, "run") +
         " had no liveness property; select one in /properties, or add one with "
-        "add_completion_check() or add_eventual_invariant()");
+        "add_eventual_invariant(), or with add_completion_check() and clients");
   }
   if (const uint64_t runs = evidence.runs_ending_in_recovery; runs > 0) {
     add(count(runs, "run") +
