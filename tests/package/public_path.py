@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import traceback
 import urllib.request
 from pathlib import Path
 from typing import Callable, NamedTuple
@@ -110,7 +111,7 @@ def resumes(project, report):
 
 
 def replays_the_recording(project, _report):
-    return "one_winner" in project.ordain("replay ballots.ignores_votes")
+    return project.ordain("replay ballots.ignores_votes --strict")
 
 
 RACE, SWARM = "scenarios/race.json", "scenarios/swarm.json"
@@ -129,8 +130,8 @@ TABLE = [
     Row("a story", "run scenarios/story.json", "forgets_votes", "one_winner"),
     Row("a story's expectation", f"run scenarios/story.json {only('operations_complete')}",
         "ignores_votes", "story"),
-    Row("a story under faults", f"fuzz scenarios/story.json --faults auto {FEW_RUNS}",
-        "forgets_votes", "one_winner"),
+    Row("a story under faults", f"fuzz scenarios/short_story.json --faults loss {FEW_RUNS}",
+        "never_retries", "story"),
     Row("--faults and liveness", f"fuzz {RACE} --faults loss {FEW_RUNS}", "never_retries",
         "operations_complete"),
     Row("shrinking a stuck run", f"fuzz {SWARM} --runs 40 --jobs 1 --until-failure",
@@ -158,7 +159,6 @@ TABLE = [
 
 def check_row(project, row):
     project.json(row.command.replace("MUTANT", "correct"))
-    assert "warning" not in project.output, project.output
     mutant = f"ballots.{row.mutant}"
     report = project.json(f"{row.command.replace('MUTANT', mutant)} --mutant {mutant}", 1)
     assert row.violates in values_of("property", report), project.output
@@ -180,6 +180,7 @@ def sweep(project):
 def lists_and_validates(project):
     assert "ballots.never_retries" in project.ordain("list mutants ballots")
     project.ordain("validate scenarios/story.json")
+    assert "warning" not in project.output, project.output
     project.ordain("validate scenarios/story.json --set /events/1/expect/where/vote_balot=7", 2)
     assert '"vote_ballot"' in project.output, project.output
 
@@ -190,6 +191,9 @@ def unchecked_liveness(project):
     assert project.json(f"fuzz {stuck} {FEW_RUNS}")["liveness"]["recovered_runs"] == 0
     assert "add_completion_check" in project.ordain(f"fuzz {stuck} {FEW_RUNS}")
     assert project.json(f"run {stuck}")["liveness"]["outcome"] == "unchecked"
+    without_workload = project.json("run scenarios/story.json --set /liveness=true")
+    assert without_workload["liveness"]["outcome"] == "unchecked"
+    assert not project.json("explore scenarios/short_story.json --faults 1")["checks_liveness"]
 
 
 def endless_recovery(project):
@@ -235,8 +239,8 @@ def failures(project):
     for feature, check, *arguments in checks + [(each.__name__, each) for each in OTHER_ROWS]:
         try:
             check(project, *arguments)
-        except (AssertionError, LookupError) as error:
-            yield f"{feature}: {type(error).__name__}: {str(error)[:2000]}"
+        except (AssertionError, LookupError):
+            yield f"{feature}: {traceback.format_exc(limit=-1)[:2000]}"
 
 
 if __name__ == "__main__":

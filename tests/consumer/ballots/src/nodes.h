@@ -154,7 +154,9 @@ struct Client {
   void report(OpPhase phase, Ctx& ctx) const {
     ordain::check::NamedCall call{.f = "generate"};
     if (phase == OpPhase::ok) call.value = static_cast<int64_t>(wanted.ballot);
-    ctx.operation(ordain::own_operation(phase, number, call));
+    ordain::OpEvent event = ordain::own_operation(phase, number, call);
+    event.fresh = phase == OpPhase::failed;  // a lost ballot is a response too
+    ctx.operation(event);
   }
   BOOST_DESCRIBE_CLASS(Client, (), (number, last, wanted, won, is_waiting, is_outvoted, answers),
                        (), ())
