@@ -147,32 +147,32 @@ constexpr bool omits_member([[maybe_unused]] List<Field...> fields) {
   }
 }
 
+template <class T, class... Initializer>
+concept TakesInitializers = requires {
+  T{Initializer{}...};
+};
 template <class T>
-concept TakesOneInitializer = std::is_aggregate_v<T> && !requires {
-  T{AnyElement<T>{}, AnyElement<T>{}};
-}
-&&!requires { T{AnyBase<T>{}}; };
+concept HasOneMember = (std::is_aggregate_v<T> && !TakesInitializers<T, AnyBase<T>> &&
+                        !TakesInitializers<T, AnyElement<T>, AnyElement<T>>) ||
+                       (kFieldCount<T> == 1 && !omits_member<T>(FieldsOf<T>{}));
 
-// A bit-field has no address, and may share its bytes with another one.
-template <class T, class Member, bool kHasAddress>
-concept HasOnlyMember = (kHasAddress && sizeof(T) == sizeof(Member)) || TakesOneInitializer<T> ||
-                        (kFieldCount<T> == 1 && !omits_member<T>(FieldsOf<T>{}));
+// A bit-field may share its bytes with another one. It has no sizeof, so it fails the comparison.
+template <class T>
+concept HasOnlyNs = (sizeof(T) == sizeof(T::ns)) || HasOneMember<T>;
+template <class T>
+concept HasOnlyValue = (sizeof(T) == sizeof(T::value)) || HasOneMember<T>;
 
 // These structs wrap one number, as times and identifiers do, and are one field.
 template <class T>
 concept WrapsNs = requires(T& wrapper) {
   wrapper.ns = static_cast<decltype(wrapper.ns)>(static_cast<uint64_t>(wrapper.ns));
-  requires HasOnlyMember < T, decltype(wrapper.ns), requires {&T::ns;
-}
-> ;
-};  // namespace detail
+  requires HasOnlyNs<T>;
+};
 template <class T>
 concept WrapsValue = requires(T& wrapper) {
   wrapper.value = static_cast<decltype(wrapper.value)>(static_cast<uint64_t>(wrapper.value));
-  requires HasOnlyMember < T, decltype(wrapper.value), requires {&T::value;
-}
-> ;
-};  // namespace ordain
+  requires HasOnlyValue<T>;
+};
 
 template <class T>
 concept NamesParts = requires {
