@@ -5,13 +5,18 @@ the effect. The programs must also agree again under the baseline's `fault_seman
 excuses a saved run's result. REPORT_CHANGES has such functions for the changes that leave every run
 and status as it was, and therefore apply under all rules.
 """
+import json
+
 import running
 from commands import listed
 
 
 def scenario_of(runs):
-    return running.ordain(runs.options.baseline, 'validate', '--print', runs.command.words[1],
-                          cwd=runs.folder, statuses=[0]).report
+    name = runs.command.words[1]
+    if name in runs.command.files:
+        return json.loads(runs.command.files[name])
+    return running.ordain(runs.options.baseline, 'validate', '--print', name, cwd='/',
+                          statuses=[0]).report
 
 
 def claims_no_recovery(runs):
