@@ -55,7 +55,7 @@ SUBCOMMANDS = {
     'run': Subcommand(
         ['story.json', 'unmet.json', '$system --seed $seed --duration 1s',
          'raft/leader_crash --state n1 --at 1s', 'ping/happy --verbose', 'mapreduce/short_story',
-         '3pc --faults partition --seed 3 --why',
+         '$old/repros/placed_crash.json --why',
          'story.json --seeds 1..3 --jobs 1', 'story.json unmet.json',
          'story.json --sweep nodes=3,5 --runs 2 --jobs 1',
          'raft --duration 1s --faults crash --compare raft,multi_paxos --seeds 1..2 --jobs 1',

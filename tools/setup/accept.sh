@@ -130,14 +130,16 @@ accept() {
     if [[ $1 == --without && $# -gt 1 ]]; then
       shift
       for name in ${1//,/ }; do without+=" $(checks_named "$name")" || exit; done
-    elif [[ $1 == --strict && $checks == baseline ]]; then
-      [ $# -gt 1 ] || { say '--strict needs a commit, such as HEAD' && exit 2; }
+    elif [ "$1" = --strict ]; then
+      [ "$checks" = baseline ] || { say 'only "./dev accept baseline" takes --strict' && exit 2; }
       shift
+      git -C "$root" cat-file -e "${1:-}^{commit}" 2>/dev/null ||
+        { say "--strict needs a commit, such as HEAD, and \"${1:-}\" is none" && exit 2; }
       export ORDAIN_STRICT=$1
     elif [[ $1 =~ ^[1-9][0-9]*$ || $checks == arm64 ]]; then
       part=$1
     else
-      say "unexpected \"$1\"; write ./dev accept NAME [PART] [--without NAME,...] [--strict COMMIT]"
+      say "unexpected \"$1\"; write ./dev accept NAME [PART] [--without NAME,...]"
       exit 2
     fi
   done
