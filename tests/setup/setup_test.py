@@ -298,9 +298,9 @@ class Builds(unittest.TestCase):
         self.assertEqual(self.edit("a.h"), [])
         self.assertEqual(self.edit("b.cc", preset="release"), [])
         (self.root / "c.cc").unlink()
-        self.assertEqual(self.edit("new.cc"), ["b.cc", "new.cc"])
+        self.assertEqual(self.edit("new one.cc"), ["b.cc", "new one.cc"])
         self.commit()
-        self.assertEqual(self.edit("a.cc"), ["a.cc", "b.cc", "new.cc"])
+        self.assertEqual(self.edit("a.cc"), ["a.cc", "b.cc", "new one.cc"])
         listed = self.root / "build/quick/edited.txt"
         os.utime(listed, (1, 1))
         self.edit("b.cc")

@@ -9,7 +9,7 @@ set(ordain_standard_headers
 set(ordain_protocol_headers ${ordain_standard_headers})
 set(ordain_engine_headers ${ordain_standard_headers})
 if(CMAKE_UNITY_BUILD)
-  # Protocols do not include the world or the run, so an edit of those must not compile them again.
+  # Few protocols include the world or the run, so an edit of those must not compile the others.
   list(APPEND ordain_protocol_headers <sim/scenario/protocol.h>)
   list(APPEND ordain_engine_headers <sim/run/run.h> <sim/scenario/scenario.h>)
 endif()

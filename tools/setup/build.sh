@@ -67,8 +67,8 @@ list_edited_files() {
   [[ ! $preset =~ ^(release|first-fuzz|package|wasm) && -e $root/.git ]] || return 0
   local list=$build/edited.txt edited all
   local most=32 # so many single files cost about as much as a merged unit when a header changes
-  edited=$(git -C "$root" --no-optional-locks status --porcelain --no-renames --untracked-files=all \
-    -- '*.cc' 2>/dev/null | sed -n 's/^[^D][^D] //p' | sort) || return 0
+  edited=$(git -C "$root" --no-optional-locks status -z --no-renames --untracked-files=all \
+    -- '*.cc' 2>/dev/null | tr '\0' '\n' | sed -n 's/^[^D][^D] //p' | sort) || return 0
   [ -n "$edited" ] && (($(wc -l <<<"$edited") <= most)) || return 0
   touch -a "$list"
   all=$(sort -u "$list" - <<<"$edited")
