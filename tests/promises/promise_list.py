@@ -15,13 +15,14 @@ def check(path: Path, offered: Set[str], tolerated: Set[str] = frozenset()) -> s
     """
     lines = path.read_text(encoding="utf-8").splitlines()
     listed = set(lines)
-    if os.environ.get("ORDAIN_REWRITE"):
+    if os.environ.get("ORDAIN_REWRITE", "") not in ("", "0"):
         listed |= offered
         lines = sorted(listed)
         path.write_text("".join(line + "\n" for line in lines), encoding="utf-8")
-    remedy = "run ORDAIN_REWRITE=1 ./dev test -R Promises"
-    gone = section(f"{path.name} promises these, but they are gone; restore them:",
+    remedy = "run ORDAIN_REWRITE=1 ./dev test promises cli -R Promises"
+    gone = section(f"{path.name} promises these, but they are gone. Restore them;\n"
+                   "only a line that was never released may be deleted instead:",
                    listed - offered - tolerated)
-    new = section(f"{path.name} lacks these; if they are to stay forever, {remedy}",
+    new = section(f"{path.name} lacks these; if they are to stay forever,\n{remedy}",
                   offered - listed)
     return gone + new + ("" if lines == sorted(listed) else f"{path.name} is unsorted; {remedy}\n")
