@@ -117,13 +117,13 @@ class Headers(unittest.TestCase):
             ("ordain::Box::get(int) const -> const $1&", "public:", "private:"),
             ("ordain::old() -> void", "void old();", ""),
         ]:
-            self.assertIn(f"gone; restore them:\n  {line}\n", self.after(*edits, rewrite="1"))
+            self.assertIn(f"deleted instead:\n  {line}\n", self.after(*edits, rewrite="1"))
             self.assertEqual(self.list.read_text(), LINES)
 
     def test_an_addition_fails_until_it_is_listed(self):
         edit = "int run(Colour);", "int run(Colour, bool twice = false);"
         line = "ordain::run(Colour, bool) -> int\n"
-        self.assertRegex(self.after(*edit), r"^\S+ lacks .*ORDAIN_REWRITE=1.*\n.*bool.*\n$")
+        self.assertRegex(self.after(*edit), r"^\S+ lacks .*\n.*ORDAIN_REWRITE=1.*\n.*bool.*\n$")
         self.assertEqual(self.after(*edit, rewrite="1"), "")
         self.assertEqual(self.list.read_text(), "".join(sorted([*LINES.splitlines(True), line])))
         self.assertEqual(self.after(*edit), "")
