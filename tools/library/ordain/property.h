@@ -28,13 +28,14 @@
 //
 // Hears<P, Facts...> requires one handler for each fact type. The description must list all state
 // on which later verdicts depend, because the model checker merges states that are equal in it.
+// The compiler does not check a property's description.
 // FactEvent has the reporting `node`, the true `time` and the `event` number.
 //
 // A counterexample marks the events that witness a violation. Ordain finds them by giving subsets
 // of the run's events to copies of the property, in a child process. To name them yourself, put
 // their `event` numbers into Violation::witnesses and call report.add().
 //
-// The third member of PropertyText is the kind:
+// The third member of PropertyText is the PropertyKind. Only `eventually` calls pending().
 //
 //   always       The default: an invariant, which calls report.violated().
 //   sometimes    A coverage probe, which calls report.probe(name()). It never fails a run.
