@@ -28,7 +28,7 @@ ROWS = [
     ("reads and writes", "kMaxParts", "sim/core"),
     ("rules", "kMaxFaults", "sim/scenario"),
     ("rows of", "kMaxRows", "sim/scenario"),
-    ("ranges in", "kMostRanges", "sim/scenario"),
+    ("ranges in", "kMostSwarmRanges", "sim/scenario"),
     ("values of an", "kMostValues", "sim/scenario"),
     ("steps to place", "kMostStepsOfAPlacement", "protocols/sharding/placement"),
     ("steps for all changes", "kMostStepsOfAllPlacements", "protocols/sharding/placement"),
