@@ -121,7 +121,7 @@ TEST(OwnProgram, ACampaignNamesWhatItDidNotCheck) {
     expect_output("caller", json, 0, R"("never_succeeded":."Ticked","cas".*without_effect":\[])");
     expect_output("caller", {verb, "--runs", "10"}, 4, "no Ticked or cas succeeded");
     flaw = Flaw::none;
-    expect_output("ticker", text, 0, "seeds 1 to 2[^\n]*\nran ");
+    expect_output("ticker", text, 0, "seeds 1 to 2[^\n]*\nliveness +not checked[^:]*:[^:]*\nran ");
     expect_output("caller", text, 0, "had no success\nproperties none");
   }
 }
