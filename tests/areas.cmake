@@ -18,7 +18,7 @@ set(unit_maelstrom_links protocols_maelstrom)
 set(unit_rdd_links protocols_rdd)
 set(unit_live_links tools_live tests_scenarios)
 set(unit_scenario_links tools_api tests_scenarios)
-set(unit_runner_links tools_programs)
+set(unit_runner_links tools_programs protocols)  # the merged unit of the tools needs a registry
 set(unit_variations_links sim_explore)
 set(unit_line_counters_links sim_explore)
 set(tidy_links tests_outside)
