@@ -68,7 +68,8 @@ def version_masks(*versions):
     libraries, engines = ({re.escape(each[part]).encode() for each in versions}
                           for part in ('library', 'engine'))
     out = [rb'^ordain \S+, engine [\d.]+((?:, built from .*)?)$',
-           rb'the executable with the protocol\x10\0{7}(\w{16})']  # a campaign records its hash
+           rb'the executable with the protocol\x10\0{7}(\w{16})',  # a campaign records its hash
+           rb'^  "([0-9a-f]{16})": \{$']  # and so does the key of a class's saved marks
     if len(libraries) > 1:
         out.append(rb'\b(%s)\b' % b'|'.join(libraries))
     if len(engines) > 1:
