@@ -172,6 +172,9 @@ class ProgramLauncher {
   // outside their folders, by path.
   virtual std::map<std::string, std::string> files_read() = 0;
   virtual ProgramSelection selection() { return {}; }
+
+  // The options with which a command line has named the program. Suggested commands repeat them.
+  std::vector<std::pair<std::string, std::string>> named_by;
 };
 
 }  // namespace ordain

@@ -15,8 +15,8 @@
 #include "tools/api/explore_verdict.h"
 #include "tools/api/repro_files.h"
 #include "tools/api/run_steps.h"
+#include "tools/files/command_line.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::api {
@@ -123,8 +123,8 @@ void examine_variation(const Registry& registry, const Scenario& scenario, const
   failure.trouble = saved.trouble;
   failure.shrunk_story = saved.shrunk_story;
   if (examined.shrunk && is_late && !saved.repro.empty() && saved.trouble.empty()) {
-    failure.trouble = "--time has ended the shrinking; to continue it: " + command_of("shrink") +
-                      shell_word(saved.repro);
+    failure.trouble = "--time has ended the shrinking; to continue it: " +
+                      suggested_command(registry, "shrink", saved.repro).text();
   }
   if (examined.is_interrupted) add_reason(out, interruption());
   if (!examined.divergence) return;

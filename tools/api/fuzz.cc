@@ -13,11 +13,10 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/prepare_groups.h"
-#include "tools/api/continued_campaign.h"
-#include "tools/api/fixed_timing.h"
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
+#include "tools/api/series_warnings.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/api/tested_program.h"
 #include "tools/api/with_seed.h"
@@ -37,9 +36,9 @@ using Scenarios = std::vector<CampaignScenario>;
 using ScenarioFilter = std::function<bool(const CampaignScenario&)>;
 
 // Throws one InputError with every error of every file.
-Scenarios load_campaign(const Registry& registry, const std::vector<std::string>& paths,
-                        const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                        Decoding decoding, const ScenarioFilter& is_wanted) {
+Scenarios read_scenarios(const Registry& registry, const std::vector<std::string>& paths,
+                         const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                         Decoding decoding, const ScenarioFilter& is_wanted) {
   GivenInputs given(registry, inputs, decoding);
   Scenarios out;
   std::vector<Problem> problems;
@@ -48,8 +47,7 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
     try {
       out.push_back({given.load_file(path, request), path});
       if (!is_transient_path(path)) {
-        out.back().arguments =
-            shell_word(path) + request_words(request) + input_option_words(inputs);
+        out.back().arguments = shell_word(path) + shell_text(request_arguments(request, inputs));
       }
       const bool may_differ =
           request.saved_rules.are_old() && (has_two_versions(out.back().scenario.source) ||
@@ -121,8 +119,6 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
     if (campaign.report.empty()) early.save(scenarios, scenario, failure);
   };
   campaign.verifies_programs = false;  // save_failures() does
-  for (const CampaignScenario& each : scenarios) warn_of_continuation(each.scenario);
-  for (const CampaignScenario& each : scenarios) warn_of_fixed_timing(each.scenario);
   keep_saved_swarms(scenarios, registry, campaign);
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);
@@ -165,30 +161,24 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control,
                                  limit_after_runs(time, repros, out.campaign.wall_ms));
   }
-  set_seed_commands(out);
+  set_seed_commands(registry, out);
   out.campaign.interrupted |= control.stopped();
   set_conclusion(out, conclude(out.campaign));
   out.warnings = unhandled_in_runs(out.conclusion.evidence);
 }
 
-FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
-                           const FuzzOptions& options, const std::function<Scenarios()>& load_raw) {
-  const CampaignOptions& campaign = options.campaign;
-  require_valid(campaign);
-  if (!campaign.report.empty()) claim_output("--report", campaign.report);
-  if (!campaign.resume.empty()) claim_output("--resume", campaign.resume);
-  std::optional<ReproFolder> folder;
-  if (campaign.report.empty()) folder.emplace(options.repros.folder);
-  FuzzOutcome out{{}, std::move(scenarios), campaign, {}, {}};
-  ReproOptions repros = options.repros;
-  repros.workers = campaign.workers;
-  EarlyRepros early(registry, std::move(repros));
-  out.campaign = run_or_continue(registry, out.scenarios, options, early, load_raw);
-  early.remove_uncited(out.campaign);
-  out.options.strategy = out.campaign.strategy;
-  out.options.first_run = nullptr;
-  conclude_campaign(registry, options.repros, options.control, campaign.time, out);
-  return out;
+LoadedCampaign with_series_warnings(LoadedCampaign loaded) {
+  for (const auto add : {add_continuation_warning, add_timing_warning}) {
+    for (const CampaignScenario& each : loaded.scenarios) add(each.scenario, loaded.warnings);
+  }
+  return loaded;
+}
+
+// The library's caller gets the warnings before the first run, through the handler.
+FuzzOutcome warn_and_fuzz(const Registry& registry, LoadedCampaign loaded,
+                          const FuzzOptions& options) {
+  report_warnings(loaded.warnings);
+  return fuzz_loaded(registry, std::move(loaded), options);
 }
 
 }  // namespace
@@ -208,31 +198,53 @@ void require_valid(const CampaignOptions& campaign) {
 FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario, const FuzzOptions& options) {
   const PathClaimScope claims;
   note_input(scenario.source);
-  return fuzz_scenarios(registry, {{scenario, scenario.source}}, options, nullptr);
+  return warn_and_fuzz(registry, with_series_warnings({{{scenario, scenario.source}}}), options);
 }
 
 FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,
                  const LoadOptions& load, const FuzzOptions& options) {
-  return fuzz_request(registry, paths, {parse_settings(load.settings)}, load.inputs, options);
+  const PathClaimScope claims;
+  return warn_and_fuzz(registry,
+                       load_campaign(registry, paths, {parse_settings(load.settings)}, load.inputs,
+                                     options.campaign),
+                       options);
 }
 
-FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string>& paths,
-                         const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                         const FuzzOptions& options, SystemScope scope) {
-  const PathClaimScope claims;
-  ScenarioRequest continued = request;
-  const SavedCampaign saved = find_saved_campaign(options.campaign);
-  continued.saved_rules = saved.rules();
-  const auto is_wanted = scenario_filter(saved, paths.size(), scope);
-  const auto read = [&](Decoding decoding) {
-    return load_campaign(registry, paths, continued, inputs, decoding, is_wanted);
+LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
+                             ScenarioRequest request, const std::vector<std::string>& inputs,
+                             const CampaignOptions& options, SystemScope scope) {
+  const SavedCampaign saved = find_saved_campaign(options);
+  request.saved_rules = saved.rules();
+  const auto read = [=, &registry](Decoding decoding) {
+    return read_scenarios(registry, paths, request, inputs, decoding,
+                          scenario_filter(saved, paths.size(), scope));
   };
-  Scenarios scenarios = read(Decoding::text);
-  warn_of_omitted_swarms(registry, scenarios, request, !inputs.empty(), scope.further_swarms);
-  FuzzOptions seeded = options;
-  if (scope.has_random_seed && saved.first_seed) seeded.campaign.first_seed = *saved.first_seed;
-  return fuzz_scenarios(registry, std::move(scenarios), seeded,
-                        [&] { return read(Decoding::none); });
+  LoadedCampaign out{read(Decoding::text)};
+  out.warnings = omitted_swarm_warnings(registry, out.scenarios, request, !inputs.empty(),
+                                        scope.further_swarms);
+  if (scope.has_random_seed) out.first_seed = saved.first_seed;
+  out.load_raw = [read] { return read(Decoding::none); };
+  return with_series_warnings(std::move(out));
+}
+
+FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options) {
+  if (loaded.first_seed) options.campaign.first_seed = *loaded.first_seed;
+  const CampaignOptions& campaign = options.campaign;
+  require_valid(campaign);
+  if (!campaign.report.empty()) claim_output("--report", campaign.report);
+  if (!campaign.resume.empty()) claim_output("--resume", campaign.resume);
+  std::optional<ReproFolder> folder;
+  if (campaign.report.empty()) folder.emplace(options.repros.folder);
+  FuzzOutcome out{{}, std::move(loaded.scenarios), campaign, {}, {}};
+  ReproOptions repros = options.repros;
+  repros.workers = campaign.workers;
+  EarlyRepros early(registry, std::move(repros));
+  out.campaign = run_or_continue(registry, out.scenarios, options, early, loaded.load_raw);
+  early.remove_uncited(out.campaign);
+  out.options.strategy = out.campaign.strategy;
+  out.options.first_run = nullptr;
+  conclude_campaign(registry, options.repros, options.control, campaign.time, out);
+  return out;
 }
 
 FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& paths,

@@ -6,7 +6,6 @@
 #include "tools/api/requests.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/typed_command.h"
 
 namespace ordain::api {
 namespace {
@@ -30,21 +29,15 @@ Scenario load_request(const Registry& registry, const std::string& path,
   return finish_loading(registry, given.load_file(path, request), given);
 }
 
-std::vector<std::string> request_arguments(const ScenarioRequest& request) {
-  std::vector<std::string> out;
-  for (const std::string& mutant : request.mutants) out.insert(out.end(), {"--mutant", mutant});
+ArgumentList request_arguments(const ScenarioRequest& request,
+                               const std::vector<std::string>& inputs) {
+  ArgumentList out;
+  for (const std::string& mutant : request.mutants) out.push_back({"--mutant", mutant});
   if (!request.faults.empty())
-    out.insert(out.end(), {flag_of(request.fault_option), join(request.faults, ",")});
+    out.push_back({flag_of(request.fault_option), join(request.faults, ",")});
   for (const TreeSetting& setting : request.settings)
-    out.insert(out.end(), {setting.option == "--sweep" ? "--set" : setting.option, setting.text()});
-  return out;
-}
-
-std::string request_words(const ScenarioRequest& request) {
-  std::string out;
-  const std::vector<std::string> words = request_arguments(request);
-  for (size_t i = 0; i < words.size(); i += 2)
-    out += " " + words[i] + " " + shell_word(words[i + 1]);
+    out.push_back({setting.option == "--sweep" ? "--set" : setting.option, setting.text()});
+  for (const std::string& input : inputs) out.push_back({"--input", input, input.starts_with('-')});
   return out;
 }
 

@@ -3,11 +3,11 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "tools/files/command_line.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::api {
@@ -125,7 +125,7 @@ void ReproFiles::write_stream(const Value& tree) {
 
 void ReproFiles::set_repro(const std::string& path) {
   saved_.repro = path;
-  saved_.failure.again = command_of("replay") + shell_word(path);
+  saved_.failure.again = suggested_command(registry_, "replay", path).text();
 }
 
 }  // namespace ordain::api

@@ -4,7 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/campaign/campaign.h"
 #include "sim/scenario/request/request.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain::api {
 
@@ -21,13 +23,23 @@ struct SystemScope {
 // `inputs` are the values of --input.
 Scenario load_request(const Registry& registry, const std::string& path,
                       const ScenarioRequest& request, const std::vector<std::string>& inputs = {});
-FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string>& paths,
-                         const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                         const FuzzOptions& options, SystemScope scope = {});
 
-// Returns the options that repeat the request, each followed by its value.
-std::vector<std::string> request_arguments(const ScenarioRequest& request);
-// Returns them quoted for a shell, each with a space before it.
-std::string request_words(const ScenarioRequest& request);
+struct LoadedCampaign {
+  std::vector<CampaignScenario> scenarios;
+  Warnings warnings{};
+  std::optional<uint64_t> first_seed{};  // of a saved campaign, in place of a random one
+  // Loads the scenarios again, with the raw bytes of their inputs. It may be null.
+  std::function<std::vector<CampaignScenario>()> load_raw{};
+};
+
+// The result refers to the registry.
+LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
+                             ScenarioRequest request, const std::vector<std::string>& inputs,
+                             const CampaignOptions& options, SystemScope scope = {});
+FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options);
+
+// Returns the options that repeat the request.
+ArgumentList request_arguments(const ScenarioRequest& request,
+                               const std::vector<std::string>& inputs = {});
 
 }  // namespace ordain::api

@@ -4,9 +4,8 @@
 
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
-#include "tools/api/continued_campaign.h"
-#include "tools/api/fixed_timing.h"
 #include "tools/api/run_steps.h"
+#include "tools/api/series_warnings.h"
 
 namespace ordain::api {
 namespace {
@@ -127,8 +126,10 @@ std::vector<SeedsOutcome> run_planned_seeds(const Registry& registry,
   std::vector<Tally> tallies;
   tallies.reserve(scenarios.size());
   for (const Scenario* scenario : scenarios) {
-    warn_of_continuation(*scenario);
-    if (each > 1) warn_of_fixed_timing(*scenario);
+    Warnings warnings;
+    add_continuation_warning(*scenario, warnings);
+    if (each > 1) add_timing_warning(*scenario, warnings);
+    report_warnings(warnings);
     outcomes.emplace_back().seeds = {seeds.first, seeds.first};
     tallies.emplace_back(*scenario, Tally::Kind::seeds);
   }

@@ -14,13 +14,11 @@
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/requests.h"
-#include "tools/files/changed_command.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_candidates.h"
 #include "tools/files/scenario_names.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::api {
 namespace {
@@ -72,8 +70,10 @@ std::vector<std::string> omitted_swarms(const Registry& registry, const Campaign
 
 }  // namespace
 
-void warn_of_omitted_swarms(const Registry& registry, const std::vector<CampaignScenario>& campaign,
-                            const ScenarioRequest& request, bool has_inputs, bool wants_all) {
+Warnings omitted_swarm_warnings(const Registry& registry,
+                                const std::vector<CampaignScenario>& campaign,
+                                const ScenarioRequest& request, bool has_inputs, bool wants_all) {
+  Warnings out;
   for (const CampaignScenario& main : campaign) {
     if (main.role != ScenarioRole::main) continue;
     const std::vector<std::string> names = omitted_swarms(registry, main, campaign);
@@ -85,16 +85,17 @@ void warn_of_omitted_swarms(const Registry& registry, const std::vector<Campaign
     const std::string swarms = "these swarms of " + main.path;
     const bool is_generated = main.scenario.source == main.path;
     if (change == RequestedChange::scenario || is_generated || (is_changed && wants_all)) {
-      report_warning(swarms +
-                     " need their own faults and settings, and are left out: " + join(names, ", "));
+      out.push_back(
+          {swarms + " need their own faults and settings, and are left out: " + join(names, ", ")});
       continue;
     }
     // A saved campaign keeps its swarms, and shards cannot share a random seed.
-    const CommandChange all{{{"--seed"}, {"--seeds"}, {"--resume"}, {"--shard"}, {"--report"}},
-                            {"--seed", "random"}};
-    report_warning(swarms + " are left out: " + join(names, ", ") +
-                   changed_command(is_changed ? "for all that fit" : "for all swarms", all));
+    const CommandChange all{is_changed ? "for all that fit" : "for all swarms",
+                            {{"--seed"}, {"--seeds"}, {"--resume"}, {"--shard"}, {"--report"}},
+                            {{"--seed", "random"}}};
+    out.push_back({swarms + " are left out: " + join(names, ", "), all});
   }
+  return out;
 }
 
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,

@@ -6,6 +6,7 @@
 
 #include "sim/explore/campaign/run_one.h"
 #include "sim/scenario/request/request.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain::api {
 
@@ -17,8 +18,9 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
                                                 const Scenario& main);
 
 // Names the swarms of each system that the campaign lacks, unless only a mutant rules them out.
-void warn_of_omitted_swarms(const Registry& registry, const std::vector<CampaignScenario>& campaign,
-                            const ScenarioRequest& request, bool has_inputs, bool wants_all);
+Warnings omitted_swarm_warnings(const Registry& registry,
+                                const std::vector<CampaignScenario>& campaign,
+                                const ScenarioRequest& request, bool has_inputs, bool wants_all);
 
 // Loads the scenario for a value of --seed. A token selects among a system's scenarios.
 Scenario load_for_seed(const Registry& registry, const std::string& path, ScenarioRequest request,

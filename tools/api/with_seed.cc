@@ -3,7 +3,7 @@
 #include "sim/base/typed_number.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/api/run_steps.h"
-#include "tools/files/typed_command.h"
+#include "tools/files/command_line.h"
 
 namespace ordain::api {
 
@@ -50,12 +50,13 @@ Scenario with_seed(const Registry& registry, const Scenario& scenario, const std
   return resolve_seed(registry, scenario, seed, control).scenario;
 }
 
-void set_seed_commands(FuzzOutcome& outcome, const std::string& command) {
+void set_seed_commands(const Registry& registry, FuzzOutcome& outcome, const std::string& command) {
+  const std::string of_run = suggested_command(registry, "run").text() + " ";
   const auto set = [&](DistinctFailure& failure, size_t scenario) {
     const RunSummary& run = failure.first;
     if (run.token.empty() || (command.empty() && run.arguments.empty())) return;
     failure.seed_command =
-        (command.empty() ? command_of("run") + run.arguments : command) + " --seed " + run.token;
+        (command.empty() ? of_run + run.arguments : command) + " --seed " + run.token;
     // Unlike a token, a number does not select the rules of the engine that made its run.
     if (!run.engine.empty() && !is_seed_token(run.token) &&
         outcome.scenarios[scenario].scenario.tree.find("fault_semantics") == nullptr) {

@@ -23,6 +23,7 @@ uint64_t read_plain_seed(const std::string& text);
 
 // Gives each failure its seed_command. `command` lacks only --seed; by default it is `run` with the
 // arguments that the campaign has recorded.
-void set_seed_commands(FuzzOutcome& outcome, const std::string& command = "");
+void set_seed_commands(const Registry& registry, FuzzOutcome& outcome,
+                       const std::string& command = "");
 
 }  // namespace ordain::api

@@ -7,7 +7,6 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/subcommands.h"
@@ -16,33 +15,18 @@
 #include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
-namespace {
 
-// What could not be written is told at the end, and is no success.
-int campaign_status(const FuzzReport& report) {
-  std::string trouble = report.outcome.trouble;
-  for (const SavedFailure& saved : report.failures) {
-    if (saved.repro.empty() && !is_unfinished(saved.failure.first)) trouble = saved.trouble;
-  }
-  const int status = static_cast<int>(report.conclusion.status());
-  if (trouble.empty()) return status;
-  write_lines(stderr, "error", trouble);
-  return status == 0 ? 2 : status;
+void CampaignCommand::settle_repros() {
+  repros.shrink = !no_shrink;
+  repros.shrink_time = has("--shrink-time") ? *shrink_time : kNoShrinkTimeLimit;
 }
 
-}  // namespace
-
-Duration shrink_time_of(const EndOptions& options) {
-  return options.shrink_time ? read_duration("--shrink-time", *options.shrink_time)
-                             : kNoShrinkTimeLimit;
-}
-
-void add_end_options(CLI::App& verb, EndOptions& options) {
+void add_end_options(CLI::App& verb, CampaignCommand& options) {
   verb.add_option("--out", options.repros.folder, "save repros here; default: ordain-failures")
       ->option_text("FOLDER");
   verb.add_flag("--no-shrink", options.no_shrink, "save failures without shrinking them");
-  verb.add_option("--shrink-time", options.shrink_time, "time limit for shrinking each failure")
-      ->option_text("TIME");
+  options.add_time(verb, "--shrink-time", options.shrink_time,
+                   "time limit for shrinking each failure");
   verb.add_option(
           "--shrink-replays", options.repros.shrink_replays,
           "the same limit in replays; default: a budget of events, the same on every machine")
@@ -53,60 +37,60 @@ void add_end_options(CLI::App& verb, EndOptions& options) {
   add_output_options(verb, options.output);
 }
 
-CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : options_(options) {
-  options.repros.workers = workers;
-  options.repros.shrink = !options.no_shrink;
-  options.repros.shrink_time = shrink_time_of(options);
-  options.repros.on_final = [of_programs = options.tests_programs](SavedFailure& saved) {
+CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), command_(command) {
+  command.settle_repros();
+  command.repros.on_final = [&job](SavedFailure& saved) {
     // An undecided run of programs may take minutes to reach its limit again.
-    if (of_programs && (!saved.failure.is_undecided() || saved.shrunk)) {
-      whole_program().keep_evidence(bound_registry(), saved, {{interrupted}, true});
+    if (job.program.names_programs() && (!saved.failure.is_undecided() || saved.shrunk)) {
+      whole_program().keep_evidence(job.registry, saved, {{interrupted}, true});
     } else {
-      report::save_failure_page(bound_registry(), saved, {interrupted});
+      report::save_failure_page(job.registry, saved, {interrupted});
     }
   };
-  folder_.emplace(options.repros.folder);  // first, since the JUnit file may be in it
-  if (!options.junit.empty()) junit_.emplace("--junit", options.junit);
-  if (!options.page.empty()) page_.emplace("--report", options.page);
+  folder_.emplace(command.repros.folder);  // first, since the JUnit file may be in it
+  if (!command.junit.empty()) junit_.emplace("--junit", command.junit);
+  if (!command.page.empty()) page_.emplace("--report", command.page);
 }
 
-int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
-                      const CampaignOptions& campaign, CampaignOutcome& outcome) {
-  std::vector<SavedFailure> failures =
-      api::save_failures(scenarios, bound_registry(), outcome, options_.repros, {interrupted});
-  outcome.interrupted |= interrupted();
-  return tell({conclude(outcome).status(), scenarios, campaign, outcome, std::move(failures)});
-}
+Report CampaignEnd::report_on(const api::FuzzOutcome& outcome, bool has_random_seed) {
+  const Registry& registry = job_.registry;
+  const Palette& palette = job_.palette;
+  FuzzReport shown{registry, outcome.scenarios, outcome.campaign, outcome.failures,
+                   outcome.options};
+  shown.has_random_seed = has_random_seed;
+  shown.runs_earlier_build = job_.runs_earlier_build();
+  const std::string index = report::save_index_of_repros(outcome, command_.repros.folder);
+  const std::vector<const SavedFailure*> failures = primary_failures(shown);
+  const std::string index_row =
+      !index.empty() && failures.size() > 1 ? labelled_command(palette, "index", index) : "";
+  Report out =
+      job_.report(shown.conclusion.status(), {[&] { return fuzz_text(shown, palette) + index_row; },
+                                              [&] { return fuzz_json(shown); },
+                                              [&] { return fuzz_quiet_text(shown, palette); }});
+  for (const Problem& warning : outcome.warnings) out.add({{warning.text()}});
 
-int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
-  FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
-  report.has_random_seed = options_.has_random_seed;
-  const OutputOptions& output = options_.output;
-  const std::string text = output.json()  ? fuzz_json(report)
-                           : output.quiet ? fuzz_quiet_text(report, output.palette())
-                                          : fuzz_text(report, output.palette());
-  write_to(stdout, text);
-  const std::string index = ordain::report::save_index_of_repros(outcome, options_.repros.folder);
-  const std::vector<const SavedFailure*> failures = primary_failures(report);
-  if (!index.empty() && failures.size() > 1 && !output.json() && !output.quiet) {
-    write_to(stdout, labelled_command(output.palette(), "index", index));
+  out.add_file(junit_, [&] { return junit_xml(outcome.scenarios, outcome.campaign, registry); });
+  if (page_ && failures.size() == 1 && !failures[0]->steps.empty() &&
+      !failures[0]->failure.expected && !interrupted()) {
+    out.saves.emplace_back([this, only = *failures[0]] {
+      write_failure_page(job_.registry, *page_, api::load(job_.registry, only.repro), only.steps,
+                         only.failure.again);
+    });
+  } else {
+    out.add_file(page_, [&] {
+      return report::index_page(outcome, std::filesystem::absolute(command_.page).parent_path());
+    });
   }
-  for (const Problem& warning : outcome.warnings) write_lines(stderr, "warning", warning.text());
-  if (junit_) {
-    junit_->write(junit_xml(outcome.scenarios, outcome.campaign, bound_registry()));
-    junit_->close();
+
+  // What could not be written is told at the end, and is no success.
+  std::string trouble = outcome.campaign.trouble;
+  for (const SavedFailure& saved : outcome.failures) {
+    if (saved.repro.empty() && !is_unfinished(saved.failure.first)) trouble = saved.trouble;
   }
-  const SavedFailure* only = failures.size() == 1 ? failures.front() : nullptr;
-  if (page_ && only != nullptr && !only->steps.empty() && !only->failure.expected &&
-      !interrupted()) {
-    write_failure_page(*page_, api::load(bound_registry(), only->repro), only->steps,
-                       only->failure.again);
-  } else if (page_) {
-    const std::string folder = std::filesystem::absolute(options_.page).parent_path();
-    page_->write(ordain::report::index_page(outcome, folder));
-    page_->close();
-  }
-  return campaign_status(report);
+  if (trouble.empty()) return out;
+  out.add_error(trouble);
+  if (out.status == 0) out.status = 2;
+  return out;
 }
 
 }  // namespace ordain::cli

@@ -8,40 +8,35 @@
 
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/options.h"
+#include "tools/cli/job.h"
 #include "tools/files/output_file.h"
 
 namespace ordain::cli {
 
-struct EndOptions {
-  bool no_shrink = false;
-  std::optional<std::string> shrink_time;
-  std::string junit;
+struct CampaignCommand : Command {
   api::ReproOptions repros;
-  OutputOptions output;
-  bool tests_programs = false;
-  std::string page{};  // the HTML report
-  bool has_random_seed = false;
+  bool no_shrink = false;
+  Typed<Duration> shrink_time;  // there is no limit by default
+  std::string junit;
+  std::string page;  // the HTML report
+
+  // Completes `repros` from the other options. Throws InputError.
+  void settle_repros();
 };
 
-// There is no time limit by default. Throws InputError.
-Duration shrink_time_of(const EndOptions& options);
-
-void add_end_options(CLI::App& verb, EndOptions& options);
+void add_end_options(CLI::App& verb, CampaignCommand& command);
 
 // Made before the first run: what cannot be written is told then. Throws InputError.
 class CampaignEnd {
  public:
-  CampaignEnd(EndOptions& options, const WorkerLimits& workers);
+  CampaignEnd(const Job& job, CampaignCommand& command);
 
-  // Returns the exit status.
-  int tell(const std::vector<CampaignScenario>& scenarios, const CampaignOptions& campaign,
-           CampaignOutcome& outcome);
-  // The same for a campaign whose failures are saved already.
-  int tell(const api::FuzzOutcome& outcome);
+  // The outcome's failures are saved already.
+  Report report_on(const api::FuzzOutcome& outcome, bool has_random_seed = false);
 
  private:
-  const EndOptions& options_;
+  const Job& job_;
+  const CampaignCommand& command_;
   std::optional<api::ReproFolder> folder_;
   std::optional<OutputFile> junit_, page_;
 };

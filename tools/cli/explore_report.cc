@@ -2,19 +2,17 @@
 
 #include <algorithm>
 
+#include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/codec.h"
 #include "tools/api/explore_verdict.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
-#include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/scenario_names.h"
-#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {
@@ -67,7 +65,8 @@ Conclusion conclusion_of(const ExploreReport& report) {
 
 std::string reproduce_text(const ToldViolation& told, const Palette& palette) {
   if (told.repro.empty()) return labelled(palette, "no repro", told.no_repro);
-  return labelled_command(palette, "reproduce", command_of("replay") + shell_word(told.repro));
+  return labelled_command(palette, "reproduce",
+                          CommandLine{"replay"}.with("", as_path(told.repro)).text());
 }
 
 std::string violation_text(const ToldViolation& told, const Palette& palette) {
@@ -98,7 +97,7 @@ std::vector<std::string> probe_names(const ExploreResult& result, bool hit) {
 std::vector<MutantEntry> explored_mutants(const Scenario& scenario) {
   const std::vector<std::string>& names = scenario.group().plan.mutants;
   if (names.empty()) return {};
-  std::vector<MutantEntry> out = bound_registry().find(scenario.group().protocol)->mutants;
+  std::vector<MutantEntry> out = builtin_registry().find(scenario.group().protocol)->mutants;
   std::erase_if(out, [&](const MutantEntry& mutant) {
     return std::count(names.begin(), names.end(), mutant.name) == 0;
   });
@@ -113,7 +112,7 @@ std::string unchecked_text(const ExploreReport& report) {
   if (result.has_own_messages)
     parts.emplace_back("a crash or other event before a node receives its message to itself");
   const ScenarioGroup& group = report.scenario.group();
-  const Protocol* protocol = bound_registry().find(group.protocol);
+  const Protocol* protocol = builtin_registry().find(group.protocol);
   if (protocol != nullptr && protocol->tolerated_byzantine(group.plan) > 0)
     parts.emplace_back("Byzantine servers, which `fuzz` injects");
   return join(parts, "; ");
@@ -241,16 +240,18 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
 
 std::string missed_mutants_rows(const ExploreReport& report, const Palette& palette) {
   const Scenario& scenario = report.scenario;
-  std::string options;
+  ArgumentList options;
   for (const MutantEntry& mutant : explored_mutants(scenario))
-    options += " --mutant " + shell_word(mutant.name);
+    options.push_back({"--mutant", mutant.name});
   if (options.empty() || !report.violations.empty()) return "";
   const std::string story = scenario.protocol + "/short_story";
   std::string out;
-  if (find_named_scenario(bound_registry(), story).found())
-    out = labelled_command(palette, "next", command_of("explore") + story + options);
-  return out + labelled_command(palette, out.empty() ? "next" : "",
-                                command_of("fuzz") + scenario.protocol + options);
+  if (find_named_scenario(builtin_registry(), story).found())
+    out = labelled_command(palette, "next",
+                           CommandLine{"explore", {{"", story}}}.with_all(options).text());
+  return out +
+         labelled_command(palette, out.empty() ? "next" : "",
+                          CommandLine{"fuzz", {{"", scenario.protocol}}}.with_all(options).text());
 }
 
 std::string remedy_for_mutants(const ExploreReport& report) {

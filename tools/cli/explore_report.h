@@ -33,7 +33,7 @@ std::string explore_json(const ExploreReport& report, const Names& names);
 std::string explore_text(const ExploreReport& report, const Palette& palette);
 std::string explore_quiet_text(const ExploreReport& report, const Palette& palette);
 
-// The next two require a protocol of bound_registry(), which that of a GoogleTest need not be.
+// The next two require a protocol of builtin_registry(), which that of a GoogleTest need not be.
 std::string missed_mutants_rows(const ExploreReport& report, const Palette& palette);
 // Returns what may find the scenario's mutants, for the warning that the search has missed them.
 std::string remedy_for_mutants(const ExploreReport& report);

@@ -11,7 +11,6 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/scenario/faults/byzantine_properties.h"
 #include "tools/api/save_failures.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/reports/checked_text.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/evidence_report.h"
@@ -20,7 +19,6 @@
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_report.h"
-#include "tools/files/typed_command.h"
 #include "tools/report/pages/failure_page.h"
 
 namespace ordain::cli {
@@ -129,7 +127,8 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
              ? seed_line(failure, palette)
              : labelled(palette, "seed",
                         failure.first.token + " (for --seed, if you lack the saved file)");
-  out += continue_lines(saved, palette) + cited_history_line(saved, scenario, palette);
+  out += continue_lines(report.registry, saved, palette) +
+         cited_history_line(saved, scenario, palette);
   if (!saved.shrunk_story.empty()) out += labelled_command(palette, "story", saved.shrunk_story);
   if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
   if (!saved.repro.empty()) out += labelled_command(palette, "reproduce", failure.again);
@@ -175,7 +174,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   for (const DistinctFailure& failure : outcome.failures) {
     if (!failure.expected && !failure.is_undecided()) return out;
   }
-  out += unchecked_row(switched_off_properties(scenario, bound_registry()), palette);
+  out += unchecked_row(switched_off_properties(scenario, report.registry), palette);
   out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
@@ -214,7 +213,7 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
   if (system.end - system.first > 1) all.evidence.story.account.reset();
   std::erase_if(all.probes, [](const auto& probe) { return probe.second > 0; });
   const Scenario& first = report.scenarios[system.first].scenario;
-  out += unchecked_row(switched_off_properties(first, bound_registry()), palette);
+  out += unchecked_row(switched_off_properties(first, report.registry), palette);
   return out + evidence_text(all.evidence, all.runs, all.probes, palette);
 }
 
@@ -232,7 +231,7 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
     out += labelled(palette, "resumed",
                     std::to_string(resumed) + " of these runs came from " + report.options.resume);
   }
-  if (runs_earlier_build())
+  if (report.runs_earlier_build)
     out += labelled(palette, "build", "an earlier one, which the saved runs recorded");
   const uint64_t repeated = totals.verified + totals.nondeterministic.size();
   if (repeated == 0) return out;
@@ -283,8 +282,9 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.end_object();
 }
 
-void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
-                           const ScenarioOutcome& outcome) {
+void write_scenario_member(JsonWriter& out, const FuzzReport& report, size_t i) {
+  const CampaignScenario& scenario = report.scenarios[i];
+  const ScenarioOutcome& outcome = report.outcome.scenarios[i];
   out.begin_object();
   out.field("name", scenario.scenario.name);
   out.field("path", scenario.path);
@@ -300,7 +300,7 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
     out.field("unreached", outcome.unreached);
     out.field("reach_missed", outcome.reach_missed);
   }
-  const auto unchecked = switched_off_properties(scenario.scenario, bound_registry());
+  const auto unchecked = switched_off_properties(scenario.scenario, report.registry);
   if (!unchecked.empty()) out.field("unchecked", unchecked);
   write_evidence_members(out, outcome.evidence);
   write_story(out, outcome.evidence.story);
@@ -318,12 +318,13 @@ std::string cited_history_line(const SavedFailure& saved, const Scenario& scenar
   return labelled_command(palette, "history", saved.evidence + "/history.edn");
 }
 
-std::string continue_lines(const SavedFailure& saved, const Palette& palette) {
+std::string continue_lines(const Registry& registry, const SavedFailure& saved,
+                           const Palette& palette) {
   if (!saved.shrinking_cut_short || saved.repro.empty()) return "";
   const char* budget = shrinking::more_replays(saved.steps.of_programs);
   return labelled(palette, "note", "shrinking stopped early; a smaller run may exist") +
          labelled_command(palette, "continue",
-                          command_of("shrink") + shell_word(saved.repro) + budget);
+                          suggested_command(registry, "shrink", saved.repro).text() + budget);
 }
 
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
@@ -439,9 +440,7 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.field("strategy", report.options.strategy);
   out.key("scenarios");
   out.begin_array();
-  for (size_t i = 0; i < report.scenarios.size(); ++i) {
-    write_scenario_member(out, report.scenarios[i], outcome.scenarios[i]);
-  }
+  for (size_t i = 0; i < report.scenarios.size(); ++i) write_scenario_member(out, report, i);
   out.end_array();
   report.conclusion.write_members(out);
   write_evidence_members(out, report.conclusion.evidence);
@@ -449,7 +448,7 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);
   if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
-  if (runs_earlier_build()) out.field("earlier_build", true);
+  if (report.runs_earlier_build) out.field("earlier_build", true);
 }
 
 }  // namespace ordain::cli

@@ -16,16 +16,19 @@ namespace ordain::cli {
 using api::SavedFailure;
 
 struct FuzzReport {
+  const Registry& registry;
   const std::vector<CampaignScenario>& scenarios;
   const CampaignOutcome& outcome;
   const std::vector<SavedFailure>& failures;
   const CampaignOptions& options;
   Conclusion conclusion = conclude(outcome);
   bool has_random_seed = false;
+  bool runs_earlier_build = false;
 };
 
 // Parts of a failure's report, which a single test prints too.
-std::string continue_lines(const SavedFailure& saved, const Palette& palette);
+std::string continue_lines(const Registry& registry, const SavedFailure& saved,
+                           const Palette& palette);
 void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
                 std::optional<uint64_t> steps);
 

@@ -6,6 +6,7 @@
 #include "sim/scenario/systems.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -93,9 +94,7 @@ std::shared_ptr<CLI::FormatterBase> help_format() { return std::make_shared<Help
 std::string short_help(const CLI::App& app) {
   if (app.get_parent() != nullptr) return short_subcommand_help(app);
   std::vector<std::string> names;
-  for (const CLI::App* verb : app.get_subcommands({})) {
-    if (!verb->get_group().empty()) names.push_back(verb->get_name());
-  }
+  for (const CLI::App* verb : listed_subcommands(app)) names.push_back(verb->get_name());
   const Palette palette(ColourMode::never, stderr);
   return HelpFormat().make_description(&app) + wrapped(palette, "Systems: " + main_system_names()) +
          wrapped(palette, "Subcommands: " + join(names, ", ")) + "\nFor more, see `" +

@@ -49,7 +49,7 @@ class RunRecorder {
 
   Findings findings(const api::RunOutcome& run, const std::string& command) const {
     const cli::Palette plain;
-    cli::RunReport report = cli::report_of(run, command, "");
+    cli::RunReport report = cli::report_of(builtin_registry(), run, command);
     report.timeline = story_ && report.shown == nullptr ? story_->text() : "";
     std::string text =
         cli::header_text(run.scenario, run.result.seed, plain) + cli::report_text(report, plain);
@@ -138,9 +138,9 @@ Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
     options.control.report(now);
   };
   api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, announced);
-  api::set_seed_commands(outcome, command("run"));
-  const cli::FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures,
-                               outcome.options};
+  api::set_seed_commands(registry_, outcome, command("run"));
+  const cli::FuzzReport report{builtin_registry(), outcome.scenarios, outcome.campaign,
+                               outcome.failures, outcome.options};
   Findings findings{outcome.status, {}, is_conclusive(outcome.status), cli::fuzz_text(report, {})};
   for (const DistinctFailure& failure : outcome.campaign.scenarios.front().failures) {
     if (!failure.is_undecided()) findings.violations.push_back(failure.violation);
@@ -186,7 +186,10 @@ Reported<api::Judgement> check_history(const api::CheckRequest& request) {
   api::Judgement judgement = api::check(request);
   const api::Status status = api::status_of(judgement.answer);
   Findings findings{
-      status, {}, is_conclusive(status), cli::check_text(request, judgement, {.colour = "never"})};
+      status,
+      {},
+      is_conclusive(status),
+      cli::check_text(request, judgement, cli::Palette(cli::ColourMode::never, stdout))};
   if (status == api::Status::failed) {
     Violation& violation = findings.violations.emplace_back();
     violation.property = request.property.empty() ? judgement.property : request.property;

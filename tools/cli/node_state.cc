@@ -6,7 +6,6 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "tools/api/inspect.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/state_text.h"
 #include "tools/files/program_folder.h"
 #include "tools/process/interrupt.h"
@@ -45,36 +44,33 @@ void add_state_options(CLI::App& verb, StateOptions& options) {
       ->needs(state);
 }
 
-StateOptions with_output_folder(StateOptions options, const Scenario& scenario,
-                                std::string& output) {
-  if (output.empty() || !bound_registry().find(scenario.protocol)->runs_programs) return options;
+StateOptions with_output_folder(const Registry& registry, StateOptions options,
+                                const Scenario& scenario, std::string& output) {
+  if (output.empty() || !registry.find(scenario.protocol)->runs_programs) return options;
   require_unused_folder(output, options.node);
   options.folder = std::exchange(output, "");
   return options;
 }
 
-void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
-                const StateOptions& options, const OutputOptions& output) {
-  tell_state(scenario, spec, seed, options, output, nullptr);
-}
-
-void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
-                const StateOptions& options, const OutputOptions& output, Conclusion* whole) {
-  PreparedRun prepared{scenario, spec};
-  prepared.scenario.seed = seed;
+Report state_report(const PreparedRun& prepared, const StateOptions& options,
+                    const OutputOptions& output, Conclusion* whole) {
+  const Scenario& scenario = prepared.scenario;
   std::shared_ptr<const FileImage> before;
   const NodeState state = api::inspect(prepared, options.node, selected_event(options, prepared),
                                        {interrupted}, whole, &before, !output.json());
-  const Names names(make_cast(spec));
+  const Names names(make_cast(prepared.spec));
   if (!options.folder.empty()) {
     if (!state.folder) {
       throw InputError("--output", Problem{"", options.node + " has no disk", "", "name a server"});
     }
     export_program_folders({{names.node(state.node), state.folder}}, options.folder);
   }
-  write_to(stdout, output.json()
-                       ? state_json(state, scenario, seed, names)
-                       : state_text(state, scenario, seed, names, output.palette(), before.get()));
+  return make_report(output, whole == nullptr ? 0 : static_cast<int>(whole->status()),
+                     {[&] {
+                        return state_text(state, scenario, scenario.seed, names, output.palette(),
+                                          before.get());
+                      },
+                      [&] { return state_json(state, scenario, scenario.seed, names); }});
 }
 
 }  // namespace ordain::cli

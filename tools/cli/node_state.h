@@ -10,6 +10,7 @@
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
+#include "tools/cli/printer.h"
 
 namespace ordain::cli {
 
@@ -26,16 +27,14 @@ struct StateOptions {
 std::optional<uint64_t> selected_event(const StateOptions& options, const PreparedRun& prepared);
 
 // With programs, --output exports the node's files at the event, so this moves it to the result.
-StateOptions with_output_folder(StateOptions options, const Scenario& scenario,
-                                std::string& output);
+StateOptions with_output_folder(const Registry& registry, StateOptions options,
+                                const Scenario& scenario, std::string& output);
 
 void add_state_options(CLI::App& verb, StateOptions& options);
 
-// Prints it. Throws InputError where there is no such node or event, and Interrupted.
-void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
-                const StateOptions& options, const OutputOptions& output);
-// Without --at, this one also stores the run's conclusion in `whole`.
-void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
-                const StateOptions& options, const OutputOptions& output, Conclusion* whole);
+// Throws InputError where there is no such node or event, and Interrupted. Without --at, it also
+// stores the run's conclusion in `whole`.
+Report state_report(const PreparedRun& prepared, const StateOptions& options,
+                    const OutputOptions& output, Conclusion* whole = nullptr);
 
 }  // namespace ordain::cli

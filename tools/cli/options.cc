@@ -1,15 +1,12 @@
 #include "tools/cli/options.h"
 
-#include <ordain/load.h>
-
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/base/typed_number.h"
 #include "tools/api/requests.h"
-#include "tools/api/system_scenarios.h"
 #include "tools/api/with_seed.h"
-#include "tools/cli/options/program_options.h"
+#include "tools/cli/options/command.h"
 #include "tools/cli/options/shared_options.h"
-#include "tools/cli/scenario_files.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/portable_scenario.h"
 
@@ -47,15 +44,7 @@ void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
       ->option_text("[NAME=]PATH");
 }
 
-Scenario ScenarioOptions::load(const std::string& seed) const {
-  Scenario out = api::load_for_seed(bound_registry(), path, request, inputs, seed);
-  warn(out, api::warnings(out));
-  return out;
-}
-
-std::string ScenarioOptions::words() const { return api::request_words(request) + input_words(); }
-
-std::string ScenarioOptions::input_words() const { return input_option_words(inputs); }
+ArgumentList ScenarioOptions::arguments() const { return api::request_arguments(request, inputs); }
 
 ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
   const auto value = [](const std::string& option) { return option.substr(option.find('=') + 1); };
@@ -68,27 +57,23 @@ ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
   return piped ? ScenarioOptions{keep_piped_scenario(loaded), {}, {}} : *this;
 }
 
-std::string ScenarioOptions::command(const std::string& verb, const Scenario& loaded,
-                                     const std::string& more) const {
-  ScenarioOptions again = *this;
-  try {
-    again = repeatable(loaded);
-  } catch (const InputError& error) {  // the run's result still counts
-    write_lines(stderr, "warning",
-                std::string(error.what()) + "; the printed command needs the same pipe again");
-  }
-  return command_of(verb) + shell_word(again.path) + more + again.words();
-}
-
-CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::string& otherwise) {
+CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string& otherwise) {
   const bool takes_token = verb.get_name() != "fuzz" && verb.get_name() != "live";
-  return verb
-      .add_option("--seed", seed,
-                  std::string("the seed, or `random` for a new one; decimal or 0x hexadecimal") +
-                      (takes_token ? ", or a failure's seed token" : "") +
-                      "; default: " + otherwise)
-      ->transform([may_resume = verb.get_name() == "fuzz"](const std::string& text) {
-        if (text == kRandomSeed && !may_resume) return std::to_string(random_seed());
+  const auto read = [&command](const char*, const std::string& text) -> uint64_t {
+    if (text == kRandomSeed) return 0;
+    try {
+      return api::read_plain_seed(text);
+    } catch (const InputError& error) {
+      if (!is_seed_token(text)) throw;
+      command.seed.error = error;  // only a command that needs a number refuses a token
+      return 0;
+    }
+  };
+  return command
+      .add_typed(verb, "--seed", command.seed, read,
+                 std::string("the seed, or `random` for a new one; decimal or 0x hexadecimal") +
+                     (takes_token ? ", or a failure's seed token" : "") + "; default: " + otherwise)
+      ->transform([](const std::string& text) {
         return is_seed_token(text) ? without_token_blanks(text) : text;
       })
       // An empty word, of an unset variable in a script, must not mean the default.
@@ -99,7 +84,39 @@ CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::strin
       ->option_text("N");
 }
 
-uint64_t parse_seed(const std::string& text) { return api::read_plain_seed(text); }
+api::Seeds read_span(const std::string& option, const std::string& text) {
+  const size_t dots = text.find("..");
+  const std::optional<uint64_t> first = parse_count(std::string_view(text).substr(0, dots));
+  const std::optional<uint64_t> last =
+      dots == text.npos ? std::nullopt : parse_count(std::string_view(text).substr(dots + 2));
+  if (!first || !last || *first > *last) {
+    throw InputError(
+        option,
+        Problem{"", "\"" + text + "\" is not a range", "FIRST..LAST, such as 1..1000",
+                option == "--trace-window" ? "use event numbers from the first column of --verbose"
+                                           : ""});
+  }
+  return {*first, *last};
+}
+
+std::vector<std::string> split_at_commas(const std::string& text) {
+  std::vector<std::string> out(1);
+  int depth = 0;
+  bool quoted = false, escaped = false;
+  for (const char c : text) {
+    if (c == '"' && !escaped) quoted = !quoted;
+    escaped = quoted && !escaped && c == '\\';
+    if (!quoted && (c == '{' || c == '[')) ++depth;
+    if (!quoted && (c == '}' || c == ']')) --depth;
+    if (c == ',' && depth == 0 && !quoted) {
+      out.emplace_back();
+    } else if (c != ' ' || !out.back().empty()) {
+      out.back() += c;
+    }
+  }
+  for (std::string& part : out) part.erase(part.find_last_not_of(' ') + 1);
+  return out;
+}
 
 Duration read_duration(const std::string& option, const std::string& text) {
   const std::optional<Duration> read = parse_duration(text);

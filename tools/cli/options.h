@@ -1,6 +1,8 @@
 // Options that several verbs share, each read in one way.
 #pragma once
 
+#include <ordain/run.h>
+
 #include <CLI/CLI.hpp>
 #include <cstdio>
 #include <string>
@@ -8,6 +10,7 @@
 
 #include "sim/scenario/request/request.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/command_line.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -19,6 +22,7 @@ struct OutputOptions {
   bool quiet = false;
 
   bool json() const { return format == "json"; }
+  bool is_full_text() const { return !quiet && !json(); }
   std::FILE* people() const { return json() ? stderr : stdout; }
   Palette palette() const;
 };
@@ -31,27 +35,25 @@ struct ScenarioOptions {
   ScenarioRequest request;
   std::vector<std::string> inputs;
 
-  // `seed` is the value of --seed, which may be the token of an earlier release.
-  Scenario load(const std::string& seed = "") const;
-  // As a shell reads them back: the last two, and the last alone.
-  std::string words() const;
-  std::string input_words() const;
+  ArgumentList arguments() const;  // without the path
   // Returns options that load the same again: these, or a copy of what came from a pipe.
   ScenarioOptions repeatable(const Scenario& loaded) const;
-  // Returns a command that can be pasted: "ordain VERB FILE[ more] --set ... --input ...".
-  std::string command(const std::string& verb, const Scenario& loaded,
-                      const std::string& more = "") const;
 };
 
 void add_input_option(CLI::App& verb, std::vector<std::string>& inputs);
 void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::string& what,
                           const std::string& about);
 
-// --seed; `otherwise` says which seed it is without one.
-CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::string& otherwise);
+struct Command;
 
-// --seed: decimal or 0x; throws InputError.
-uint64_t parse_seed(const std::string& text);
+// --seed; `otherwise` says which seed it is without one.
+CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string& otherwise);
+
+// "A..B" in whole numbers, A not above B; throws InputError that names the option.
+api::Seeds read_span(const std::string& option, const std::string& text);
+
+// Splits at the commas outside JSON brackets and strings, and trims blanks.
+std::vector<std::string> split_at_commas(const std::string& text);
 
 // "90s" or "10m"; throws InputError that names the option.
 Duration read_duration(const std::string& option, const std::string& text);

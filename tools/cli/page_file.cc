@@ -9,7 +9,6 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/explorer/recorder.h"
 #include "tools/files/data_folder.h"
 #include "tools/files/portable_scenario.h"
@@ -127,15 +126,6 @@ std::string page_of_run(std::string page, const Scenario& scenario, uint64_t see
   const size_t head = page.find(kPageHead);
   page.insert(head == page.npos ? 0 : head, elements);
   return page;
-}
-
-std::string page_template(const std::string& option, const Scenario& scenario) {
-  return page_template(option, scenario, page_content(scenario, builtin_registry()));
-}
-
-std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed) {
-  const PageContent content = page_content(scenario, builtin_registry());
-  return page_of_run(std::move(page), scenario, seed, bound_registry(), content);
 }
 
 }  // namespace ordain::cli

@@ -25,8 +25,4 @@ std::string page_template(const std::string& option, const Scenario& scenario, P
 std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed,
                         const Registry& registry, PageContent content);
 
-// The same two, with the program's registry and the result of page_content().
-std::string page_template(const std::string& option, const Scenario& scenario);
-std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed);
-
 }  // namespace ordain::cli

@@ -23,17 +23,8 @@ namespace {
 
 std::vector<std::string> verbs_of(const CLI::App& app) {
   std::vector<std::string> out;
-  for (const CLI::App* verb : app.get_subcommands([](const CLI::App*) { return true; })) {
-    if (!verb->get_group().empty()) out.push_back(verb->get_name());  // not what is for shells
-  }
+  for (const CLI::App* verb : listed_subcommands(app)) out.push_back(verb->get_name());
   return out;
-}
-
-const CLI::App* verb_named(const CLI::App& app, const std::string& name) {
-  for (const CLI::App* verb : app.get_subcommands([](const CLI::App*) { return true; })) {
-    if (verb->get_name() == name) return verb;
-  }
-  return nullptr;
 }
 
 // Returns a question with the command that has `start` before the arguments, if it works, or "".
@@ -113,14 +104,14 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
                    "see ordain --help"}
         .text();
   }
-  const CLI::App* verb = verb_named(app, arguments.front());
+  const CLI::App* verb = subcommand_named(app, arguments.front());
   if (verb == nullptr && arguments.front().rfind('-', 0) != 0) {
     return unknown_verb(app, arguments);
   }
   const CLI::App& at = verb != nullptr ? *verb : app;
   if (at.get_name() == "replay" &&
       (is_listed("--seed", arguments) ||
-       (arguments.size() > 1 && system_called(bound_registry(), arguments[1]) != nullptr &&
+       (arguments.size() > 1 && system_called(builtin_registry(), arguments[1]) != nullptr &&
         !std::filesystem::exists(arguments[1])))) {
     return Problem{"", "`replay` takes a saved run, which has its own seed", "",
                    "to replay a seed, use `" + command_of("run") + "SCENARIO --seed N`"}

@@ -5,10 +5,9 @@
 #include <ordain/version.h>
 
 #include <CLI/CLI.hpp>
-#include <cstdio>
-#include <mutex>
+#include <algorithm>
 #include <new>
-#include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -23,16 +22,11 @@
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/systems.h"
 #include "tools/cli/help_format.h"
-#include "tools/cli/options/help_examples.h"
-#include "tools/cli/options/numeric_options.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shipped_paths.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/parse_error.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
-#include "tools/files/changed_command.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
@@ -60,17 +54,17 @@ std::string program_footer() {
   return out + "The same scenario and seed give the same run.";
 }
 
-int complain(const std::string& message, int status, const std::string& guide = "") {
-  write_to(stderr, with_guide(message_lines(stderr, "error: ", message), guide));
-  return status;
+Report error_report(const std::string& message, int status, const std::string& guide = "") {
+  Report out{status};
+  out.add_error(message, guide);
+  return out;
 }
 
 // Output that could not be written is never success.
-int delivered(int status) {
+Report checked_output(int status) {
   const std::string lost = lost_output();
-  if (lost.empty()) return status;
-  complain("the output could not be written: " + lost, kBadInput);
-  return status == 0 ? kBadInput : status;
+  if (lost.empty()) return {status};
+  return error_report("the output could not be written: " + lost, status == 0 ? kBadInput : status);
 }
 
 // If stdout is closed, the next file to be opened would take its descriptor, and then its text.
@@ -84,46 +78,62 @@ void occupy_standard_descriptors() {
 std::vector<std::string> with_help_as_option(const CLI::App& app, std::vector<std::string> words) {
   if (words.empty() || words.front() != "help") return words;
   if (words.size() == 1 || words[1] == "help" || words[1].starts_with('-')) return {"--help"};
-  const auto named =
-      app.get_subcommands([&](const CLI::App* each) { return each->get_name() == words[1]; });
-  if (named.empty()) return {words[1]};
+  if (subcommand_named(app, words[1]) == nullptr) return {words[1]};
   return {words[1], "--help"};
 }
 
-int run_verb(int argc, char** argv, std::string_view built_from, const WholeProgram* whole) {
-  CLI::App app("Deterministic simulation testing for distributed systems", "ordain");
-  int status = 0;
-  app.formatter(help_format());  // verbs take it over
-  app.set_help_flag("-h,--help", "print this help; -h prints one screen");
-  app.require_subcommand(1);
-  app.footer(program_footer());
+Report help_report(const CLI::App& app, const CLI::Success& asked,
+                   const std::vector<std::string>& words) {
+  if (is_listed("-h", words) && !is_listed("--help", words) && !is_listed("--version", words))
+    return {0, short_help(app.get_subcommands().empty() ? app : *app.get_subcommands()[0])};
+  std::ostringstream text;
+  app.exit(asked, text);
+  return {0, text.str()};
+}
+
+int run_command(const std::vector<std::string>& arguments, std::string_view built_from,
+                Printer& printer) {
   std::string version =
       "ordain " + std::string(kLibraryVersion) + ", engine " + std::string(kEngineVersion);
   if (!built_from.empty()) version += ", built from " + std::string(built_from);
-  app.set_version_flag("--version", version);
-  add_subcommands(app, status, whole);
-  use_decimal_numbers(app);
-  if (argc < 2) {  // not a success, because a script may have lost its arguments
-    write_to(stderr, short_help(app));
-    return kBadInput;
-  }
-  const std::vector<std::string> typed = with_help_as_option(app, {argv + 1, argv + argc});
-  const std::vector<std::string> words =
-      with_shipped_paths(app, with_program_arguments(app, typed));
-  remember_command(words);
+  Parser parser(program_footer(), version);
+  // This is no success, because a script may have lost its arguments.
+  if (arguments.empty()) return printer.print({kBadInput, "", {short_help(parser.app)}});
+  const std::vector<std::string> typed = with_help_as_option(parser.app, arguments);
+  const CommandLine line = parser.expand(typed);
   try {
-    app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 reads from the back
-  } catch (const CLI::Success& success) {                               // --help, --version
-    if (!is_listed("-h", words) || is_listed("--help", words) || is_listed("--version", words))
-      return app.exit(success);
-    write_to(stdout, short_help(app.get_subcommands().empty() ? app : *app.get_subcommands()[0]));
+    parser.parse(line);
+    return parser.load(printer)->finish();
+  } catch (const CLI::Success& asked) {
+    return printer.print(help_report(parser.app, asked, line.words()));
   } catch (const CLI::ParseError& error) {
     set_warning_handler([](const std::string&) {});  // of the commands that explain() tries
-    const std::string text = explain(app, error, typed);
+    const std::string text = explain(parser.app, error, typed);
     const size_t gap = text.find("\n\n");
-    return complain(text.substr(0, gap), kBadInput, gap == text.npos ? "" : text.substr(gap + 2));
+    return printer.print(
+        error_report(text.substr(0, gap), kBadInput, gap == text.npos ? "" : text.substr(gap + 2)));
   }
-  return status;
+}
+
+// Requires an exception that is being handled.
+Report exception_report() {
+  try {
+    throw;
+  } catch (const Interrupted&) {
+    return {kInterruptedStatus, "", {"interrupted\n"}};
+  } catch (const InputError& error) {
+    return error_report(error.what(), kBadInput, guide_of(error));
+  } catch (const std::bad_alloc& error) {
+    if (const std::string cause = blame_large_file(); !cause.empty())
+      return error_report(cause, kBadInput);
+    return error_report(
+        "undecided: " + reason_of(error) + "; use a smaller input, or allow more memory",
+        kOutOfBudget);
+  } catch (const RunAborted& error) {
+    return error_report(error.what(), kInternalError);
+  } catch (const std::exception& error) {
+    return error_report(std::string("internal error: ") + error.what(), kInternalError);
+  }
 }
 
 }  // namespace
@@ -136,15 +146,8 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
   keep_freed_memory();
   const ExitGuard exit_guard;
   const PathClaimScope claims;
-  // A command may load its scenario several times, as for each point of a sweep.
-  set_warning_handler([seen = std::set<std::string>()](const std::string& text) mutable {
-    static std::mutex mutex;
-    const std::lock_guard lock(mutex);
-    if (!seen.insert(text).second) return;
-    const size_t end = text.find(kCommandLine);
-    write_lines(stderr, "warning", text.substr(0, end));
-    if (end != std::string::npos) write_to(stderr, text.substr(end + 1) + "\n");
-  });
+  link_whole_program(whole);
+  Printer printer;
   set_only_bundled_protocols(more == nullptr);
   std::optional<platform::CrashProtection> protection;
   if (more != nullptr) {
@@ -153,22 +156,10 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
     set_program_name(argv[0]);
   }
   try {
-    return delivered(run_verb(argc, argv, built_from, whole));
-  } catch (const Interrupted&) {
-    write_to(stderr, "interrupted\n");
-    return kInterruptedStatus;
-  } catch (const InputError& error) {
-    return complain(error.what(), kBadInput, guide_of(error));
-  } catch (const std::bad_alloc& error) {
-    if (const std::string cause = blame_large_file(); !cause.empty())
-      return complain(cause, kBadInput);
-    return complain(
-        "undecided: " + reason_of(error) + "; use a smaller input, or allow more memory",
-        kOutOfBudget);
-  } catch (const RunAborted& error) {
-    return complain(error.what(), kInternalError);
-  } catch (const std::exception& error) {
-    return complain(std::string("internal error: ") + error.what(), kInternalError);
+    return printer.print(
+        checked_output(run_command({argv + 1, argv + std::max(argc, 1)}, built_from, printer)));
+  } catch (...) {
+    return printer.print(exception_report());
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "tools/api/failure_path.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/program_files.h"
 #include "tools/process/interrupt.h"
@@ -26,7 +27,8 @@ void erase_line() { std::fputs("\r\x1b[K", stderr); }
 // ./dev sets the variable if it runs the quick build. The advice is printed once.
 void advise_on_speed() {
   static const char* advice = std::getenv("ORDAIN_SPEED_ADVICE");
-  if (advice != nullptr) write_lines(stderr, "note", std::exchange(advice, nullptr));
+  if (advice != nullptr)
+    write_to(stderr, message_lines(stderr, "note: ", std::exchange(advice, nullptr)));
 }
 
 }  // namespace

@@ -1,20 +1,18 @@
-#include "tools/cli/run_many.h"
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/faults/byzantine_properties.h"
 #include "tools/api/seeds.h"
-#include "tools/cli/options/fault_options.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/checked_text.h"
 #include "tools/cli/reports/evidence_report.h"
 #include "tools/cli/reports/json_report.h"
+#include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
+#include "tools/cli/run_job.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/scenario_files.h"
 
 namespace ordain::cli {
 namespace {
@@ -34,21 +32,35 @@ std::string seeds_summary(const std::string& name, api::Seeds seeds, uint64_t ru
          ": " + counts + conclusion.remarks();
 }
 
-std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, int64_t wall_ms) {
-  const Palette palette = many.output.palette();
+std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {
+  std::string text = "seed " + std::to_string(result.seed) + ": ";
+  if (result.verdict == Verdict::undecided) text += "undecided: " + result.undecided;
+  if (result.verdict == Verdict::pass) text += "no violation";
+  for (const Violation& violation : result.violations) {
+    if (&violation != &result.violations.front()) text += "; ";
+    text += violation.property + " violated at " + format_seconds(violation.time.ns) + ": " +
+            violation.reason;
+  }
+  if (scenario.expect.verdict != Verdict::pass)
+    text += " (expected: " + scenario.expect.text() + ")";
+  return text;
+}
+
+std::string seeds_text(const RunJob& job, const api::SeedsOutcome& outcome, int64_t wall_ms) {
+  const Palette& palette = job.palette;
   std::string out =
       status_line(outcome.status,
-                  seeds_summary(many.scenario.name, outcome.seeds, outcome.runs, outcome.unexpected,
+                  seeds_summary(job.loaded().name, outcome.seeds, outcome.runs, outcome.unexpected,
                                 outcome.undecided, outcome.conclusion),
                   palette);
   if (const VerdictReason* first = outcome.conclusion.first_of_a_run()) {
-    const char* option = first->rule == VerdictRule::determinism ? " --verify" : "";
-    out += labelled_command(palette, "reproduce", many.command(first->seed) + option);
+    out +=
+        labelled_command(palette, "reproduce", with_verify(job.seed_command(first->seed), *first));
   }
-  out += old_rules_row(many.scenario, palette);
-  out += unchecked_row(switched_off_properties(many.scenario, bound_registry()), palette);
+  out += old_rules_row(job.loaded(), palette);
+  out += unchecked_row(switched_off_properties(job.loaded(), job.registry), palette);
   out += evidence_text(outcome.conclusion.evidence, outcome.runs, outcome.probes, palette);
-  if (many.verify) {
+  if (job.command.verify) {
     out += labelled(palette, "verified",
                     "determinism check: " + std::to_string(outcome.verified) + " of " +
                         count(outcome.runs, "run") + " repeated exactly");
@@ -74,8 +86,9 @@ void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
   out.end_object();
 }
 
-std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcome,
+std::string seeds_json(const RunJob& job, const api::SeedsOutcome& outcome,
                        const std::vector<std::string>& unfinished, int64_t wall_ms) {
+  const Scenario& scenario = job.loaded();
   return report_line([&](JsonWriter& out) {
     out.field("scenario", scenario.name);
     out.field("protocol", scenario.protocol);
@@ -88,7 +101,7 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
     write_unfinished(out, unfinished);
     out.field("events", outcome.events);
     outcome.conclusion.write_members(out);
-    const auto unchecked = switched_off_properties(scenario, bound_registry());
+    const auto unchecked = switched_off_properties(scenario, job.registry);
     if (!unchecked.empty()) out.field("unchecked", unchecked);
     write_evidence_members(out, outcome.conclusion.evidence);
     write_story(out, outcome.conclusion.evidence.story);
@@ -101,46 +114,44 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
 
 }  // namespace
 
-int run_many(const ManyRuns& many) {
+Report run_many(RunJob& job) {
   const Stopwatch stopwatch;
-  ProgressDisplay display(many.output.quiet);
-  api::SeedsOptions options;
-  options.verify = many.verify;
-  options.until_failure = many.until_failure;
-  options.control = display.control();
+  const Scenario& scenario = job.loaded();
+  const TimeLimit time(job.command.series.time.value_or({}));
+  ProgressDisplay display(job.output.quiet);
+  api::SeedsOptions options = job.seeds_options(display);
   uint64_t printed = 0;
   options.on_failure = [&](const api::FailedSeed& failure) {
     const RunResult& result = failure.result;
-    if (failure.divergence) {
-      write_to(stderr, "seed " + std::to_string(result.seed) + ": " +
-                           divergence_text(*failure.divergence, failure.names));
-    }
-    if (many.output.quiet || many.scenario.expect.met(result.verdict, result.violations)) return;
-    if (++printed > kMostPrinted) return;
-    write_to(many.output.people(),
-             wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
+    if (failure.divergence)
+      job.printer.note("seed " + std::to_string(result.seed) + ": " +
+                       divergence_text(*failure.divergence, failure.names));
+    if (job.output.quiet || scenario.expect.met(result.verdict, result.violations)) return;
+    if (++printed <= kMostPrinted)
+      job.printer.stream(wrapped(job.palette, failed_seed_text(result, scenario)));
   };
-  const TimeLimit time(many.time);
-  api::SeedPlan plan{in_jobs(many.jobs, time), time};
+  api::SeedPlan plan{in_jobs(job.jobs, time), time};
   std::vector<std::string> unfinished;
   plan.on_abandoned = [&](uint64_t seed) { unfinished.push_back(std::to_string(seed)); };
-  const api::SeedsOutcome outcome = api::run_planned_seeds(bound_registry(), many.scenario,
-                                                           {many.first, many.last}, options, plan);
+  const api::SeedsOutcome outcome =
+      api::run_planned_seeds(job.registry, scenario, job.seeds(), options, plan);
   display.finish();
-  write_to(stdout, many.output.json()
-                       ? seeds_json(many.scenario, outcome, unfinished, stopwatch.ms())
-                       : seeds_text(many, outcome, stopwatch.ms()) +
-                             unfinished_row(unfinished, many.output.palette()));
-  warn(many.scenario, outcome.warnings);
-  warn_of_faults(many.request.selected_faults(), many.scenario, outcome.conclusion.evidence);
-  if (many.files != nullptr && many.files->wants_junit()) {
+
+  Report out = job.report(outcome.status,
+                          {[&] {
+                             return seeds_text(job, outcome, stopwatch.ms()) +
+                                    unfinished_row(unfinished, job.palette);
+                           },
+                           [&] { return seeds_json(job, outcome, unfinished, stopwatch.ms()); }});
+  out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
+  job.files->add_junit(out, [&] {
     JunitSuite suite =
-        junit_suite(many.scenario, outcome.conclusion, outcome.runs, outcome.probes, many.command);
-    skip_switched_off_cases(suite, many.scenario, bound_registry());
+        checked_suite(job.registry, scenario, outcome.conclusion, outcome.runs, outcome.probes,
+                      [&](uint64_t seed) { return job.seed_command(seed).text(); });
     add_unfinished_case(suite, unfinished);
-    many.files->write_junit({suite});
-  }
-  return static_cast<int>(outcome.status);
+    return std::vector{suite};
+  });
+  return out;
 }
 
 std::string runs_summary(const std::string& name, api::Seeds seeds,
@@ -155,20 +166,6 @@ std::string runs_summary(const std::string& name, api::Seeds seeds,
   return seeds_summary(name, seeds, runs, runs - expected, undecided, conclusion);
 }
 
-std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {
-  std::string text = "seed " + std::to_string(result.seed) + ": ";
-  if (result.verdict == Verdict::undecided) text += "undecided: " + result.undecided;
-  if (result.verdict == Verdict::pass) text += "no violation";
-  for (const Violation& violation : result.violations) {
-    if (&violation != &result.violations.front()) text += "; ";
-    text += violation.property + " violated at " + format_seconds(violation.time.ns) + ": " +
-            violation.reason;
-  }
-  if (scenario.expect.verdict != Verdict::pass)
-    text += " (expected: " + scenario.expect.text() + ")";
-  return text;
-}
-
 void write_failed_seeds(JsonWriter& out, const api::SeedsOutcome& outcome) {
   out.field("unexpected", outcome.unexpected);
   out.key("failures");
@@ -180,14 +177,6 @@ void write_failed_seeds(JsonWriter& out, const api::SeedsOutcome& outcome) {
   out.begin_array();
   for (const uint64_t seed : outcome.nondeterministic) out.string(std::to_string(seed));
   out.end_array();
-}
-
-std::string divergence_text(const Divergence& divergence, const Names& names) {
-  const std::string node = divergence.node.valid() ? names.node(divergence.node) + ", " : "";
-  return message_lines(stderr, "",
-                       "nondeterminism: two runs of the same seed differ first at event " +
-                           std::to_string(divergence.event) + ", " + node +
-                           format_seconds(divergence.time.ns) + ": " + divergence.what);
 }
 
 }  // namespace ordain::cli

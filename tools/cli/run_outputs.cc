@@ -4,10 +4,8 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/base/typed_number.h"
 #include "sim/run/export/history.h"
 #include "tools/api/run_steps.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/scenario_files.h"
@@ -39,8 +37,9 @@ EventKind parse_kind(const std::string& text) {
 
 TraceFilter parse_filter(const RunOutputOptions& options, const Groups& nodes) {
   TraceFilter out;
-  if (!options.window.empty()) {
-    std::tie(out.first, out.last) = parse_span("--trace-window", options.window);
+  if (options.window) {
+    out.first = (*options.window).first;
+    out.last = (*options.window).last;
   }
   for (const std::string& node : options.nodes)
     out.nodes.push_back(parse_node("--trace-nodes", node, nodes));
@@ -54,22 +53,7 @@ TextSink::Take into(OutputFile& file) {
 
 }  // namespace
 
-std::pair<uint64_t, uint64_t> parse_span(const std::string& option, const std::string& text) {
-  const size_t dots = text.find("..");
-  const std::optional<uint64_t> first = parse_count(std::string_view(text).substr(0, dots));
-  const std::optional<uint64_t> last =
-      dots == text.npos ? std::nullopt : parse_count(std::string_view(text).substr(dots + 2));
-  if (!first || !last || *first > *last) {
-    throw InputError(
-        option,
-        Problem{"", "\"" + text + "\" is not a range", "FIRST..LAST, such as 1..1000",
-                option == "--trace-window" ? "use event numbers from the first column of --verbose"
-                                           : ""});
-  }
-  return {*first, *last};
-}
-
-void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
+void add_run_output_options(CLI::App& verb, Command& command, RunOutputOptions& options) {
   verb.add_option(
           "--report", options.report,
           "write an HTML page that explains a failure, and plots latency, throughput and faults")
@@ -92,7 +76,9 @@ void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
   verb.add_option_function<std::string>("--html", use_page,
                                         "write the run as one HTML file for the explorer")
       ->option_text("FILE");
-  verb.add_option("--trace-window", options.window, "limit the trace to these event numbers")
+  command
+      .add_typed(verb, "--trace-window", options.window, read_span,
+                 "limit the trace to these event numbers")
       ->option_text("FIRST..LAST");
   verb.add_option("--trace-nodes", options.nodes, "limit the trace to these nodes: n1,c1")
       ->delimiter(',')
@@ -119,11 +105,14 @@ void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
       ->option_text("FILE");
 }
 
-RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario) {
+RunOutputs::RunOutputs(const Job& job, const RunOutputOptions& options, const Scenario& scenario)
+    : job_(job) {
   if (!options.trace.empty()) {
     trace_.emplace(options.trace_option, options.trace);
     trace_format_ = trace_format(options.trace_format, options.trace);
-    if (trace_format_ == TraceFormat::html) page_ = page_template(options.trace_option, scenario);
+    page_content_ = page_content(scenario, builtin_registry());
+    if (trace_format_ == TraceFormat::html)
+      page_ = page_template(options.trace_option, scenario, page_content_);
     export_.filter = parse_filter(options, scenario.nodes);
     export_.clocks = options.clocks;
   }
@@ -143,7 +132,7 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
   // The repro is claimed before the folder is created, and tried afterwards: it may be inside.
   if (!options.repro.empty()) claim_output("--save-repro", options.repro, scenario.source);
   if (!options.folder.empty()) folder_.emplace(options.folder);
-  if (folder_ && bound_registry().find(scenario.protocol)->runs_programs) {
+  if (folder_ && job_.registry.find(scenario.protocol)->runs_programs) {
     program_folders_ = options.folder;
     for (const NodeId node : scenario.nodes.servers()) {
       require_unused_folder(options.folder, scenario.nodes.name(node));
@@ -159,8 +148,8 @@ void RunOutputs::write(const Scenario& scenario, const RunResult& result, const 
 
 void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, const Names& names) {
   if (trace_ && !page_.empty()) {
-    trace_->write(page_of_run(std::move(page_), scenario, result.seed));
-    trace_->close();
+    save_text(*trace_,
+              page_of_run(std::move(page_), scenario, result.seed, job_.registry, page_content_));
   } else if (trace_) {
     TextSink sink(into(*trace_));
     export_trace(
@@ -172,7 +161,8 @@ void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, c
   if (history_) write_history(scenario, result, names);
   if (!folder_ || wants_folders()) return;
   if (result.outputs.empty()) {
-    warn(scenario, {{"--output", "the run produced no files, so the folder is unchanged", "", ""}});
+    job_.printer.warn(warnings_about(
+        scenario, {{"--output", "the run produced no files, so the folder is unchanged", "", ""}}));
   }
   folder_->write(result.outputs);
 }
@@ -191,14 +181,14 @@ void RunOutputs::write_report(const api::RunOutcome& run, const std::string& com
       report::plots_html(plots_.finish("", "", run.result, run.conclusion), chart_library_);
   const std::string earlier = "<p class=note>These are of the run before shrinking.</p>" + plots;
   if (saved.shrunk && !saved.repro.empty()) {
-    return write_failure_page(*report_, api::load(bound_registry(), saved.repro), saved.steps,
-                              saved.failure.again, earlier);
+    return write_failure_page(job_.registry, *report_, api::load(job_.registry, saved.repro),
+                              saved.steps, saved.failure.again, earlier);
   }
   if (run.cause && run.cause->shrunk_run) {
-    return write_failure_page(*report_, *run.cause->shrunk_run, run.cause->counterexample,
-                              command + " --why", earlier);
+    return write_failure_page(job_.registry, *report_, *run.cause->shrunk_run,
+                              run.cause->counterexample, command + " --why", earlier);
   }
-  write_failure_page(*report_, run.scenario, run.steps, command, plots);
+  write_failure_page(job_.registry, *report_, run.scenario, run.steps, command, plots);
 }
 
 void RunOutputs::write_plots(const Scenario& scenario, const RunResult& result,
@@ -210,36 +200,37 @@ void RunOutputs::write_plots(const Scenario& scenario, const RunResult& result,
   if (scenario.expect.verdict != Verdict::pass) {
     page.notes.insert(page.notes.begin(), "The scenario expects: " + scenario.expect.text() + ".");
   }
-  report_->write(report::plot_page_html(page, chart_library_));
-  report_->close();
+  save_text(*report_, report::plot_page_html(page, chart_library_));
 }
 
 void RunOutputs::write_history(const Scenario& scenario, const RunResult& result,
                                const Names& names) {
   HistoryOptions options;
   if (history_for_jepsen_) options.dialect = HistoryDialect::jepsen;
-  options.stores = api::history_stores(bound_registry(), scenario);
+  options.stores = api::history_stores(job_.registry, scenario);
   TextSink sink(into(*history_));
   export_history(history_format_, result.history, names.groups(), options, sink);
   history_->close();
   if (history_for_jepsen_ &&
       std::any_of(result.history.begin(), result.history.end(), asks_for_lease)) {
-    warn(scenario, {{"--history-format", "Knossos has no model of a lock whose lease expires", "",
-                     "use `ordain check`, or --set /clients/lease=0s"}});
+    job_.printer.warn(warnings_about(
+        scenario, {{"--history-format", "Knossos has no model of a lock whose lease expires", "",
+                    "use `ordain check`, or --set /clients/lease=0s"}}));
   }
   if (history_for_jepsen_ &&
       std::any_of(options.stores.begin(), options.stores.end(),
                   [](const HistoryStore& store) { return store.eventual; })) {
-    warn(scenario, {{"--history-format",
-                     "an eventually consistent store does not promise linearizability, so Knossos "
-                     "may reject a correct run",
-                     "", "rely on the run's own verdict"}});
+    job_.printer.warn(warnings_about(
+        scenario, {{"--history-format",
+                    "an eventually consistent store does not promise linearizability, so Knossos "
+                    "may reject a correct run",
+                    "", "rely on the run's own verdict"}}));
   }
 }
 
 void RunOutputs::write_repro(const Scenario& scenario, const RunResult& result,
                              const std::optional<ToldWhy>& why) {
-  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, bound_registry());
+  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, job_.registry);
 }
 
 }  // namespace ordain::cli

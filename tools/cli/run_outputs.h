@@ -12,7 +12,9 @@
 #include "sim/run/export/format.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
-#include "tools/cli/ask_why.h"
+#include "tools/api/run_steps.h"
+#include "tools/cli/job.h"
+#include "tools/cli/page_file.h"
 #include "tools/files/output_file.h"
 #include "tools/files/output_folder.h"
 #include "tools/report/run_plots.h"
@@ -23,7 +25,7 @@ struct RunOutputOptions {
   std::string trace;
   std::string trace_format;
   std::string trace_option = "--trace";  // that named the trace, for messages
-  std::string window;                    // "FIRST..LAST" event numbers
+  Typed<api::Seeds> window;              // of event numbers
   std::vector<std::string> nodes;        // n1, c2
   std::vector<std::string> kinds;        // send, deliver, ...
   bool clocks = false;
@@ -39,12 +41,12 @@ struct RunOutputOptions {
   }
 };
 
-void add_run_output_options(CLI::App& verb, RunOutputOptions& options);
+void add_run_output_options(CLI::App& verb, Command& command, RunOutputOptions& options);
 
 class RunOutputs {
  public:
   // Opens the files and checks everything that was asked for; throws InputError.
-  RunOutputs(const RunOutputOptions& options, const Scenario& scenario);
+  RunOutputs(const Job& job, const RunOutputOptions& options, const Scenario& scenario);
 
   bool wants_trace() const { return trace_.has_value() && page_.empty(); }
   bool wants_history() const { return history_.has_value(); }
@@ -71,6 +73,7 @@ class RunOutputs {
   void write_plots(const Scenario& scenario, const RunResult& result, const Conclusion& conclusion);
   void write_history(const Scenario& scenario, const RunResult& result, const Names& names);
 
+  const Job& job_;
   std::optional<OutputFile> trace_, history_, repro_, report_;
   report::RunPlots plots_;
   std::string chart_library_;
@@ -80,12 +83,10 @@ class RunOutputs {
   HistoryFormat history_format_ = HistoryFormat::ndjson;
   bool history_for_jepsen_ = false;
   ExportOptions export_;
+  PageContent page_content_ = PageContent::simulator;
   std::string page_;  // the explorer's, if that is the trace's format
 };
 
-// These throw InputError with `option` as its source. The node of that name; and "A..B" in whole
-// numbers, A not above B.
 using api::parse_node;
-std::pair<uint64_t, uint64_t> parse_span(const std::string& option, const std::string& text);
 
 }  // namespace ordain::cli

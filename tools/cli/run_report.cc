@@ -8,7 +8,6 @@
 #include "sim/explore/record/run_record.h"
 #include "sim/scenario/systems.h"
 #include "sim/story/story.h"
-#include "tools/cli/ask_why.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/reports/checked_text.h"
 #include "tools/cli/reports/evidence_report.h"
@@ -18,7 +17,6 @@
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
-#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {
@@ -86,7 +84,8 @@ std::string missing_violation_text(const RunReport& report, const Palette& palet
   return labelled(palette, "hint",
                   "A seed may give another run after a change to the protocol or to Ordain. If the "
                   "bug is still there, search for it with `" +
-                      command_of("fuzz") + "SCENARIO`, and keep the repro that it saves.") +
+                      suggested_command(report.registry, "fuzz", "SCENARIO").text() +
+                      "`, and keep the repro that it saves.") +
          older_rules_text(report.scenario, palette);
 }
 
@@ -182,9 +181,9 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
 
 }  // namespace
 
-RunReport report_of(const api::RunOutcome& run, const std::string& again,
-                    const std::string& as_run) {
-  RunReport out{run.scenario, run.result, run.names, false, again, run.unsent_operations};
+RunReport report_of(const Registry& registry, const api::RunOutcome& run, const std::string& again,
+                    const std::optional<CommandLine>& as_run) {
+  RunReport out{registry, run.scenario, run.result, run.names, false, again, run.unsent_operations};
   out.conclusion = run.conclusion;
   out.planted = run.mutants;
   out.record = run.record.get();
@@ -192,7 +191,12 @@ RunReport report_of(const api::RunOutcome& run, const std::string& again,
   if (!steps.empty()) out.shown = &steps;
   out.shows_other_run = run.cause && run.cause->shrunk;
   if (run.cause) out.why = &*run.cause;
-  if (run.cause && !as_run.empty()) out.without = without_command(*run.cause, as_run);
+  if (run.cause && run.cause->in_counterexample && as_run) {
+    CommandLine without = as_run->with("--set", run.cause->setting);
+    if (run.scenario.expect.verdict != Verdict::pass)
+      without = without.with("--set", R"(/expect={"verdict":"pass"})");
+    out.without = without.text();
+  }
   return out;
 }
 
@@ -318,17 +322,23 @@ std::string quiet_text(const RunReport& report, const Palette& palette) {
   return out + (report.live ? "" : "; digest " + report.result.digest.hex()) + "\n";
 }
 
-void tell(const RunReport& report, const OutputOptions& output, std::chrono::nanoseconds spent) {
-  const Palette palette = output.palette();
-  if (!output.json()) {
-    return write_to(stdout,
-                    output.quiet ? quiet_text(report, palette) : report_text(report, palette));
-  }
-  const std::string json = report_line([&](JsonWriter& out) {
+Report make_report(const RunReport& report, const OutputOptions& output, int64_t wall_ms) {
+  const auto members = [&](JsonWriter& out) {
     write_members(out, report);
-    out.field("wall_ms", std::chrono::duration_cast<std::chrono::milliseconds>(spent).count());
-  });
-  write_to(stdout, json);
+    out.field("wall_ms", wall_ms);
+  };
+  return make_report(
+      output, static_cast<int>(report.conclusion.status()),
+      {[&] { return report_text(report, output.palette()); }, [&] { return report_line(members); },
+       [&] { return quiet_text(report, output.palette()); }});
+}
+
+std::string divergence_text(const Divergence& divergence, const Names& names) {
+  const std::string node = divergence.node.valid() ? names.node(divergence.node) + ", " : "";
+  return message_lines(stderr, "",
+                       "nondeterminism: two runs of the same seed differ first at event " +
+                           std::to_string(divergence.event) + ", " + node +
+                           format_seconds(divergence.time.ns) + ": " + divergence.what);
 }
 
 }  // namespace ordain::cli

@@ -1,7 +1,6 @@
 // What a run came to: as the JSON object that scripts read, and as the lines that end a story.
 #pragma once
 
-#include <chrono>
 #include <map>
 #include <string>
 #include <vector>
@@ -16,6 +15,7 @@
 #include "tools/api/run_steps.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/printer.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -23,6 +23,7 @@ namespace ordain::cli {
 class Prediction;
 
 struct RunReport {
+  const Registry& registry;
   const Scenario& scenario;
   const RunResult& result;
   const Names& names;
@@ -56,14 +57,8 @@ struct RunReport {
 
 // Returns the report of a run, which must outlive it. The command `again` repeats the run, and
 // `as_run` does so with `ordain run` or `ordain test`.
-RunReport report_of(const api::RunOutcome& run, const std::string& again,
-                    const std::string& as_run);
-
-// These two remain for code that was written for version 0.3.
-inline constexpr int kUndecidedStatus = 4;
-constexpr int status_of(bool expected, Verdict verdict) {
-  return expected ? 0 : verdict == Verdict::undecided ? kUndecidedStatus : 1;
-}
+RunReport report_of(const Registry& registry, const api::RunOutcome& run,
+                    const std::string& again = "", const std::optional<CommandLine>& as_run = {});
 
 // An object of `violations`, the same for every verb.
 void write_violation(JsonWriter& out, const Violation& violation, const Names& names,
@@ -92,8 +87,9 @@ std::string header_text(const Scenario& scenario, const std::string& seed, const
 std::string report_text(const RunReport& report, const Palette& palette);
 std::string quiet_text(const RunReport& report, const Palette& palette);  // one line
 
-// Tells it as the options want it, with the time that the run took.
-void tell(const RunReport& report, const OutputOptions& output, std::chrono::nanoseconds spent);
+// Returns the report in the form that the options choose.
+Report make_report(const RunReport& report, const OutputOptions& output, int64_t wall_ms);
+std::string divergence_text(const Divergence& divergence, const Names& names);
 
 // The names, or of many the first few and how many more there are.
 std::string some_of(const std::vector<std::string>& names);

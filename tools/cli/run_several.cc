@@ -1,59 +1,52 @@
-#include "tools/cli/run_several.h"
-
+// `ordain run A B ...`: a line for each scenario, and one result for all of them.
 #include <algorithm>
 
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/options/fault_options.h"
-#include "tools/cli/options/program_options.h"
-#include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
-#include "tools/cli/scenario_files.h"
+#include "tools/cli/run_job.h"
 
 namespace ordain::cli {
 namespace {
 
 struct ListedResult {
-  const ListedScenario& listed;
+  const RunJob& job;
+  size_t index = 0;
   Conclusion conclusion;
   uint64_t runs = 0;
   std::map<std::string, uint64_t> probes;
   std::vector<Problem> warnings;
+  const ListedScenario& listed = job.scenarios[index];
 
-  std::string command(uint64_t seed) const {
-    return listed.source.command("run", listed.scenario, " --seed " + std::to_string(seed));
-  }
   // Returns the command that shows why the scenario has not passed.
   std::string reproduce() const {
     if (const VerdictReason* first = conclusion.first_of_a_run())
-      return command(first->seed) + (first->rule == VerdictRule::determinism ? " --verify" : "");
-    return command(listed.seeds.first) + (runs > 1 ? " --runs " + std::to_string(runs) : "");
+      return with_verify(job.seed_command(first->seed, index), *first);
+    const CommandLine out = job.seed_command(listed.seeds.first, index);
+    return (runs > 1 ? out.with("--runs", std::to_string(runs)) : out).text();
   }
 };
 
-ListedResult run_listed(const ListedScenario& listed, const SeveralScenarios& several, bool quiet) {
-  ProgressDisplay display(quiet);
-  if (!several.has_many_seeds) {
+ListedResult run_listed(const RunJob& job, size_t index) {
+  const ListedScenario& listed = job.scenarios[index];
+  ProgressDisplay display(job.output.quiet);
+  if (!job.command.has_many_seeds()) {
     api::RunOptions options;
     options.keep_history = false;
     options.seed = listed.seeds.first;
-    options.verify = several.verify;
+    options.verify = job.command.verify;
     options.control = display.control();
-    const api::RunOutcome run = api::run(bound_registry(), listed.scenario, options);
-    return {listed, run.conclusion, 1, run.result.probes, run.warnings};
+    const api::RunOutcome run = api::run(job.registry, listed.scenario, options);
+    return {job, index, run.conclusion, 1, run.result.probes, run.warnings};
   }
-  api::SeedsOptions options;
-  options.verify = several.verify;
-  options.until_failure = several.until_failure;
-  options.control = display.control();
   const api::SeedsOutcome runs = api::run_planned_seeds(
-      bound_registry(), listed.scenario, listed.seeds, options, {in_jobs(several.jobs)});
-  return {listed, runs.conclusion, runs.runs, runs.probes, runs.warnings};
+      job.registry, listed.scenario, listed.seeds, job.seeds_options(display), {in_jobs(job.jobs)});
+  return {job, index, runs.conclusion, runs.runs, runs.probes, runs.warnings};
 }
 
 std::string listed_text(const ListedResult& result, const Palette& palette) {
@@ -123,34 +116,36 @@ std::string listed_json(const std::vector<ListedResult>& results, const Conclusi
 
 }  // namespace
 
-int run_several(const SeveralScenarios& several, const OutputOptions& output, SummaryFiles& files) {
+Report run_several(RunJob& job) {
   std::vector<ListedResult> results;
   std::vector<JunitSuite> suites;
   try {
-    for (const ListedScenario& listed : several.scenarios) {
-      const ListedResult& result = results.emplace_back(run_listed(listed, several, output.quiet));
+    for (size_t i = 0; i < job.scenarios.size(); ++i) {
+      const ListedResult& result = results.emplace_back(run_listed(job, i));
+      const Scenario& scenario = result.listed.scenario;
       const Conclusion& conclusion = result.conclusion;
-      if (!output.quiet || !conclusion.passed())
-        write_to(output.people(), listed_text(result, output.palette()));
-      warn(listed.scenario, result.warnings);
-      warn_of_faults(listed.source.request.selected_faults(), listed.scenario, conclusion.evidence);
-      if (conclusion.passed()) warn_of_undetected_mutants(listed.scenario, listed.source.request);
-      suites.push_back(junit_suite(listed.scenario, conclusion, result.runs, result.probes,
-                                   [&](uint64_t seed) { return result.command(seed); }));
-      skip_switched_off_cases(suites.back(), listed.scenario, bound_registry());
+      if (!job.output.quiet || !conclusion.passed())
+        job.printer.stream(listed_text(result, job.palette));
+      job.printer.warn(job.warnings_of(result.warnings, conclusion.evidence, i));
+      if (conclusion.passed())
+        job.printer.warn(
+            undetected_mutant_warnings(job.registry, scenario, job.command.scenario.request));
+      suites.push_back(
+          checked_suite(job.registry, scenario, conclusion, result.runs, result.probes,
+                        [&](uint64_t seed) { return job.seed_command(seed, i).text(); }));
       if (conclusion.status() == api::Status::interrupted) break;
     }
   } catch (const Interrupted&) {  // the unfinished run does not count
   }
-  const Conclusion whole = conclude_listed(results, several.scenarios.size());
-  write_to(stdout,
-           output.json() ? listed_json(results, whole) : result_line(whole, output.palette()));
+  const Conclusion whole = conclude_listed(results, job.scenarios.size());
+  Report out = job.report(whole.status(), {[&] { return result_line(whole, job.palette); },
+                                           [&] { return listed_json(results, whole); }});
   Conclusion skipped;
   skipped.add({VerdictRule::completion, "interrupted before the scenario finished"});
-  for (size_t i = results.size(); i < several.scenarios.size(); ++i)
-    suites.push_back(junit_suite(several.scenarios[i].scenario, skipped, 0, {}));
-  files.write_junit(suites);
-  return static_cast<int>(whole.status());
+  for (size_t i = results.size(); i < job.scenarios.size(); ++i)
+    suites.push_back(junit_suite(job.scenarios[i].scenario, skipped, 0, {}));
+  job.files->add_junit(out, [&] { return suites; });
+  return out;
 }
 
 }  // namespace ordain::cli

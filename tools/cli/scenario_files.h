@@ -1,4 +1,4 @@
-// Loads scenario files with the protocols of this program, and prints their warnings.
+// Loads scenario files with the protocols of this program.
 #pragma once
 
 #include <string>
@@ -6,6 +6,7 @@
 
 #include "sim/scenario/request/request.h"
 #include "tools/files/scenario_files.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain::cli {
 
@@ -18,8 +19,8 @@ using ordain::scenario_called, ordain::scenario_files, ordain::scenarios_folder,
 Scenario load_scenario_file(const std::string& path, const ScenarioRequest& request = {},
                             const std::vector<std::string>& inputs = {});
 
-// Tells on stderr what a scenario asks for in vain (sim/scenario/in_vain.h).
-void warn(const Scenario& scenario, const std::vector<Problem>& problems);
+// Returns one warning with all the problems, or none.
+Warnings warnings_about(const Scenario& scenario, const std::vector<Problem>& problems);
 
 // For a word that another subcommand has refused: returns the command that runs it if it is a
 // scenario's file or name, or else "".

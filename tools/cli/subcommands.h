@@ -1,12 +1,14 @@
-// The simulator's subcommands, and what the whole program adds to them.
+// The parser, with the simulator's subcommands and what the whole program adds to them.
 #pragma once
 
+#include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tools/cli/job.h"
 #include "tools/cli/program.h"
-#include "tools/cli/verb_run.h"
 #include "tools/cli/whole/debug_node.h"
 #include "tools/cli/whole/live_replay.h"
 #include "tools/files/saved_program.h"
@@ -14,13 +16,15 @@
 
 namespace ordain::cli {
 
+class Parser;
+
 // The functions for programs, labs and sockets that the simulator's subcommands call. They are
 // pointers, so that the simulator links without them.
 struct WholeProgram {
   using Words = std::vector<std::string>;
 
-  void (*add_test)(CLI::App& app, int& status);
-  void (*add_labs_and_sockets)(CLI::App& app, int& status);
+  void (*add_test)(Parser& parser);
+  void (*add_labs_and_sockets)(Parser& parser);
   Protocol (*bind_program)(const std::string& path, const Words& arguments,
                            const Words& environment);
   Protocol (*bind_driver)(const Protocol& program, const std::string& path);
@@ -41,14 +45,68 @@ struct WholeProgram {
 inline constexpr const char* kHowToGetWholeProgram =
     "run `./dev build ordain`, or build with -DORDAIN_WHOLE=ON";
 
-// Returns the functions that add_subcommands() was given. Throws InputError in the simulator.
+// `whole` is null in the simulator.
+void link_whole_program(const WholeProgram* whole);
+// Throws InputError in the simulator.
 const WholeProgram& whole_program();
 
-// Adds each subcommand. The one that runs sets `status`. `whole` is null in the simulator.
-void add_subcommands(CLI::App& app, int& status, const WholeProgram* whole);
-// Adds the same subcommands to another parser, which runs none of them. It calls `parsed` instead,
-// and then throws CLI::Success.
-void add_inert_subcommands(CLI::App& app, int& status, const std::function<void()>& parsed);
+class Parser {
+ public:
+  // The texts are for --help and --version.
+  explicit Parser(const std::string& footer = "", const std::string& version = "");
+  Parser(const Parser&) = delete;
+  Parser& operator=(const Parser&) = delete;
+
+  // Adds a subcommand. Returns it, and the command for its options to fill.
+  template <class OwnJob>
+  std::pair<CLI::App&, typename OwnJob::Options&> add(const char* name, const char* about) {
+    const auto command = std::make_shared<typename OwnJob::Options>();
+    subcommands_[name] = {command.get(), [command](Printer& printer) {
+                            return std::make_unique<OwnJob>(*command, printer);
+                          }};
+    return {*app.add_subcommand(name, about), *command};
+  }
+
+  // Does what a shell would, before the parse: it finds a program's arguments and the shipped
+  // files. `words` follow the program's name.
+  CommandLine expand(std::vector<std::string> words) const;
+  // Does no input or output, and may be called once. Throws CLI::ParseError and InputError.
+  const Command& parse(const CommandLine& line);
+  // Loads the parsed command.
+  std::unique_ptr<Job> load(Printer& printer) const;
+
+  CLI::App app{"Deterministic simulation testing for distributed systems", "ordain"};
+
+ private:
+  struct Subcommand {
+    Command* command;
+    std::function<std::unique_ptr<Job>(Printer&)> load;  // owns the command
+  };
+  const Subcommand& chosen() const {
+    return subcommands_.at(app.get_subcommands().front()->get_name());
+  }
+
+  std::map<std::string, Subcommand> subcommands_;
+};
+
+// Returns null if there is none.
+const CLI::App* subcommand_named(const CLI::App& app, const std::string& name);
+// Returns those that people use, and not only shells and packagers.
+std::vector<const CLI::App*> listed_subcommands(const CLI::App& app);
+
+// Each is in the file verb_NAME.cc.
+void add_run_verb(Parser& parser);
+void add_replay_verb(Parser& parser);
+void add_explore_verb(Parser& parser);
+void add_fuzz_verb(Parser& parser);
+void add_merge_verb(Parser& parser);
+void add_shrink_verb(Parser& parser);
+void add_list_verb(Parser& parser);
+void add_validate_verb(Parser& parser);
+void add_check_verb(Parser& parser);
+void add_new_verb(Parser& parser);
+void add_complete_verb(Parser& parser);
+void add_manual_verb(Parser& parser);
 
 // Implements ordain::program(), which tools/cli/simulator and tools/cli/whole each define.
 int run_program(int argc, char** argv, Registration more, std::string_view built_from,

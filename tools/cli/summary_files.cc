@@ -1,10 +1,5 @@
 #include "tools/cli/summary_files.h"
 
-#include <cstdio>
-
-#include "tools/cli/options/program_options.h"
-#include "tools/cli/terminal.h"
-
 namespace ordain::cli {
 
 SummaryFiles::SummaryFiles(const std::string& page, const std::string& junit) {
@@ -15,44 +10,43 @@ SummaryFiles::SummaryFiles(const std::string& page, const std::string& junit) {
   if (!junit.empty()) junit_.emplace("--junit", junit);
 }
 
-void SummaryFiles::write_page(const std::string& title, api::Status status,
+void SummaryFiles::add_page(Report& to, const std::function<report::PlotPage()>& page) {
+  to.add_file(page_, [&] { return report::plot_page_html(page(), chart_library_); });
+}
+
+void SummaryFiles::add_junit(Report& to, const RunReport& run) {
+  add_junit(to, [&] {
+    return std::vector{checked_suite(run.registry, run.scenario, run.conclusion, 1,
+                                     run.result.probes, [&](uint64_t) { return run.replay; })};
+  });
+}
+
+report::PlotPage summary_page(const std::string& title, api::Status status,
                               const std::string& summary, const std::vector<std::string>& notes,
                               const report::MeasuredRows& rows) {
-  if (!page_) return;
   report::PlotPage page = report::metrics_page(rows);
   page.title = title;
   page.status = status;
   page.summary = summary;
   page.notes = notes;
-  page_->write(report::plot_page_html(page, chart_library_));
-  page_->close();
+  return page;
 }
 
-void SummaryFiles::write_xml(const std::string& junit) {
-  if (!junit_) return;
-  junit_->write(junit);
-  junit_->close();
+JunitSuite checked_suite(const Registry& registry, const Scenario& scenario,
+                         const Conclusion& conclusion, uint64_t runs,
+                         const std::map<std::string, uint64_t>& probes,
+                         const std::function<std::string(uint64_t)>& command) {
+  JunitSuite out = junit_suite(scenario, conclusion, runs, probes, command);
+  skip_switched_off_cases(out, scenario, registry);
+  return out;
 }
 
-void SummaryFiles::write_junit(const api::RunOutcome& run, const std::string& command) {
-  const auto again = [&](uint64_t) { return command; };
-  if (!junit_) return;
-  JunitSuite suite = junit_suite(run.scenario, run.conclusion, 1, run.result.probes, again);
-  skip_switched_off_cases(suite, run.scenario, bound_registry());
-  write_junit({suite});
-}
-
-void write_csv(const std::string& line) {
-  write_to(stdout, std::string_view(line).substr(0, line.size() - 2));
-  std::fputc('\r', stdout);  // write_to() would escape it
-  write_to(stdout, "\n");
-}
-
-void write_csv(const report::MeasuredRows& rows) {
-  write_csv(report::csv_heading(rows.keys));
-  for (size_t i = 0; i < rows.runs.size(); ++i) {
-    write_csv(report::csv_row(rows.values[i], *rows.runs[i]));
-  }
+Report csv_report(Printer& printer, const report::MeasuredRows* rows, api::Status status,
+                  const std::string& result) {
+  if (rows != nullptr) printer.stream_csv(report::csv_heading(rows->keys));
+  for (size_t i = 0; rows != nullptr && i < rows->runs.size(); ++i)
+    printer.stream_csv(report::csv_row(rows->values[i], *rows->runs[i]));
+  return {static_cast<int>(status), "", {status == api::Status::passed ? "" : result}};
 }
 
 }  // namespace ordain::cli

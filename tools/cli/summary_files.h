@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/junit.h"
+#include "tools/cli/run_report.h"
 #include "tools/files/output_file.h"
 #include "tools/report/metrics.h"
 
@@ -17,24 +18,31 @@ class SummaryFiles {
   // An empty path asks for no file. Throws InputError.
   SummaryFiles(const std::string& page, const std::string& junit);
 
-  bool wants_page() const { return page_.has_value(); }
-  bool wants_junit() const { return junit_.has_value(); }
-  // Each does nothing unless its file was asked for.
-  void write_page(const std::string& title, api::Status status, const std::string& summary,
-                  const std::vector<std::string>& notes, const report::MeasuredRows& rows);
-  void write_junit(const std::vector<JunitSuite>& suites) {
-    write_xml(junit_xml("ordain run", suites));
+  // Each adds its file to the report, if that file was asked for.
+  void add_page(Report& to, const std::function<report::PlotPage()>& page);
+  void add_xml(Report& to, const std::function<std::string()>& junit) {
+    to.add_file(junit_, junit);
   }
-  void write_xml(const std::string& junit);
-  void write_junit(const api::RunOutcome& run, const std::string& command);
+  void add_junit(Report& to, const std::function<std::vector<JunitSuite>()>& suites) {
+    add_xml(to, [&] { return junit_xml("ordain run", suites()); });
+  }
+  void add_junit(Report& to, const RunReport& run);
 
  private:
   std::string chart_library_;
   std::optional<OutputFile> page_, junit_;
 };
 
-// Print CSV to stdout, with its CR LF line ends.
-void write_csv(const std::string& line);
-void write_csv(const report::MeasuredRows& rows);
+report::PlotPage summary_page(const std::string& title, api::Status status,
+                              const std::string& summary, const std::vector<std::string>& notes,
+                              const report::MeasuredRows& rows);
+// Marks the properties that a Byzantine server switches off as skipped.
+JunitSuite checked_suite(const Registry& registry, const Scenario& scenario,
+                         const Conclusion& conclusion, uint64_t runs,
+                         const std::map<std::string, uint64_t>& probes,
+                         const std::function<std::string(uint64_t)>& command);
+// Streams the rows, if there are any. The report has the `result` on stderr, unless it is a pass.
+Report csv_report(Printer& printer, const report::MeasuredRows* rows, api::Status status,
+                  const std::string& result);
 
 }  // namespace ordain::cli

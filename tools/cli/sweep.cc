@@ -1,19 +1,16 @@
-#include "tools/cli/sweep.h"
-
+// `run --sweep`, and `run --format csv` over seeds.
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/requests.h"
 #include "tools/api/seeds.h"
-#include "tools/cli/compare.h"
 #include "tools/cli/compare_report.h"
-#include "tools/cli/options/fault_options.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/failed_variant.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
-#include "tools/cli/scenario_files.h"
+#include "tools/cli/run_job.h"
 
 namespace ordain::cli {
 namespace {
@@ -33,17 +30,17 @@ api::SweepKey parse_sweep_key(const std::string& text) {
   return key;
 }
 
-class SweepPrinter {
+class SweepReport {
  public:
-  SweepPrinter(const SweepCommand& command, const std::vector<api::SweepKey>& keys,
-               const api::SweepOutcome& outcome)
-      : command_(command), outcome_(outcome), palette_(command.output.palette()) {
+  SweepReport(const RunJob& job, const std::vector<api::SweepKey>& keys,
+              const api::SweepOutcome& outcome)
+      : job_(job), outcome_(outcome), palette_(job.palette) {
     for (const api::SweepKey& key : keys) rows_.keys.push_back(key.pointer);
     for (const api::SweepPoint& point : outcome.points) {
       rows_.values.push_back(point.values);
       rows_.runs.push_back(&point.measured);
     }
-    summary_ = runs_summary(command.scenario.name, command.seeds, rows_.runs, outcome.conclusion);
+    summary_ = runs_summary(job.loaded().name, job.seeds(), rows_.runs, outcome.conclusion);
   }
 
   // Returns the result, and how to repeat the first run that did not pass.
@@ -57,7 +54,7 @@ class SweepPrinter {
   }
 
   std::string text() const {
-    if (command_.output.quiet || outcome_.points.empty()) return result();
+    if (outcome_.points.empty()) return result();
     report::Rows table = report::summary_table(rows_);
     std::string legend = number_long_values(table);
     for (const std::string& note : notes()) legend += wrapped(palette_, note);
@@ -67,10 +64,10 @@ class SweepPrinter {
 
   std::string json(int64_t wall_ms) const {
     return report_line([&](JsonWriter& out) {
-      out.field("scenario", command_.scenario.name);
-      out.field("first_seed", std::to_string(command_.seeds.first));
-      out.field("last_seed", std::to_string(command_.seeds.last));
-      out.field("outage_ns", command_.outage);
+      out.field("scenario", job_.loaded().name);
+      out.field("first_seed", std::to_string(job_.seeds().first));
+      out.field("last_seed", std::to_string(job_.seeds().last));
+      out.field("outage_ns", job_.command.outage());
       out.field("keys", rows_.keys);
       out.key("points");
       out.begin_array();
@@ -90,25 +87,24 @@ class SweepPrinter {
     });
   }
 
-  void write_files() const {
-    SummaryFiles& files = command_.files;
+  report::PlotPage page() const {
     std::vector<std::string> more = notes();
-    if (const api::SweepPoint* point = files.wants_page() ? first_failing() : nullptr) {
+    if (const api::SweepPoint* point = first_failing()) {
       more.push_back(point->measured.heading + ", " + failure(*point));
       more.push_back("Reproduce: " + command(*point));
     }
-    files.write_page(command_.scenario.name, outcome_.status, summary_, more, rows_);
-    if (!files.wants_junit()) return;
-    std::vector<JunitSuite> suites;
-    suites.reserve(outcome_.points.size());
+    return summary_page(job_.loaded().name, outcome_.status, summary_, more, rows_);
+  }
+
+  std::vector<JunitSuite> suites() const {
+    std::vector<JunitSuite> out;
     for (const api::SweepPoint& point : outcome_.points) {
-      suites.push_back(junit_suite(point.scenario, point.runs.conclusion, point.runs.runs,
-                                   point.runs.probes,
-                                   [&](uint64_t seed) { return command(point, seed); }));
-      skip_switched_off_cases(suites.back(), point.scenario, bound_registry());
-      if (!point.values.empty()) suites.back().name += " " + point.measured.heading;
+      out.push_back(checked_suite(job_.registry, point.scenario, point.runs.conclusion,
+                                  point.runs.runs, point.runs.probes,
+                                  [&](uint64_t seed) { return command(point, seed); }));
+      if (!point.values.empty()) out.back().name += " " + point.measured.heading;
     }
-    files.write_junit(suites);
+    return out;
   }
 
   const report::MeasuredRows& rows() const { return rows_; }
@@ -131,10 +127,9 @@ class SweepPrinter {
 
   std::string command(const api::SweepPoint& point, std::optional<uint64_t> seed = {}) const {
     if (!seed) seed = point.runs.conclusion.first_of_a_run()->seed;
-    std::string out =
-        command_.source.command("run", command_.scenario, " --seed " + std::to_string(*seed));
-    for (const std::string& setting : point.settings) out += " --set " + shell_word(setting);
-    return out + (point.runs.nondeterministic.empty() ? "" : " --verify");
+    CommandLine out = job_.seed_command(*seed);
+    for (const std::string& setting : point.settings) out = out.with("--set", setting);
+    return (point.runs.nondeterministic.empty() ? out : out.with("--verify")).text();
   }
 
   std::vector<std::string> notes() const {
@@ -172,7 +167,7 @@ class SweepPrinter {
     return legend;
   }
 
-  const SweepCommand& command_;
+  const RunJob& job_;
   const api::SweepOutcome& outcome_;
   Palette palette_;
   report::MeasuredRows rows_;
@@ -181,40 +176,40 @@ class SweepPrinter {
 
 }  // namespace
 
-int run_sweep(const SweepCommand& command) {
+Report run_sweep(RunJob& job) {
   const Stopwatch stopwatch;
-  const bool csv = command.output.format == "csv";
-  api::SweepOptions options{{}, command.seeds, command.outage, command.verify};
-  for (const std::string& text : command.keys) options.keys.push_back(parse_sweep_key(text));
+  const ScenarioOptions& source = job.command.scenario;
+  api::SweepOptions options{{}, job.seeds(), job.command.outage(), job.command.verify};
+  for (const std::string& text : job.command.sweep) options.keys.push_back(parse_sweep_key(text));
   options.load = [&](const std::vector<std::string>& more) {
-    ScenarioRequest request = command.source.request;
+    ScenarioRequest request = source.request;
     request.add_settings(more, "--sweep");
-    return load_scenario_file(command.source.path, request, command.source.inputs);
+    return api::load_request(job.registry, source.path, request, source.inputs);
   };
   const bool by_seed = options.keys.empty();
   if (by_seed) {
     options.on_run = [&](uint64_t seed, const api::Measurements& run) {
-      if (seed == command.seeds.first) write_csv(report::csv_heading({"seed"}));
-      write_csv(report::csv_row({std::to_string(seed)}, run));
+      if (seed == job.seeds().first) job.printer.stream_csv(report::csv_heading({"seed"}));
+      job.printer.stream_csv(report::csv_row({std::to_string(seed)}, run));
     };
   }
-  ProgressDisplay display(command.output.quiet || (by_seed && is_terminal(stdout)));
+  ProgressDisplay display(job.output.quiet || (by_seed && is_terminal(stdout)));
   options.control = display.control();
   const api::SweepOutcome outcome =
-      api::sweep_in(in_jobs(command.jobs), bound_registry(), command.scenario, options);
+      api::sweep_in(in_jobs(job.jobs), job.registry, job.loaded(), options);
   display.finish();
-  const SweepPrinter printer(command, options.keys, outcome);
-  if (!csv) {
-    write_to(stdout, command.output.json() ? printer.json(stopwatch.ms()) : printer.text());
-  } else if (!by_seed) {
-    write_csv(printer.rows());
-  }
-  if (csv && outcome.status != api::Status::passed) write_to(stderr, printer.result());
-  warn(command.scenario, outcome.warnings);
-  warn_of_faults(command.source.request.selected_faults(), command.scenario,
-                 outcome.conclusion.evidence);
-  printer.write_files();
-  return static_cast<int>(outcome.status);
+
+  const SweepReport report(job, options.keys, outcome);
+  Report out = job.output.format == "csv"
+                   ? csv_report(job.printer, by_seed ? nullptr : &report.rows(), outcome.status,
+                                report.result())
+                   : job.report(outcome.status, {[&] { return report.text(); },
+                                                 [&] { return report.json(stopwatch.ms()); },
+                                                 [&] { return report.result(); }});
+  out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
+  job.files->add_page(out, [&] { return report.page(); });
+  job.files->add_junit(out, [&] { return report.suites(); });
+  return out;
 }
 
 }  // namespace ordain::cli

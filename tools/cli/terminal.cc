@@ -11,7 +11,6 @@
 
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
-#include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
 namespace {
@@ -151,10 +150,6 @@ std::string lost_output() {
   write_to(stdout, "");
   if (output_error == 0 && std::ferror(stdout) != 0) output_error = EIO;
   return output_error == 0 || output_error == EPIPE ? "" : std::strerror(output_error);
-}
-
-void write_lines(std::FILE* stream, std::string_view what, std::string_view text) {
-  write_to(stream, message_lines(stream, std::string(what) + ": ", text));
 }
 
 }  // namespace ordain::cli

@@ -44,9 +44,6 @@ std::string terminal_bytes(std::string_view text);
 // Writes what is harmless of it, and flushes. What stdout does not take is remembered for the end.
 void write_to(std::FILE* stream, std::string_view text);
 
-// The same for each line of `text`, after the word that says what they are: "error", "warning".
-void write_lines(std::FILE* stream, std::string_view what, std::string_view text);
-
 // Why not all that was written to stdout has arrived; empty if it has. That nobody reads a pipe to
 // its end is not an error of ours.
 std::string lost_output();

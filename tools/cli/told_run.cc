@@ -6,13 +6,14 @@
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/core/trace_selector.h"
+#include "sim/explore/campaign/seed_token.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/scenario/teller.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_report.h"
+#include "tools/files/portable_scenario.h"
 
 namespace ordain::cli {
 namespace {
@@ -32,18 +33,25 @@ std::string standstill_rows(const Standstill& standstill, const RunResult& resul
 
 }  // namespace
 
-RunPrinter::RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOptions& options)
-    : options_(options),
-      prints_(!options.output.quiet && !options.output.json()),
+CommandLine variable_command(const Job& job, const api::RunOutcome& run, const std::string& seed,
+                             const CommandLine& command) {
+  if (!run.cause || !is_seed_token(seed)) return command;
+  return suggested_command(job.registry, "run", keep_piped_scenario(run.scenario));
+}
+
+RunPrinter::RunPrinter(const Job& job, const Scenario& scenario, const ToldRunOptions& options)
+    : job_(job),
+      options_(options),
+      prints_(options.output.is_full_text()),
       is_brief_(options.is_brief(scenario)),
       may_print_timeline_(!is_brief_ ||
                           (scenario.nodes.subject() != TestSubject::protocol && !scenario.story)),
       palette_(options.output.palette()),
-      phrases_(fact_phrases(scenario, bound_registry())),
-      header_(header_text(scenario,
-                          options.seed_token.empty() ? std::to_string(seed) : options.seed_token,
-                          palette_, is_brief_)),
-      files_(options.files, scenario),
+      phrases_(fact_phrases(scenario, job_.registry)),
+      header_(header_text(
+          scenario, options.seed_token.empty() ? std::to_string(scenario.seed) : options.seed_token,
+          palette_, is_brief_)),
+      files_(job, options.files, scenario),
       display_(options.output.quiet || options.verbose),
       summaries_(scenario) {
   if (is_brief_ && !options.changes.empty() && !scenario.about.empty()) {
@@ -66,7 +74,6 @@ api::RunOptions RunPrinter::run_options() {
     out.outline =
         std::make_shared<Outline>(Outline{needs_all ? kAllKinds : summaries_.frequent_kinds()});
   }
-  out.stop_at_violation = options_.stop_at_violation;
   out.explain = options_.why;
   out.number_steps = options_.counterexample;
   out.find_mutant_steps = !options_.output.quiet;
@@ -75,7 +82,7 @@ api::RunOptions RunPrinter::run_options() {
     names_.emplace(names);
     story_.emplace(*names_, phrases_.predicate, palette_, phrases_.shows_messages);
     standstill_.emplace(*names_);
-    if (prints_ && options_.has_header) write_to(options_.output.people(), header_);
+    if (prints_ && options_.has_header) job_.printer.stream(header_);
   };
   if (prints_ || options_.verbose || files_.wants_events()) {
     out.on_event = [this](const TraceEvent& event) { take(event); };
@@ -106,7 +113,7 @@ void RunPrinter::take(const TraceEvent& event) {
     return;
   }
   print_event(event);
-  if (!calls.empty()) write_to(options_.output.people(), calls);
+  if (!calls.empty()) job_.printer.stream(calls);
 }
 
 void RunPrinter::note_log_line(const TraceEvent& event) {
@@ -156,9 +163,7 @@ std::string RunPrinter::take_file_calls(const TraceEvent& event) {
 }
 
 void RunPrinter::print_event(const TraceEvent& event) {
-  const std::string line =
-      terminal_bytes(verbose_line(event, *names_, phrases_.predicate, palette_));
-  std::fwrite(line.data(), 1, line.size(), options_.output.people());
+  job_.printer.stream_unflushed(verbose_line(event, *names_, phrases_.predicate, palette_));
 }
 
 std::string RunPrinter::overview(const api::RunOutcome& run) const {
@@ -173,7 +178,7 @@ std::string RunPrinter::overview(const api::RunOutcome& run) const {
   }
   const std::string logs = log_rows(run.violation() != nullptr || !run.conclusion.passed());
   summary += (summary.empty() && !logs.empty() ? "\n" : "") + logs;
-  RunReport report = report_of(run, "", "");
+  RunReport report = report_of(job_.registry, run);
   report.is_brief = true;
   report.verified = true;  // reserves a line for that row, or for a replay's longer result
   const std::string rest = header_ + summary + report_text(report, palette_);
@@ -186,7 +191,7 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
   std::string timeline = prints_ ? summaries_.text(*names_, palette_) : "";
   if (prints_ && options_.verbose) {
     const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
-    write_to(options_.output.people(), idle + std::exchange(timeline, ""));
+    job_.printer.stream(idle + std::exchange(timeline, ""));
   } else if (!run.steps.empty() || (run.cause && !options_.timeline)) {
     // The report has the steps instead. A table of the same run stays, without its blank line.
     const auto* summary = summaries_.bundled();
@@ -203,30 +208,11 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
   if (!files_.wants_repro()) return timeline;
   // A repro ends at its first violation, but a lenient replay goes on after it.
   if (run.violation() && !stopped_at_violation) {
-    files_.write_repro(run.scenario, api::run(bound_registry(), run.scenario).result, run.cause);
+    files_.write_repro(run.scenario, api::run(job_.registry, run.scenario).result, run.cause);
   } else {
     files_.write_repro(run.scenario, run.result, run.cause);
   }
   return timeline;
-}
-
-ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
-                     const ToldRunOptions& options) {
-  PreparedRun prepared{scenario, spec};
-  prepared.scenario.seed = seed;
-  RunPrinter printer(scenario, seed, options);
-  api::RunOptions running = printer.run_options();
-  if (running.outline) running.outline = std::make_shared<Outline>();
-  Heeded heeded;
-  running.on_event = [&, print = running.on_event](const TraceEvent& event) {
-    heeded.take(event);
-    if (print) print(event);
-  };
-  api::RunOutcome run = api::run(bound_registry(), prepared, running);
-  std::string timeline = printer.finish(run, running.stop_at_violation);
-  printer.write_report(run, "");
-  return {std::move(run.result), std::move(run.names),   std::move(heeded),  run.unsent_operations,
-          std::move(run.cause),  std::move(run.mutants), std::move(timeline)};
 }
 
 }  // namespace ordain::cli

@@ -10,7 +10,6 @@
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/scenario.h"
 #include "tools/api/run_steps.h"
-#include "tools/cli/ask_why.h"
 #include "tools/cli/options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_outputs.h"
@@ -24,7 +23,6 @@ struct ToldRunOptions {
   OutputOptions output;
   RunOutputOptions files;
   bool verbose = false;
-  bool stop_at_violation = true;
   bool why = false;             // asks what a violation comes from
   bool counterexample = false;  // prints a violation's numbered steps instead of the timeline
   std::string seed_token = {};  // replaces the numeric seed in the header
@@ -37,22 +35,17 @@ struct ToldRunOptions {
   }
 };
 
-struct ToldRun {
-  RunResult result;
-  Names names;
-  Heeded heeded = {};
-  uint64_t unasked = 0;  // operations that failed before anybody was asked
-  std::optional<ToldWhy> why = {};
-  std::vector<api::MutantActivity> planted = {};
-  std::string timeline = {};  // for RunReport::timeline
-};
+// Returns the command to which --why adds its counterfactual's settings. A seed token allows no
+// further settings, so its run is saved in a temporary file.
+CommandLine variable_command(const Job& job, const api::RunOutcome& run, const std::string& seed,
+                             const CommandLine& command);
 
 // Prints a run's timeline and writes the files that were asked for. The result is left to the
 // caller.
 class RunPrinter {
  public:
   // Opens the files, so that it throws InputError before the run starts.
-  RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOptions& options);
+  RunPrinter(const Job& job, const Scenario& scenario, const ToldRunOptions& options);
 
   api::RunOptions run_options();  // refer to this printer
   void note(const std::string& lines) { display_.note(lines); }
@@ -71,6 +64,7 @@ class RunPrinter {
   void note_file_call(runner::FileCall call);
   std::string take_file_calls(const TraceEvent& event);
 
+  const Job& job_;
   const ToldRunOptions& options_;
   const bool prints_;
   const bool is_brief_;
@@ -90,10 +84,5 @@ class RunPrinter {
   std::map<std::string, std::vector<runner::FileCall>> file_calls_;  // of each node's last step
   std::optional<runner::FileCallWatch> file_watch_;
 };
-
-// Runs the scenario, tells the story as it goes and writes what was asked for. The verdict is left
-// to the caller. Throws InputError, Interrupted.
-ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
-                     const ToldRunOptions& options);
 
 }  // namespace ordain::cli

@@ -1,7 +1,10 @@
-#include "tools/cli/verb_check.h"
+// `ordain check HISTORY`: judges a history that any system recorded.
+#include <ordain/control.h>
 
 #include <CLI/CLI.hpp>
+#include <array>
 #include <memory>
+#include <new>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -11,10 +14,11 @@
 #include "sim/check/model/model.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/workload/workload.h"
-#include "tools/cli/check_many.h"
+#include "sim/run/export/event_text.h"
 #include "tools/cli/options.h"
 #include "tools/cli/reports/check_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/history_files.h"
 #include "tools/files/output_file.h"
@@ -23,7 +27,7 @@
 namespace ordain::cli {
 namespace {
 
-struct Arguments {
+struct CheckCommand : Command {
   std::vector<std::string> histories;
   std::string model;
   std::string property;
@@ -42,7 +46,6 @@ struct Arguments {
   std::string max_memory = "1GB";
   uint64_t max_steps = 200'000'000;
   unsigned jobs = 1;
-  OutputOptions output;
 };
 
 // "100MB", "2GB", "500000".
@@ -73,7 +76,7 @@ check::Value parse_value(const std::string& text, const char* option) {
   }
 }
 
-check::Reading reading_of(const Arguments& arguments) {
+check::Reading reading_of(const CheckCommand& arguments) {
   check::Reading reading;
   if (arguments.order == "file") reading.order = check::Reading::Order::File;
   if (arguments.order == "index") reading.order = check::Reading::Order::Index;
@@ -88,7 +91,7 @@ check::Reading reading_of(const Arguments& arguments) {
 }
 
 // Returns a request without a history.
-CheckRequest request_of(const Arguments& arguments) {
+CheckRequest request_of(const CheckCommand& arguments) {
   CheckRequest request;
   if (!arguments.input.empty()) request.format = check::parse_format(arguments.input);
   request.property = arguments.property;
@@ -113,52 +116,115 @@ CheckRequest request_of(const Arguments& arguments) {
 }
 
 CheckRequest with_history(CheckRequest request, const std::string& path,
-                          const Arguments& arguments) {
+                          const CheckCommand& arguments) {
   const auto format = arguments.input.empty() ? std::nullopt : std::optional(request.format);
   return api::load_history(path, std::move(request), format);
 }
 
-int run_on_many(const Arguments& arguments) {
+using FilesByStatus = std::array<size_t, 5>;
+
+// Returns whether the error lies in the command line, so that every file would repeat it.
+bool names_unknown_choice(const InputError& error) {
+  return !error.problems().empty() && !error.problems().front().option.empty();
+}
+
+Report check_one_of_many(const Job& job, const CheckCommand& arguments, const CheckRequest& options,
+                         const HistoryFile& file) {
+  const auto unchecked = [&](const std::string& error, int status) {
+    Report out =
+        job.report(status, {[&] { return single_line(file.path) + ": not checked\n"; },
+                            [&] { return check_error_json_line(file.path, error, status); }});
+    out.add_error(error);
+    return out;
+  };
+  try {
+    if (file.problem) throw InputError(file.path, *file.problem);
+    const CheckRequest request = with_history(options, file.path, arguments);
+    const CheckResult result = timed_check(request);
+    return job.report(check_status(result.judgement.answer),
+                      {[&] { return check_text_line(request, result.judgement); },
+                       [&] { return check_json_line(request, result); }});
+  } catch (const InputError& error) {
+    if (names_unknown_choice(error)) throw;
+    return unchecked((error.source().empty() ? file.path + ": " : "") + error.what(), 2);
+  } catch (const std::bad_alloc&) {
+    return unchecked(file.path + ": out of memory", 3);
+  } catch (const std::exception& error) {
+    return unchecked(file.path + ": internal error: " + error.what(), 3);
+  }
+}
+
+std::string summary_of_checks(const HistoryFiles& found, const FilesByStatus& files) {
+  std::string out = count(found.files.size(), "file") + ": " + std::to_string(files[0]) +
+                    " passed, " + std::to_string(files[1]) + " violated, " +
+                    std::to_string(files[4]) + " unknown, " + std::to_string(files[2] + files[3]) +
+                    " not checked\n";
+  if (found.skipped > 0) {
+    out += "note: skipped " + count(found.skipped, "file") +
+           " (other extensions, or other files of a test)\n";
+  }
+  if (files[1] + files[4] > 0) out += "note: check one file alone to see the explanation\n";
+  return out;
+}
+
+// Checks one file after another, and goes on after a bad one. The status is the first of 3, 1, 2
+// and 4 that any file has, or else 0.
+Report check_many(const Job& job, const CheckCommand& arguments) {
   if (!arguments.html.empty())
     throw InputError("", Problem{arguments.html_option, "an HTML report covers only one history",
                                  "", "check them without this option, then one file with it"});
   CheckRequest options = request_of(arguments);
-  options.explain = arguments.output.json();
-  const auto load = [&](const std::string& path) { return with_history(options, path, arguments); };
-  return check_many(arguments.histories, load, arguments.output);
+  options.explain = job.output.json();
+  const HistoryFiles found = find_history_files(arguments.histories);
+  FilesByStatus files{};
+  for (const HistoryFile& file : found.files)
+    ++files.at(job.printer.print(check_one_of_many(job, arguments, options, file)));
+  int status = 0;
+  for (const int worse : {4, 2, 1, 3}) {
+    if (files.at(worse) > 0) status = worse;
+  }
+  const std::string word = status == 2 || status == 3
+                               ? "error"
+                               : std::string(api::name_of(static_cast<api::Status>(status)));
+  return {status, "", {job.output.quiet ? "" : word + ": " + summary_of_checks(found, files)}};
 }
 
-int run(const Arguments& arguments) {
-  const std::string& history = arguments.histories.front();
-  if (arguments.histories.size() > 1 || is_history_folder(history)) return run_on_many(arguments);
-  std::optional<OutputFile> page;
-  if (!arguments.html.empty()) page.emplace(arguments.html_option, arguments.html);
-  const CheckRequest request = with_history(request_of(arguments), history, arguments);
-  const CheckResult result = timed_check(request);
-  const Judgement& judgement = result.judgement;
-  write_to(stdout, arguments.output.json() ? check_json(request, result)
-                                           : check_text(request, judgement, arguments.output));
-  if (page) {
-    page->write(report::check_page(judgement));
-    page->close();
-  }
-  return check_status(judgement.answer);
-}
+class CheckJob : public JobOf<CheckCommand> {
+ public:
+  using JobOf::JobOf;
 
-int check_or_suggest_run(const Arguments& arguments) {
-  try {
-    return run(arguments);
-  } catch (const InputError&) {
-    const std::string& path = arguments.histories.front();
-    const std::string command = is_history_folder(path) ? "" : command_for_scenario(path);
-    if (command.empty()) throw;
-    throw InputError(path, Problem{"", "`check` takes a history, but this is a scenario", "",
-                                   "did you mean `" + command + "`?"});
+ private:
+  Report check_one() {
+    if (!command.html.empty()) page_.emplace(command.html_option, command.html);
+    const CheckRequest request =
+        with_history(request_of(command), command.histories.front(), command);
+    const CheckResult result = timed_check(request);
+    Report out =
+        report(check_status(result.judgement.answer),
+               {[&] { return check_text(request, result.judgement, palette, output.quiet); },
+                [&] { return check_json(request, result); }});
+    out.add_file(page_, [&] { return report::check_page(result.judgement); });
+    return out;
   }
-}
+
+  Report execute() override {
+    const std::string& path = command.histories.front();
+    try {
+      return command.histories.size() > 1 || is_history_folder(path) ? check_many(*this, command)
+                                                                     : check_one();
+    } catch (const InputError&) {
+      const std::string run = is_history_folder(path) ? "" : command_for_scenario(path);
+      if (run.empty()) throw;
+      throw InputError(path, Problem{"", "`check` takes a history, but this is a scenario", "",
+                                     "did you mean `" + run + "`?"});
+    }
+  }
+
+  std::optional<OutputFile> page_;
+};
 
 // Adds the options that say what a record leaves open about its objects and fields.
-void add_record_options(CLI::App& verb, Arguments& arguments) {
+void add_record_options(CLI::App& verb, CheckCommand& arguments) {
   CLI::Option* initial = verb.add_option("--initial", arguments.initial,
                                          "the initial state of every object, in EDN or JSON, such "
                                          "as 0, [1 2], or {0 50, 1 50} for a bank")
@@ -185,68 +251,65 @@ void add_record_options(CLI::App& verb, Arguments& arguments) {
 
 }  // namespace
 
-void add_check_verb(CLI::App& app, int& status) {
-  auto arguments = std::make_shared<Arguments>();
-  CLI::App* verb = app.add_subcommand("check", "Check a recorded history for consistency");
-  verb->add_option("history", arguments->histories, "files or folders; - for standard input")
+void add_check_verb(Parser& parser) {
+  auto [verb, command] = parser.add<CheckJob>("check", "Check a recorded history for consistency");
+  verb.add_option("history", command.histories, "files or folders; - for standard input")
       ->option_text("FILE...")
       ->required();
-  verb->add_option("--property", arguments->property,
-                   "the property to check; default: isolation for transactions, workload if there "
-                   "are final reads or no model fits, else linearizable; one of: " +
-                       join(check::verdict::property_names(), ", "))
+  verb.add_option("--property", command.property,
+                  "the property to check; default: isolation for transactions, workload if there "
+                  "are final reads or no model fits, else linearizable; one of: " +
+                      join(check::verdict::property_names(), ", "))
       ->option_text("NAME");
-  verb->add_option("--model", arguments->model,
-                   "the data type; default: inferred from the operations; one of: " +
-                       join(check::model_names(), ", ") +
-                       "; or a workload: " + join(check::workload::workload_names(), ", "))
+  verb.add_option("--model", command.model,
+                  "the data type; default: inferred from the operations; one of: " +
+                      join(check::model_names(), ", ") +
+                      "; or a workload: " + join(check::workload::workload_names(), ", "))
       ->option_text("NAME");
-  verb->add_option(
-          "--input", arguments->input,
+  verb.add_option(
+          "--input", command.input,
           "the file format; default: detected; one of: " + join(check::format_names(), ", "))
       ->option_text("FORMAT");
-  add_record_options(*verb, *arguments);
-  verb->add_option(
-          "--keys", arguments->keys,
+  add_record_options(verb, command);
+  verb.add_option(
+          "--keys", command.keys,
           "whether each :value is a pair [key value], as in jepsen.independent; default: detected")
       ->option_text("pairs|none")
       ->check(CLI::IsMember({"pairs", "none"}));
-  verb->add_option("--nil", arguments->nil,
-                   "whether a read of nil observed an empty register, or its result was not "
-                   "recorded, as Knossos assumes; default: undecided if it matters")
+  verb.add_option("--nil", command.nil,
+                  "whether a read of nil observed an empty register, or its result was not "
+                  "recorded, as Knossos assumes; default: undecided if it matters")
       ->option_text("observed|unrecorded")
       ->check(CLI::IsMember({"observed", "unrecorded"}));
-  verb->add_option("--order", arguments->order,
-                   "how to order the events; default: file, unless they are evidently out of order")
+  verb.add_option("--order", command.order,
+                  "how to order the events; default: file, unless they are evidently out of order")
       ->option_text("file|index|time")
       ->check(CLI::IsMember({"file", "index", "time"}));
-  verb->add_option("--report", arguments->html,
-                   "write an HTML report with a timeline and the explanation")
+  verb.add_option("--report", command.html,
+                  "write an HTML report with a timeline and the explanation")
       ->option_text("FILE");
-  verb->add_option("--html", arguments->html)
-      ->each([arguments](const std::string&) { arguments->html_option = "--html"; })
+  verb.add_option("--html", command.html)
+      ->each([&typed = command.html_option](const std::string&) { typed = "--html"; })
       ->excludes("--report")
       ->group("");
-  verb->add_option("--jobs,-j", arguments->jobs,
-                   "keys to check in parallel; does not change the result")
+  verb.add_option("--jobs,-j", command.jobs,
+                  "keys to check in parallel; does not change the result")
       ->option_text("N")
       ->check(CLI::Range(1U, 1024U));
-  verb->add_option("--max-steps", arguments->max_steps,
-                   "search steps per key before the result is undecided; default: " +
-                       std::to_string(arguments->max_steps))
+  verb.add_option("--max-steps", command.max_steps,
+                  "search steps per key before the result is undecided; default: " +
+                      std::to_string(command.max_steps))
       ->option_text("N");
-  verb->add_option(
-          "--max-memory", arguments->max_memory,
-          "memory per key before the result is undecided; default: " + arguments->max_memory)
+  verb.add_option("--max-memory", command.max_memory,
+                  "memory per key before the result is undecided; default: " + command.max_memory)
       ->option_text("SIZE");
-  add_output_options(*verb, arguments->output);
-  verb->footer(
+  add_output_options(verb, command.output);
+  verb.footer(
       "Reads histories from Jepsen (history.edn, history.txt, jepsen.log), and from\n"
       "the checkers Knossos, Elle, Porcupine and PolySI.\n\n"
       "Exit status: 0 the property holds, 1 it is violated, 2 bad input, 4 undecided\n"
       "(a limit was reached, or the history is ambiguous or has nothing to check).\n"
       "With several files, it is the first of 1, 2 and 4 that any file has.");
-  verb->callback([arguments, &status] { status = check_or_suggest_run(*arguments); });
 }
 
 }  // namespace ordain::cli

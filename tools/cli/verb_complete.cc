@@ -1,5 +1,5 @@
-#include "tools/cli/verb_complete.h"
-
+// `ordain complete -- WORDS...`: what a shell offers for the last of the words, which is under way.
+// The scripts in tools/completion ask it, so that what they offer is what there is.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
@@ -16,6 +16,7 @@
 #include "tools/api/system_catalogue.h"
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_names.h"
@@ -23,13 +24,16 @@
 namespace ordain::cli {
 namespace {
 
+struct Candidate {
+  std::string word;
+  std::string about;
+};
 using Candidates = std::vector<Candidate>;
 
 Candidates verbs_offered(const CLI::App& app) {
   Candidates out;
-  for (const CLI::App* verb : app.get_subcommands([](const CLI::App*) { return true; })) {
-    if (!verb->get_group().empty()) out.push_back({verb->get_name(), verb->get_description()});
-  }
+  for (const CLI::App* verb : listed_subcommands(app))
+    out.push_back({verb->get_name(), verb->get_description()});
   return out;
 }
 
@@ -156,14 +160,11 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   return out;
 }
 
-}  // namespace
-
-std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::string>& words) {
+// None: a file, or anything. `words` are those behind the program's name.
+Candidates complete(const CLI::App& app, const std::vector<std::string>& words) {
   if (words.size() < 2) return verbs_offered(app);
-  const auto named =
-      app.get_subcommands([&](const CLI::App* each) { return each->get_name() == words.front(); });
-  if (named.empty()) return {};
-  const CLI::App* verb = named.front();
+  const CLI::App* verb = subcommand_named(app, words.front());
+  if (verb == nullptr) return {};
   if (const CLI::Option* option = awaits_value(*verb, words[words.size() - 2])) {
     return values_of(*option, words);
   }
@@ -184,26 +185,34 @@ std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::stri
   return out;
 }
 
-void add_complete_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("complete", "Print shell completions for the last word");
-  verb->group("");  // for shells, not for people
-  auto words = std::make_shared<std::vector<std::string>>();
-  verb->add_option("WORD", *words);
-  verb->callback([&app, &status, words] {
-    std::string out;
-    const std::string begun = words->empty() ? "" : words->back();
-    try {
-      for (const Candidate& each : complete(app, *words)) {
-        // A key of a scenario may hold any character; a tab or a line end would split its line.
-        const bool typable =
-            each.word.find_first_of("\t\n") == each.word.npos && harmless(each.word) == each.word;
-        if (typable && each.word.starts_with(begun)) out += each.word + "\t" + each.about + "\n";
-      }
-    } catch (const InputError&) {  // a scenario that cannot be read offers nothing
+struct CompleteCommand : Command {
+  const CLI::App* app = nullptr;
+  std::vector<std::string> words;
+};
+
+Report completions(const Job& /*job*/, const CompleteCommand& command) {
+  std::string out;
+  const std::string begun = command.words.empty() ? "" : command.words.back();
+  try {
+    for (const Candidate& each : complete(*command.app, command.words)) {
+      // A key of a scenario may hold any character; a tab or a line end would split its line.
+      const bool typable =
+          each.word.find_first_of("\t\n") == each.word.npos && harmless(each.word) == each.word;
+      if (typable && each.word.starts_with(begun)) out += each.word + "\t" + each.about + "\n";
     }
-    write_to(stdout, out);
-    status = 0;
-  });
+  } catch (const InputError&) {  // a scenario that cannot be read offers nothing
+  }
+  return {0, out};
+}
+
+}  // namespace
+
+void add_complete_verb(Parser& parser) {
+  auto [verb, command] = parser.add<PlainJob<completions, CompleteCommand>>(
+      "complete", "Print shell completions for the last word");
+  verb.group("");  // for shells, not for people
+  verb.add_option("WORD", command.words);
+  command.app = &parser.app;
 }
 
 }  // namespace ordain::cli

@@ -1,5 +1,4 @@
-#include "tools/cli/verb_explore.h"
-
+// `ordain explore SCENARIO`: every schedule up to a bound, exact counts, and a shortest violation.
 #include <memory>
 
 #include "protocols/builtin.h"
@@ -10,7 +9,6 @@
 #include "tools/api/explore_for_report.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/options.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/failure_report.h"
@@ -18,9 +16,9 @@
 #include "tools/cli/reports/variation_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/output_file.h"
 #include "tools/files/scenario_names.h"
-#include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -43,157 +41,156 @@ constexpr const char* kWhyProgramsAreNotExplored =
     "a program cannot be model-checked, because its states cannot be compared; explore a story, or "
     "use `fuzz` or `test --runs`";
 
-struct ExploreVerb {
-  ScenarioOptions scenario;
-  ProgramOptions program;
-  OutputOptions output;
-  std::vector<std::pair<std::string, std::string>> bounds;  // key of "explore", value
+struct ExploreCommand : Command {
   std::string repro;
   std::string page;
   bool all = false;
   uint32_t faults = 0;
   uint64_t runs = 0;
-  std::string time, seed;
+  Typed<Duration> time;
   unsigned jobs = 0;
-  std::vector<const CLI::Option*> model_options, story_options;
-
-  int execute() const;
-
- private:
-  Scenario load() const;
-  void refuse_other_options(const Scenario& loaded) const;
-  void print_header(const Scenario& explored) const;
-  void write_page(std::optional<OutputFile>& file, const std::optional<Scenario>& failing,
-                  const NumberedSteps& steps, const std::string& saved) const;
-  void report_trouble(const std::string& saved, const std::string& trouble) const;
-  int check_model(const Scenario& loaded, std::optional<OutputFile>& page_file) const;
-  int vary_story(const Scenario& loaded, std::optional<OutputFile>& page_file) const;
+  std::vector<const char*> model_options;
+  std::vector<const char*> story_options{"--faults", "--runs", "--time", "--seed", "--jobs"};
 };
 
-// Options are settings of the scenario's "explore", so that both are checked in one place.
-Scenario ExploreVerb::load() const {
-  ScenarioOptions changed = scenario;
-  if (may_be_scenario_name(changed.path) &&
-      !protocol_called(builtin_registry(), changed.path).empty()) {
-    changed.path.insert(0, "explore/");
-    auto& settings = changed.request.settings;
+class ExploreJob : public JobOf<ExploreCommand> {
+ public:
+  ExploreJob(ExploreCommand& parsed, Printer& to);
+
+ private:
+  Report execute() override { return loaded_.story ? vary_story() : check_model(); }
+  void refuse_other_options() const;
+  void stream_header(const Scenario& explored) const;
+  void add_page(Report& to, const std::optional<Scenario>& failing, const NumberedSteps& steps,
+                const std::string& saved);
+  bool add_trouble(Report& to, const std::string& saved, const std::string& trouble);
+  Report check_model();
+  Report vary_story();
+
+  Scenario loaded_;
+  std::optional<OutputFile> page_;
+};
+
+ExploreJob::ExploreJob(ExploreCommand& parsed, Printer& to) : JobOf(parsed, to) {
+  ScenarioOptions source = command.scenario;
+  bind({source.path});
+  if (may_be_scenario_name(source.path) &&
+      !protocol_called(builtin_registry(), source.path).empty()) {
+    source.path.insert(0, "explore/");
+    auto& settings = source.request.settings;
     settings.insert(settings.begin(), TreeSetting{"/explore/reduction", "idle_deliveries"});
   }
-  for (const auto& [key, value] : bounds) {
-    if (!value.empty()) changed.request.settings.push_back({"/explore/" + key, value});
-  }
-  return changed.load();
+  loaded_ = load(source);
+  if (!loaded_.story &&
+      (program.names_programs() || registry.find(loaded_.protocol)->runs_programs))
+    throw InputError(loaded_.source, Problem{"", kWhyProgramsAreNotExplored, "", ""});
+  refuse_other_options();
+  loaded_.seed = command.seed.value_or(loaded_.seed);
+  if (!command.page.empty()) page_.emplace("--report", command.page);
+  catch_interrupts();
 }
 
-void ExploreVerb::refuse_other_options(const Scenario& loaded) const {
-  for (const CLI::Option* option : loaded.story ? model_options : story_options) {
-    if (option->count() == 0) continue;
-    if (loaded.story) {
-      throw InputError(option->get_name(),
-                       Problem{"", "applies only to model checking, and this scenario is a story",
-                               "", "limit its search with --faults, --runs or --time"});
+void ExploreJob::refuse_other_options() const {
+  for (const char* option : loaded_.story ? command.model_options : command.story_options) {
+    if (!command.has(option)) continue;
+    if (loaded_.story) {
+      throw InputError(
+          option, Problem{"", "applies only to model checking, and this scenario is a story", "",
+                          "limit its search with --faults, --runs or --time"});
     }
-    throw InputError(option->get_name(),
+    throw InputError(option,
                      Problem{"", "applies only to a story, and this scenario is model-checked", "",
                              R"(use bounds such as --crashes, or add actions under "events")"});
   }
 }
 
-void ExploreVerb::print_header(const Scenario& explored) const {
-  if (output.quiet || output.json()) return;
-  const Palette palette = output.palette();
+void ExploreJob::stream_header(const Scenario& explored) const {
+  if (!output.is_full_text()) return;
   const ClusterPlan& plan = explored.group().plan;
   const bool has_groups = explored.groups.size() > 1;
   const std::string nodes =
       count(has_groups ? explored.nodes.servers().size() : plan.servers, "server") + ", " +
       count(has_groups ? explored.nodes.clients().size() : plan.clients, "client");
-  write_to(stdout, palette.paint(Colour::bold, explored.name) + ": " + explored.protocol + ", " +
-                       nodes + (explored.story ? ", seed " + std::to_string(explored.seed) : "") +
-                       "\n" + wrapped(palette, explored.about, "  ") + "\n");
+  printer.stream(palette.paint(Colour::bold, explored.name) + ": " + explored.protocol + ", " +
+                 nodes + (explored.story ? ", seed " + std::to_string(explored.seed) : "") + "\n" +
+                 wrapped(palette, explored.about, "  ") + "\n");
 }
 
-void ExploreVerb::write_page(std::optional<OutputFile>& file,
-                             const std::optional<Scenario>& failing, const NumberedSteps& steps,
-                             const std::string& saved) const {
-  if (failing) {
-    const std::string again = saved.empty() ? "" : command_of("replay") + shell_word(saved);
-    if (file) write_failure_page(*file, *failing, steps, again);
-    if (!output.json() && !output.quiet) write_to(stdout, page_row(page, output.palette()));
-  } else if (file) {
-    write_lines(stderr, "warning", "--report: no page is written, because there is no failing run");
+void ExploreJob::add_page(Report& to, const std::optional<Scenario>& failing,
+                          const NumberedSteps& steps, const std::string& saved) {
+  if (!failing) {
+    if (page_) to.add({{"--report: no page is written, because there is no failing run"}});
+    return;
   }
+  to.saves.emplace_back([=, this] {
+    const std::string again =
+        saved.empty() ? "" : suggested_command(registry, "replay", saved).text();
+    if (page_) write_failure_page(registry, *page_, *failing, steps, again);
+    if (output.is_full_text()) printer.stream(page_row(command.page, palette));
+  });
 }
 
-// A missing repro is an error only if the user has named it.
-void ExploreVerb::report_trouble(const std::string& saved, const std::string& trouble) const {
-  if (!repro.empty()) api::require_saved(saved, trouble);
-  if (!trouble.empty()) write_lines(stderr, "warning", trouble);
+// A missing repro is an error only if the user has named it. Returns false after that error.
+bool ExploreJob::add_trouble(Report& to, const std::string& saved, const std::string& trouble) {
+  if (!command.repro.empty()) output_errors.attempt([&] { api::require_saved(saved, trouble); });
+  if (!trouble.empty() && output_errors.all.empty()) to.add({{trouble}});
+  return output_errors.all.empty();
 }
 
-int ExploreVerb::execute() const {
-  const BoundProgram bound(program, {scenario.path});
-  Scenario loaded = load();
-  if (!loaded.story &&
-      (program.names_programs() || bound_registry().find(loaded.protocol)->runs_programs))
-    throw InputError(loaded.source, Problem{"", kWhyProgramsAreNotExplored, "", ""});
-  refuse_other_options(loaded);
-  if (!seed.empty()) loaded.seed = parse_seed(seed);
-  std::optional<OutputFile> page_file;
-  if (!page.empty()) page_file.emplace("--report", page);
-  catch_interrupts();
-  return loaded.story ? vary_story(loaded, page_file) : check_model(loaded, page_file);
-}
-
-int ExploreVerb::check_model(const Scenario& loaded, std::optional<OutputFile>& page_file) const {
-  const Palette palette = output.palette();
-  const auto on_start = [this](const Scenario& explored) { print_header(explored); };
+Report ExploreJob::check_model() {
+  const auto on_start = [this](const Scenario& explored) { stream_header(explored); };
   ProgressDisplay display(output.quiet);
   const api::ExploreOutcome outcome = api::explore_for_report(
-      builtin_registry(), loaded, {all, true, repro, on_start, display.control()});
+      builtin_registry(), loaded_, {command.all, true, command.repro, on_start, display.control()});
   display.finish();
-  const ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
-                             outcome.wall_ms};
-  write_to(stdout, output.json() ? explore_json(report, outcome.names)
-                   : output.quiet
-                       ? explore_quiet_text(report, palette)
-                       : explore_text(report, palette) + missed_mutants_rows(report, palette));
+
+  const ExploreReport shown{outcome.scenario, outcome.result, outcome.counterexamples,
+                            outcome.wall_ms};
+  Report out =
+      report(outcome.status,
+             {[&] { return explore_text(shown, palette) + missed_mutants_rows(shown, palette); },
+              [&] { return explore_json(shown, outcome.names); },
+              [&] { return explore_quiet_text(shown, palette); }});
   const auto& found = outcome.counterexamples;
   const api::Counterexample first = found.empty() ? api::Counterexample{} : found.front();
-  write_page(page_file, first.timed_run, first.timed_steps, first.repro);
-  if (first.timed_run) report_trouble(first.repro, first.no_repro);
+  add_page(out, first.timed_run, first.timed_steps, first.repro);
+  if (first.timed_run && !add_trouble(out, first.repro, first.no_repro)) return out;
   if (outcome.status == api::Status::passed)
-    warn_of_undetected_mutants(loaded, scenario.request, remedy_for_mutants(report));
-  return static_cast<int>(outcome.status);
+    out.add(undetected_mutant_warnings(registry, loaded_, command.scenario.request,
+                                       remedy_for_mutants(shown)));
+  return out;
 }
 
-int ExploreVerb::vary_story(const Scenario& loaded, std::optional<OutputFile>& page_file) const {
+Report ExploreJob::vary_story() {
   ProgressDisplay display(output.quiet);
-  api::ExploreStoryOptions options{{}, {jobs_or_default(jobs)}, true, repro};
+  api::ExploreStoryOptions options{{}, {jobs_or_default(command.jobs)}, true, command.repro};
   // The usual number of runs would take hours with programs.
-  if (program.names_programs() && runs == 0 && time.empty()) options.budget.faults = 1;
-  if (faults > 0) options.budget.faults = faults;
-  if (runs > 0) options.budget.runs = runs;
-  if (!time.empty()) options.budget.time = read_duration("--time", time);
-  options.on_start = [this](const Scenario& explored) { print_header(explored); };
+  if (program.names_programs() && command.runs == 0 && !command.time) options.budget.faults = 1;
+  if (command.faults > 0) options.budget.faults = command.faults;
+  if (command.runs > 0) options.budget.runs = command.runs;
+  if (command.time) options.budget.time = *command.time;
+  options.on_start = [this](const Scenario& explored) { stream_header(explored); };
   options.control = display.control();
   const api::ExploreStoryOutcome outcome =
-      api::explore_story_for_report(bound_registry(), loaded, options);
+      api::explore_story_for_report(registry, loaded_, options);
   display.finish();
-  const Palette palette = output.palette();
-  const std::string summary = loaded.name + ": " + outcome.conclusion.summary;
-  write_to(stdout, output.json()  ? variations_json(loaded, outcome)
-                   : output.quiet ? unwrapped_result(outcome.status, summary, palette)
-                                  : variations_text(outcome, palette));
+
+  const std::string summary = loaded_.name + ": " + outcome.conclusion.summary;
+  Report out =
+      report(outcome.status, {[&] { return variations_text(registry, outcome, palette); },
+                              [&] { return variations_json(loaded_, outcome); },
+                              [&] { return unwrapped_result(outcome.status, summary, palette); }});
   const api::StoryFailure failure = outcome.failure.value_or(api::StoryFailure{});
-  if (!interrupted()) write_page(page_file, failure.run, failure.steps, failure.repro);
-  report_trouble(failure.repro, failure.trouble);
-  warn(loaded, outcome.warnings);
+  if (!interrupted()) add_page(out, failure.run, failure.steps, failure.repro);
+  if (!add_trouble(out, failure.repro, failure.trouble)) return out;
+  out.add(warnings_about(loaded_, outcome.warnings));
   if (outcome.conclusion.passed())
-    warn_of_undetected_mutants(loaded, scenario.request, "more --faults, another story, or `fuzz`");
-  return static_cast<int>(outcome.status);
+    out.add(undetected_mutant_warnings(registry, loaded_, command.scenario.request,
+                                       "more --faults, another story, or `fuzz`"));
+  return out;
 }
 
-void add_story_search_options(CLI::App& verb, ExploreVerb& options) {
+void add_story_search_options(CLI::App& verb, ExploreCommand& options) {
   verb.add_option("--faults", options.faults, "story: try every placement of up to N faults")
       ->check(CLI::Range(1U, Bound::kMost))
       ->option_text("N");
@@ -202,24 +199,22 @@ void add_story_search_options(CLI::App& verb, ExploreVerb& options) {
                       std::to_string(StoryBudget::kUsualRuns) + ", but all those of one fault")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
-  verb.add_option("--time", options.time, "story: search for this much real time, such as 90s")
-      ->option_text("TIME");
-  add_seed_option(verb, options.seed, "")
+  options.add_time(verb, "--time", options.time,
+                   "story: search for this much real time, such as 90s");
+  add_seed_option(verb, options, "")
       ->description("story: the seed of its run; default: the file's, or 1");
   add_jobs_option(verb, options.jobs);
-  for (const char* name : {"--faults", "--runs", "--time", "--seed", "--jobs"})
-    options.story_options.push_back(verb.get_option(name));
 }
 
 }  // namespace
 
-void add_explore_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("explore", "Try every schedule, or every fault in a story");
-  verb->footer(kExploreNotes);
-  auto options = std::make_shared<ExploreVerb>();
-  add_scenario_options(*verb, options->scenario, "SCENARIO",
+void add_explore_verb(Parser& parser) {
+  auto [verb, command] =
+      parser.add<ExploreJob>("explore", "Try every schedule, or every fault in a story");
+  verb.footer(kExploreNotes);
+  add_scenario_options(verb, command.scenario, "SCENARIO",
                        "a story, another scenario file, or a system such as raft");
-  add_story_search_options(*verb, *options);
+  add_story_search_options(verb, command);
   struct Option {
     const char* flag;
     const char* key;
@@ -240,23 +235,23 @@ void add_explore_verb(CLI::App& app, int& status) {
        "none|idle_deliveries"},
       {"--max-states", "max_states", "stop as undecided after N distinct states"},
   };
-  options->bounds.resize(std::size(kBounds));
-  for (size_t i = 0; i < std::size(kBounds); ++i) {
-    options->bounds[i].first = kBounds[i].key;
-    verb->add_option(kBounds[i].flag, options->bounds[i].second, kBounds[i].about)
-        ->option_text(kBounds[i].value);
-    options->model_options.push_back(verb->get_option(kBounds[i].flag));
+  // These are settings of the scenario's "explore", so that both are checked in one place.
+  for (const Option& bound : kBounds) {
+    const auto take = [&bound, &request = command.scenario.request](const std::string& value) {
+      if (!value.empty()) request.settings.push_back({std::string("/explore/") + bound.key, value});
+    };
+    verb.add_option_function<std::string>(bound.flag, take, bound.about)->option_text(bound.value);
+    command.model_options.push_back(bound.flag);
   }
-  verb->add_flag("--all", options->all,
-                 "continue after a violation, to find the first one of each property");
-  options->model_options.push_back(verb->get_option("--all"));
-  verb->add_option("--save-repro", options->repro,
-                   "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
+  verb.add_flag("--all", command.all,
+                "continue after a violation, to find the first one of each property");
+  command.model_options.push_back("--all");
+  verb.add_option("--save-repro", command.repro,
+                  "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");
-  verb->add_option("--report", options->page, "write the failure's HTML page")->option_text("FILE");
-  add_program_options(*verb, options->program);
-  add_output_options(*verb, options->output);
-  verb->callback([options, &status] { status = options->execute(); });
+  verb.add_option("--report", command.page, "write the failure's HTML page")->option_text("FILE");
+  add_program_options(verb, command.program);
+  add_output_options(verb, command.output);
 }
 
 }  // namespace ordain::cli

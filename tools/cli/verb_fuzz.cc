@@ -1,5 +1,4 @@
-#include "tools/cli/verb_fuzz.h"
-
+// `ordain fuzz SCENARIO...`: many seeds; distinct failures, each saved as a repro.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
@@ -18,18 +17,16 @@
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/ignored_options.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/evidence_report.h"
 #include "tools/cli/reports/fuzz_notices.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/files/changed_command.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
 #include "tools/files/shard_of_job.h"
-#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
 
@@ -49,26 +46,30 @@ Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
 constexpr uint64_t kDefaultRuns = 1000;
 constexpr uint64_t kDefaultProgramRuns = 100;
 
-struct FuzzVerb {
-  std::vector<std::string> paths;
-  ScenarioRequest request;
-  std::vector<std::string> inputs;
-  std::string seed, seeds;
-  std::string time, run_time;
+struct FuzzCommand : CampaignCommand {
+  SeriesOptions series;
+  Typed<Duration> run_time;
+  Typed<std::string> strategy;
   uint64_t memory_mb = 0;  // 0: the default
   std::string shard;
   CampaignOptions campaign;
-  ProgramOptions program;
-  EndOptions end;
-  api::SystemScope scope;
+};
 
-  int execute(const CLI::App& verb);
+class FuzzJob : public JobOf<FuzzCommand> {
+ public:
+  FuzzJob(FuzzCommand& parsed, Printer& to);
 
  private:
-  void read_options();
-  api::FuzzOutcome run() const;
-  void warn_of_campaign_faults(const api::FuzzOutcome& outcome) const;
-  int run_shard(const CLI::App& verb);
+  Report execute() override;
+  void settle_options();
+  void load_shard();
+  api::FuzzOutcome run();
+
+  api::SystemScope scope_;
+  std::vector<std::string> shard_variables_;
+  std::optional<programs::ReadyClusters> ready_;
+  std::optional<CampaignEnd> end_;  // a shard has none
+  api::LoadedCampaign loaded_;
 };
 
 // Returns less than the usual limit if the control group has less for each worker, so that a run is
@@ -84,54 +85,64 @@ bool names_html_file(const std::string& path) {
   return name.ends_with(".html") || name.ends_with(".htm");
 }
 
-void FuzzVerb::read_options() {
+void FuzzJob::settle_options() {
+  CampaignOptions& campaign = command.campaign;
+  SeriesOptions& series = command.series;
+  const std::string& shard = command.shard;
   if (names_html_file(campaign.report) && (shard.empty() || shard == "0/1"))
-    end.page.swap(campaign.report);
+    command.page.swap(campaign.report);
   if (!campaign.report.empty() && !campaign.resume.empty())
     throw CLI::ExcludesError("--resume", "--report");
-  apply_seed_range(seeds, seed, campaign.runs);
-  end.has_random_seed = scope.has_random_seed = seed == kRandomSeed;
-  scope.further_swarms = scope.has_random_seed || (seed.empty() && campaign.runs == 0);
-  scope.mutant_scenario = scope.further_swarms || campaign.until_failure;
-  if (!seed.empty()) campaign.first_seed = scope.has_random_seed ? random_seed() : parse_seed(seed);
-  if (!time.empty()) campaign.time = read_duration("--time", time);
-  if (campaign.runs == 0 && time.empty()) {
-    campaign.runs = program.names_programs() ? kDefaultProgramRuns : kDefaultRuns;
-  }
-  if (run_time.empty()) run_time = program.names_programs() ? "10m" : "60s";
-  campaign.workers.time = read_duration("--run-time", run_time);
-  if (campaign.verifies_all)
-    campaign.workers.time.ns =
-        std::min(campaign.workers.time.ns, INT64_MAX / 3) * 3;  // for two reruns
+  series.apply_seed_range(command.seed);
+  scope_.has_random_seed = command.has("--seed") && command.given["--seed"].back() == kRandomSeed;
+  scope_.further_swarms = scope_.has_random_seed || (!command.seed && series.runs == 0);
+  scope_.mutant_scenario = scope_.further_swarms || campaign.until_failure;
+  campaign.first_seed = command.seed.value_or(campaign.first_seed);
+  campaign.time = series.time.value_or(campaign.time);
+  campaign.runs = series.runs > 0 || series.time ? series.runs
+                  : program.names_programs()     ? kDefaultProgramRuns
+                                                 : kDefaultRuns;
+  campaign.workers.time = command.run_time.value_or(seconds(program.names_programs() ? 600 : 60));
+  if (campaign.verifies_all)  // for two reruns
+    campaign.workers.time.ns = std::min(campaign.workers.time.ns, INT64_MAX / 3) * 3;
   unsigned& jobs = campaign.workers.jobs;
-  end.repros.shrinks_on_threads = jobs != 0;
+  command.repros.shrinks_on_threads = jobs != 0;
   // A launcher starts a shard for each core.
-  jobs = campaign.report.empty() ? jobs_or_default(jobs, memory_mb) : std::max(jobs, 1U);
-  campaign.workers.memory = memory_mb != 0 ? memory_mb << 20 : default_run_memory(jobs);
+  jobs = campaign.report.empty() ? jobs_or_default(jobs, command.memory_mb) : std::max(jobs, 1U);
+  campaign.workers.memory =
+      command.memory_mb != 0 ? command.memory_mb << 20 : default_run_memory(jobs);
+  if (command.has("--strategy")) campaign.strategy = command.strategy.text;
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
-  if (shard.empty() && scope.has_random_seed) return;  // each task gets its own seeds
+  if (shard.empty() && scope_.has_random_seed) return;  // each task gets its own seeds
   if (shard.empty()) return warn_if_launched_in_parallel();
   throw InputError("--shard", Problem{"", "a shard must write a report", "",
                                       "add --report FOLDER/, which `ordain merge` reads"});
 }
 
-api::FuzzOutcome FuzzVerb::run() const {
-  ProgressDisplay display(end.output.quiet);
-  catch_interrupts();
-  api::FuzzOptions options{campaign, end.repros, display.control()};
+std::string read_strategy(const char* /*option*/, const std::string& name) {
+  CampaignOptions campaign;
+  campaign.strategy = name;
+  api::require_valid(campaign);
+  return name;
+}
+
+api::FuzzOutcome FuzzJob::run() {
+  ProgressDisplay display(output.quiet);
+  api::FuzzOptions options{command.campaign, command.repros, display.control()};
   FailureNotices notices;
-  if (program.names_programs() && !end.output.quiet) {
+  if (program.names_programs() && !output.quiet) {
     options.repros.on_saved = [&](const api::SavedFailure& saved) {
       display.note(notices.before_reruns(saved));
     };
   }
   options.repros.on_found = [&](const api::SavedFailure& saved) {
     std::string text = notices.first_storm(saved);
-    if (program.names_programs() && !campaign.until_failure) text += notices.while_searching(saved);
-    if (!text.empty() && !end.output.quiet) display.note(text);
+    if (program.names_programs() && !command.campaign.until_failure)
+      text += notices.while_searching(saved);
+    if (!text.empty() && !output.quiet) display.note(text);
   };
-  return api::fuzz_request(bound_registry(), paths, request, inputs, options, scope);
+  return api::fuzz_loaded(registry, std::move(loaded_), options);
 }
 
 // Whether none of the campaign's blocks belongs to the shard.
@@ -148,8 +159,8 @@ bool is_empty_shard(const CampaignOptions& options, const std::vector<CampaignSc
 }
 
 // Describes how much a shard ran, and where its report is. The verdict is for `merge`.
-std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& options,
-                       const std::vector<std::string>& variables, bool json) {
+Report shard_report(const Job& job, const api::FuzzOutcome& result, const CampaignOptions& options,
+                    const std::vector<std::string>& variables) {
   const CampaignOutcome& outcome = result.campaign;
   const bool empty = is_empty_shard(options, result.scenarios, outcome.block_size);
   uint64_t runs = 0, failures = 0;
@@ -160,7 +171,7 @@ std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& op
     unfinished.insert(unfinished.end(), each.unfinished_seeds.begin(), each.unfinished_seeds.end());
   }
   const Shard& shard = options.shard;
-  if (!json) {
+  const auto text = [&] {
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
            "\n  report for `merge`: " + options.report +
@@ -172,8 +183,8 @@ std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& op
            (variables.empty() ? "" : "  chosen by " + join(variables, " and ") + "\n") +
            (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
                   : "");
-  }
-  return report_line([&](JsonWriter& out) {
+  };
+  const auto members = [&](JsonWriter& out) {
     out.field("shard", uint64_t{shard.number});
     out.field("of", uint64_t{shard.of});
     out.field("runs", runs);
@@ -185,126 +196,129 @@ std::string shard_text(const api::FuzzOutcome& result, const CampaignOptions& op
     out.field("empty", empty);
     out.field("shard_variables", variables);
     if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
-  });
+  };
+  return job.report(outcome.interrupted ? kInterruptedStatus : 0,
+                    {text, [&] { return report_line(members); }});
 }
 
-void warn_of_implied_shard(const std::string& report, const CLI::App& verb) {
-  CommandChange whole{{{"--report"}}};
-  if (report.ends_with(".json") && verb.count("--format") == 0) whole.added = {"--format", "json"};
-  if (report.ends_with(".xml") && verb.count("--junit") == 0) whole.added = {"--junit", report};
-  report_warning(
+Warning implied_shard_warning(const FuzzCommand& command) {
+  const std::string& report = command.campaign.report;
+  CommandChange whole{"for the verdict", {{"--report"}}};
+  if (report.ends_with(".json") && !command.has("--format")) whole.added = {{"--format", "json"}};
+  if (report.ends_with(".xml") && !command.has("--junit")) whole.added = {{"--junit", report}};
+  return {
       "--report makes this command a shard, which writes a binary file for `merge` and exits with "
-      "0 even after failures" +
-      changed_command("for the verdict", whole));
+      "0 even after failures",
+      whole};
 }
 
-void FuzzVerb::warn_of_campaign_faults(const api::FuzzOutcome& outcome) const {
-  for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
-    warn_of_faults(request.selected_faults(), outcome.scenarios[i].scenario,
-                   outcome.campaign.scenarios[i].evidence, outcome.scenarios.size() > 1);
-  }
-}
-
-int FuzzVerb::run_shard(const CLI::App& verb) {
-  const JobShard job = shard_of_job(shard, campaign.report);
-  if (scope.has_random_seed && job.shard.of > 1) {
+void FuzzJob::load_shard() {
+  const JobShard job = shard_of_job(command.shard, command.campaign.report);
+  if (scope_.has_random_seed && job.shard.of > 1) {
     throw InputError("--seed random",
                      Problem{"", "all shards need the same first seed", "",
                              "give each the same number, or leave out --shard and --report, so "
                              "that each task fuzzes its own new seeds"});
   }
-  if (shard.empty() &&
+  if (command.shard.empty() &&
       (job.variables.empty() || job.report.ends_with(".json") || job.report.ends_with(".xml")))
-    warn_of_implied_shard(campaign.report, verb);
-  campaign.shard = job.shard;
-  campaign.report = job.report;
-  const BoundProgram bound(program, {.campaigns = {job.report, peer_report_of(job.report)},
-                                     .shard_group = shard_group_of(job.report)});
-  programs::ReadyClusters ready;
-  warn_if_given(verb, "--junit --out --no-shrink --shrink-time --shrink-replays",
-                "in a shard; pass this option to `merge`");
-  if (names_html_file(campaign.report)) {
-    write_lines(stderr, "warning",
-                "--report: a shard's report is not HTML; `merge --report` writes HTML");
-  }
-  const api::FuzzOutcome result = run();
-  const CampaignOutcome& outcome = result.campaign;
-  write_to(stdout, shard_text(result, campaign, job.variables, end.output.json()));
-  warn_of_campaign_faults(result);
-  if (!outcome.trouble.empty()) throw InputError("--report", Problem{"", outcome.trouble, "", ""});
-  return outcome.interrupted ? kInterruptedStatus : 0;
+    printer.warn({implied_shard_warning(command)});
+  command.campaign.shard = job.shard;
+  command.campaign.report = job.report;
+  shard_variables_ = job.variables;
+  bind({.campaigns = {job.report, peer_report_of(job.report)},
+        .shard_group = shard_group_of(job.report)});
+  printer.warn(ignored_options(command, "--junit --out --no-shrink --shrink-time --shrink-replays",
+                               "in a shard; pass this option to `merge`"));
+  if (names_html_file(job.report))
+    printer.warn({{"--report: a shard's report is not HTML; `merge --report` writes HTML"}});
 }
 
-int FuzzVerb::execute(const CLI::App& verb) {
-  read_options();
-  if (!campaign.report.empty()) return run_shard(verb);
-  const BoundProgram bound(program, {.campaigns = {campaign.resume}});
-  programs::ReadyClusters ready;
-  for (const std::string& path : paths) note_input(path);  // before --junit is opened
-  end.tests_programs = program.names_programs();
-  CampaignEnd ending(end, campaign.workers);
+FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
+  settle_options();
+  if (command.campaign.report.empty()) {
+    bind({.campaigns = {command.campaign.resume}});
+    for (const std::string& path : command.paths) note_input(path);  // before --junit is opened
+    end_.emplace(*this, command);
+  } else {
+    load_shard();
+  }
+  ready_.emplace();
+  catch_interrupts();
+  loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
+                               command.scenario.inputs, command.campaign, scope_);
+  printer.warn(loaded_.warnings);
+}
+
+Report FuzzJob::execute() {
   const api::FuzzOutcome outcome = run();
-  const int status = ending.tell(outcome);
+  const ScenarioRequest& request = command.scenario.request;
+  Report out = end_ ? end_->report_on(outcome, scope_.has_random_seed)
+                    : shard_report(*this, outcome, command.campaign, shard_variables_);
   for (const CampaignScenario& each : outcome.scenarios) {
-    if (each.scenario.story) warn(each.scenario, each.scenario.story->warnings);
+    if (end_ && each.scenario.story)
+      out.add(warnings_about(each.scenario, each.scenario.story->warnings));
   }
-  warn_of_campaign_faults(outcome);
-  if (status != 0) return status;
+  for (size_t i = 0; i < outcome.campaign.scenarios.size(); ++i) {
+    out.add(fault_warnings(registry, request.selected_faults(), outcome.scenarios[i].scenario,
+                           outcome.campaign.scenarios[i].evidence, outcome.scenarios.size() > 1));
+  }
+  if (!end_ && !outcome.campaign.trouble.empty())
+    output_errors.all.emplace_back("--report", Problem{"", outcome.campaign.trouble, "", ""});
   for (const CampaignScenario& each : outcome.scenarios) {
-    if (each.role == ScenarioRole::main) warn_of_undetected_mutants(each.scenario, request);
+    if (end_ && out.status == 0 && each.role == ScenarioRole::main)
+      out.add(undetected_mutant_warnings(registry, each.scenario, request));
   }
-  return status;
+  return out;
 }
 
 }  // namespace
 
-void add_fuzz_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("fuzz", "Run many seeds, and save each distinct failure");
-  verb->footer(kFuzzExamples);
-  auto options = std::make_shared<FuzzVerb>();
-  options->campaign.runs = 0;
-  CampaignOptions& campaign = options->campaign;
-  verb->add_option("SCENARIO", options->paths,
-                   "stories or other scenario files, or names such as raft or raft/put_crash_get")
+void add_fuzz_verb(Parser& parser) {
+  auto [verb, command] =
+      parser.add<FuzzJob>("fuzz", "Run many seeds, and save each distinct failure");
+  verb.footer(kFuzzExamples);
+  CampaignOptions& campaign = command.campaign;
+  verb.add_option("SCENARIO", command.paths,
+                  "stories or other scenario files, or names such as raft or raft/put_crash_get")
       ->required()
       ->option_text("FILE...");
-  add_setting_options(*verb, options->request);
-  add_fault_options(*verb, options->request);
-  add_input_option(*verb, options->inputs);
-  verb->add_option(
-          "--runs", campaign.runs,
+  add_setting_options(verb, command.scenario.request);
+  add_fault_options(verb, command.scenario.request);
+  add_input_option(verb, command.scenario.inputs);
+  verb.add_option(
+          "--runs", command.series.runs,
           "runs of each scenario; default: 1000 (100 for programs), or as many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
-  add_seed_option(*verb, options->seed, "1; each further run uses the next seed");
-  add_seeds_and_time_options(*verb, options->seeds, options->time);
-  verb->add_option("--strategy", campaign.strategy,
-                   "a search strategy other than the default (see `ordain list strategies`)")
+  add_seed_option(verb, command, "1; each further run uses the next seed");
+  add_seeds_and_time_options(verb, command, command.series);
+  command
+      .add_typed(verb, "--strategy", command.strategy, read_strategy,
+                 "a search strategy other than the default (see `ordain list strategies`)")
       ->option_text("NAME");
-  add_jobs_option(*verb, campaign.workers.jobs);
-  verb->add_flag("--verify", campaign.verifies_all, "check the determinism of every run");
-  verb->add_flag("--until-failure", campaign.until_failure,
-                 "stop each scenario or system at its first violation");
-  verb->add_option("--resume", campaign.resume, "save progress in this file, and resume from it")
+  add_jobs_option(verb, campaign.workers.jobs);
+  verb.add_flag("--verify", campaign.verifies_all, "check the determinism of every run");
+  verb.add_flag("--until-failure", campaign.until_failure,
+                "stop each scenario or system at its first violation");
+  verb.add_option("--resume", campaign.resume, "save progress in this file, and resume from it")
       ->option_text("FILE");
-  verb->add_option("--shard", options->shard,
-                   "run part K of N, counted from 0; K, or both, can come from the variables of "
-                   "Slurm, MPI, Kubernetes or CI")
+  verb.add_option("--shard", command.shard,
+                  "run part K of N, counted from 0; K, or both, can come from the variables of "
+                  "Slurm, MPI, Kubernetes or CI")
       ->option_text("K/N");
-  verb->add_option("--report", campaign.report,
-                   "FILE.html: write the result as a page; any other file or folder gets a shard's "
-                   "report, and `merge` gives the result")
+  verb.add_option("--report", campaign.report,
+                  "FILE.html: write the result as a page; any other file or folder gets a shard's "
+                  "report, and `merge` gives the result")
       ->option_text("FILE");
-  verb->add_option("--run-time", options->run_time,
-                   "CPU time after which a run is abandoned; default: 60s (10m for programs)")
-      ->option_text("TIME");
-  verb->add_option("--run-memory", options->memory_mb,
-                   "memory limit for a run; default: 2048, or less in a smaller cgroup")
+  command.add_time(verb, "--run-time", command.run_time,
+                   "CPU time after which a run is abandoned; default: 60s (10m for programs)");
+  verb.add_option("--run-memory", command.memory_mb,
+                  "memory limit for a run; default: 2048, or less in a smaller cgroup")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
       ->option_text("MB");
-  add_program_options(*verb, options->program);
-  add_end_options(*verb, options->end);
-  verb->callback([verb, options, &status] { status = options->execute(*verb); });
+  add_program_options(verb, command.program);
+  add_end_options(verb, command);
 }
 
 }  // namespace ordain::cli

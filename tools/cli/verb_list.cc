@@ -1,5 +1,4 @@
-#include "tools/cli/verb_list.h"
-
+// `ordain list WHAT`: what there is to run, to check and to break.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cctype>
@@ -18,6 +17,7 @@
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/list_overview.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -26,11 +26,10 @@ namespace {
 constexpr size_t kFewRows = 12;     // so many are told whole without being asked
 constexpr size_t kWidestHead = 24;  // a description stands below longer names
 
-struct ListOptions {
+struct ListCommand : Command {
   std::string what;
   std::vector<std::string> words;
   bool whole = false;
-  OutputOptions output;
 };
 
 std::string text_of(const Value& row, const char* key) {
@@ -102,7 +101,7 @@ std::string protocol_words(const std::string& protocol) {
 
 // Returns the rows whose names, paths and protocols have words that begin with all the given ones.
 // If there are none, descriptions count too, and at last parts of words.
-std::vector<Value> chosen(const std::vector<Value>& rows, const ListOptions& options) {
+std::vector<Value> chosen(const std::vector<Value>& rows, const ListCommand& options) {
   for (const auto& [described, match] :
        {std::pair{false, Match::word_start}, std::pair{true, Match::word_start},
         std::pair{true, Match::anywhere}}) {
@@ -168,20 +167,17 @@ std::string whole_text(const std::vector<Value>& rows, const Palette& palette) {
   return out;
 }
 
-int print_rows(Value rows, const ListOptions& options) {
+Report rows_report(Value rows, const ListCommand& options) {
   rows.items = chosen(rows.items, options);
-  if (options.output.json()) {
-    write_to(stdout, write_value(rows));
-    return 0;
-  }
   const bool whole = options.whole || rows.items.size() <= kFewRows;
-  const Palette palette = options.output.palette();
-  write_to(stdout, whole ? whole_text(rows.items, palette) : brief_text(rows.items, palette));
-  if (!whole && !options.output.quiet) {
-    write_to(stderr, std::to_string(rows.items.size()) + " " + options.what +
-                         "; add words to filter them\n");
-  }
-  return 0;
+  Report out = make_report(
+      options.output, 0,
+      {[&] { return (whole ? whole_text : brief_text)(rows.items, options.output.palette()); },
+       [&] { return write_value(rows); }});
+  if (!whole && options.output.is_full_text())
+    out.remarks.emplace_back(std::to_string(rows.items.size()) + " " + options.what +
+                             "; add words to filter them\n");
+  return out;
 }
 
 [[noreturn]] void refuse_list(const std::string& word, const std::string& allowed,
@@ -196,52 +192,50 @@ Value rows_called(const std::string& name, Value rows) {
 }
 
 // Prints one of the system's lists, or else the entry that the first word names.
-int list_part_of_system(const Protocol& protocol, ListOptions options) {
+Report list_part_of_system(const Protocol& protocol, ListCommand options) {
   const std::vector<std::string> known = api::system_sections();
   const std::string word = options.words.front();
   options.what += " " + word;
   options.words.erase(options.words.begin());
   if (is_listed(word, known)) {
-    return print_rows(api::system_section(builtin_registry(), protocol, word), options);
+    return rows_report(api::system_section(builtin_registry(), protocol, word), options);
   }
   for (const std::string& section : known) {
     const Value rows =
         rows_called(word, api::system_section(builtin_registry(), protocol, section));
-    if (!rows.items.empty()) return print_rows(rows, options);
+    if (!rows.items.empty()) return rows_report(rows, options);
   }
   refuse_list(word, "one of: " + join(known, ", "), known);
 }
 
-int list_system(const Protocol& protocol, const ListOptions& options) {
+Report list_system(const Protocol& protocol, const ListCommand& options) {
   if (!options.words.empty()) return list_part_of_system(protocol, options);
   const std::vector<std::string> known = api::system_sections();
   Value sections = Value::object();
   for (const std::string& section : known) {
     sections.set(section, api::system_section(builtin_registry(), protocol, section));
   }
-  const Palette palette = options.output.palette();
-  if (options.output.json()) {
+  const auto text = [&] {
+    const Palette palette = options.output.palette();
+    if (!options.whole) return system_overview(protocol, options.what, sections, palette);
+    std::string out = wrapped(palette, protocol.about);
+    for (const std::string& section : known)
+      out += "\n" + section + ":\n" + whole_text(sections.find(section)->items, palette);
+    return out;
+  };
+  const auto json = [&] {
     sections.set("name", Value::string(protocol.name));
     sections.set("about", Value::string(protocol.about));
-    write_to(stdout, write_value(sections));
-  } else if (options.whole) {
-    write_to(stdout, wrapped(palette, protocol.about));
-    for (const std::string& section : known) {
-      write_to(stdout, "\n" + section + ":\n" + whole_text(sections.find(section)->items, palette));
-    }
-  } else {
-    write_to(stdout, system_overview(protocol, options.what, sections, palette));
-  }
-  return 0;
+    return write_value(sections);
+  };
+  return make_report(options.output, 0, {text, json});
 }
 
-int list(ListOptions options) {
+Report list(const Job& job, ListCommand& options) {
   const Registry& registry = builtin_registry();
   if (options.what.empty() || options.what == "systems") {
-    if (!options.output.json() && !options.whole && options.words.empty()) {
-      write_to(stdout, systems_overview(registry, options.output.palette()));
-      return 0;
-    }
+    if (!options.output.json() && !options.whole && options.words.empty())
+      return {0, systems_overview(registry, job.palette)};
     options.what = "protocols";
   }
   if (options.what == "bugs") options.what = "mutants";
@@ -253,7 +247,7 @@ int list(ListOptions options) {
         return registry.find(text_of(row, "name"))->role_only;
       });
     }
-    return print_rows(std::move(rows), options);
+    return rows_report(std::move(rows), options);
   }
   if (is_listed(options.what, api::system_sections())) {  // `list facts raft`
     if (options.words.empty()) {
@@ -272,7 +266,7 @@ int list(ListOptions options) {
       const Protocol* protocol = registry.find(text_of(row, "protocol"));
       return protocol != nullptr && protocol->role_only;
     });
-    if (!rows.items.empty()) return print_rows(rows, options);
+    if (!rows.items.empty()) return rows_report(rows, options);
   }
   if (is_listed(options.what, {"lab", "labs"}))
     refuse_list(options.what, "use `" + command_of("lab") + "list`", {});
@@ -283,19 +277,17 @@ int list(ListOptions options) {
 
 }  // namespace
 
-void add_list_verb(CLI::App& app, int& status) {
-  auto options = std::make_shared<ListOptions>();
-  CLI::App* verb = app.add_subcommand("list", "List systems, stories, mutants and more");
-  verb->add_option(
-      "WHAT", options->what,
+void add_list_verb(Parser& parser) {
+  auto [verb, command] =
+      parser.add<PlainJob<list, ListCommand>>("list", "List systems, stories, mutants and more");
+  verb.add_option(
+      "WHAT", command.what,
       "a system such as raft, the name of a property, mutant, fault or action, or one of: " +
           join(api::catalogue_names(), ", "));
-  verb->add_option("WORD", options->words, "list only entries that match all these words");
-  verb->add_flag("--long,-l", options->whole,
-                 "print full paths, and descriptions below long names");
-  add_output_options(*verb, options->output);
-  verb->get_option("--quiet")->description("omit the count after the list");
-  verb->callback([options, &status] { status = list(*options); });
+  verb.add_option("WORD", command.words, "list only entries that match all these words");
+  verb.add_flag("--long,-l", command.whole, "print full paths, and descriptions below long names");
+  add_output_options(verb, command.output);
+  verb.get_option("--quiet")->description("omit the count after the list");
 }
 
 }  // namespace ordain::cli

@@ -1,5 +1,5 @@
-#include "tools/cli/verb_manual.h"
-
+// `ordain manual [--of SUBCOMMAND]` prints a man page, made from the same definitions as `--help`.
+// Installing runs it (tools/setup/package/documents.cmake).
 #include <memory>
 #include <sstream>
 #include <string>
@@ -7,6 +7,7 @@
 #include "sim/base/error.h"
 #include "sim/run/engine_version.h"
 #include "tools/cli/options/help_examples.h"
+#include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -97,8 +98,7 @@ std::string man_page(const CLI::App& app, const CLI::App& subject) {
     }
     options += roff_item(term, option->get_description());
   }
-  for (const CLI::App* verb : subject.get_subcommands([](const CLI::App*) { return true; })) {
-    if (verb->get_group().empty()) continue;
+  for (const CLI::App* verb : listed_subcommands(subject)) {
     verbs += roff_item(verb->get_name(), verb->get_description());
     see_also += ".BR ordain\\-" + verb->get_name() + " (1)\n";
   }
@@ -111,24 +111,27 @@ std::string man_page(const CLI::App& app, const CLI::App& subject) {
   return out + kManualFiles + ".SH SEE ALSO\n" + see_also;
 }
 
+struct ManualCommand : Command {
+  const CLI::App* app = nullptr;
+  std::string name;
+};
+
+Report manual(const Job& /*job*/, const ManualCommand& command) {
+  const CLI::App* subject =
+      command.name.empty() ? command.app : subcommand_named(*command.app, command.name);
+  if (subject != nullptr) return {0, man_page(*command.app, *subject)};
+  throw InputError("--of", Problem{"", "there is no subcommand \"" + command.name + "\"", "",
+                                   "`ordain --help` lists them"});
+}
+
 }  // namespace
 
-void add_manual_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("manual", "Print the man page of ordain or of a subcommand");
-  verb->group("");  // for packagers
-  auto name = std::make_shared<std::string>();
-  verb->add_option("--of", *name, "the subcommand");
-  verb->callback([&app, &status, name] {
-    const CLI::App& program = app;
-    const auto named =
-        program.get_subcommands([&](const CLI::App* each) { return each->get_name() == *name; });
-    if (!name->empty() && named.empty()) {
-      throw InputError("--of", Problem{"", "there is no subcommand \"" + *name + "\"", "",
-                                       "`ordain --help` lists them"});
-    }
-    write_to(stdout, man_page(app, named.empty() ? app : *named.front()));
-    status = 0;
-  });
+void add_manual_verb(Parser& parser) {
+  auto [verb, command] = parser.add<PlainJob<manual, ManualCommand>>(
+      "manual", "Print the man page of ordain or of a subcommand");
+  verb.group("");  // for packagers
+  verb.add_option("--of", command.name, "the subcommand");
+  command.app = &parser.app;
 }
 
 }  // namespace ordain::cli

@@ -1,11 +1,12 @@
-#include "tools/cli/verb_merge.h"
-
+// `ordain merge FILE...`: the reports of a campaign's shards into the one that a single machine
+// gives.
 #include <CLI/CLI.hpp>
 #include <memory>
 
 #include "sim/explore/campaign/shard_report.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/options/program_options.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/report_folder.h"
 #include "tools/process/interrupt.h"
@@ -21,53 +22,55 @@ for failures; merge saves and shrinks the first run of each distinct failure.
 Exit status: 0 passed, 1 failed, 2 bad input or a missing shard,
 3 nondeterministic, 4 undecided, 130 interrupted.)";
 
-struct MergeVerb {
-  std::vector<std::string> paths;
-  std::vector<std::string> inputs;
+struct MergeCommand : CampaignCommand {
+  std::vector<std::string> reports;
   unsigned jobs = 1;
-  ProgramOptions program;
-  EndOptions end;
-
-  int execute();
 };
 
-int MergeVerb::execute() {
-  SavedRuns saved;
-  if (!program.cluster.empty()) saved.campaigns = find_shard_reports(paths);
-  const BoundProgram bound(program, saved);
-  for (const std::string& path : paths) {  // the reports are read only after --junit is opened
-    for (const std::string& output : {end.junit, end.page}) {
-      const bool is_inside = lies_in(resolved_path(path), resolved_path(output));
-      if (is_inside && begins_like_shard_report(output)) note_input(output);
+class MergeJob : public JobOf<MergeCommand> {
+ public:
+  MergeJob(MergeCommand& parsed, Printer& to) : JobOf(parsed, to) {
+    SavedRuns saved;
+    if (!program.cluster.empty()) saved.campaigns = find_shard_reports(command.reports);
+    bind(saved);
+    for (const std::string& path : command.reports) {  // they are read only after --junit is opened
+      for (const std::string& file : {command.junit, command.page}) {
+        const bool is_inside = lies_in(resolved_path(path), resolved_path(file));
+        if (is_inside && begins_like_shard_report(file)) note_input(file);
+      }
     }
+    end_.emplace(*this, command);
+    catch_interrupts();
   }
-  end.tests_programs = program.names_programs();
-  CampaignEnd ending(end, {});
-  catch_interrupts();
-  return ending.tell(
-      api::merge(bound_registry(), paths, {inputs, jobs, end.repros, {interrupted}}));
-}
+
+ private:
+  Report execute() override {
+    return end_->report_on(
+        api::merge(registry, command.reports,
+                   {command.scenario.inputs, command.jobs, command.repros, {interrupted}}));
+  }
+
+  std::optional<CampaignEnd> end_;
+};
 
 }  // namespace
 
-void add_merge_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("merge", "Combine the shard reports of a fuzz campaign");
-  verb->footer(kMergeNotes);
-  auto options = std::make_shared<MergeVerb>();
-  verb->add_option("FILE", options->paths,
-                   "files from `fuzz --report`, or folders that contain them")
+void add_merge_verb(Parser& parser) {
+  auto [verb, command] =
+      parser.add<MergeJob>("merge", "Combine the shard reports of a fuzz campaign");
+  verb.footer(kMergeNotes);
+  verb.add_option("FILE", command.reports,
+                  "files from `fuzz --report`, or folders that contain them")
       ->required()
       ->option_text("FILE...");
-  verb->add_option("--jobs,-j", options->jobs,
-                   "processes for shrinking; does not change the result")
+  verb.add_option("--jobs,-j", command.jobs, "processes for shrinking; does not change the result")
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
-  add_input_option(*verb, options->inputs);
-  add_program_options(*verb, options->program);
-  verb->add_option("--report", options->end.page, "write the result as an HTML page")
+  add_input_option(verb, command.scenario.inputs);
+  add_program_options(verb, command.program);
+  verb.add_option("--report", command.page, "write the result as an HTML page")
       ->option_text("FILE");
-  add_end_options(*verb, options->end);
-  verb->callback([options, &status] { status = options->execute(); });
+  add_end_options(verb, command);
 }
 
 }  // namespace ordain::cli

@@ -1,5 +1,4 @@
-#include "tools/cli/verb_replay.h"
-
+// `ordain replay REPRO`: a saved run again.
 #include <ordain/replay.h>
 
 #include <CLI/CLI.hpp>
@@ -14,14 +13,12 @@
 #include "sim/scenario/request/stated_bounds.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/options/ignored_options.h"
-#include "tools/cli/options/program_options.h"
-#include "tools/cli/output_errors.h"
+#include "tools/cli/options/shared_options.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/run_overview.h"
-#include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/told_run.h"
@@ -50,42 +47,53 @@ or with --state n1 --at EVENT those of one node at that event.
 Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
 130 interrupted. With --expect-pass: 0 no violation, 1 a violation, 4 undecided.)";
 
-struct ReplayVerb {
-  ScenarioOptions scenario;
-  ProgramOptions program;
+struct ReplayCommand : Command {
   ToldRunOptions told;
   StateOptions state;
   DebugOptions debug;
   bool lenient = false;
   bool strict = false;
   bool expect_pass = false;
+};
 
-  int execute(const CLI::App& verb);
+class ReplayJob : public JobOf<ReplayCommand> {
+ public:
+  ReplayJob(ReplayCommand& parsed, Printer& to);
 
  private:
   struct Replayed {
     api::ReplayOutcome outcome;
     std::string timeline{};
     std::optional<programs::NodeStack> stack{};
-    OutputErrors outputs{};
   };
+
+  Report execute() override;
   void open_debugger() const;
-  void replay_recording(const CLI::App& verb) const;
-  Conclusion replay_file() const;
-  Conclusion replay_each(const std::vector<std::string>& repros);
-  Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
-  void print(const Replayed& replayed, bool is_of_command, int64_t wall_ms) const;
-  const char* mode_flag() const {
-    return expect_pass ? " --expect-pass" : lenient ? " --lenient" : strict ? " --strict" : "";
+  Report replay_recording() const;
+  Report replay_file();
+  Report replay_each();
+  Replayed replay(const ToldRunOptions& printing);
+  std::string summary_of(const api::ReplayOutcome& outcome) const;
+  Report report_on(const Replayed& replayed);
+  std::string command_text(const Replayed& replayed, const std::string& again) const;
+  void write_replay_members(JsonWriter& out, const Replayed& replayed,
+                            const std::vector<std::string>& changed_files) const;
+  void warn_of_unwritten(const std::string& reason) const;
+  CommandLine replay_command(const Scenario& run, const ArgumentList& more = {}) const {
+    return suggest("replay", command.scenario, run, more);
   }
-  std::string command_text(const Replayed& replayed, const std::string& replay) const;
+
+  const Stopwatch stopwatch_;
+  std::vector<std::string> repros_;      // none for a live recording
+  std::optional<PreparedRun> prepared_;  // if there is one repro
+  Conclusion conclusion_;
 };
 
-void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason) {
+void ReplayJob::warn_of_unwritten(const std::string& reason) const {
   const auto warn_of = [&](const std::string& option, const std::string& path) {
-    if (path.empty()) return;
-    write_lines(stderr, "warning", option + ": \"" + path + "\" is not written: " + reason);
+    if (!path.empty()) printer.warn({{option + ": \"" + path + "\" is not written: " + reason}});
   };
+  const RunOutputOptions& files = command.told.files;
   warn_of(files.trace_option, files.trace);
   warn_of("--history", files.history);
   warn_of("--report", files.report);
@@ -93,9 +101,9 @@ void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason)
   warn_of("--save-repro", files.repro);
 }
 
-std::string version_text(const api::ReplayOutcome& outcome, bool asked_for_lenient) {
+std::string version_text(const api::ReplayOutcome& outcome, const std::string& processor,
+                         bool asked_for_lenient) {
   const Repro& repro = outcome.repro;
-  const std::string processor = other_processor(bound_registry(), outcome.run.scenario);
   if (repro.engine == kEngineVersion && processor.empty()) {
     return outcome.lenient && !asked_for_lenient
                ? "; the digest differs, but only system files have changed"
@@ -117,15 +125,6 @@ std::string saved_text(const Repro& repro) {
 bool has_lost_violation(const api::ReplayOutcome& outcome) {
   return outcome.repro.fingerprint && !outcome.in_worker &&
          outcome.run.result.verdict == Verdict::pass;
-}
-
-// Says so if a saved violation is gone, which is what a user hopes for after a fix.
-std::string passes_now(const api::ReplayOutcome& outcome, bool runs_programs) {
-  if (!has_lost_violation(outcome) ||
-      !other_processor(bound_registry(), outcome.run.scenario).empty())
-    return "";
-  return runs_programs ? "; no property is violated now"
-                       : "; no property is violated now, which --expect-pass accepts";
 }
 
 // Even an added log line changes a program's system calls, and so its threads' schedule.
@@ -169,264 +168,282 @@ std::string lenient_outcome(const api::ReplayOutcome& outcome) {
 }
 
 // Warns of the program's files that differ from those of the saved run, and returns them.
-std::vector<std::string> report_changed_files(const api::ReplayOutcome& outcome, bool expected) {
+std::vector<std::string> report_changed_files(const Job& job, const api::ReplayOutcome& outcome,
+                                              bool expected) {
   const Scenario& repro = outcome.run.scenario;
-  ProgramLauncher* launcher = launcher_of(bound_registry(), repro.protocol);
+  ProgramLauncher* launcher = launcher_of(job.registry, repro.protocol);
   if (launcher == nullptr || outcome.in_worker) return {};
   ChangedFiles files = changed_program_files(repro, *launcher);
   std::vector<std::string> unexpected = files.changed;
   // A fix or another processor changes files. The other entries are settings, such as arguments.
-  expected = expected || !other_processor(bound_registry(), repro).empty();
+  expected = expected || !other_processor(job.registry, repro).empty();
   if (expected)
     std::erase_if(unexpected, [](const std::string& name) { return name.starts_with('/'); });
   if (!unexpected.empty()) {
-    write_lines(stderr, "warning", "changed since the run was saved: " + some_of(unexpected));
+    job.printer.warn({{"changed since the run was saved: " + some_of(unexpected), {}, true}});
   }
   // A repro may also list files that other runs of its campaign have read.
   if (!expected && !files.unread.empty() && outcome.repro.digest != outcome.run.digest()) {
-    write_lines(stderr, "warning",
-                "read when the run was saved, but not now: " + some_of(files.unread));
+    job.printer.warn(
+        {{"read when the run was saved, but not now: " + some_of(files.unread), {}, true}});
     files.changed.insert(files.changed.end(), files.unread.begin(), files.unread.end());
   }
   return files.changed;
 }
 
-ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
-                                        const ToldRunOptions& printing) const {
+ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
+  const Scenario& loaded = prepared_->scenario;
   api::ReplayOptions options;
-  if (lenient) options.mode = api::ReplayMode::lenient;
-  if (strict) options.mode = api::ReplayMode::strict;
-  if (expect_pass) options.mode = api::ReplayMode::expect_pass;
-  if (expect_pass) options.original = load_original(scenario, loaded);
+  if (command.lenient) options.mode = api::ReplayMode::lenient;
+  if (command.strict) options.mode = api::ReplayMode::strict;
+  if (command.expect_pass) options.mode = api::ReplayMode::expect_pass;
+  if (command.expect_pass) options.original = load_original(*this, command.scenario, loaded);
   options.run.control.stop = interrupted;
-  if (api::needs_worker(loaded)) return {api::replay(bound_registry(), loaded, options)};
-  RunPrinter printer(loaded, loaded.seed, printing);
-  options.run = printer.run_options();
+  if (api::needs_worker(loaded)) return {api::replay(registry, loaded, options)};
+
+  RunPrinter events(*this, loaded, printing);
+  options.run = events.run_options();
   if (program.names_programs() && !printing.output.quiet) {  // their runs can take minutes
     options.on_saved_pass = [&] {
-      printer.note("no property is violated in the saved schedule; trying other schedules\n");
+      events.note("no property is violated in the saved schedule; trying other schedules\n");
     };
   }
   Replayed out{{{}, {loaded, {}, Names(Groups(), {})}, {}}};
-  const auto run = [&] { out.outcome = api::replay(bound_registry(), loaded, options); };
+  const auto run = [&] { out.outcome = api::replay(registry, loaded, options); };
   if (program.names_programs() && (printing.output.json() || !printing.output.quiet)) {
     out.stack = whole_program().with_stack(loaded.seed, run);
   } else {
     run();
   }
   if (out.outcome.run.result.verdict == Verdict::pass) out.stack.reset();
-  out.outputs.attempt([&] {
-    out.timeline = printer.finish(out.outcome.run, !out.outcome.lenient);
+  output_errors.attempt([&] {
+    out.timeline = events.finish(out.outcome.run, !out.outcome.lenient);
     if (!printing.files.report.empty())
-      printer.write_report(out.outcome.run, scenario.command("replay", loaded));
+      events.write_report(out.outcome.run, replay_command(loaded).text());
   });
   return out;
 }
 
-// Returns the text below the headline for a lone command. `replay` is the command of this replay.
-std::string ReplayVerb::command_text(const Replayed& replayed, const std::string& replay) const {
+// Returns the text below the headline for a lone command. `again` is the command of this replay.
+std::string ReplayJob::command_text(const Replayed& replayed, const std::string& again) const {
   const api::RunOutcome& run = replayed.outcome.run;
-  const Palette palette = told.output.palette();
   const std::string stack =
-      replayed.stack ? whole_program().stack_lines(*replayed.stack, "", palette) : "";
-  std::string text =
-      replayed_command_text(run, stack, scenario.command("replay", run.scenario), palette);
-  if (!text.empty() || !expect_pass || replayed.outcome.conclusion.passed()) return text;
-  return labelled_command(palette, "reproduce", replay);
+      replayed.stack ? whole_program().stack_lines(*replayed.stack, {}, palette) : "";
+  std::string text = replayed_command_text(run, stack, replay_command(run.scenario), palette);
+  if (!text.empty() || !command.expect_pass || replayed.outcome.conclusion.passed()) return text;
+  return labelled_command(palette, "reproduce", again);
 }
 
-void ReplayVerb::print(const Replayed& replayed, bool is_of_command, int64_t wall_ms) const {
+std::string ReplayJob::summary_of(const api::ReplayOutcome& outcome) const {
+  if (command.expect_pass) return fix_outcome(outcome);
+  const std::string processor = other_processor(registry, outcome.run.scenario);
+  std::string out =
+      outcome.lenient || outcome.in_worker ? lenient_outcome(outcome) : strict_outcome(outcome);
+  if (has_lost_violation(outcome) && processor.empty()) {  // what a user hopes for after a fix
+    out += "; no property is violated now";
+    if (!program.names_programs()) out += ", which --expect-pass accepts";
+  }
+  return out + version_text(outcome, processor, command.lenient) +
+         (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "");
+}
+
+void ReplayJob::write_replay_members(JsonWriter& out, const Replayed& replayed,
+                                     const std::vector<std::string>& changed_files) const {
+  const api::ReplayOutcome& outcome = replayed.outcome;
+  out.field("recurs",
+            command.expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed);
+  out.field("mode", command.expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");
+  if (command.expect_pass) write_trial_members(out, outcome);
+  out.field("saved_by_engine", outcome.repro.engine);
+  if (!outcome.run.steps.empty()) {
+    out.key("counterexample");
+    outcome.run.steps.write(out, "virtual_time_ns");
+  }
+  if (program.names_programs()) {
+    const std::string processor = other_processor(registry, outcome.run.scenario);
+    out.field("saved_on_processor", processor.empty() ? own_processor() : processor);
+    out.field("changed_files", changed_files);
+    if (runs_earlier_build()) out.field("earlier_build", true);
+  }
+  if (replayed.stack) whole_program().write_stacks(out, {*replayed.stack});
+  out.field("wall_ms", stopwatch_.ms());
+}
+
+Report ReplayJob::report_on(const Replayed& replayed) {
   const api::ReplayOutcome& outcome = replayed.outcome;
   const api::RunOutcome& run = outcome.run;
-  RunReport report = report_of(run, scenario.command("replay", run.scenario, mode_flag()),
-                               run.cause ? scenario.command("run", run.scenario) : "");
-  report.conclusion = outcome.conclusion;
-  const std::string of_trial = report_trials(outcome, scenario);
-  report.replay = with_command_last(of_trial.empty() ? report.replay : of_trial);
-  report.timeline = replayed.timeline;
-  report.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
-  const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
-  const bool recurs = expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed;
-  const Palette palette = told.output.palette();
-  report.verbose = told.verbose;
-  if (replayed.outputs.all().empty()) report.closing = page_row(told.files.report, palette);
-  if (replayed.stack) {
-    const std::string again = scenario.command("replay", run.scenario);
-    report.timeline.insert(0, whole_program().stack_lines(*replayed.stack, again, palette) + "\n");
+  const ToldRunOptions& told = command.told;
+  ArgumentList mode;
+  if (command.expect_pass || command.lenient || command.strict)
+    mode.push_back({command.expect_pass ? "--expect-pass"
+                    : command.lenient   ? "--lenient"
+                                        : "--strict"});
+  const CommandLine again = replay_command(run.scenario, mode);
+  RunReport shown = report_of(
+      registry, run, command_last(report_trials(*this, outcome, command.scenario).value_or(again)),
+      run.cause ? std::optional(suggest("run", command.scenario, run.scenario)) : std::nullopt);
+  shown.conclusion = conclusion_ = outcome.conclusion;
+  shown.timeline = replayed.timeline;
+  shown.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
+  shown.verbose = told.verbose;
+  if (output_errors.all.empty()) shown.closing = page_row(told.files.report, palette);
+  if (replayed.stack)
+    shown.timeline.insert(
+        0,
+        whole_program().stack_lines(*replayed.stack, replay_command(run.scenario), palette) + "\n");
+  const std::vector<std::string> changed_files =
+      report_changed_files(*this, outcome, command.expect_pass);
+
+  std::string summary = summary_of(outcome), search;
+  if (program.names_programs() && has_lost_violation(outcome) &&
+      (!command.expect_pass || outcome.conclusion.passed())) {
+    summary += std::string("; ") + kEditIsNoFix;
+    search = is_lone_command() ? command_search_row(registry, run.scenario, palette)
+                               : search_row(*this, command.scenario, run.scenario);
   }
-  std::string summary =
-      expect_pass
-          ? fix_outcome(outcome)
-          : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
-                                                  : strict_outcome(outcome)) +
-                passes_now(outcome, program.names_programs()) + version_text(outcome, lenient) +
-                (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "");
-  const bool needs_search = program.names_programs() && has_lost_violation(outcome) &&
-                            (!expect_pass || outcome.conclusion.passed());
-  if (needs_search) summary += std::string("; ") + kEditIsNoFix;
-  const std::string search = !needs_search   ? ""
-                             : is_of_command ? command_search_row(run.scenario, palette)
-                                             : search_row(scenario, run.scenario, palette);
-  const bool reproduced = recurs && !expect_pass;
-  const std::string line = reproduced
-                               ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
-                               : unwrapped_result(outcome.status, summary, palette);
-  if (!told.output.json()) {
-    if (told.output.quiet) return write_to(stdout, line);
-    report.headline =
-        (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
-    if (outcome.in_worker) return write_to(stdout, report.headline + lost_run_rows(run, palette));
-    if (!is_of_command || told.timeline || told.why)
-      return write_to(stdout, report_text(report, palette) + search);
-    return write_to(stdout, report.headline + command_text(replayed, report.replay) + search);
-  }
-  const std::string json = report_line([&](JsonWriter& out) {
-    write_members(out, report);
-    out.field("recurs", recurs);
-    out.field("mode", expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");
-    if (expect_pass) write_trial_members(out, outcome);
-    out.field("saved_by_engine", outcome.repro.engine);
-    if (!run.steps.empty()) {
-      out.key("counterexample");
-      run.steps.write(out, "virtual_time_ns");
-    }
-    if (program.names_programs()) {
-      const std::string processor = other_processor(bound_registry(), run.scenario);
-      out.field("saved_on_processor", processor.empty() ? own_processor() : processor);
-      out.field("changed_files", changed_files);
-      if (runs_earlier_build()) out.field("earlier_build", true);
-    }
-    if (replayed.stack) whole_program().write_stacks(out, {*replayed.stack});
-    out.field("wall_ms", wall_ms);
-  });
-  write_to(stdout, json);
-  write_to(stderr, line + search);
+  const bool reproduced = !command.expect_pass && outcome.status == api::Status::passed;
+  const auto quiet = [&] {
+    return reproduced ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
+                      : unwrapped_result(outcome.status, summary, palette);
+  };
+  const auto text = [&] {
+    shown.headline = (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
+    if (outcome.in_worker) return shown.headline + lost_run_rows(run, palette);
+    if (!is_lone_command() || told.timeline || told.why)
+      return report_text(shown, palette) + search;
+    return shown.headline + command_text(replayed, shown.replay) + search;
+  };
+  const auto members = [&](JsonWriter& out) {
+    write_members(out, shown);
+    write_replay_members(out, replayed, changed_files);
+  };
+  Report out =
+      report(outcome.conclusion.status(), {text, [&] { return report_line(members); }, quiet});
+  if (output.json()) out.remarks.emplace_back(quiet() + search);
+  if (run.divergence) out.remarks.emplace_back(divergence_text(*run.divergence, run.names));
+  return out;
 }
 
 // An undecided run saves no repro, so any scenario of programs will do.
-void ReplayVerb::open_debugger() const {
-  const Problem built_in{"", "this run's nodes are built into Ordain and run no program", "",
-                         "print a node with --state, or run Ordain itself in a debugger"};
-  if (std::filesystem::is_directory(scenario.path)) {
-    throw InputError("--debug", Problem{"", "it needs a file, not a folder", "",
-                                        "name a repro of `ordain test`, or its scenario.json"});
+void ReplayJob::open_debugger() const {
+  if (!program.names_programs()) {
+    throw InputError("--debug",
+                     Problem{"", "this run's nodes are built into Ordain and run no program", "",
+                             "print a node with --state, or run Ordain itself in a debugger"});
   }
-  const BoundProgram bound(program, {expect_pass ? "" : scenario.path});
-  const PreparedRun prepared = api::prepare(bound_registry(), scenario.load());
-  if (!program.names_programs()) throw InputError("--debug", built_in);
-  if (prepared.scenario.tree.find("repro") != nullptr && api::needs_worker(prepared.scenario)) {
+  if (prepared_->scenario.tree.find("repro") != nullptr && api::needs_worker(prepared_->scenario)) {
     throw InputError("--debug", Problem{"", "this run hangs or crashes Ordain's process", "",
                                         "save a shorter test with --save-scenario, and name that"});
   }
-  warn_of_unwritten(told.files, "the run ends in the debugger");
-  whole_program().debug_node(prepared, {debug.node, debug.command, selected_event(state, prepared)},
-                             told.output.palette());
+  warn_of_unwritten("the run ends in the debugger");
+  whole_program().debug_node(
+      *this, *prepared_,
+      {command.debug.node, command.debug.command, selected_event(command.state, *prepared_)});
 }
 
-void ReplayVerb::replay_recording(const CLI::App& verb) const {
-  if (expect_pass) {
+Report ReplayJob::replay_recording() const {
+  if (command.expect_pass) {
     throw InputError("--expect-pass",
                      Problem{"", "a live recording has no schedule to run", "", "name a repro"});
   }
-  if (state.time) {
+  if (command.state.time) {
     throw InputError("--at", Problem{"", "a live recording takes an input's number, not a time", "",
                                      "--verbose lists the inputs"});
   }
-  warn_of_unwritten(told.files, "a recording is replayed one node at a time");
-  warn_if_given(
-      verb,
+  warn_of_unwritten("a recording is replayed one node at a time");
+  printer.warn(ignored_options(
+      command,
       "--set --nodes --loss --delay --duration --mutant --lenient --timeline --why --bin --cluster",
-      "for a live recording");
-  if (told.output.json() && state.node.empty())
-    warn_if_given(verb, "--format", "for a live recording without --state");
-  whole_program().replay_live(scenario.path, state, told.output,
-                              {strict, told.verbose, scenario.inputs});
+      "for a live recording"));
+  if (output.json() && command.state.node.empty())
+    printer.warn(ignored_options(command, "--format", "for a live recording without --state"));
+  return whole_program().replay_live(
+      *this, command.scenario.path, command.state,
+      {command.strict, command.told.verbose, command.scenario.inputs});
 }
 
 // Prints each repro's path and result, and its steps only on request.
-Conclusion ReplayVerb::replay_each(const std::vector<std::string>& repros) {
-  if (told.files.any() || !state.node.empty() || !debug.node.empty()) {
+Report ReplayJob::replay_each() {
+  const ToldRunOptions& told = command.told;
+  if (told.files.any() || !command.state.node.empty() || !command.debug.node.empty()) {
     throw InputError(
-        scenario.path,
+        command.scenario.path,
         Problem{"",
                 "--state, --debug and output files need one repro, but this folder has " +
-                    std::to_string(repros.size()),
-                "", "name one, such as " + repros.front()});
+                    std::to_string(repros_.size()),
+                "", "name one, such as " + repros_.front()});
   }
-  told.output.quiet |= !(told.verbose || told.why || told.timeline || told.output.json());
-  Conclusion all;
-  for (const std::string& repro : repros) {
-    scenario.path = repro;
-    write_to(told.output.people(), repro + "\n");
-    all.add(replay_file());
+  command.output.quiet |= !(told.verbose || told.why || told.timeline || output.json());
+  for (const std::string& repro : repros_) {
+    command.scenario.path = repro;
+    printer.stream(repro + "\n");
+    ReplayJob one(command, printer);
+    one.finish();
+    conclusion_.add(one.conclusion_);
   }
-  return all;
+  return {static_cast<int>(conclusion_.status())};
 }
 
-int ReplayVerb::execute(const CLI::App& verb) {
-  if (state.has_moment() && state.node.empty() && debug.node.empty())
+ReplayJob::ReplayJob(ReplayCommand& parsed, Printer& to) : JobOf(parsed, to) {
+  command.told.output = output;
+  std::string& path = command.scenario.path;
+  if (command.state.has_moment() && command.state.node.empty() && command.debug.node.empty())
     throw CLI::RequiresError("--at", "--state or --debug");
   std::error_code ignored;
-  if (is_seed_token(scenario.path) && may_be_scenario_name(scenario.path) &&
-      !std::filesystem::exists(scenario.path, ignored)) {
-    throw InputError(scenario.path, Problem{"", "there is no such file", "",
-                                            "to replay a seed token, use `" + command_of("run") +
-                                                "SCENARIO --seed " + scenario.path + "`"});
+  if (is_seed_token(path) && may_be_scenario_name(path) &&
+      !std::filesystem::exists(path, ignored)) {
+    throw InputError(path, Problem{"", "there is no such file", "",
+                                   "to replay a seed token, use `" + command_of("run") +
+                                       "SCENARIO --seed " + path + "`"});
   }
-  const bool is_folder = std::filesystem::is_directory(scenario.path, ignored);
-  const std::vector<std::string> repros =
-      is_folder ? repros_in(scenario.path) : std::vector{scenario.path};
-  if (repros.size() > 1) return static_cast<int>(replay_each(repros).status());
-  if (!repros.empty()) scenario.path = repros.front();
-  if (!debug.node.empty()) {
-    open_debugger();
-  } else if (repros.empty()) {
-    replay_recording(verb);
-  } else {
-    return static_cast<int>(replay_file().status());
+  repros_ = std::filesystem::is_directory(path, ignored) ? repros_in(path) : std::vector{path};
+  if (repros_.empty() && !command.debug.node.empty()) {
+    throw InputError("--debug", Problem{"", "it needs a file, not a folder", "",
+                                        "name a repro of `ordain test`, or its scenario.json"});
   }
-  return 0;
+  if (repros_.size() != 1) return;
+  path = repros_.front();
+  if (command.debug.node.empty()) programs::restarts_are_cold = true;
+  bind({command.expect_pass ? "" : path});
+  prepared_ = api::prepare(registry, load(command.scenario));
 }
 
-Conclusion ReplayVerb::replay_file() const {
-  const Stopwatch stopwatch;
-  programs::restarts_are_cold = true;
-  const BoundProgram bound(program, {expect_pass ? "" : scenario.path});
-  const PreparedRun prepared = api::prepare(bound_registry(), scenario.load());
-  const Scenario& loaded = prepared.scenario;
+Report ReplayJob::execute() {
+  if (!prepared_) return repros_.empty() ? replay_recording() : replay_each();
+  if (command.debug.node.empty()) return replay_file();
+  open_debugger();
+  return {};
+}
+
+Report ReplayJob::replay_file() {
+  const Scenario& loaded = prepared_->scenario;
+  const StateOptions& state = command.state;
   const bool lost = api::needs_worker(loaded);
   catch_interrupts();
-  if (lost) warn_of_unwritten(told.files, "this run hangs or crashes");
+  if (lost) warn_of_unwritten("this run hangs or crashes");
+  ToldRunOptions printing = command.told;
   if (!state.node.empty()) {
     if (lost && !state.has_moment()) {
       throw InputError("--state", Problem{"", "this run hangs or crashes the process",
                                           "choose an earlier event with --at EVENT", ""});
     }
-    ToldRunOptions silent = told;
-    const StateOptions wanted = with_output_folder(state, loaded, silent.files.folder);
-    if (!lost && silent.files.any()) {
+    const StateOptions wanted = with_output_folder(registry, state, loaded, printing.files.folder);
+    if (!lost && printing.files.any()) {
       parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
-      silent.output.quiet = true;
-      silent.verbose = false;
-      replay(loaded, silent).outputs.throw_first();
+      printing.output.quiet = true;
+      printing.verbose = false;
+      replay(printing);
+      output_errors.throw_first();
     }
-    tell_state(loaded, prepared.spec, loaded.seed, wanted, told.output);
-    return {};
+    return state_report(*prepared_, wanted, output);
   }
-  ToldRunOptions printing = told;
-  printing.has_header = !bound.is_lone_command();
-  const bool shows_steps = told.output.json() || !(told.output.quiet || told.timeline);
+  printing.has_header = !is_lone_command();
+  const bool shows_steps = output.json() || !(output.quiet || printing.timeline);
   const bool selects_steps =
-      told.is_brief(loaded) && !loaded.story &&
-      (loaded.nodes.subject() == TestSubject::protocol || has_bounds(loaded)) &&
-      !told.output.json();
+      printing.is_brief(loaded) && !loaded.story &&
+      (loaded.nodes.subject() == TestSubject::protocol || has_bounds(loaded)) && !output.json();
   printing.counterexample = shows_steps && (is_shrunk(loaded) || selects_steps);
-  const Replayed replayed = replay(loaded, printing);
-  print(replayed, bound.is_lone_command(), stopwatch.ms());
-  const api::RunOutcome& run = replayed.outcome.run;
-  if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
-  replayed.outputs.throw_first();
-  return replayed.outcome.conclusion;
+  return report_on(replay(printing));
 }
 
 void add_debug_options(CLI::App& verb, DebugOptions& options) {
@@ -449,31 +466,29 @@ void add_debug_options(CLI::App& verb, DebugOptions& options) {
 
 }  // namespace
 
-void add_replay_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("replay", "Reproduce a saved run");
-  verb->footer(kReplayExamples);
-  auto options = std::make_shared<ReplayVerb>();
+void add_replay_verb(Parser& parser) {
+  auto [verb, command] = parser.add<ReplayJob>("replay", "Reproduce a saved run");
+  verb.footer(kReplayExamples);
   add_scenario_options(
-      *verb, options->scenario, "REPRO",
+      verb, command.scenario, "REPRO",
       "a saved run, a folder such as ordain-failures or store/latest, or a live recording");
-  CLI::Option* lenient = verb->add_flag("--lenient", options->lenient,
-                                        "require the same violation, but not the same digest");
-  verb->add_flag("--strict", options->strict,
-                 "require the same digest, even from an older engine version")
+  CLI::Option* lenient = verb.add_flag("--lenient", command.lenient,
+                                       "require the same violation, but not the same digest");
+  verb.add_flag("--strict", command.strict,
+                "require the same digest, even from an older engine version")
       ->excludes(lenient);
-  verb->add_flag("--verbose,-v", options->told.verbose, "print every event");
-  verb->add_flag("--timeline", options->told.timeline,
-                 "print the timeline and all statistics, instead of steps or key events");
-  add_why_option(*verb, options->told.why);
-  add_program_options(*verb, options->program);
-  add_state_options(*verb, options->state);
-  add_debug_options(*verb, options->debug);
-  verb->add_flag("--expect-pass", options->expect_pass,
-                 "check a fix: the saved schedule must pass, and nothing may be violated nearby")
+  verb.add_flag("--verbose,-v", command.told.verbose, "print every event");
+  verb.add_flag("--timeline", command.told.timeline,
+                "print the timeline and all statistics, instead of steps or key events");
+  add_why_option(verb, command.told.why);
+  add_program_options(verb, command.program);
+  add_state_options(verb, command.state);
+  add_debug_options(verb, command.debug);
+  verb.add_flag("--expect-pass", command.expect_pass,
+                "check a fix: the saved schedule must pass, and nothing may be violated nearby")
       ->excludes("--lenient", "--strict", "--state");
-  add_run_output_options(*verb, options->told.files);
-  add_output_options(*verb, options->told.output);
-  verb->callback([verb, options, &status] { status = options->execute(*verb); });
+  add_run_output_options(verb, command, command.told.files);
+  add_output_options(verb, command.output);
 }
 
 }  // namespace ordain::cli

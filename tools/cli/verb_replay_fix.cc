@@ -57,7 +57,7 @@ std::string trial_failure(const api::FixTrial& trial, const api::ReplayOutcome& 
 }
 
 // The scenario of `ordain test` has the faults that shrinking has removed from its repros.
-std::string search_command(const ScenarioOptions& given, const Scenario& repro) {
+std::string search_command(const Job& job, const ScenarioOptions& given, const Scenario& repro) {
   const std::filesystem::path folder = std::filesystem::path(given.path).parent_path();
   std::error_code ignored;
   ScenarioOptions searched = given;
@@ -70,17 +70,18 @@ std::string search_command(const ScenarioOptions& given, const Scenario& repro) 
     if (exists(original_of(given.path))) searched.path = original_of(given.path);
     searched.request.add_settings({R"(/expect={"verdict":"pass"})"});
   }
-  return searched.command("fuzz", repro, " --until-failure");
+  return job.suggest("fuzz", searched, repro, {{"--until-failure"}}).text();
 }
 
 }  // namespace
 
-std::optional<Scenario> load_original(const ScenarioOptions& given, const Scenario& shrunk) {
+std::optional<Scenario> load_original(const Job& job, const ScenarioOptions& given,
+                                      const Scenario& shrunk) {
   const ScenarioOptions original{original_of(given.path), given.request, given.inputs};
   std::error_code none;
   if (!is_shrunk(shrunk) || !std::filesystem::is_regular_file(original.path, none)) return {};
   try {
-    Scenario out = original.load();
+    Scenario out = job.load(original);
     if (read_repro(out).property == read_repro(shrunk).property) return out;
   } catch (const InputError& error) {
     report_warning("the unshrunk repro is not tried: " + std::string(error.what()));
@@ -105,30 +106,30 @@ std::string fix_outcome(const api::ReplayOutcome& outcome) {
   return out + "; try other seeds too";
 }
 
-std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptions& given) {
+std::optional<CommandLine> report_trials(const Job& job, const api::ReplayOutcome& outcome,
+                                         const ScenarioOptions& given) {
   const api::FixTrial* deciding = deciding_trial(outcome);
   std::set<std::string> properties;
-  std::string out;
+  std::optional<CommandLine> out;
   for (const api::FixTrial& trial : outcome.trials) {
     const bool is_new = trial.violation && properties.insert(trial.violation->property).second;
     if (!is_new && &trial != deciding) continue;
     ScenarioOptions again = given.repeatable(outcome.run.scenario);
     if (trial.is_of_original) again.path = original_of(given.path);
     again.request.add_settings(trial.settings);
-    std::string command = again.command("replay", outcome.run.scenario, " --expect-pass");
+    CommandLine command = job.suggest("replay", again, outcome.run.scenario, {{"--expect-pass"}});
     if (&trial == deciding) {
       out = std::move(command);
       continue;
     }
     report_warning(trial_name(trial) + " violates another property, " + trial.violation->property +
-                   ": `" + command + "`");
+                   ": `" + command.text() + "`");
   }
   return out;
 }
 
-std::string search_row(const ScenarioOptions& given, const Scenario& repro,
-                       const Palette& palette) {
-  return labelled_command(palette, "search", search_command(given, repro));
+std::string search_row(const Job& job, const ScenarioOptions& given, const Scenario& repro) {
+  return labelled_command(job.palette, "search", search_command(job, given, repro));
 }
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {

@@ -7,23 +7,26 @@
 #include <string>
 
 #include "sim/base/json_writer.h"
+#include "tools/cli/job.h"
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
 
 // Returns the unshrunk repro beside a shrunk one, with the same settings. Warns if it is unusable.
-std::optional<Scenario> load_original(const ScenarioOptions& given, const Scenario& shrunk);
+std::optional<Scenario> load_original(const Job& job, const ScenarioOptions& given,
+                                      const Scenario& shrunk);
 
 std::string fix_outcome(const api::ReplayOutcome& outcome);
 
-// Returns the command for the further run in which the violation recurs, or "". Warns of other
+// Returns the command for the further run in which the violation recurs, if any. Warns of other
 // violations in those runs.
-std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptions& given);
+std::optional<CommandLine> report_trials(const Job& job, const api::ReplayOutcome& outcome,
+                                         const ScenarioOptions& given);
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome);
 
 // Returns the row whose command looks for the failure of a program's repro with other seeds.
-std::string search_row(const ScenarioOptions& given, const Scenario& repro, const Palette& palette);
+std::string search_row(const Job& job, const ScenarioOptions& given, const Scenario& repro);
 
 }  // namespace ordain::cli

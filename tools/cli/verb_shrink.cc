@@ -1,5 +1,4 @@
-#include "tools/cli/verb_shrink.h"
-
+// `ordain shrink REPRO`: the smallest story with the same violation.
 #include <ordain/replay.h>
 #include <ordain/run.h>
 
@@ -17,17 +16,15 @@
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/fault_options.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shared_options.h"
-#include "tools/cli/output_errors.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
-#include "tools/cli/run_many.h"
-#include "tools/files/typed_command.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/run_deadline.h"
@@ -42,74 +39,82 @@ Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input,
 3 nondeterministic, 4 no result within --time, 130 interrupted (the smallest run
 so far is saved).)";
 
-struct ShrinkVerb {
-  ScenarioOptions scenario;
-  ProgramOptions program;
-  OutputOptions output;
-  std::string seed;
+struct ShrinkCommand : Command {
   std::string file;
   std::string page;
-  std::optional<std::string> time;
+  Typed<Duration> time;
   std::optional<uint64_t> replays;
   std::optional<uint64_t> steps;
   unsigned jobs = 1;
   bool diagram = false;
   bool verbose = false;
-
-  int execute() const;
-
- private:
-  Scenario load() const;
-  std::optional<api::ShrinkAndSave> work(const Scenario& failing) const;  // nothing: out of time
-  int tell_out_of_time(const Scenario& failing) const;
-  std::string file_for(const Scenario& failing) const;
-  void tell(const api::ShrinkAndSave& done, const std::string& path) const;
-  void tell_json(const api::ShrinkAndSave& done, const Scenario& failing, const std::string& path,
-                 int64_t wall_ms) const;
 };
 
-Scenario ShrinkVerb::load() const {
-  Scenario loaded = scenario.load(seed);
-  if (seed.empty()) return loaded;
+class ShrinkJob : public JobOf<ShrinkCommand> {
+ public:
+  ShrinkJob(ShrinkCommand& parsed, Printer& to);
+
+ private:
+  Report execute() override;
+  std::optional<api::ShrinkAndSave> work() const;  // nothing: out of time
+  Report report_out_of_time() const;
+  std::string text_of(const api::ShrinkAndSave& done) const;
+  std::string json_of(const api::ShrinkAndSave& done) const;
+
+  const Stopwatch stopwatch_;
+  Scenario failing_;
+  std::string path_;
+  std::optional<OutputFile> page_;
+};
+
+ShrinkJob::ShrinkJob(ShrinkCommand& parsed, Printer& to) : JobOf(parsed, to) {
+  bind({command.seed ? "" : command.scenario.path});
+  failing_ = load(command.scenario, command.seed.text);
+  if (command.seed) {
+    catch_interrupts();
+    failing_ = api::with_seed(registry, failing_, command.seed.text, {interrupted});
+  }
+  path_ = command.file.empty() ? safe_file_name(failing_.name) + ".shrunk.json" : command.file;
+  if (!command.page.empty()) page_.emplace("--report", command.page);
   catch_interrupts();
-  return api::with_seed(bound_registry(), loaded, seed, {interrupted});
 }
 
-std::string ShrinkVerb::file_for(const Scenario& failing) const {
-  return file.empty() ? safe_file_name(failing.name) + ".shrunk.json" : file;
-}
-
-std::optional<api::ShrinkAndSave> ShrinkVerb::work(const Scenario& failing) const {
+std::optional<api::ShrinkAndSave> ShrinkJob::work() const {
   ProgressDisplay display(output.quiet);
-  const Duration limit = time ? read_duration("--time", *time) : kNoShrinkTimeLimit;
+  const Duration limit = command.has("--time") ? *command.time : kNoShrinkTimeLimit;
   // The search may add a quarter of its time for its last steps.
-  const TimeLimit whole(time ? std::min(limit, kNoShrinkTimeLimit) * 5 / 4 : Duration{});
+  const TimeLimit whole(command.time ? std::min(limit, kNoShrinkTimeLimit) * 5 / 4 : Duration{});
   const RunDeadline deadline(whole.left_for(TimeLimit::Work::any));
   try {
-    return api::shrink_and_save(bound_registry(), failing,
-                                {replays.value_or(ShrinkOptions{}.max_replays), limit, jobs,
-                                 file_for(failing), display.control(), steps, replays.has_value()});
+    return api::shrink_and_save(
+        registry, failing_,
+        {command.replays.value_or(ShrinkOptions{}.max_replays), limit, command.jobs, path_,
+         display.control(), command.steps, command.replays.has_value()});
   } catch (const Interrupted&) {
     if (interrupted()) throw;
     return std::nullopt;
   }
 }
 
-int ShrinkVerb::tell_out_of_time(const Scenario& failing) const {
+Report ShrinkJob::report_out_of_time() const {
   Conclusion ended;
   ended.add(VerdictReason{VerdictRule::limits,
                           "--time ended before a smaller run was found, so nothing is saved"});
   const auto members = [&](JsonWriter& out) {
-    out.field("scenario", failing.name);
+    out.field("scenario", failing_.name);
     ended.write_members(out);
   };
-  write_to(stdout, output.json() ? report_line(members) : result_line(ended, output.palette()));
-  return static_cast<int>(ended.status());
+  return report(ended.status(), {[&] { return result_line(ended, palette); },
+                                 [&] { return report_line(members); }});
 }
 
-void ShrinkVerb::tell(const api::ShrinkAndSave& done, const std::string& path) const {
+std::string ShrinkJob::text_of(const api::ShrinkAndSave& done) const {
   const ShrinkOutcome& outcome = done.outcome;
-  const Palette palette = output.palette();
+  if (!outcome.recurs) {
+    return done.error
+               ? ""
+               : result_line({"there is nothing to shrink", {{VerdictRule::replay}}}, palette);
+  }
   const std::string effort =
       count(outcome.replays, "replay") + "; " +
       (outcome.minimal     ? "no single part can be removed"
@@ -126,7 +131,7 @@ void ShrinkVerb::tell(const api::ShrinkAndSave& done, const std::string& path) c
       palette);
   std::string text = result + violated_rows(violation, "at " + format_seconds(violation.time.ns),
                                             outcome.steps, palette);
-  const StepDetail detail = verbose ? StepDetail::full : StepDetail::brief;
+  const StepDetail detail = command.verbose ? StepDetail::full : StepDetail::brief;
   if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
   const Value& story = outcome.shrunk_story ? *outcome.shrunk_story : outcome.scenario;
   if (story.at_pointer("/events/0") != nullptr && !output.quiet) {
@@ -138,33 +143,33 @@ void ShrinkVerb::tell(const api::ShrinkAndSave& done, const std::string& path) c
       text += wrapped(palette, write_value_inline(entry), "  ");
     text += "\n";
   }
-  if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
-  if (verbose) {
+  if (command.diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
+  if (command.verbose) {
     text += labelled(palette, "before", api::size_text(outcome.original));
     text += labelled(palette, "after", api::size_text(outcome.shrunk));
   }
   text += labelled(palette, "search", effort);
-  if (done.error) return write_to(output.people(), text);
+  if (done.error) return text;
   if (!done.shrunk_story.empty()) text += labelled_command(palette, "story", done.shrunk_story);
   if (!outcome.in_budget) {
     const char* budget = shrinking::more_replays(program.names_programs());
-    text += labelled_command(palette, "continue", command_of("shrink") + shell_word(path) + budget);
+    text += labelled_command(palette, "continue",
+                             suggested_command(registry, "shrink", path_).text() + budget);
   }
-  if (verbose && !outcome.slipped.empty()) {
+  if (command.verbose && !outcome.slipped.empty()) {
     text += labelled(palette, "also seen",
                      "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
   }
   text += labelled_command(palette, "reproduce",
-                           with_command_last(command_of("replay") + shell_word(path)));
-  if (!output.quiet) text += page_row(interrupted() ? "" : page, palette);
-  write_to(output.people(), text);
+                           command_last(suggested_command(registry, "replay", path_)));
+  if (!output.quiet) text += page_row(interrupted() ? "" : command.page, palette);
+  return text;
 }
 
-void ShrinkVerb::tell_json(const api::ShrinkAndSave& done, const Scenario& failing,
-                           const std::string& path, int64_t wall_ms) const {
+std::string ShrinkJob::json_of(const api::ShrinkAndSave& done) const {
   const ShrinkOutcome& outcome = done.outcome;
-  const std::string json = report_line([&](JsonWriter& out) {
-    out.field("scenario", failing.name);
+  return report_line([&](JsonWriter& out) {
+    out.field("scenario", failing_.name);
     out.field("recurs", outcome.recurs);
     if (outcome.recurs) {
       out.field("property", outcome.violation.property);
@@ -179,7 +184,7 @@ void ShrinkVerb::tell_json(const api::ShrinkAndSave& done, const Scenario& faili
       out.field("minimal", outcome.minimal);
       out.field("in_budget", outcome.in_budget);
       out.key("repro");
-      done.error ? out.null() : out.string(path);
+      done.error ? out.null() : out.string(path_);
       if (!done.shrunk_story.empty()) out.field("shrunk_story", done.shrunk_story);
       out.field("story", outcome.story);
       out.field("mermaid", outcome.mermaid);
@@ -188,78 +193,63 @@ void ShrinkVerb::tell_json(const api::ShrinkAndSave& done, const Scenario& faili
     } else {
       out.field("found", outcome.found);
     }
-    out.field("wall_ms", wall_ms);
+    out.field("wall_ms", stopwatch_.ms());
   });
-  write_to(stdout, json);
 }
 
-int ShrinkVerb::execute() const {
-  const Stopwatch stopwatch;
-  const BoundProgram bound(program, {seed.empty() ? scenario.path : ""});
-  const Scenario failing = load();
-  const std::string path = file_for(failing);
-  std::optional<OutputFile> page_file;
-  if (!page.empty()) page_file.emplace("--report", page);
-  catch_interrupts();
-  const std::optional<api::ShrinkAndSave> in_time = work(failing);
-  if (!in_time) return tell_out_of_time(failing);
-  const ShrinkOutcome& outcome = in_time->outcome;
-  OutputErrors outputs;
-  if (page_file && outcome.recurs && !in_time->error && !interrupted()) {
-    outputs.attempt([&] {
-      write_failure_page(*page_file,
-                         read_scenario(outcome.scenario, failing.source, bound_registry()),
-                         outcome.steps, command_of("replay") + shell_word(path));
+Report ShrinkJob::execute() {
+  const std::optional<api::ShrinkAndSave> done = work();
+  if (!done) return report_out_of_time();
+  const ShrinkOutcome& outcome = done->outcome;
+  if (done->error) {
+    output_errors.all.push_back(*done->error);
+  } else if (page_ && outcome.recurs && !interrupted()) {
+    output_errors.attempt([&] {
+      write_failure_page(registry, *page_,
+                         read_scenario(outcome.scenario, failing_.source, registry), outcome.steps,
+                         suggested_command(registry, "replay", path_).text());
     });
   }
-  if (output.json()) tell_json(*in_time, failing, path, stopwatch.ms());
-  if (outcome.recurs && !output.json()) tell(*in_time, path);
-  if (in_time->error) throw InputError(*in_time->error);
-  outputs.throw_first();
-  if (!outcome.recurs) {
-    if (!output.json()) {
-      write_to(stdout, result_line({"there is nothing to shrink", {{VerdictRule::replay}}},
-                                   output.palette()));
-    }
-    const bool is_lost_run = failing.repro() != nullptr && api::needs_worker(failing);
-    write_lines(stderr, "error",
-                is_lost_run || is_bound(outcome.violation.property, failing.nodes)
+  Report out = report(!outcome.recurs ? 1
+                      : interrupted() ? kInterruptedStatus
+                                      : 0,
+                      {[&] { return text_of(*done); }, [&] { return json_of(*done); }});
+  if (outcome.recurs || done->error) return out;
+  const bool is_lost_run = failing_.repro() != nullptr && api::needs_worker(failing_);
+  out.add_error(is_lost_run || is_bound(outcome.violation.property, failing_.nodes)
                     ? outcome.found + ", so it cannot be shrunk"
                     : "the violation does not recur: " + outcome.found);
-    return 1;
-  }
-  return interrupted() ? kInterruptedStatus : 0;
+  return out;
 }
 
 }  // namespace
 
-void add_shrink_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("shrink", "Reduce a failing run to a small counterexample");
-  verb->footer(kShrinkExamples);
-  auto options = std::make_shared<ShrinkVerb>();
-  add_scenario_options(*verb, options->scenario, "REPRO",
+void add_shrink_verb(Parser& parser) {
+  auto [verb, command] =
+      parser.add<ShrinkJob>("shrink", "Reduce a failing run to a small counterexample");
+  verb.footer(kShrinkExamples);
+  add_scenario_options(verb, command.scenario, "REPRO",
                        "a saved run, or a story or scenario that fails");
-  add_fault_options(*verb, options->scenario.request);
-  add_seed_option(*verb, options->seed, "the file's seed");
-  verb->add_option("--out", options->file, "save the shrunk repro here; default: NAME.shrunk.json")
+  add_fault_options(verb, command.scenario.request);
+  add_seed_option(verb, command, "the file's seed");
+  verb.add_option("--out", command.file, "save the shrunk repro here; default: NAME.shrunk.json")
       ->option_text("FILE");
-  verb->add_option("--report", options->page, "write the failure's HTML page")->option_text("FILE");
-  verb->add_option("--time", options->time, "time limit; default: none")->option_text("TIME");
-  verb->add_option("--replays", options->replays,
-                   "maximum candidates to replay; default: " +
-                       std::to_string(ShrinkOptions{}.max_replays) + ", within a budget of events")
+  verb.add_option("--report", command.page, "write the failure's HTML page")->option_text("FILE");
+  command.add_time(verb, "--time", command.time, "time limit; default: none");
+  verb.add_option("--replays", command.replays,
+                  "maximum candidates to replay; default: " +
+                      std::to_string(ShrinkOptions{}.max_replays) + ", within a budget of events")
       ->option_text("N");
-  verb->add_option("--steps", options->steps,
-                   "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")
+  verb.add_option("--steps", command.steps,
+                  "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")
       ->option_text("N");
-  verb->add_option("--jobs,-j", options->jobs, "candidates to replay in parallel")
+  verb.add_option("--jobs,-j", command.jobs, "candidates to replay in parallel")
       ->check(CLI::Range(1, 256))
       ->option_text("N");
-  verb->add_flag("--verbose,-v", options->verbose, "print every field and fact of each step");
-  verb->add_flag("--diagram", options->diagram, "also print a Mermaid sequence diagram");
-  add_program_options(*verb, options->program);
-  add_output_options(*verb, options->output);
-  verb->callback([options, &status] { status = options->execute(); });
+  verb.add_flag("--verbose,-v", command.verbose, "print every field and fact of each step");
+  verb.add_flag("--diagram", command.diagram, "also print a Mermaid sequence diagram");
+  add_program_options(verb, command.program);
+  add_output_options(verb, command.output);
 }
 
 }  // namespace ordain::cli

@@ -1,5 +1,4 @@
-#include "tools/cli/verb_validate.h"
-
+// `ordain validate FILE...`: every error of every scenario, lab, cluster file and lesson at once.
 #include <ordain/load.h>
 #include <ordain/run.h>
 
@@ -30,12 +29,7 @@
 namespace ordain::cli {
 namespace {
 
-struct ValidateOptions {
-  std::vector<std::string> files;
-  ScenarioRequest request;
-  std::vector<std::string> inputs;
-  OutputOptions output;
-  ProgramOptions program;
+struct ValidateCommand : Command {
   bool print = false;
 };
 
@@ -71,11 +65,11 @@ ValidatedKind validated_kind(const std::string& path) {
 }
 
 // Returns the scenario as loaded, or "" for another file. Throws InputError with every error.
-std::string validate_file(const std::string& file, const ValidateOptions& options,
-                          const Registry& registry, GivenInputs& inputs) {
+std::string validate_file(const Job& job, const std::string& file, const ScenarioRequest& request,
+                          GivenInputs& inputs) {
   if (const ValidatedKind kind = validated_kind(file); kind != ValidatedKind::scenario) {
     kind == ValidatedKind::lab ? whole_program().validate_lab(file)
-                               : whole_program().validate_cluster(file, options.program.variables);
+                               : whole_program().validate_cluster(file, job.program.variables);
     return "";
   }
   if (!may_be_scenario_name(file) && explorer::is_lesson(file)) {
@@ -84,67 +78,62 @@ std::string validate_file(const std::string& file, const ValidateOptions& option
     if (!problems.empty()) throw InputError(file, problems);
     return "";
   }
-  const Scenario scenario = inputs.load_file(file, options.request);
+  const Scenario scenario = inputs.load_file(file, request);
   // A continuation is read only for a sampled cluster.
-  if (has_continuation(scenario.tree)) api::prepare(registry, scenario);
-  warn(scenario, api::warnings(scenario));
+  if (has_continuation(scenario.tree)) api::prepare(job.registry, scenario);
+  job.printer.warn(warnings_about(scenario, api::warnings(scenario)));
   return write_scenario(scenario.tree);
 }
 
-int validate(const ValidateOptions& options) {
-  const bool json = options.output.json();
-  Value report = Value::array();
-  Registry registry = builtin_registry();
-  bind_programs(options.program, registry);
-  GivenInputs inputs(registry, options.inputs);
+Report validate(Job& job, const ValidateCommand& command) {
+  Value files = Value::array();
+  bind_programs(command.program, job.registry);
+  GivenInputs inputs(job.registry, command.scenario.inputs);
   int status = 0;
-  for (const std::string& file : options.files) {
+  for (const std::string& file : command.paths) {
     Value problems = Value::array();
     try {
-      const std::string loaded = validate_file(file, options, registry, inputs);
-      if (options.print && !loaded.empty()) {
-        write_to(stdout, loaded);
-      } else if (!options.output.quiet && !json) {
-        write_to(stdout, file + ": ok\n");
+      const std::string loaded = validate_file(job, file, command.scenario.request, inputs);
+      if (command.print && !loaded.empty()) {
+        job.printer.stream(loaded);
+      } else if (job.output.is_full_text()) {
+        job.printer.stream(file + ": ok\n");
       }
     } catch (const InputError& error) {
       status = 2;
-      write_to(stderr, with_guide(message_lines(stderr, "", error.what()),
-                                  options.output.quiet || json ? "" : guide_of(error)));
+      job.printer.note(with_guide(message_lines(stderr, "", error.what()),
+                                  job.output.is_full_text() ? guide_of(error) : ""));
       for (const Problem& problem : error.problems()) problems.items.push_back(to_value(problem));
     }
-    report.items.push_back(Value::object()
-                               .with("file", Value::string(file))
-                               .with("valid", Value::boolean(problems.items.empty()))
-                               .with("problems", std::move(problems)));
+    files.items.push_back(Value::object()
+                              .with("file", Value::string(file))
+                              .with("valid", Value::boolean(problems.items.empty()))
+                              .with("problems", std::move(problems)));
   }
   if (status == 0) inputs.check_all_used();
-  if (json) write_to(stdout, write_value(report));
-  return status;
+  return job.report(status, {no_text, [&] { return write_value(files); }});
 }
 
 }  // namespace
 
-void add_validate_verb(CLI::App& app, int& status) {
-  auto options = std::make_shared<ValidateOptions>();
-  CLI::App* verb =
-      app.add_subcommand("validate", "Report every error in scenarios and other files");
-  verb->add_option(
-          "FILE", options->files,
+void add_validate_verb(Parser& parser) {
+  auto [verb, command] = parser.add<PlainJob<validate, ValidateCommand>>(
+      "validate", "Report every error in scenarios and other files");
+  verb.add_option(
+          "FILE", command.paths,
           "stories, scenarios, repros, labs, cluster files or lessons (.md); lessons are also run")
       ->option_text("FILE...")
       ->required();
-  add_setting_options(*verb, options->request);
-  add_fault_options(*verb, options->request);
-  add_input_option(*verb, options->inputs);
-  add_cluster_options(*verb, options->program);
-  verb->get_option("--var")->remove_needs(verb->get_option("--cluster"));
-  add_output_options(*verb, options->output);
-  verb->add_flag("--print", options->print, "print the scenario with --set and its swarm expanded")
+  add_setting_options(verb, command.scenario.request);
+  add_fault_options(verb, command.scenario.request);
+  add_input_option(verb, command.scenario.inputs);
+  add_cluster_options(verb, command.program);
+  verb.get_option("--var")->remove_needs(verb.get_option("--cluster"));
+  add_output_options(verb, command.output);
+  verb.add_flag("--print", command.print, "print the scenario with --set and its swarm expanded")
       ->excludes("--format");
-  verb->get_option("--quiet")->description("print only errors and warnings");
-  verb->footer("Exit status: 0 if every file is valid, 2 otherwise.");
-  verb->callback([options, &status] { status = validate(*options); });
+  verb.get_option("--quiet")->description("print only errors and warnings");
+  verb.footer("Exit status: 0 if every file is valid, 2 otherwise.");
 }
 
 }  // namespace ordain::cli

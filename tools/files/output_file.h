@@ -47,4 +47,10 @@ class OutputFile {
   bool reader_left_ = false;
 };
 
+// Writes the file's whole text, and closes it.
+inline void save_text(OutputFile& file, std::string_view text) {
+  file.write(text);
+  file.close();
+}
+
 }  // namespace ordain

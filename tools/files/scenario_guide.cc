@@ -4,6 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/systems.h"
+#include "tools/files/command_line.h"
 #include "tools/files/scenario_names.h"
 #include "tools/files/starter_scenario.h"
 #include "tools/files/typed_command.h"
@@ -106,12 +107,13 @@ std::string example_story(const Protocol& protocol) {
          example->entries + "\n]}\n" + example->rules + "\n";
 }
 
-std::string bundled_lines(const Protocol& protocol) {
+std::string bundled_lines(const Protocol& protocol, const Registry& registry) {
   const std::vector<std::string> names = scenarios_of_protocol(protocol.name);
   if (names.empty()) return "";
   const std::string path = usual_name(protocol) + "/NAME";
-  return "Scenarios, as in `" + command_of("run") + path + "`: " + join(names, ", ") +
-         "\nTo edit one, copy it: `" + command_of("validate") + path + " --print > copy.json`\n";
+  return "Scenarios, as in `" + suggested_command(registry, "run", path).text() +
+         "`: " + join(names, ", ") + "\nTo edit one, copy it: `" + command_of("validate") + path +
+         " --print > copy.json`\n";
 }
 
 std::string workload_line(const Value& tree, const Protocol& protocol) {
@@ -155,7 +157,7 @@ std::string scenario_guide(const Value& tree, const Registry& registry) {
   out += guide_text::kCommonEntries + guide_text::fact_lines(*protocol);
   if (protocol->config)
     out += R"(Settings go into "config": )" + join(protocol->config->keys(), ", ") + "\n";
-  out += guide_text::bundled_lines(*protocol);
+  out += guide_text::bundled_lines(*protocol, registry);
   return out + "`" + command_of("list") + shell_word(name) + "` has more.";
 }
 
@@ -165,7 +167,7 @@ std::string system_guide(const Value& tree, const Registry& registry) {
   const std::string name = usual_name(*protocol);
   std::string out;
   if (protocol->config) out += "Keys for --set: " + join(protocol->config->keys(), ", ") + "\n";
-  out += guide_text::bundled_lines(*protocol);
+  out += guide_text::bundled_lines(*protocol, registry);
   if (all_actions(*protocol).empty()) return out;
   std::vector<std::string> actions;
   for (const auto& action : all_actions(*protocol)) actions.push_back(action->name);

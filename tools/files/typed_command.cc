@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "sim/base/utf8.h"
+#include "tools/files/command_line.h"
 
 namespace ordain {
 namespace {
@@ -64,9 +65,7 @@ std::string input_option_words(const std::vector<std::string>& inputs) {
   return out;
 }
 
-std::string shell_word(const std::string& text) {
-  return shell_quoted(text.size() > 1 && text.front() == '-' ? "./" + text : text);
-}
+std::string shell_word(const std::string& text) { return shell_quoted(as_path(text)); }
 
 std::string shell_quoted(const std::string& text) {
   // A command substitution drops final line breaks.

@@ -7,7 +7,6 @@
 #include "sim/base/text.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/swarm/pinned_settings.h"
-#include "tools/files/changed_command.h"
 #include "tools/files/scenario_candidates.h"
 #include "tools/files/warnings.h"
 
@@ -15,6 +14,11 @@ namespace ordain {
 namespace {
 
 bool is_swept(const TreeSetting& setting) { return setting.option == "--sweep"; }
+
+// No change of the command would keep a value that a sweep sets.
+void warn_with_change(const std::string& text, bool is_of_sweep, const CommandChange& change) {
+  report_warnings({{text, is_of_sweep ? std::nullopt : std::optional(change)}});
+}
 
 // A sweep's text has no value, so that its points share one warning.
 std::string typed_setting(const TreeSetting& setting) {
@@ -35,11 +39,12 @@ void warn_if_sampled(const Scenario& scenario, const TreeSetting& setting) {
   if (swarm == nullptr) return;
   if (Value pinned = *swarm; !pin_setting(pinned, setting.pointer)) return;
   const std::string name = join(pointer_steps(setting.pointer), ".");
-  const CommandChange named{{{setting.option, setting.text()}},
-                            {"--set", name + "=" + setting.value.value_or("")}};
-  report_warning("the swarm replaces " + setting.pointer + " in some runs, unless you write " +
-                 name + "=VALUE" +
-                 (is_swept(setting) ? "" : changed_command("to keep your value", named)));
+  warn_with_change("the swarm replaces " + setting.pointer + " in some runs, unless you write " +
+                       name + "=VALUE",
+                   is_swept(setting),
+                   {"to keep your value",
+                    {{setting.option, setting.text()}},
+                    {{"--set", name + "=" + setting.value.value_or("")}}});
 }
 
 // A repeated option is meant to override its earlier value, and gets no warning.
@@ -49,10 +54,8 @@ void warn_if_replaced(const TreeSetting& setting, std::span<const TreeSetting> l
     if (!is_around && (other.pointer != setting.pointer || other.option == setting.option))
       continue;
     if (!setting.is_named() && !other.is_named()) continue;  // edits of the file, in their order
-    report_warning(typed_setting(setting) + " is ignored with " + typed_setting(other) +
-                   (is_swept(other)
-                        ? ""
-                        : changed_command("to keep your value", {{{other.option, other.text()}}})));
+    warn_with_change(typed_setting(setting) + " is ignored with " + typed_setting(other),
+                     is_swept(other), {"to keep your value", {{other.option, other.text()}}});
   }
 }
 
@@ -87,26 +90,24 @@ void warn_if_links_differ(const Scenario& scenario, const SettingList& settings,
     by_rules |= rules;
     by_swarm |= swarm;
   }
-  CommandChange change;
+  CommandChange change{"to prevent that"};
   if (by_rules) {
     causes.emplace_back("the rules in network.links");
-    change.added = {"--set", "network.links=[]"};
+    change.added = {{"--set", "network.links=[]"}};
   }
   if (delay) {
     causes.emplace_back("the latencies of the regions");
-    change.added = {"--set", "network.links=[{}]", "--set", "network.links.0.delay=" + *delay};
+    change.added = {{"--set", "network.links=[{}]"}, {"--set", "network.links.0.delay=" + *delay}};
   }
   if (by_swarm) {
     causes.emplace_back("random faults");
     change.dropped = {{"--faults"}, {"--nemesis"}};
-    change.added.insert(change.added.end(), {"--faults", "none"});
+    change.added.push_back({"--faults", "none"});
   }
   if (causes.empty()) return;
-  report_warning(join(options, " and ") + " may be overridden on some links by " +
-                 join(causes, " and ") +
-                 (std::any_of(settings.begin(), settings.end(), is_swept)
-                      ? ""
-                      : changed_command("to prevent that", change)));
+  warn_with_change(
+      join(options, " and ") + " may be overridden on some links by " + join(causes, " and "),
+      std::any_of(settings.begin(), settings.end(), is_swept), change);
 }
 
 void warn_if_ring_is_listed(const Scenario& scenario, const TreeSetting& size) {
@@ -122,17 +123,18 @@ void warn_if_servers_differ(const Scenario& scenario, const TreeSetting& setting
   const Value* servers = scenario.tree.find("servers");
   const std::string key = setting.pointer.substr(std::string_view("/config").size());
   std::vector<std::string> names;
-  CommandChange change;
+  CommandChange change{"for all servers"};
   for (size_t i = 0; servers != nullptr && i < servers->keys.size(); ++i) {
     const Value* own = servers->items[i].at_pointer(key);
     if (own == nullptr || own->place.line == 0) continue;
     names.push_back(servers->keys[i].name);
-    change.added.insert(change.added.end(), {"--set", "/servers" + pointer_step(names.back()) +
-                                                          key + "=" + setting.value.value_or("")});
+    change.added.push_back({"--set", "/servers" + pointer_step(names.back()) + key + "=" +
+                                         setting.value.value_or("")});
   }
   if (names.empty()) return;
-  report_warning(typed_setting(setting) + " is overridden by \"servers\" for " + join(names, ", ") +
-                 (is_swept(setting) ? "" : changed_command("for all servers", change)));
+  warn_with_change(
+      typed_setting(setting) + " is overridden by \"servers\" for " + join(names, ", "),
+      is_swept(setting), change);
 }
 
 }  // namespace
@@ -159,13 +161,15 @@ void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& req
                        !request.faults.empty() && !is_listed("auto", request.faults));
 }
 
-void warn_of_idle_network(const Scenario& scenario, const ScenarioRequest& request,
-                          const Registry& registry) {
+Warnings idle_network_warnings(const Scenario& scenario, const ScenarioRequest& request,
+                               const Registry& registry) {
+  Warnings out;
   for (const TreeSetting& setting :
        resolve_setting_names(request.settings, scenario.tree, registry)) {
     if (setting.is_within("network"))
-      report_warning(typed_setting(setting) + " had no effect in this run: no message was sent");
+      out.push_back({typed_setting(setting) + " had no effect in this run: no message was sent"});
   }
+  return out;
 }
 
 void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
@@ -173,7 +177,7 @@ void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
                             const RequestTrial& fits_swarm, const RequestTrial& fits_plain) {
   const bool is_ring = lists_ring_members(plain.protocol);
   std::vector<std::string> unfit;
-  CommandChange without;
+  CommandChange without{"for the usual scenario"};
   ScenarioRequest fitting = request;
   fitting.settings.clear();
   for (const TreeSetting& setting : resolve_setting_names(request.settings, plain.tree, registry)) {
@@ -191,10 +195,8 @@ void warn_of_plain_scenario(const std::string& word, const Scenario& plain,
   const std::string joins = R"(changes=[{"after":"1s","leave":"n2"},{"after":"1s","join":"n2"}])";
   ScenarioRequest with_joins = request;
   with_joins.add_settings({joins});
-  report_warning(text +
-                 (is_ring && fits_plain(with_joins)
-                      ? changed_command("to let one leave and join", {.added = {"--set", joins}})
-                      : changed_command("for the usual scenario", without)));
+  const CommandChange rejoining{"to let one leave and join", {}, {{"--set", joins}}};
+  report_warnings({{text, is_ring && fits_plain(with_joins) ? rejoining : without}});
 }
 
 }  // namespace ordain

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/scenario/request/request.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain {
 
@@ -15,8 +16,8 @@ using RequestTrial = std::function<bool(const ScenarioRequest&)>;
 void warn_of_unmet_settings(const Scenario& scenario, const ScenarioRequest& request,
                             const Registry& registry);
 // Call this after a run without messages.
-void warn_of_idle_network(const Scenario& scenario, const ScenarioRequest& request,
-                          const Registry& registry);
+Warnings idle_network_warnings(const Scenario& scenario, const ScenarioRequest& request,
+                               const Registry& registry);
 
 // The settings have replaced the main swarm of the system `word` by the generated `plain`.
 void warn_of_plain_scenario(const std::string& word, const Scenario& plain,

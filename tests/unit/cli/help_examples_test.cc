@@ -6,26 +6,20 @@
 #include <sstream>
 
 #include "sim/scenario/systems.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/whole/entry.h"
 
 namespace ordain::cli {
 namespace {
 
-// Throws CLI::Success if the command parses, instead of running it.
 void parse_example(const std::string& command) {
-  CLI::App app;
-  int status = 0;
-  add_subcommands(app, status, &kWholeProgramFunctions);
-  app.parse_complete_callback([] { throw CLI::Success(); });
-  const std::vector<std::string> words = with_program_arguments(app, listed_words(command.c_str()));
-  app.parse(std::vector<std::string>(words.rbegin(), words.rend()));
+  Parser parser;
+  parser.parse(parser.expand(listed_words(command.c_str())));
 }
 
 TEST(HelpExamples, EachSubcommandHasAFewThatParse) {
-  CLI::App app("", "ordain");
-  int status = 0;
-  add_subcommands(app, status, &kWholeProgramFunctions);
+  link_whole_program(&kWholeProgramFunctions);
+  Parser parser;
+  CLI::App& app = parser.app;
   std::vector<CLI::App*> subjects = app.get_subcommands({});
   subjects.push_back(&app);
   for (const CLI::App* subject : subjects) {
@@ -37,7 +31,7 @@ TEST(HelpExamples, EachSubcommandHasAFewThatParse) {
     for (std::string line; std::getline(lines, line);) {
       if (!line.starts_with("  ")) continue;
       line.erase(0, line.find(' ', line.find("ordain ")) + 1);
-      EXPECT_THROW(parse_example(line.substr(0, line.find("  "))), CLI::Success) << line;
+      EXPECT_NO_THROW(parse_example(line.substr(0, line.find("  ")))) << line;
       ++examples;
     }
     EXPECT_GE(examples, 2);

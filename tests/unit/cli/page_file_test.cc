@@ -31,7 +31,10 @@ TEST(PageFile, AForcedRecordingReplacesTheSimulatorAndStaysInItsElement) {
   EXPECT_NE(page.find(R"(id="ordain-recording">{"first_step":0,)"), page.npos);
   EXPECT_EQ(page.find("CORE"), page.npos);
   EXPECT_EQ(std::count(page.begin(), page.end(), '<'), 6);  // the head and two elements
-  EXPECT_NE(page_of_run(kEmptyPage, scenario, 1).find("CORE"), page.npos);
+  EXPECT_NE(page_of_run(kEmptyPage, scenario, 1, builtin_registry(),
+                        page_content(scenario, builtin_registry()))
+                .find("CORE"),
+            page.npos);
 }
 
 }  // namespace

@@ -31,13 +31,12 @@ std::string option_lines(const CLI::App& app, const std::string& command) {
 }
 
 TEST(Promises, OptionsAreListed) {
-  CLI::App app;
-  int status = 0;
-  add_subcommands(app, status, &kWholeProgramFunctions);
+  link_whole_program(&kWholeProgramFunctions);
+  const Parser parser;
   const test::TemporaryFolder folder;
   const test::Finished compared = test::run_process(
       {test::source_dir() + "/tests/promises/promises_test.py", "options", test::ordain_program(),
-       folder.file("options", option_lines(app, "ordain"))});
+       folder.file("options", option_lines(parser.app, "ordain"))});
   EXPECT_EQ(compared.status, 0) << compared.out << compared.err;
 }
 

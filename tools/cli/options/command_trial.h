@@ -10,7 +10,7 @@
 
 namespace ordain::cli {
 
-// Parses the arguments, checks the form of each value, and loads the scenarios with the options.
+// Parses the arguments, and loads the scenarios with the options.
 // Returns the first problem, if there is one. It starts no program, reads no pipe and writes no
 // file.
 std::optional<Problem> try_command(const std::vector<std::string>& arguments);

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "protocols/builtin.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/fault_account.h"
@@ -9,10 +10,7 @@
 #include "sim/scenario/swarm/default_ranges.h"
 #include "sim/scenario/swarm/exact_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
-#include "tools/cli/options/program_options.h"
-#include "tools/files/changed_command.h"
 #include "tools/files/read_file.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
@@ -30,24 +28,24 @@ bool lost_written_faults(const FaultSelection& named, const Scenario& scenario) 
 
 }  // namespace
 
-void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario) {
+Warnings intolerance_warnings(const Registry& registry, const FaultSelection& named,
+                              const Scenario& scenario) {
   if (!named.is_exact() || scenario.nodes.subject() != TestSubject::protocol ||
       named.has_only({NemesisKind::automatic, NemesisKind::none}))
-    return;
-  std::vector<Scenario> samples = sample_ranges(scenario, bound_registry());
+    return {};
+  std::vector<Scenario> samples = sample_ranges(scenario, registry);
   samples.push_back(scenario);
   std::vector<std::string> words;
   for (const SelectedFault& fault : named.all()) {
-    if (!default_swarm::tolerates_named_fault(samples, *fault.row, bound_registry()))
+    if (!default_swarm::tolerates_named_fault(samples, *fault.row, registry))
       words.push_back(fault.word);
   }
   const std::string consequence = ", so a violation need not be a bug";
-  if (!words.empty()) {
-    report_warning(scenario.protocol + " does not claim to tolerate " + join(words, ", ") +
-                   " here" + consequence);
-  } else if (default_swarm::has_timing_demands(scenario, bound_registry())) {
-    report_warning(scenario.name + " has deadlines that may fit only its own faults" + consequence);
-  }
+  if (!words.empty())
+    return {{scenario.protocol + " does not claim to tolerate " + join(words, ", ") + " here" +
+             consequence}};
+  if (!default_swarm::has_timing_demands(scenario, registry)) return {};
+  return {{scenario.name + " has deadlines that may fit only its own faults" + consequence}};
 }
 
 void add_fault_options(CLI::App& verb, std::vector<std::string>& words, FaultOption& given,
@@ -84,7 +82,7 @@ void require_commas_in_faults(const std::vector<std::string>& words) {
     const bool is_fault = is_listed(next, fault_words(TestSubject::protocol)) ||
                           is_listed(next, fault_words(TestSubject::cluster));
     if (!is_fault || std::filesystem::exists(next, ignored) ||
-        bound_registry().find(next) != nullptr)
+        builtin_registry().find(next) != nullptr)
       continue;
     throw InputError("--faults",
                      Problem{"", "a space ends the list of faults", "",
@@ -92,20 +90,22 @@ void require_commas_in_faults(const std::vector<std::string>& words) {
   }
 }
 
-void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
-                    bool is_one_of_several) {
-  warn_of_intolerance(named, scenario);
+Warnings fault_warnings(const Registry& registry, const FaultSelection& named,
+                        const Scenario& scenario, const Evidence& runs, bool is_one_of_several) {
+  Warnings out = intolerance_warnings(registry, named, scenario);
   std::vector<std::string> lines = unmet_fault_warnings(named, runs);
   if (std::string added = added_faults_warning(named, scenario, runs); !added.empty())
     lines.push_back(std::move(added));
-  for (std::string& line : lines) line += is_one_of_several ? " (in " + scenario.name + ")" : "";
+  for (const std::string& line : lines)
+    out.push_back({line + (is_one_of_several ? " (in " + scenario.name + ")" : "")});
   if (!lines.empty() && !named.is_exact()) {
-    CommandChange exact{{{"--nemesis"}}, {"--faults", join(named.exact_words(), ",")}};
-    if (lost_written_faults(named, scenario))
-      exact.added.insert(exact.added.end(), {"--set", "faults=[]"});
-    lines.back() += changed_command("for exactly the named faults", exact);
+    CommandChange exact{"for exactly the named faults",
+                        {{"--nemesis"}},
+                        {{"--faults", join(named.exact_words(), ",")}}};
+    if (lost_written_faults(named, scenario)) exact.added.push_back({"--set", "faults=[]"});
+    out.back().change = exact;
   }
-  for (const std::string& line : lines) report_warning(line);
+  return out;
 }
 
 }  // namespace ordain::cli

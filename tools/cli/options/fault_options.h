@@ -5,6 +5,7 @@
 
 #include "sim/check/conclusion/conclusion.h"
 #include "sim/scenario/request/request.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain::cli {
 
@@ -16,11 +17,13 @@ void add_fault_options(CLI::App& verb, ScenarioRequest& request);
 // Throws InputError for `--faults crash pause`, whose last word would be a file or an argument.
 void require_commas_in_faults(const std::vector<std::string>& words);
 
-// Warns if a correct protocol may fail under the named faults. warn_of_faults() does so too.
-void warn_of_intolerance(const FaultSelection& named, const Scenario& scenario);
+// Warns if a correct protocol may fail under the named faults. fault_warnings() does so too.
+Warnings intolerance_warnings(const Registry& registry, const FaultSelection& named,
+                              const Scenario& scenario);
 
 // `scenario` is as it was loaded, before any sampling.
-void warn_of_faults(const FaultSelection& named, const Scenario& scenario, const Evidence& runs,
-                    bool is_one_of_several = false);
+Warnings fault_warnings(const Registry& registry, const FaultSelection& named,
+                        const Scenario& scenario, const Evidence& runs,
+                        bool is_one_of_several = false);
 
 }  // namespace ordain::cli

@@ -1,10 +1,9 @@
 #include "tools/cli/options/ignored_options.h"
 
-#include <sstream>
+#include <algorithm>
 #include <vector>
 
-#include "tools/files/changed_command.h"
-#include "tools/files/warnings.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain::cli {
 namespace {
@@ -35,48 +34,43 @@ constexpr IdleOptions kIdleOptions[] = {
     {"serve", "--port --listen --allow-host", true, "--write"},
 };
 
-std::vector<std::string> given_options(const CLI::App& verb, const char* options) {
-  std::vector<std::string> out;
-  std::istringstream names(options);
-  for (std::string name; names >> name;) {
-    const CLI::Option* option = verb.get_option_no_throw(name);
-    if (option != nullptr && option->count() > 0) out.push_back(name);
+// A campaign never starts from the scenario's seed.
+Warnings idle_seed_settings(const Command& command) {
+  const bool has_seed =
+      command.line.subcommand == "fuzz" || command.has("--seed") || command.has("--seeds");
+  if (!has_seed || !command.has("--set")) return {};
+  Warnings out;
+  for (const std::string& text : command.given.at("--set")) {
+    if (!text.starts_with("seed=") && !text.starts_with("/seed=")) continue;
+    out.push_back({"--set " + text + " is ignored, because the command chooses the seed",
+                   CommandChange{"for that seed",
+                                 {{"--set", text}, {"--seed"}, {"--seeds"}},
+                                 {{"--seed", text.substr(text.find('=') + 1)}}}});
   }
   return out;
 }
 
-// A campaign never starts from the scenario's seed.
-void warn_of_idle_seed_setting(const CLI::App& verb) {
-  if (given_options(verb, "--set").empty()) return;
-  if (verb.get_name() != "fuzz" && given_options(verb, "--seed --seeds").empty()) return;
-  for (const std::string& text : verb.get_option("--set")->results()) {
-    if (!text.starts_with("seed=") && !text.starts_with("/seed=")) continue;
-    report_warning("--set " + text + " is ignored, because the command chooses the seed" +
-                   changed_command("for that seed", {{{"--set", text}, {"--seed"}, {"--seeds"}},
-                                                     {"--seed", text.substr(text.find('=') + 1)}}));
-  }
-}
-
 }  // namespace
 
-void warn_if_given(const CLI::App& verb, const char* options, const std::string& reason) {
-  for (const std::string& name : given_options(verb, options))
-    report_warning(name + " is ignored " + reason);
+Warnings ignored_options(const Command& command, const char* options, const std::string& reason) {
+  Warnings out;
+  for (const std::string& name : listed_words(options)) {
+    if (command.has(name)) out.push_back({(name + " is ignored ").append(reason)});
+  }
+  return out;
 }
 
-void warn_of_idle_options(const CLI::App& verb) {
-  warn_of_idle_seed_setting(verb);
-  // A CSV table is a sweep over no key.
-  const bool is_csv = !given_options(verb, "--format").empty() &&
-                      verb.get_option("--format")->results().back() == "csv";
+Warnings idle_options(const Command& command) {
+  Warnings out = idle_seed_settings(command);
+  const bool is_csv = command.output.format == "csv";  // a CSV table is a sweep over no key
   for (const IdleOptions& row : kIdleOptions) {
-    if (!row.subcommand.empty() && (row.subcommand != verb.get_name() || is_csv)) continue;
-    if (given_options(verb, row.others).empty() == row.with) continue;
-    const std::string others = row.others;
-    warn_if_given(
-        verb, row.options,
-        (row.with ? "with " : "without ") + others.substr(0, others.find(' ')) + row.remark);
+    if (!row.subcommand.empty() && (row.subcommand != command.line.subcommand || is_csv)) continue;
+    if (ignored_options(command, row.others, "").empty() == row.with) continue;
+    const std::string reason =
+        (row.with ? "with " : "without ") + listed_words(row.others).front() + row.remark;
+    std::ranges::move(ignored_options(command, row.options, reason), std::back_inserter(out));
   }
+  return out;
 }
 
 }  // namespace ordain::cli

@@ -1,15 +1,17 @@
 // Warns of options that have no effect in a command. They are no errors, since scripts pass them.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <string>
+
+#include "tools/cli/options/command.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain::cli {
 
 // Warns of those of `options`, a list with spaces, that were given: "--x is ignored REASON".
-void warn_if_given(const CLI::App& verb, const char* options, const std::string& reason);
+Warnings ignored_options(const Command& command, const char* options, const std::string& reason);
 
 // Warns of each option that needs another one, or that another one overrides.
-void warn_of_idle_options(const CLI::App& verb);
+Warnings idle_options(const Command& command);
 
 }  // namespace ordain::cli

@@ -4,19 +4,20 @@
 #include <optional>
 #include <utility>
 
+#include "protocols/builtin.h"
 #include "sim/base/strings.h"
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/examples.h"
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/setting_names.h"
-#include "tools/cli/compare.h"
 #include "tools/cli/options/command_trial.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/scenario_guide.h"
 #include "tools/files/typed_command.h"
 
@@ -236,7 +237,7 @@ class Adviser {
       return {};
     try {
       const TreeSetting setting = resolve_setting_names(
-          {{key, value}}, scenario_.value_or(Value::object()), bound_registry())[0];
+          {{key, value}}, scenario_.value_or(Value::object()), builtin_registry())[0];
       if (!describes_cluster(setting.pointer)) return {};
       for (const KeyOption& each : kKeyOptions) {
         if (setting.pointer == each.pointer && scenario_)
@@ -272,8 +273,8 @@ class Adviser {
 
 std::string owners_of(const CLI::App& app, const std::string& option) {
   Words owners;
-  for (const CLI::App* verb : app.get_subcommands({})) {
-    if (!verb->get_group().empty() && accepts(*verb, option)) owners.push_back(verb->get_name());
+  for (const CLI::App* verb : listed_subcommands(app)) {
+    if (accepts(*verb, option)) owners.push_back(verb->get_name());
   }
   return owners.empty() ? "" : "it is an option only of " + join(owners, ", ");
 }
@@ -299,7 +300,7 @@ std::string valid_options(const CLI::App& verb, const std::optional<Value>& scen
   if (scenario && !names_program(verb)) {
     if (accepts(verb, "--nemesis"))
       out += "Kinds for --faults: " + join(fault_words(TestSubject{}), ", ") + "\n";
-    out += system_guide(*scenario, bound_registry());
+    out += system_guide(*scenario, builtin_registry());
   }
   return out + "For example: `" + example_with(verb.get_name(), "") + "`; `" +
          command_of(verb.get_name()) + "--help` has more.";

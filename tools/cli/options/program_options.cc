@@ -4,36 +4,15 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
-#include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/subcommands.h"
-#include "tools/files/typed_command.h"
+#include "tools/files/command_line.h"
 #include "tools/files/warnings.h"
-#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
 
 constexpr std::string_view kClusterProtocol = "cluster";
-
-const Registry* current_binding = nullptr;
-bool is_bound_to_earlier_build = false;
-
-std::vector<std::string>& words_of_lone_command() {
-  static std::vector<std::string> words;
-  return words;
-}
-
-// Makes each scenario of the protocol fail to load, with this problem.
-void make_unusable(Registry& registry, const Protocol& protocol, const Problem& problem) {
-  Protocol refusing = protocol;
-  refusing.prepare = [problem](const ClusterPlan&) -> std::vector<Problem> {
-    throw InputError("", problem);
-  };
-  // The loader would otherwise report each node's name as unknown.
-  if (protocol.name == kClusterProtocol) refusing.check_config = refusing.prepare;
-  registry.replace(std::move(refusing));
-}
 
 // Returns why these options cannot run the protocol.
 Problem mismatch_of(const Protocol& protocol, const ProgramOptions& options) {
@@ -51,17 +30,6 @@ Problem mismatch_of(const Protocol& protocol, const ProgramOptions& options) {
             verb + "the tested command after --, or " + verb + "--cluster FILE"};
   }
   return {"", servers + "a program, and a file never names one", "", verb + "--bin PROGRAM"};
-}
-
-std::string typed_options(const ProgramOptions& options) {
-  std::string out;
-  if (!options.cluster.empty()) out = "--cluster " + shell_word(options.cluster) + " ";
-  if (!options.bin.empty()) out = "--bin " + shell_word(options.bin) + " ";
-  if (!options.driver.empty()) out += "--driver " + shell_word(options.driver) + " ";
-  for (const std::string& each : options.variables) out += "--var " + shell_quoted(each) + " ";
-  for (const std::string& each : options.arguments) out += "--arg " + shell_quoted(each) + " ";
-  for (const std::string& each : options.environment) out += env_option(each) + " ";
-  return out;
 }
 
 bool is_bin_option(const std::string& word) {
@@ -149,14 +117,9 @@ void refuse_program_option(CLI::App& verb, const std::string& reason) {
   }
 }
 
-std::vector<std::string> with_program_arguments(const CLI::App& app,
+std::vector<std::string> with_program_arguments(const CLI::App& verb,
                                                 const std::vector<std::string>& words) {
-  require_commas_in_faults(words);
-  if (words.empty()) return words;
-  const auto verbs =
-      app.get_subcommands([&](const CLI::App* verb) { return verb->get_name() == words.front(); });
-  if (verbs.empty() || verbs.front()->get_option_no_throw("--arg") == nullptr) return words;
-  const CLI::App& verb = *verbs.front();
+  if (verb.get_option_no_throw("--arg") == nullptr) return words;
   if (std::none_of(words.begin(), std::find(words.begin(), words.end(), "--"), is_bin_option)) {
     std::vector<std::string> with_command = with_lone_command(verb, words);
     if (with_command != words || std::none_of(words.begin(), words.end(), is_bin_option))
@@ -214,54 +177,35 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
   return std::nullopt;
 }
 
-BoundProgram::BoundProgram(const ProgramOptions& options, const SavedRuns& saved)
-    : registry_(builtin_registry()) {
+void refuse_mismatches(const ProgramOptions& options, Registry& registry) {
   if (!options.environment.empty() && !options.names_programs()) {
     throw InputError("", Problem{"", "--env requires --bin, or a command after --", "", ""});
   }
   for (const Protocol& protocol : builtin_registry().protocols()) {
-    if (!protocol.runs_programs && !options.names_programs()) continue;
-    make_unusable(registry_, protocol, mismatch_of(protocol, options));
+    if (protocol.runs_programs || options.names_programs())
+      make_unusable(registry, protocol, mismatch_of(protocol, options));
   }
-  if (options.names_programs()) {
-    catch_all_signals();  // the launcher has a folder to remove
-    survive_failed_writes();
-    cluster_ = bind_programs(options, registry_, saved);
-    is_bound_to_earlier_build = cluster_ && cluster_->has_earlier_build;
-    if (options.names_command()) words_of_lone_command() = options.arguments;
-    set_program_options(typed_options(options));
-  }
-  current_binding = &registry_;
 }
 
-BoundProgram::BoundProgram(const char* refusal) : registry_(builtin_registry()) {
-  for (const Protocol& protocol : builtin_registry().protocols()) {
-    if (protocol.runs_programs) make_unusable(registry_, protocol, {"", refusal, "", ""});
-  }
-  current_binding = &registry_;
+void make_unusable(Registry& registry, const Protocol& protocol, const Problem& problem) {
+  Protocol refusing = protocol;
+  refusing.prepare = [problem](const ClusterPlan&) -> std::vector<Problem> {
+    throw InputError("", problem);
+  };
+  // The loader would otherwise report each node's name as unknown.
+  if (protocol.name == kClusterProtocol) refusing.check_config = refusing.prepare;
+  registry.replace(std::move(refusing));
 }
 
-BoundProgram::~BoundProgram() {
-  current_binding = nullptr;
-  is_bound_to_earlier_build = false;
-  words_of_lone_command().clear();
-  set_program_options("");
+std::vector<std::pair<std::string, std::string>> ProgramOptions::typed() const {
+  std::vector<std::pair<std::string, std::string>> out;
+  if (!cluster.empty()) out.emplace_back("--cluster", as_path(cluster));
+  if (!bin.empty()) out.emplace_back("--bin", as_path(bin));
+  if (!driver.empty()) out.emplace_back("--driver", as_path(driver));
+  for (const std::string& each : variables) out.emplace_back("--var", each);
+  for (const std::string& each : arguments) out.emplace_back("--arg", each);
+  for (const std::string& each : environment) out.emplace_back("--env", each);
+  return out;
 }
-
-const Registry& bound_registry() {
-  return current_binding != nullptr ? *current_binding : builtin_registry();
-}
-
-std::string with_command_last(std::string command) {
-  std::string as_options, as_words = " --";
-  for (const std::string& word : words_of_lone_command()) {
-    as_options += " --arg " + shell_quoted(word);
-    as_words += " " + shell_quoted(word);
-  }
-  const size_t at = as_options.empty() ? std::string::npos : command.find(as_options);
-  return at == std::string::npos ? command : command.erase(at, as_options.size()) + as_words;
-}
-
-bool runs_earlier_build() { return is_bound_to_earlier_build; }
 
 }  // namespace ordain::cli

@@ -28,6 +28,7 @@ struct ProgramOptions {
   // Without --bin, the arguments are a lone command.
   bool names_command() const { return bin.empty() && !arguments.empty(); }
   bool names_programs() const { return !bin.empty() || !cluster.empty() || names_command(); }
+  std::vector<std::pair<std::string, std::string>> typed() const;  // each option with its value
 };
 
 void add_bin_options(CLI::App& verb, ProgramOptions& options);      // --bin, --arg and --env
@@ -39,7 +40,7 @@ void refuse_program_option(CLI::App& verb, const std::string& reason);
 // Rewrites the program's arguments as values of --arg. They are the words after "--", and the words
 // that are neither options nor the subcommand's own files. Without --bin, only the words after "--"
 // count, and only if the subcommand has all its files.
-std::vector<std::string> with_program_arguments(const CLI::App& app,
+std::vector<std::string> with_program_arguments(const CLI::App& verb,
                                                 const std::vector<std::string>& words);
 
 // Binds what the options name, if anything, to its protocol. Without a cluster file, loading a
@@ -49,32 +50,9 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
                                                        Registry& registry,
                                                        const SavedRuns& saved = {});
 
-// While it exists, bound_registry() runs the program of these options and the printed commands name
-// it. Loading a scenario then fails if it needs a program and there is none, or the reverse.
-class BoundProgram {
- public:
-  explicit BoundProgram(const ProgramOptions& options,
-                        const SavedRuns& saved = {});  // throws InputError
-  explicit BoundProgram(const char* refusal);          // for a subcommand that never runs one
-  ~BoundProgram();
-  BoundProgram(const BoundProgram&) = delete;
-  BoundProgram& operator=(const BoundProgram&) = delete;
-
-  const std::optional<programs::ClusterDefaults>& cluster() const { return cluster_; }
-  // A Procfile may name it too.
-  bool is_lone_command() const { return cluster_ && cluster_->is_lone_command(); }
-
- private:
-  Registry registry_;
-  std::optional<programs::ClusterDefaults> cluster_;
-};
-
-// Returns the registry of the BoundProgram, or the built-in one if there is none.
-const Registry& bound_registry();
-// Takes a command that began with command_of(), and moves the words of a lone command behind a
-// final "--". Nothing can be appended to the result.
-std::string with_command_last(std::string command);
-// Returns whether that registry runs an earlier build than the one that was just made.
-bool runs_earlier_build();
+// Makes a scenario fail to load if it needs a program and the options name none, or the reverse.
+void refuse_mismatches(const ProgramOptions& options, Registry& registry);
+// Makes each scenario of the protocol fail to load, with this problem.
+void make_unusable(Registry& registry, const Protocol& protocol, const Problem& problem);
 
 }  // namespace ordain::cli

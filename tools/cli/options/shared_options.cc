@@ -2,17 +2,13 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <random>
 #include <set>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/platform/usable_memory.h"
-#include "tools/cli/options/program_options.h"
-#include "tools/cli/run_outputs.h"
 #include "tools/files/scenario_files.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
@@ -80,36 +76,42 @@ unsigned jobs_or_default(unsigned jobs, uint64_t run_memory_mb) {
   return platform::usable_jobs(run_memory_mb != 0 ? run_memory_mb << 20 : WorkerLimits{}.memory);
 }
 
-uint64_t random_seed() {
-  std::random_device device;
-  return std::uniform_int_distribution<uint64_t>(1, 999'999'999'999)(device);
+void add_why_option(CLI::App& verb, bool& why) {
+  verb.add_flag("--why", why, "shrink a failure, and show the steps to check first");
 }
 
-void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time) {
-  verb.add_option("--seeds", seeds, "run every seed from A to B")
+CLI::Option* add_runs_option(CLI::App& verb, SeriesOptions& series) {
+  return verb.add_option("--runs", series.runs, "run N seeds, starting at --seed")
+      ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
+      ->option_text("N");
+}
+
+void add_seeds_and_time_options(CLI::App& verb, Command& command, SeriesOptions& series) {
+  command.add_typed(verb, "--seeds", series.seeds, read_span, "run every seed from A to B")
       ->option_text("A..B")
       ->excludes("--seed", "--runs");
-  verb.add_option("--time", time, "run seeds for this much real time, such as 90s or 10m")
-      ->option_text("TIME");
+  command.add_time(verb, "--time", series.time,
+                   "run seeds for this much real time, such as 90s or 10m");
 }
 
-void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& runs) {
-  if (seeds.empty()) return;
-  const auto [first, last] = parse_span("--seeds", seeds);
+void SeriesOptions::apply_seed_range(Typed<uint64_t>& seed) {
+  if (!seeds) return;
+  const auto [first, last] = *seeds;
   if (last - first >= 1'000'000'000'000) {
     throw InputError("--seeds", Problem{"", "the range has too many seeds", "at most 1e12", ""});
   }
-  seed = std::to_string(first);
+  seed = {std::to_string(first), first};
   runs = last - first + 1;
 }
 
-void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& request,
-                                const std::string& remedy) {
-  if (passed.expect.verdict != Verdict::pass) return;
+Warnings undetected_mutant_warnings(const Registry& registry, const Scenario& passed,
+                                    const ScenarioRequest& request, const std::string& remedy) {
+  if (passed.expect.verdict != Verdict::pass) return {};
+  Warnings out;
   std::set<std::string> seen;
   for (const ScenarioGroup& group : passed.groups) {
     const std::vector<std::string>& enabled = group.plan.mutants;
-    for (const MutantEntry& mutant : bound_registry().find(group.protocol)->mutants) {
+    for (const MutantEntry& mutant : registry.find(group.protocol)->mutants) {
       if (std::count(enabled.begin(), enabled.end(), mutant.name) == 0) continue;
       const std::string obstacle = passed.story && mutant.refuse ? mutant.refuse(group.plan) : "";
       if (request.mutants.empty() && obstacle.empty()) continue;
@@ -119,9 +121,10 @@ void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& r
       const std::string more = passed.tree.find("swarm") == nullptr ? "--faults auto" : "more runs";
       const std::string advice = "try " + (remedy.empty() ? "`fuzz` with " + more : remedy);
       text += "; " + (obstacle.empty() ? advice : obstacle);
-      report_warning(text + own_scenario_hint(mutant));
+      out.push_back({text + own_scenario_hint(mutant)});
     }
   }
+  return out;
 }
 
 }  // namespace ordain::cli

@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "sim/scenario/request/request.h"
+#include "tools/cli/options/command.h"
+#include "tools/files/warning_sink.h"
 
 namespace ordain::cli {
 
@@ -32,17 +34,25 @@ void add_setting_options(CLI::App& verb, ScenarioRequest& request);
 void add_jobs_option(CLI::App& verb, unsigned& jobs);
 // Returns that number, or else the usable cores. `run_memory_mb` is a job's limit; 0: the default.
 unsigned jobs_or_default(unsigned jobs, uint64_t run_memory_mb = 0);
-inline constexpr std::string_view kRandomSeed = "random";  // as a value of --seed
-// Returns a new seed of at most 12 digits, so that seed tokens stay short.
-uint64_t random_seed();
-// Adds --seeds, which excludes the subcommand's --seed and --runs, and --time.
-void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time);
-// Rewrites a value of --seeds, if there is one, as those of --seed and --runs. Throws InputError.
-void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& runs);
+void add_why_option(CLI::App& verb, bool& why);
 
-// After a pass with --mutant, warns that the scenario's mutants were not detected. The default
-// `remedy` is to fuzz.
-void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& request,
-                                const std::string& remedy = "");
+// --runs, --seeds and --time, which choose a series of runs with --seed.
+struct SeriesOptions {
+  uint64_t runs = 0;
+  Typed<api::Seeds> seeds;
+  Typed<Duration> time;
+
+  // Rewrites --seeds, if it is given, as --seed and --runs. Throws InputError.
+  void apply_seed_range(Typed<uint64_t>& seed);
+};
+
+CLI::Option* add_runs_option(CLI::App& verb, SeriesOptions& series);
+// --seeds excludes the subcommand's --seed and --runs.
+void add_seeds_and_time_options(CLI::App& verb, Command& command, SeriesOptions& series);
+
+// For a pass with --mutant: the scenario's mutants were not detected. The default `remedy` is to
+// fuzz.
+Warnings undetected_mutant_warnings(const Registry& registry, const Scenario& passed,
+                                    const ScenarioRequest& request, const std::string& remedy = "");
 
 }  // namespace ordain::cli

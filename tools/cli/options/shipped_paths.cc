@@ -88,24 +88,15 @@ const CLI::Option* awaits_value(const CLI::App& verb, const std::string& word) {
   return nullptr;
 }
 
-std::vector<std::string> with_shipped_paths(const CLI::App& app,
-                                            const std::vector<std::string>& words) {
-  if (words.empty() || words.front() == "complete") return words;
-  const auto verbs =
-      app.get_subcommands([&](const CLI::App* verb) { return verb->get_name() == words.front(); });
-  if (verbs.empty()) return words;
-  std::vector<std::string> out{words.front()};
-  for (size_t i = 1; i < words.size(); ++i) {
-    const std::string& word = words[i];
-    if (awaits_value(*verbs.front(), words[i - 1]) != nullptr) {
-      out.push_back(with_shipped_value(words[i - 1], word));
-    } else if (const size_t equals = word.find('=');
-               word.starts_with("--") && equals != std::string::npos) {
-      const std::string option = word.substr(0, equals);
-      out.push_back(option + "=" + with_shipped_value(option, word.substr(equals + 1)));
-    } else {
-      for (const std::string& path : shipped_arguments(word)) out.push_back(path);
+ArgumentList with_shipped_paths(const ArgumentList& arguments) {
+  ArgumentList out;
+  for (Argument each : arguments) {
+    if (each.option.empty()) {
+      for (const std::string& path : shipped_arguments(*each.value)) out.push_back({"", path});
+      continue;
     }
+    if (each.value) each.value = with_shipped_value(each.option, *each.value);
+    out.push_back(std::move(each));
   }
   return out;
 }

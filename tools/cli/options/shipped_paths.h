@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/files/command_line.h"
+
 namespace ordain::cli {
 
 // Returns the folder above the shipped `scenarios`, with its slash; "" if that is the working
@@ -16,10 +18,9 @@ std::string shipped_root();
 // Returns the option that `word` names if it takes a value, else null.
 const CLI::Option* awaits_value(const CLI::App& verb, const std::string& word);
 
-// Returns the command line (without the program's name) with each input that names
-// shipped files replaced by these files. Expands the wildcards that the shell could not match.
-std::vector<std::string> with_shipped_paths(const CLI::App& app,
-                                            const std::vector<std::string>& words);
+// Replaces each input that names shipped files by these files. Expands the wildcards that the
+// shell could not match.
+ArgumentList with_shipped_paths(const ArgumentList& arguments);
 
 // Returns the shipped scenarios and folders ("scenarios/raft/") that continue `begun`. Returns none
 // if the working directory has its own `scenarios`, which the shell completes.

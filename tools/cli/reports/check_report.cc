@@ -77,16 +77,15 @@ CheckResult timed_check(const CheckRequest& request) {
 int check_status(Answer answer) { return static_cast<int>(api::status_of(answer)); }
 
 std::string check_text(const CheckRequest& request, const Judgement& judgement,
-                       const OutputOptions& output) {
+                       const Palette& palette, bool is_quiet) {
   const std::string verdict = verdict_words(request, judgement);
   const std::string checked = operations_as_model(judgement);
-  const Palette palette = output.palette();
   std::string out = unwrapped_result(
       api::status_of(judgement.answer),
-      output.quiet ? request.path + ": " + checked + ": " + verdict : verdict, palette);
+      is_quiet ? request.path + ": " + checked + ": " + verdict : verdict, palette);
   for (const auto& [level, answer] : judgement.levels)
     out += "  " + level + ": " + name_of(answer) + "\n";
-  if (output.quiet) return out;
+  if (is_quiet) return out;
   for (const auto& anomaly : judgement.anomalies) {
     const bool repeats_result =
         judgement.levels.empty() && (anomaly.name == verdict || anomaly.name == "undecided");

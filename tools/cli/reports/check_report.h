@@ -21,7 +21,7 @@ int check_status(Answer answer);  // 0, 1 or 4
 
 // The report on a single file.
 std::string check_text(const CheckRequest& request, const Judgement& judgement,
-                       const OutputOptions& output);
+                       const Palette& palette, bool is_quiet = false);
 std::string check_json(const CheckRequest& request, const CheckResult& result);
 
 // The line for one of many files. Each JSON object has the file's own exit status as "status".

@@ -10,7 +10,6 @@
 #include "sim/scenario/faults/byzantine_properties.h"
 #include "sim/scenario/systems.h"
 #include "sim/story/story.h"
-#include "tools/cli/options/program_options.h"
 
 namespace ordain::cli {
 namespace {
@@ -36,10 +35,10 @@ constexpr std::pair<std::string_view, const char*> kPropertyTerms[] = {
 
 // Calls `visit` for each property that the scenario selects. Returns false if a protocol is
 // unknown.
-bool visit_properties(const Scenario& scenario,
+bool visit_properties(const RunReport& report,
                       const std::function<void(const PropertyEntry&, const ClusterPlan&)>& visit) {
-  for (const ScenarioGroup& group : scenario.groups) {
-    const Protocol* protocol = bound_registry().find(group.protocol);
+  for (const ScenarioGroup& group : report.scenario.groups) {
+    const Protocol* protocol = report.registry.find(group.protocol);
     if (protocol == nullptr) return false;
     const std::vector<PropertyEntry> entries = all_properties(*protocol, group.plan);
     for (const std::string& name : group.properties) {
@@ -64,7 +63,7 @@ bool may_report_any(const std::vector<const FactType*>& facts, const RunReport& 
 std::vector<std::string> safety_properties(const RunReport& report) {
   const std::vector<std::string> unchecked = unchecked_properties(report);
   std::vector<std::string> out;
-  visit_properties(report.scenario, [&](const PropertyEntry& entry, const ClusterPlan& plan) {
+  visit_properties(report, [&](const PropertyEntry& entry, const ClusterPlan& plan) {
     if (is_listed(entry.name, unchecked)) return;
     if (entry.kind != PropertyKind::always || is_listed(entry.name, out)) return;
     const std::unique_ptr<Property> property = entry.make(plan);
@@ -108,7 +107,7 @@ std::string lateness_text(const RunReport& report) {
 }  // namespace
 
 std::vector<std::string> unchecked_properties(const RunReport& report) {
-  return switched_off_properties(report.scenario, bound_registry(), report.result.struck);
+  return switched_off_properties(report.scenario, report.registry, report.result.struck);
 }
 
 std::string unchecked_row(const std::vector<std::string>& properties, const Palette& palette) {
@@ -123,7 +122,7 @@ std::string safety_text(const RunReport& report) {
   for (const auto& [name, term] : kPropertyTerms) {
     if (std::erase(others, name) > 0) parts.emplace_back(term);
   }
-  if (parts.empty() || system_called(bound_registry(), report.scenario.protocol) == nullptr) {
+  if (parts.empty() || system_called(report.registry, report.scenario.protocol) == nullptr) {
     for (const std::string& name : others) parts.push_back(words(name));
   }
   parts.resize(std::min(parts.size(), kMostNamed));
@@ -161,7 +160,7 @@ std::string liveness_text(const RunReport& report) {
 
 std::string coverage_rows(const RunReport& report, const Palette& palette) {
   std::map<std::string, std::string> descriptions;
-  visit_properties(report.scenario, [&](const PropertyEntry& entry, const ClusterPlan&) {
+  visit_properties(report, [&](const PropertyEntry& entry, const ClusterPlan&) {
     descriptions[entry.name] = entry.about;
   });
   std::string out;

@@ -6,22 +6,28 @@
 #include <string>
 
 #include "tools/cli/terminal.h"
+#include "tools/files/command_line.h"
 
 namespace ordain::cli {
+
+inline std::string command_last(const CommandLine& line) {
+  return line.text(CommandLine::LoneCommand::last);
+}
 
 // Returns the paragraph that says how the run of this seed ended. `reason` is that of its
 // violation, or why it is undecided.
 std::string command_end_text(uint64_t seed, const std::string& reason, const Palette& palette);
 
 // Returns the row that opens a saved run in a debugger. `replay` is the command that repeats it.
-std::string command_debug_row(const std::string& replay, const Palette& palette);
+std::string command_debug_row(const CommandLine& replay, const Palette& palette);
 
 // Returns the text below the headline of `replay`, or "" for a pass. A lone command has no timeline
 // or statistics that are worth reading.
 std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,
-                                  const std::string& replay, const Palette& palette);
+                                  const CommandLine& replay, const Palette& palette);
 
 // Returns the row whose command searches for a failure of this scenario with many seeds.
-std::string command_search_row(const Scenario& scenario, const Palette& palette);
+std::string command_search_row(const Registry& registry, const Scenario& scenario,
+                               const Palette& palette);
 
 }  // namespace ordain::cli

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "sim/scenario/json_reader.h"
-#include "tools/files/typed_command.h"
+#include "tools/files/command_line.h"
 
 namespace ordain::cli {
 
@@ -17,10 +17,10 @@ inline std::string failed_run_text(const VerdictReason& reason) {
 }
 
 // Returns the options with which `run` shows one run of a comparison's variant.
-inline std::string variant_words(const api::Variant& variant) {
+inline ArgumentList variant_arguments(const api::Variant& variant) {
   const std::string config =
       variant.config.is(Value::Kind::object) ? ":" + write_value_inline(variant.config) : "";
-  return " --compare " + shell_quoted(variant.protocol + config) + " --timeline";
+  return {{"--compare", variant.protocol + config}, {"--timeline"}};
 }
 
 }  // namespace ordain::cli

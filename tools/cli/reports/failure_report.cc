@@ -6,7 +6,6 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/record/run_record.h"
 #include "sim/run/undecided_label.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/result_line.h"
@@ -47,10 +46,7 @@ std::string why_rows(const RunReport& report, const Palette& palette) {
   if (report.why == nullptr) return "";
   std::string out = labelled(palette, "why", report.why->cause);
   if (report.without.empty()) return out;
-  const bool expects_pass = report.scenario.expect.verdict == Verdict::pass;
-  return out + labelled_command(
-                   palette, "counterfactual",
-                   report.without + (expects_pass ? "" : R"( --set '/expect={"verdict":"pass"}')"));
+  return out + labelled_command(palette, "counterfactual", report.without);
 }
 
 }  // namespace
@@ -103,12 +99,11 @@ std::string page_row(const std::string& path, const Palette& palette) {
                       : labelled_command(palette, "report", path);
 }
 
-void write_failure_page(OutputFile& file, const Scenario& failing, const NumberedSteps& steps,
-                        const std::string& command, const std::string& plots) {
-  const Registry& registry = bound_registry();
-  file.write(report::page_of_run(registry, api::prepare(registry, failing), steps, command,
-                                 {interrupted}, plots));
-  file.close();
+void write_failure_page(const Registry& registry, OutputFile& file, const Scenario& failing,
+                        const NumberedSteps& steps, const std::string& command,
+                        const std::string& plots) {
+  save_text(file, report::page_of_run(registry, api::prepare(registry, failing), steps, command,
+                                      {interrupted}, plots));
 }
 
 std::string failure_text(const RunReport& report, const std::string& statistics,

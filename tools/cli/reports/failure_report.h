@@ -28,8 +28,9 @@ void write_last_states(JsonWriter& out, const api::SavedFailure& saved);  // one
 // Returns a row with the path of the page, or else with the option that writes one.
 std::string page_row(const std::string& path, const Palette& palette);
 // Runs the scenario's own seed again for its page. `plots` is HTML for the same run.
-void write_failure_page(OutputFile& file, const Scenario& failing, const NumberedSteps& steps,
-                        const std::string& command, const std::string& plots = "");
+void write_failure_page(const Registry& registry, OutputFile& file, const Scenario& failing,
+                        const NumberedSteps& steps, const std::string& command,
+                        const std::string& plots = "");
 
 // Returns the whole report of a single run with a violation. The `statistics` follow the steps.
 std::string failure_text(const RunReport& report, const std::string& statistics,

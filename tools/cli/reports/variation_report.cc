@@ -11,7 +11,7 @@
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
 #include "tools/cli/run_report.h"
-#include "tools/files/typed_command.h"
+#include "tools/files/command_line.h"
 
 namespace ordain::cli {
 namespace {
@@ -74,7 +74,8 @@ void write_levels(JsonWriter& out, const StoryCoverage& coverage) {
 
 }  // namespace
 
-std::string variations_text(const api::ExploreStoryOutcome& outcome, const Palette& palette) {
+std::string variations_text(const Registry& registry, const api::ExploreStoryOutcome& outcome,
+                            const Palette& palette) {
   const StoryCoverage& coverage = outcome.coverage;
   const auto& failure = outcome.failure;
   std::string out = result_line(outcome.conclusion, palette);
@@ -87,8 +88,8 @@ std::string variations_text(const api::ExploreStoryOutcome& outcome, const Palet
   if (failure && !failure->shrunk_story.empty())
     out += labelled_command(palette, "story", failure->shrunk_story);
   if (failure && !failure->repro.empty()) {
-    out +=
-        labelled_command(palette, "reproduce", command_of("replay") + shell_word(failure->repro));
+    out += labelled_command(palette, "reproduce",
+                            suggested_command(registry, "replay", failure->repro).text());
   }
   if (failure || !outcome.conclusion.passed() || coverage.cut_by == StoryCoverage::End::none)
     return out;

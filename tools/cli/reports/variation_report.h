@@ -9,7 +9,8 @@
 
 namespace ordain::cli {
 
-std::string variations_text(const api::ExploreStoryOutcome& outcome, const Palette& palette);
+std::string variations_text(const Registry& registry, const api::ExploreStoryOutcome& outcome,
+                            const Palette& palette);
 std::string variations_json(const Scenario& story, const api::ExploreStoryOutcome& outcome);
 
 }  // namespace ordain::cli

@@ -49,12 +49,12 @@ std::string moment_lines(const programs::DebugMoment& moment, const Palette& pal
 
 }  // namespace
 
-void debug_node(const PreparedRun& prepared, const DebugOptions& options, const Palette& palette) {
+void debug_node(const Job& job, const PreparedRun& prepared, const DebugOptions& options) {
   programs::require_debugger(options.command);
   const programs::DebugMoment moment =
       programs::find_moment(prepared, options.node, options.event, clusters::packet_data);
   programs::visit_moment(prepared, moment, [&](const runner::ReleasedProcess& process) {
-    write_to(stdout, moment_lines(moment, palette));
+    job.printer.print({0, moment_lines(moment, job.palette)});
     const int status = programs::run_debugger(options.command, process);
     if (status == 0) return;
     const char* advice =
@@ -66,7 +66,7 @@ void debug_node(const PreparedRun& prepared, const DebugOptions& options, const 
   });
 }
 
-std::string stack_lines(const programs::NodeStack& stack, const std::string& replay,
+std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
                         const Palette& palette) {
   std::string out = labelled(palette, "stack",
                              stack.node + " with seed " + std::to_string(stack.seed) +
@@ -74,8 +74,8 @@ std::string stack_lines(const programs::NodeStack& stack, const std::string& rep
   for (const std::string& frame : stack.frames) {
     out += hanging(palette, std::string(kLabel, ' '), frame, kLabel + 2);
   }
-  if (!replay.empty()) {
-    out += labelled_command(palette, "debug", replay + " --debug " + shell_quoted(stack.node));
+  if (replay) {
+    out += labelled_command(palette, "debug", replay->with("--debug", stack.node).text());
   }
   return out;
 }

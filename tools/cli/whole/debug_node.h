@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/base/json_writer.h"
+#include "tools/cli/job.h"
 #include "tools/cli/terminal.h"
 #include "tools/programs/debug_moment.h"
 #include "tools/programs/debuggers.h"
@@ -19,10 +20,10 @@ struct DebugOptions {
 };
 
 // Prints where the node stands, and runs the debugger. Throws InputError if that fails.
-void debug_node(const PreparedRun& prepared, const DebugOptions& options, const Palette& palette);
+void debug_node(const Job& job, const PreparedRun& prepared, const DebugOptions& options);
 
-// `replay` is the command that repeats the run, or "".
-std::string stack_lines(const programs::NodeStack& stack, const std::string& replay,
+// `replay` is the command that repeats the run, if there is one.
+std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
                         const Palette& palette);
 void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks);  // one member
 

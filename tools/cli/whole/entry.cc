@@ -1,11 +1,6 @@
 #include "tools/cli/whole/entry.h"
 
 #include "protocols/builtin.h"
-#include "tools/cli/whole/verb_grade.h"
-#include "tools/cli/whole/verb_harness.h"
-#include "tools/cli/whole/verb_lab.h"
-#include "tools/cli/whole/verb_live.h"
-#include "tools/cli/whole/verb_serve.h"
 #include "tools/programs/binding.h"
 #include "tools/programs/clusters/binding.h"
 #include "tools/programs/grader/driver_program.h"
@@ -14,11 +9,11 @@
 namespace ordain::cli {
 namespace {
 
-void add_labs_and_sockets(CLI::App& app, int& status) {
-  add_lab_verb(app, status);
-  add_grade_verb(app, status);
-  add_serve_verb(app, status);
-  add_live_verb(app, status);
+void add_labs_and_sockets(Parser& parser) {
+  add_lab_verb(parser);
+  add_grade_verb(parser);
+  add_serve_verb(parser);
+  add_live_verb(parser);
 }
 
 void validate_lab(const std::string& path) {

@@ -7,4 +7,11 @@ namespace ordain::cli {
 
 extern const WholeProgram kWholeProgramFunctions;
 
+// Each is in the file verb_NAME.cc.
+void add_test_verb(Parser& parser);
+void add_lab_verb(Parser& parser);
+void add_grade_verb(Parser& parser);
+void add_serve_verb(Parser& parser);
+void add_live_verb(Parser& parser);
+
 }  // namespace ordain::cli

@@ -1,11 +1,10 @@
 #include "tools/cli/whole/harness_options.h"
 
-#include <array>
-
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/faults/named_faults.h"
+#include "sim/scenario/systems.h"
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
@@ -22,9 +21,9 @@ std::string fault_choices() {
 }
 
 // Jepsen's options for real machines.
-constexpr std::array kIgnoredFlags{"--no-ssh", "--leave-db-running", "--logging-json",
-                                   "--strict-host-key-checking"};
-constexpr std::array kIgnoredOptions{"--username", "--password", "--ssh-private-key"};
+constexpr const char* kIgnoredFlags =
+    "--no-ssh --leave-db-running --logging-json --strict-host-key-checking";
+constexpr const char* kIgnoredOptions = "--username --password --ssh-private-key";
 
 void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   const auto value = [&](const char* name, std::string& target, const char* word,
@@ -73,16 +72,13 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
         "writes before a key is retired; default: 16");
 }
 
-void add_repetition_options(CLI::App& verb, TestOptions& options) {
-  const CLI::Range run_count(uint64_t{1}, uint64_t{1'000'000'000});
-  add_seed_option(verb, options.seed, "1");
-  CLI::Option* runs = verb.add_option("--runs", options.runs, "run N seeds, starting at --seed")
-                          ->check(run_count)
-                          ->option_text("N");
-  add_seeds_and_time_options(verb, options.seeds, options.time);
+void add_repetition_options(CLI::App& verb, TestCommand& options) {
+  add_seed_option(verb, options, "1");
+  CLI::Option* runs = add_runs_option(verb, options.series);
+  add_seeds_and_time_options(verb, options, options.series);
   verb.add_flag("--until-failure", options.until_failure, "stop --runs at the first failure");
   verb.add_option("--test-count", options.test_count, "the same as --runs N --until-failure")
-      ->check(run_count)
+      ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->excludes(runs, "--seeds")
       ->group("");
   add_jobs_option(verb, options.jobs);
@@ -90,13 +86,12 @@ void add_repetition_options(CLI::App& verb, TestOptions& options) {
                   "the simulator's memory limit for each of --runs; default: 2048")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
       ->option_text("MB");
-  verb.add_option("--run-time", options.run_time,
-                  "the simulator's CPU time for each of --runs; at least 10m")
-      ->option_text("TIME");
+  options.add_time(verb, "--run-time", options.run_time,
+                   "the simulator's CPU time for each of --runs; at least 10m");
   verb.add_flag("--verify", options.verify, "check determinism even if the run passes");
 }
 
-void add_result_options(CLI::App& verb, TestOptions& options) {
+void add_result_options(CLI::App& verb, TestCommand& options) {
   add_why_option(verb, options.why);
   verb.add_flag("--log-stderr", options.log_stderr, "print the nodes' log lines");
   verb.add_flag("--log-net-send", options.log_net_send, "print each message when it is sent");
@@ -107,56 +102,24 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
   verb.add_option("--save-scenario", options.saved_scenario,
                   "write the test as a scenario, for `run` and `fuzz`")
       ->option_text("FILE");
-  add_run_output_options(verb, options.files);
+  add_run_output_options(verb, options, options.files);
   verb.remove_option(verb.get_option("--output"));
-  options.end.repros.folder.clear();
-  options.end.tests_programs = true;
-  add_end_options(verb, options.end);
+  options.repros.folder.clear();
+  add_end_options(verb, options);
   verb.get_option("--out")->description("save repros here; default: the results folder");
 }
 
-}  // namespace
-
-void add_test_options(CLI::App& verb, TestOptions& options) {
-  add_program_options(verb, options.program);
-  verb.remove_option(verb.get_option("--driver"));
-  add_maelstrom_options(verb, options.flags);
-  verb.add_option("--set", options.settings,
-                  "override a key of the scenario, such as /network/loss=5%; repeatable")
-      ->allow_extra_args(false)
-      ->group(kTestFlagsGroup)
-      ->option_text("KEY=VALUE");
-  verb.option_defaults()->group("Seeds and results");
-  add_repetition_options(verb, options);
-  add_result_options(verb, options);
-  for (const char* name : kIgnoredFlags) verb.add_flag(name)->group("");
-  for (const char* name : kIgnoredOptions) verb.add_option(name)->group("");
-}
-
-void settle_test_flags(const CLI::App& verb, TestOptions& options) {
-  if (!options.program.names_programs()) {
-    throw InputError(
-        "", Problem{"", "--bin, --cluster or a command is required", "", kHowToNameTestedProgram});
-  }
-  apply_seed_range(options.seeds, options.seed, options.runs);
-  if (!options.time.empty()) read_duration("--time", options.time);  // before any program starts
-  if (!options.program.bin.empty()) {
-    if (verb.count("--faults-from") == 0) return;
-    throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
-  }
+void settle_flags_without_bin(TestCommand& options) {
   const std::string subject = options.program.names_command() ? "a lone command" : "--cluster";
   const auto refuse = [&](std::initializer_list<const char*> flags, const char* suggestion) {
     for (const char* flag : flags) {
-      if (verb.count(flag) == 0) continue;
+      if (!options.has(flag)) continue;
       throw InputError(flag, Problem{"", "this flag does not apply to " + subject, "", suggestion});
     }
   };
   if (options.program.names_command()) {
-    for (const CLI::Option* option : verb.get_options()) {
-      const std::string name = "--" + option->get_single_name();
-      if (option->get_group() != kTestFlagsGroup ||
-          is_listed(name, {"--time-limit", "--faults", "--nemesis", "--set"}))
-        continue;
+    for (const std::string& name : options.scenario_flags) {
+      if (is_listed(name, {"--time-limit", "--faults", "--nemesis", "--set"})) continue;
       refuse({name.c_str()}, "remove it, or name a Maelstrom node with --bin FILE");
     }
   }
@@ -171,13 +134,50 @@ void settle_test_flags(const CLI::App& verb, TestOptions& options) {
                                     {"--latency", &flags.latency},
                                     {"--latency-dist", &flags.latency_dist},
                                     {"--nemesis-interval", &flags.nemesis_interval}}) {
-    if (verb.count(name) == 0) value->clear();
+    if (!options.has(name)) value->clear();
   }
 }
 
-void warn_of_ignored_options(const CLI::App& verb) {
-  for (const char* name : kIgnoredFlags) warn_if_given(verb, name, "in a simulated cluster");
-  for (const char* name : kIgnoredOptions) warn_if_given(verb, name, "in a simulated cluster");
+}  // namespace
+
+void add_test_options(CLI::App& verb, TestCommand& options) {
+  add_program_options(verb, options.program);
+  verb.remove_option(verb.get_option("--driver"));
+  add_maelstrom_options(verb, options.flags);
+  verb.add_option("--set", options.settings,
+                  "override a key of the scenario, such as /network/loss=5%; repeatable")
+      ->allow_extra_args(false)
+      ->group(kTestFlagsGroup)
+      ->option_text("KEY=VALUE");
+  for (const CLI::Option* option : verb.get_options()) {
+    if (option->get_group() == kTestFlagsGroup)
+      options.scenario_flags.push_back("--" + option->get_single_name());
+  }
+  verb.option_defaults()->group("Seeds and results");
+  add_repetition_options(verb, options);
+  add_result_options(verb, options);
+  for (const std::string& name : listed_words(kIgnoredFlags)) verb.add_flag(name)->group("");
+  for (const std::string& name : listed_words(kIgnoredOptions)) verb.add_option(name)->group("");
+}
+
+void settle_test_flags(TestCommand& options, Printer& printer) {
+  if (!options.program.names_programs()) {
+    throw InputError(
+        "", Problem{"", "--bin, --cluster or a command is required", "", kHowToNameTestedProgram});
+  }
+  options.series.apply_seed_range(options.seed);
+  options.series.time.value_or({});  // a malformed one is refused before any program starts
+  if (options.program.bin.empty()) {
+    settle_flags_without_bin(options);
+  } else if (options.has("--faults-from")) {
+    throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
+  }
+  for (const char* names : {kIgnoredFlags, kIgnoredOptions})
+    printer.warn(ignored_options(options, names, "in a simulated cluster"));
+  if (options.test_count > 1) {
+    options.series.runs = options.test_count;
+    options.until_failure = true;
+  }
 }
 
 }  // namespace ordain::cli

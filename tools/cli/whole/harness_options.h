@@ -7,6 +7,7 @@
 
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/options/program_options.h"
+#include "tools/cli/options/shared_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/programs/harness_flags.h"
 
@@ -15,12 +16,10 @@ namespace ordain::cli {
 // The heading, in --help, of the options that describe the scenario.
 inline constexpr const char* kTestFlagsGroup = "Workload and faults";
 
-struct TestOptions {
+struct TestCommand : CampaignCommand {
   programs::TestFlags flags;
-  ProgramOptions program;
   std::vector<std::string> settings;
-  std::string seed;
-  uint64_t runs = 0;
+  SeriesOptions series;
   uint64_t test_count = 1;
   unsigned jobs = 0;
   bool until_failure = false;
@@ -33,23 +32,19 @@ struct TestOptions {
   bool no_store = false;
   std::string saved_scenario;
   RunOutputOptions files;
-  EndOptions end;
   uint64_t run_memory_mb = WorkerLimits{}.memory >> 20;
-  std::string seeds{};
-  std::string time{};
-  std::string run_time{};
+  Typed<Duration> run_time;
+  std::vector<std::string> scenario_flags;  // the options of kTestFlagsGroup, as in --help
 
   // If not, there is one run, which is reported as by `run`.
-  bool is_campaign() const { return runs > 0 || !time.empty(); }
+  bool is_campaign() const { return series.runs > 0 || series.time; }
 };
 
-void add_test_options(CLI::App& verb, TestOptions& options);
+void add_test_options(CLI::App& verb, TestCommand& options);
 
 // Requires --bin, --cluster or a command. Without --bin, it refuses the flags of Maelstrom's
-// workloads, and empties those that were not given. Throws InputError.
-void settle_test_flags(const CLI::App& verb, TestOptions& options);
-
-// Warns of each option that was given and has no meaning in a simulation.
-void warn_of_ignored_options(const CLI::App& verb);
+// workloads, and empties those that were not given. Warns of Jepsen's options for real machines.
+// Throws InputError.
+void settle_test_flags(TestCommand& options, Printer& printer);
 
 }  // namespace ordain::cli

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/seed_token.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/faults/named_faults.h"
 #include "tools/cli/fuzz_report.h"
@@ -13,7 +14,8 @@
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/whole/debug_node.h"
-#include "tools/files/typed_command.h"
+#include "tools/cli/whole/harness_software.h"
+#include "tools/cli/whole/setup_report.h"
 #include "tools/programs/clusters/refusals.h"
 
 namespace ordain::cli {
@@ -138,8 +140,6 @@ void write_test_measures(JsonWriter& out, const RunMeasures& measures) {
   out.end_object();
 }
 
-}  // namespace
-
 std::string workload_lines(const programs::TestRun& test, const Palette& palette) {
   const bool is_cluster = test.run.names.groups().is_cluster_file();
   std::string out, warnings;
@@ -179,24 +179,6 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
   return test.statistics.set ? out + set_lines(*test.statistics.set, palette) : out;
 }
 
-std::string stack_paragraphs(const programs::TestRun& test, const std::string& results,
-                             const Palette& palette) {
-  const std::string replay = command_of("replay") + shell_word(results + "/scenario.json");
-  std::string out;
-  for (const programs::NodeStack& stack : test.stacks) {
-    const bool is_stored = !results.empty() && stack.seed == test.run.result.seed;
-    out += stack_lines(stack, is_stored ? replay : "", palette) + "\n";
-  }
-  const bool is_at_limit = test.run.result.undecided_cause.kind == UndecidedKind::size_limit &&
-                           test.run.names.groups().is_cluster_file();
-  if (!out.empty() || !is_at_limit || programs::has_python_debugger()) return out;
-  const char* advice =
-      programs::has_any_debugger()
-          ? "to see where a Python program was, install py-spy"
-          : "to see where the program was, install py-spy for Python, or gdb for other languages";
-  return labelled(palette, "stack", advice) + "\n";
-}
-
 std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
                           const Palette& palette) {
   std::string out;
@@ -209,10 +191,92 @@ std::string untried_lines(const std::vector<std::string>& faults, const Groups& 
                             " starts several servers, give each its own line or role");
 }
 
-std::string next_step_line(const programs::TestRun& test, const Palette& palette) {
-  return labelled(palette, "next",
+std::optional<CommandLine> stored_replay(const Job& job, const std::string& results) {
+  if (results.empty()) return std::nullopt;
+  return suggested_command(job.registry, "replay", results + "/scenario.json");
+}
+
+}  // namespace
+
+std::string seed_of_test(const TestCommand& command, const Scenario& scenario) {
+  return is_seed_token(command.seed.text) ? command.seed.text : std::to_string(scenario.seed);
+}
+
+std::string TestReport::results_row() const {
+  return results_.empty() ? "" : labelled_command(palette_, "results", results_);
+}
+
+std::string TestReport::of_run(const programs::TestRun& test, const std::string& /*again*/,
+                               RunReport report, const TestEnding& ending) const {
+  const api::RunOutcome& run = test.run;
+  const api::SavedFailure& saved = test.saved;
+  const bool passed = is_clean_pass(run);
+  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
+  if (report.shown != nullptr || (passed && !run.names.groups().is_cluster_file()))
+    report.timeline.clear();
+  const std::string stacks = stack_paragraphs(test, stored_replay(job_, results_), palette_);
+  report.timeline.insert(0, stacks);
+  if (!test.setup.nodes.empty()) {
+    // At a limit of the runner, as in an endless loop, the stack is the explanation.
+    const bool is_at_limit = run.result.undecided_cause.kind == UndecidedKind::size_limit;
+    report.timeline.insert(
+        is_at_limit ? stacks.size() : 0,
+        setup_section(test.setup, palette_) + (report.timeline.empty() ? "" : "\n"));
+  }
+  report.workload_statistics =
+      workload_lines(test, palette_) + last_state_lines(saved, palette_) +
+      labelled(palette_, "seed", seed_of_test(job_.command, run.scenario)) +
+      continue_lines(job_.registry, saved, palette_) +
+      cited_history_line(saved, run.scenario, palette_);
+  std::string text = report_text(report, palette_) + software_lines(job_.cluster, palette_);
+  if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
+  text += ending.page_row + results_row();
+  text.erase(0, text.find_first_not_of('\n'));
+  if (!passed) return text;
+  return text + untried_lines(ending.scope.untried, run.scenario.nodes, palette_) +
+         labelled(palette_, "next",
                   std::string("this was one schedule; add --runs 20") +
                       (test.measures.test.has_faults ? " to try others" : ", and --faults auto"));
+}
+
+std::string TestReport::rows_of_seed(const programs::TestRun& test, const std::string& again,
+                                     bool /*fails_always*/) const {
+  const RunResult& result = test.run.result;
+  std::string text = stack_paragraphs(test, stored_replay(job_, results_), palette_);
+  if (!test.setup.nodes.empty()) text += setup_section(test.setup, palette_) + "\n";
+  if (test.saved.steps.empty())
+    text += labelled_command(palette_, "seed " + std::to_string(result.seed), again);
+  if (!text.empty()) text.insert(0, "\n");
+  if (!result.undecided.empty() && test.saved.steps.empty())
+    text += labelled(palette_, "undecided", result.undecided);
+  text += workload_lines(test, palette_);
+  if (test.run.cause) text += labelled(palette_, "why", test.run.cause->text());
+  return text;
+}
+
+std::string TestReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
+                                    const TestEnding& ending) const {
+  const std::string text = fuzz_text(report, palette_) + seed_rows +
+                           software_lines(job_.cluster, palette_) + ending.page_row + results_row();
+  if (!report.conclusion.passed()) return text;
+  return text +
+         untried_lines(ending.scope.untried, report.scenarios.front().scenario.nodes, palette_);
+}
+
+std::string stack_paragraphs(const programs::TestRun& test,
+                             const std::optional<CommandLine>& stored, const Palette& palette) {
+  std::string out;
+  for (const programs::NodeStack& stack : test.stacks)
+    out += stack_lines(stack, stack.seed == test.run.result.seed ? stored : std::nullopt, palette) +
+           "\n";
+  const bool is_at_limit = test.run.result.undecided_cause.kind == UndecidedKind::size_limit &&
+                           test.run.names.groups().is_cluster_file();
+  if (!out.empty() || !is_at_limit || programs::has_python_debugger()) return out;
+  const char* advice =
+      programs::has_any_debugger()
+          ? "to see where a Python program was, install py-spy"
+          : "to see where the program was, install py-spy for Python, or gdb for other languages";
+  return labelled(palette, "stack", advice) + "\n";
 }
 
 void write_test_members(JsonWriter& out, const programs::TestRun& test,

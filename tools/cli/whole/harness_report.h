@@ -3,24 +3,69 @@
 
 #include <string>
 
+#include "tools/cli/reports/fuzz_notices.h"
+#include "tools/cli/run_report.h"
 #include "tools/cli/terminal.h"
+#include "tools/cli/whole/harness_options.h"
 #include "tools/programs/harness_run.h"
+#include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
 
-// Returns the lines for operations by function, the evidence, messages and stable latencies.
-std::string workload_lines(const programs::TestRun& test, const Palette& palette);
+// What a report says of the whole test.
+struct TestEnding {
+  report::TestScope scope;
+  std::string page_row;  // names the index or a failure's page, if there is one
+};
 
-// Returns a paragraph for each stack. `results` is the folder, or empty.
-std::string stack_paragraphs(const programs::TestRun& test, const std::string& results,
-                             const Palette& palette);
+// The text of a test of servers and their clients. LoneCommandReport replaces it for a command.
+class TestReport {
+ public:
+  // `results` is the results folder, or empty.
+  TestReport(const JobOf<TestCommand>& job, std::string results)
+      : job_(job), results_(std::move(results)) {}
+  virtual ~TestReport() = default;
 
-// Returns the line that names these words of --nemesis, or "" if there are none.
-std::string untried_lines(const std::vector<std::string>& faults, const Groups& nodes,
-                          const Palette& palette);
+  // These announce a failure before the report, or return "".
+  virtual std::string while_searching(const api::SavedFailure& saved) {
+    return notices_.while_searching(saved);
+  }
+  virtual std::string before_reruns(const api::SavedFailure& saved) {
+    return notices_.before_reruns(saved);
+  }
 
-// Returns the advice that follows a single passing run.
-std::string next_step_line(const programs::TestRun& test, const Palette& palette);
+  // `again` is the `ordain test` that repeats the run.
+  virtual std::string of_run(const programs::TestRun& test, const std::string& again,
+                             RunReport report, const TestEnding& ending) const;
+  // Describes the run of a campaign whose files are in the results folder.
+  virtual std::string rows_of_seed(const programs::TestRun& test, const std::string& again,
+                                   bool fails_always) const;
+  virtual std::string summary_of(const FuzzReport& report) const {
+    return report.conclusion.summary;
+  }
+  virtual std::string of_campaign(const FuzzReport& report, const std::string& seed_rows,
+                                  const TestEnding& ending) const;
+
+  std::string results_row() const;
+
+ protected:
+  const JobOf<TestCommand>& job_;
+  const Palette& palette_ = job_.palette;
+  const std::string results_;
+
+ private:
+  FailureNotices notices_;
+};
+
+inline bool is_clean_pass(const api::RunOutcome& run) {
+  return run.status == api::Status::passed && run.result.verdict == Verdict::pass;
+}
+// Returns the value of --seed that repeats the scenario's run.
+std::string seed_of_test(const TestCommand& command, const Scenario& scenario);
+
+// Returns a paragraph for each stack. `stored` replays the run that is in the results folder.
+std::string stack_paragraphs(const programs::TestRun& test,
+                             const std::optional<CommandLine>& stored, const Palette& palette);
 
 // Write members of an open object. `results` is the folder, or empty.
 void write_test_members(JsonWriter& out, const programs::TestRun& test, const std::string& results);

@@ -25,21 +25,21 @@ std::string played_text(const live::Recording& recording, NodeId node, bool verb
 
 }  // namespace
 
-void replay_live(const std::string& folder, const StateOptions& state, const OutputOptions& output,
-                 const LiveReplayOptions& options) {
+Report replay_live(const Job& job, const std::string& folder, const StateOptions& state,
+                   const LiveReplayOptions& options) {
   const live::Recording recording(builtin_registry(), folder, options);
   if (state.node.empty()) {
     for (const NodeId node : recording.nodes()) {
-      write_to(stdout, played_text(recording, node, options.verbose));
+      job.printer.print({0, played_text(recording, node, options.verbose)});
     }
-    return;
+    return {};
   }
   const NodeState found = recording.inspect(state.node, state.at);
   const Scenario& scenario = recording.scenario();
   const Names& names = recording.names();
-  write_to(stdout, output.json()
-                       ? state_json(found, scenario, scenario.seed, names)
-                       : state_text(found, scenario, scenario.seed, names, output.palette()));
+  return job.report(0,
+                    {[&] { return state_text(found, scenario, scenario.seed, names, job.palette); },
+                     [&] { return state_json(found, scenario, scenario.seed, names); }});
 }
 
 }  // namespace ordain::cli

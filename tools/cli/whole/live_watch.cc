@@ -8,15 +8,14 @@
 namespace ordain::cli {
 
 LiveWatch::LiveWatch(const Scenario& scenario, const Names& names, const LiveWatchOptions& options,
-                     const OutputOptions& output)
+                     const Job& job)
     : scenario_(scenario),
       names_(names),
       options_(options),
-      output_(output),
-      palette_(output.palette()),
+      job_(job),
       tell_(teller(scenario, builtin_registry())),
-      story_(names, tell_, palette_,
-             [this](const std::string& text) { write_to(output_.people(), text); }) {
+      story_(names, tell_, job_.palette,
+             [this](const std::string& text) { job_.printer.stream(text); }) {
   if (options.compare) {
     require_one_group(scenario, "a comparison");
     const Protocol& protocol = *builtin_registry().find(scenario.group().protocol);
@@ -46,14 +45,14 @@ void LiveWatch::see(const TraceEvent& event) {
   if (feed_) feed_->take(event);
   if (options_.verbose) {
     if (interrupted()) return;  // a reader that has stalled must not delay the clean-up
-    write_to(output_.people(), verbose_line(event, names_, tell_, palette_));
-  } else if (!output_.quiet) {
+    job_.printer.stream(verbose_line(event, names_, tell_, job_.palette));
+  } else if (!job_.output.quiet) {
     story_.take(event);
   }
 }
 
 void LiveWatch::finish(Time end) {
-  if (!output_.quiet) story_.finish();
+  if (!job_.output.quiet) story_.finish();
   if (feed_) feed_->finish(end);
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "tools/cli/job.h"
 #include "tools/cli/options.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/whole/live_story.h"
@@ -25,7 +26,7 @@ class LiveWatch {
  public:
   // All must live as long. Throws InputError.
   LiveWatch(const Scenario& scenario, const Names& names, const LiveWatchOptions& options,
-            const OutputOptions& output);
+            const Job& job);
 
   void attach(live::LiveOptions& options);
   void finish(Time end);
@@ -38,8 +39,7 @@ class LiveWatch {
   const Scenario& scenario_;
   const Names& names_;
   const LiveWatchOptions& options_;
-  const OutputOptions& output_;
-  Palette palette_;
+  const Job& job_;
   Story::Tell tell_;
   LiveStory story_;
   std::optional<Meter> meter_;

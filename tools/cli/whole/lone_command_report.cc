@@ -55,10 +55,6 @@ std::string refused_host_rows(const api::RunOutcome& run, const Palette& palette
                   some_of(hosts) + "; the command can reach only the servers that it starts");
 }
 
-std::string campaign_flags(uint64_t runs, bool has_stalls) {
-  return "--runs " + std::to_string(runs) + (has_stalls ? " --faults stall" : "");
-}
-
 // A shell takes NAME=VALUE for a variable only if the name is outside the quotes.
 std::string job_line(const std::vector<std::string>& words) {
   std::string out = "job:";
@@ -108,16 +104,7 @@ bool has_stall_faults(const Scenario& scenario) { return !scenario.faults.empty(
 
 }  // namespace
 
-void put_commands_last(api::FuzzOutcome& outcome) {
-  const auto rewrite = [](DistinctFailure& failure) {
-    failure.again = with_command_last(failure.again);
-    failure.seed_command = with_command_last(failure.seed_command);
-  };
-  for (api::SavedFailure& saved : outcome.failures) rewrite(saved.failure);
-  for (DistinctFailure& failure : outcome.campaign.scenarios.front().failures) rewrite(failure);
-}
-
-std::string found_command_failure(const api::SavedFailure& saved) {
+std::string LoneCommandReport::while_searching(const api::SavedFailure& saved) {
   if (saved.failure.expected || saved.failure.first.violations.empty()) return "";
   return "found: the command fails with seed " + std::to_string(saved.failure.first.seed()) + "\n";
 }
@@ -126,7 +113,7 @@ bool fails_always(const ScenarioOutcome& outcome) {
   return outcome.runs > 1 && runs_that_ended(outcome, Verdict::violation) == outcome.runs;
 }
 
-std::string share_of_failures(const FuzzReport& report) {
+std::string LoneCommandReport::summary_of(const FuzzReport& report) const {
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const uint64_t failed = runs_that_ended(outcome, Verdict::violation);
   // The usual remark that no fault was injected would read like a warning.
@@ -139,44 +126,44 @@ std::string share_of_failures(const FuzzReport& report) {
          report.conclusion.remarks();
 }
 
-LoneCommandReport::LoneCommandReport(const TestOptions& options, std::string results)
-    : options_(options), palette_(options.end.output.palette()), results_(std::move(results)) {}
-
-// Returns these flags, and those of the user that are neither seeds nor faults.
-std::string LoneCommandReport::with_settings(std::string flags) const {
-  if (!options_.flags.time_limit.empty())
-    flags += " --time-limit " + shell_quoted(options_.flags.time_limit);
-  for (const std::string& setting : options_.settings) flags += " --set " + shell_quoted(setting);
-  return flags;
+// Adds those of the user's flags that are neither seeds nor faults.
+ArgumentList LoneCommandReport::campaign_flags(uint64_t runs, bool has_stalls) const {
+  ArgumentList out{{"--runs", std::to_string(runs)}};
+  if (has_stalls) out.push_back({"--faults", "stall"});
+  if (!job_.command.flags.time_limit.empty())
+    out.push_back({"--time-limit", job_.command.flags.time_limit});
+  for (const std::string& setting : job_.command.settings) out.push_back({"--set", setting});
+  return out;
 }
 
-std::string LoneCommandReport::test_command(const std::string& flags) const {
-  return with_command_last(command_of("test") + with_settings(flags));
+std::string LoneCommandReport::next_row(const ArgumentList& flags) const {
+  return labelled_command(palette_, "next",
+                          command_last(suggested_command(job_.registry, "test").with_all(flags)));
 }
 
 // `flags` are those of the campaign that would settle the question.
 std::string LoneCommandReport::slowdown_rows(const std::map<std::string, uint64_t>& probes,
-                                             const std::string& flags) const {
+                                             const ArgumentList& flags) const {
   const auto found = probes.find(cluster::kChargedForWork);
   if (found == probes.end() || found->second == 0) return "";
   const std::string advice =
       "Ordain slows down long work without a pause, which alone can cause a timeout. To rule that "
       "out, raise the test's timeout, or ";
-  if (!options_.program.names_command()) {
+  if (!job_.program.names_command()) {
     return labelled(palette_, "busy",
                     advice +
                         R"("busy_seconds" in the "limits" of the cluster file (by default 15). )"
                         "Then search again, because the failing seeds may change.");
   }
   const char* variables =
-      options_.program.environment.empty() ? "" : "put the variables of --env in a file .env, ";
+      job_.program.environment.empty() ? "" : "put the variables of --env in a file .env, ";
   return labelled(palette_, "busy",
                   advice + variables + "write this Procfile and cluster.json, and search:") +
-         labelled_command(palette_, "", job_line(options_.program.arguments)) +
+         labelled_command(palette_, "", job_line(job_.program.arguments)) +
          labelled_command(palette_, "",
                           R"({"procfile": "Procfile", "limits": {"busy_seconds": 600}})") +
          labelled_command(palette_, "",
-                          command_of("") + "test --cluster . " + with_settings(flags));
+                          CommandLine{"test"}.with("--cluster", ".").with_all(flags).text());
 }
 
 std::string LoneCommandReport::log_row(const std::string& folder) const {
@@ -192,22 +179,24 @@ std::string LoneCommandReport::failure_text(const api::SavedFailure& saved,
   std::string out = command_end_text(failure.first.seed(), shown.reason, palette_) + "\n" +
                     last_state_lines(with_stacks, palette_) +
                     needed_stall_rows(saved.steps, palette_) +
-                    misplaced_flag_row(options_.program, palette_);
+                    misplaced_flag_row(job_.program, palette_);
   if (!saved.trouble.empty()) out += labelled(palette_, "warning", saved.trouble);
   if (saved.repro.empty()) return out + labelled_command(palette_, "reproduce", again);
   // The results folder has a shorter name, and stands for its only repro.
-  const bool is_stored = is_only_one && !results_.empty() && options_.end.repros.folder.empty() &&
-                         options_.files.repro.empty();
-  const std::string replay = command_of("replay") + shell_word(is_stored ? results_ : saved.repro);
+  const bool is_stored = is_only_one && !results_.empty() && job_.command.repros.folder.empty() &&
+                         job_.command.files.repro.empty();
+  const CommandLine replay =
+      suggested_command(job_.registry, "replay", is_stored ? results_ : saved.repro);
   std::error_code ignored;  // an interrupt may have left no time to store the run
   const bool has_its_log =
       is_stored && !saved.shrunk && std::filesystem::exists(results_ + "/timeline.txt", ignored);
   return out + log_row(has_its_log ? results_ : saved.evidence) +
-         labelled_command(palette_, "reproduce", with_command_last(replay)) +
+         labelled_command(palette_, "reproduce", command_last(replay)) +
          command_debug_row(replay, palette_);
 }
 
 std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
+                                            const std::string& /*again*/,
                                             bool shows_refusals) const {
   const RunResult& result = test.run.result;
   if (result.verdict == Verdict::pass) {
@@ -215,18 +204,18 @@ std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
                     "took " + format_seconds(result.virtual_time.ns) + " of virtual time") +
            log_row(results_);
   }
-  std::string out = stack_paragraphs(test, "", palette_);
+  std::string out = stack_paragraphs(test, {}, palette_);
   for (const std::string& remark : test.remarks) out += remark_row(remark, palette_);
   if (shows_refusals) out += refused_host_rows(test.run, palette_);
   return result.verdict == Verdict::undecided ? out + log_row(results_) : out;
 }
 
-std::string LoneCommandReport::of_run(const programs::TestRun& test,
-                                      const std::string& again) const {
+std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::string& again,
+                                      RunReport /*report*/, const TestEnding& /*ending*/) const {
   const api::RunOutcome& run = test.run;
-  const std::string rows = rows_of_seed(test, true);
-  const std::string flags = campaign_flags(100, has_stall_faults(run.scenario));
-  const std::string campaign = labelled_command(palette_, "next", test_command(flags));
+  const std::string rows = rows_of_seed(test, again, true);
+  const ArgumentList flags = campaign_flags(100, has_stall_faults(run.scenario));
+  const std::string campaign = next_row(flags);
   const std::string slowdown = slowdown_rows(run.result.probes, flags);
   if (run.status == api::Status::passed) {
     return status_line(run.status,
@@ -251,8 +240,8 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test,
          labelled_command(palette_, "reproduce", again) + slowdown;
 }
 
-std::string LoneCommandReport::of_campaign(const FuzzReport& report,
-                                           const std::string& seed_rows) const {
+std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
+                                           const TestEnding& /*ending*/) const {
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const bool has_stalls = has_stall_faults(report.scenarios.front().scenario);
   std::string out = result_line(report.conclusion, palette_);
@@ -272,7 +261,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
   if (!failures.empty()) out += "\n";
   for (const auto& [seed, what] : outcome.nondeterministic)
     out += labelled(palette_, "differs", "seed " + std::to_string(seed) + ", " + what);
-  if (!outcome.nondeterministic.empty() && !options_.end.repros.folder.empty()) {
+  if (!outcome.nondeterministic.empty() && !job_.command.repros.folder.empty()) {
     out += labelled(palette_, "hint",
                     "If the command searches its folder, keep the files of --out elsewhere.");
   }
@@ -284,7 +273,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report,
     return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, has_stalls));
   if (has_stalls) return out;
   return out + labelled(palette_, "not tried", "stalls, which suspend threads to expose races") +
-         labelled_command(palette_, "next", test_command(campaign_flags(outcome.runs, true)));
+         next_row(campaign_flags(outcome.runs, true));
 }
 
 }  // namespace ordain::cli

@@ -1,5 +1,4 @@
-#include "tools/cli/whole/verb_grade.h"
-
+// `ordain grade`: marks a submission to a lab.
 #include <algorithm>
 #include <memory>
 
@@ -9,6 +8,7 @@
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/whole/entry.h"
 #include "tools/cli/whole/grade_report.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/binding.h"
@@ -26,14 +26,12 @@ Exit status: 0 full marks, 1 points lost, 2 bad input, 4 no points lost but some
 not graded, 130 interrupted. With --class, 0 means that every submission has a
 mark, and 4 that some need review.)";
 
-struct GradeArguments {
+struct GradeCommand : Command {
   std::string lab;
-  ProgramOptions program;
-  OutputOptions output;
   grader::GradeOptions grading;
   std::vector<std::string> hidden;
   uint32_t budget_factor = 1;
-  std::string time_limit;
+  Typed<Duration> time_limit;
   std::string class_folder, gradebook, gradebook_column;
 };
 
@@ -41,7 +39,7 @@ std::string no_empty_value(const std::string& text) {
   return text.empty() ? "the value is empty" : "";
 }
 
-void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
+void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
   grader::GradeOptions& grading = arguments.grading;
   const auto add = [&](const char* name, auto& value, const char* word, const char* about) {
     return verb.add_option(name, value, about)
@@ -78,8 +76,12 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
       ->option_text("N");
   add("--user", grading.user, "NAME", "as root, run the program as this user; default: nobody");
   add("--hide", arguments.hidden, "PATH", "hide this file or folder from the program; repeatable");
-  add("--time-limit", arguments.time_limit, "DURATION",
-      "the real time for a submission (with --class: 30m); the remaining tests are not graded");
+  arguments
+      .add_time(
+          verb, "--time-limit", arguments.time_limit,
+          "the real time for a submission (with --class: 30m); the remaining tests are not graded")
+      ->check(no_empty_value)
+      ->option_text("DURATION");
   add("--build-log", grading.build_log, "FILE",
       "instead of --bin: the build failed, and this file has the errors")
       ->excludes("--bin", "--class");
@@ -91,8 +93,8 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
       ->option_text("FORMAT");
 }
 
-int grade_class_and_print(const grader::Lab& lab, const GradeArguments& arguments,
-                          ProgressDisplay& display) {
+Report grade_class(const Job& job, const grader::Lab& lab, const GradeCommand& arguments,
+                   ProgressDisplay& display) {
   const OutputOptions& output = arguments.output;
   if (output.format != "text" && !output.json()) {
     throw InputError("--format", Problem{"", output.format + " is for one submission",
@@ -112,14 +114,14 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
   };
   const grader::ClassTable table = grader::grade_class(builtin_registry(), lab, options);
   display.finish();
-  write_to(stdout, output.json() ? class_json(lab, table) : class_text(table, output.palette()));
-  if (interrupted()) return kInterruptedStatus;
   Conclusion graded;  // lost points are no failure of a class
   if (table.needs_review()) graded.add({VerdictRule::limits});
-  return static_cast<int>(graded.status());
+  return job.report(
+      interrupted() ? kInterruptedStatus : static_cast<int>(graded.status()),
+      {[&] { return class_text(table, job.palette); }, [&] { return class_json(lab, table); }});
 }
 
-int grade_and_print(GradeArguments& arguments) {
+Report grade(const Job& job, GradeCommand& arguments) {
   const OutputOptions& output = arguments.output;
   grader::GradeOptions& options = arguments.grading;
   grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry());
@@ -128,46 +130,40 @@ int grade_and_print(GradeArguments& arguments) {
   options.program = programs::program_command(program.bin, program.arguments, program.environment);
   options.jobs = jobs_or_default(options.jobs);
   options.program.hidden_paths = arguments.hidden;
-  if (!arguments.time_limit.empty()) {
-    options.time_limit = read_duration("--time-limit", arguments.time_limit);
-  }
+  if (arguments.time_limit) options.time_limit = *arguments.time_limit;
   catch_all_signals();  // the launcher has a folder to remove
   survive_failed_writes();
   ProgressDisplay display(output.quiet);
   options.control = display.control();
-  if (!arguments.class_folder.empty()) return grade_class_and_print(lab, arguments, display);
+  if (!arguments.class_folder.empty()) return grade_class(job, lab, arguments, display);
   std::optional<api::ReproFolder> tried;  // a folder that the user has named must be writable
   if (!options.examples.folder.empty()) tried.emplace(options.examples.folder);
   if (!tried && output.format != "gradescope") options.examples.folder = "feedback";
   options.for_student = options.examples.folder.empty();
   options.shows_each_test = output.format != "text";
-  const Palette palette = output.palette();
   options.on_verdict = [&](const grader::Marks& scores) {
     if (output.format != "text") return;
     display.finish();
-    write_to(stdout, marks_line(lab, scores, palette));
-    std::fflush(stdout);
+    job.printer.stream(marks_line(lab, scores, job.palette));
     if (output.quiet || options.examples.no_shrink || interrupted()) return;
-    display.note(shrinking_note(scores, palette));
+    display.note(shrinking_note(scores, job.palette));
   };
   const grader::Marks marks = grader::grade(builtin_registry(), lab, options);
   display.finish();
-  write_to(stdout, output.format == "json"         ? marks_json(lab, marks)
-                   : output.format == "junit"      ? marks_junit(lab, marks)
-                   : output.format == "gradescope" ? marks_gradescope(marks)
-                   : output.quiet                  ? ""
-                                                   : marks_details(lab, marks, palette));
-  return interrupted() ? kInterruptedStatus : static_cast<int>(marks.status());
+  const int status = interrupted() ? kInterruptedStatus : static_cast<int>(marks.status());
+  if (output.format == "junit") return {status, marks_junit(lab, marks)};
+  if (output.format == "gradescope") return {status, marks_gradescope(marks)};
+  return job.report(status, {[&] { return marks_details(lab, marks, job.palette); },
+                             [&] { return marks_json(lab, marks); }, no_text});
 }
 
 }  // namespace
 
-void add_grade_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("grade", "Grade a submission to a lab");
-  verb->footer(kGradeNotes);
-  auto arguments = std::make_shared<GradeArguments>();
-  add_grade_options(*verb, *arguments);
-  verb->callback([arguments, &status] { status = grade_and_print(*arguments); });
+void add_grade_verb(Parser& parser) {
+  auto [verb, command] =
+      parser.add<PlainJob<grade, GradeCommand>>("grade", "Grade a submission to a lab");
+  verb.footer(kGradeNotes);
+  add_grade_options(verb, command);
 }
 
 }  // namespace ordain::cli

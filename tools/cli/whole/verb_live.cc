@@ -1,5 +1,5 @@
-#include "tools/cli/whole/verb_live.h"
-
+// `ordain live SCENARIO`: the same nodes as real processes.
+#include <ordain/load.h>
 #include <unistd.h>
 
 #include <chrono>
@@ -19,10 +19,11 @@
 #include "tools/api/requests.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/program_options.h"
-#include "tools/cli/output_errors.h"
+#include "tools/cli/progress.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/whole/entry.h"
 #include "tools/cli/whole/live_replay.h"
 #include "tools/cli/whole/live_watch.h"
 #include "tools/explorer/by_hand.h"
@@ -63,40 +64,47 @@ void make_record_folder(const std::string& path) {
 constexpr const char* kWhyProgramsAreNotLive =
     "a program runs only in virtual time; use `run` or `test` with --bin, or Maelstrom itself";
 
-struct LiveVerb {
-  ScenarioOptions scenario;
+struct LiveCommand : Command {
   RunOutputOptions files;
-  OutputOptions output;
   LiveWatchOptions watch;
-  std::string seed;
   std::string as;
   std::string record;
   bool by_hand = false;
+};
 
-  int execute() const;
+class LiveJob : public JobOf<LiveCommand> {
+ public:
+  LiveJob(LiveCommand& parsed, Printer& to);
 
  private:
+  Report execute() override;
   live::Hand hand(explorer::ByHand& faults) const;
-  int play(const ScenarioOptions& repeatable, const Scenario& loaded, uint64_t drawn) const;
+
+  ScenarioOptions repeatable_;
+  Scenario loaded_;
+  uint64_t seed_ = 0;
 };
 
 // Each node reads the scenario as this process did.
 std::vector<std::string> node_command(const ScenarioOptions& scenario, const std::string& node,
                                       uint64_t drawn) {
   std::vector<std::string> out{"ordain", "live", "--as", node, "--seed", std::to_string(drawn)};
-  for (const std::string& word : api::request_arguments(scenario.request)) out.push_back(word);
+  for (const Argument& each : api::request_arguments(scenario.request))
+    out.insert(out.end(), {each.option, *each.value});
   for (const std::string& input : scenario.inputs) out.push_back("--input=" + input);
   out.push_back((scenario.path.starts_with('-') ? "./" : "") + scenario.path);
   return out;
 }
 
-void warn_of_omitted_faults(const Scenario& loaded) {
+void warn_of_omitted_faults(Printer& printer, const Scenario& loaded) {
   if (!loaded.buggify.zero()) {
-    warn(loaded, {{"/buggify", "BUGGIFY points do not fire in a live run", "", "use `run`"}});
+    printer.warn(warnings_about(
+        loaded, {{"/buggify", "BUGGIFY points do not fire in a live run", "", "use `run`"}}));
   }
   refuse_byzantine(loaded, "live mode");  // only the default swarm's rule is left out
   if (!find_byzantine_fault(loaded.tree).empty()) {
-    warn(loaded, {{"/swarm", "no server is Byzantine in a live run", "", "use `run` or `fuzz`"}});
+    printer.warn(warnings_about(
+        loaded, {{"/swarm", "no server is Byzantine in a live run", "", "use `run` or `fuzz`"}}));
   }
 }
 
@@ -106,70 +114,76 @@ constexpr const char* kTypedForms =
 End the input (Ctrl-D) to stop the run.
 )";
 
-void answer_typed_line(const char* level, const std::string& line, const std::string& text) {
-  write_lines(stderr, level, "`" + shortened(line, 80) + "`: " + text);
+void answer_typed_line(Printer& printer, const std::string& level, const std::string& line,
+                       const std::string& text) {
+  printer.note(message_lines(stderr, level + ": ", "`" + shortened(line, 80) + "`: " + text));
 }
 
 // What cannot be done is told, and the run goes on.
-std::optional<FaultRule> read_typed_line(explorer::ByHand& faults, const std::string& line,
-                                         Time now) {
+std::optional<FaultRule> read_typed_line(Printer& printer, explorer::ByHand& faults,
+                                         const std::string& line, Time now) {
   if (line.empty()) return std::nullopt;
   try {
     FaultRule fault = faults.strike(line, now);
-    for (const std::string& remark : faults.remarks()) answer_typed_line("warning", line, remark);
+    for (const std::string& remark : faults.remarks())
+      answer_typed_line(printer, "warning", line, remark);
     return fault;
   } catch (const InputError& error) {
     for (const Problem& problem : error.problems())
-      answer_typed_line("error", line, problem.text());
-    write_to(stderr, kTypedForms);
+      answer_typed_line(printer, "error", line, problem.text());
+    printer.note(kTypedForms);
     return std::nullopt;
   }
 }
 
-live::Hand LiveVerb::hand(explorer::ByHand& faults) const {
-  if (!by_hand) return {};
+live::Hand LiveJob::hand(explorer::ByHand& faults) const {
+  if (!command.by_hand) return {};
   live::Hand out;
   out.lines = STDIN_FILENO;
-  out.fault = [&faults](const std::string& line, Time now) {
-    return read_typed_line(faults, std::string(trim_white_space(line)), now);
+  out.fault = [this, &faults](const std::string& line, Time now) {
+    return read_typed_line(printer, faults, std::string(trim_white_space(line)), now);
   };
   if (!output.quiet)
-    out.ready = [] { write_to(stderr, std::string("The nodes are running.\n") + kTypedForms); };
-  out.changed_nothing = [](const std::string& line, const std::string& why) {
-    answer_typed_line("warning", line, "this changed nothing: " + why);
+    out.ready = [this] { printer.note(std::string("The nodes are running.\n") + kTypedForms); };
+  out.changed_nothing = [this](const std::string& line, const std::string& why) {
+    answer_typed_line(printer, "warning", line, "this changed nothing: " + why);
   };
-  out.exceeded_max_down = [&faults](const std::string& line) {
+  out.exceeded_max_down = [this, &faults](const std::string& line) {
     if (!faults.lift_max_down()) return;
     answer_typed_line(
-        "warning", line,
+        printer, "warning", line,
         "this exceeds \"max_down\", so the command that reproduces the run lifts that "
         "limit for all faults");
   };
   return out;
 }
 
-int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
-                   uint64_t drawn) const {
-  const auto start = std::chrono::steady_clock::now();
+Report LiveJob::execute() {
+  if (!command.as.empty()) return {live::be_node(loaded_, builtin_registry())};
+  catch_all_signals();
+  const Stopwatch stopwatch;
+  const Scenario& loaded = loaded_;
+  const std::string& record = command.record;
   const Names names(make_cast(api::prepare(builtin_registry(), loaded).spec));
-  if (!watch.feed.empty()) claim_output("--feed", watch.feed);
-  RunOutputs written(files, loaded);
+  if (!command.watch.feed.empty()) claim_output("--feed", command.watch.feed);
+  RunOutputs written(*this, command.files, loaded);
   if (written.wants_repro()) {
-    warn(loaded, {{"--save-repro", "a live run has no repro", "", "use --record FOLDER"}});
+    printer.warn(warnings_about(
+        loaded, {{"--save-repro", "a live run has no repro", "", "use --record FOLDER"}}));
   }
-  warn_of_omitted_faults(loaded);
+  warn_of_omitted_faults(printer, loaded);
   std::optional<TemporaryFolder> temporary;
   if (record.empty()) {
     temporary.emplace("live");
   } else {
     make_record_folder(record);
   }
-  LiveWatch watching(loaded, names, watch, output);  // empties the feed, so it comes last
-  if (!record.empty()) save_for_replay(record, loaded, drawn);
+  LiveWatch watching(loaded, names, command.watch, *this);  // empties the feed, so it comes last
+  if (!record.empty()) save_for_replay(record, loaded, seed_);
   explorer::ByHand faults(loaded, builtin_registry());
 
   live::LiveOptions options;
-  options.command = [&](const std::string& node) { return node_command(repeatable, node, drawn); };
+  options.command = [&](const std::string& node) { return node_command(repeatable_, node, seed_); };
   options.folder = temporary ? temporary->path().string() : record;
   options.records = !record.empty();
   options.tells_all = written.wants_trace() || written.wants_events();
@@ -182,76 +196,72 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
     written.take(event, names);
     print(event);
   };
-  if (!output.quiet) write_to(output.people(), header_text(loaded, drawn, output.palette()));
-  const live::LiveResult real = live::run_live(loaded, builtin_registry(), drawn, options);
+  if (!output.quiet) printer.stream(header_text(loaded, seed_, palette));
+  const live::LiveResult real = live::run_live(loaded, builtin_registry(), seed_, options);
   const bool in_memory = platform::is_in_memory(options.folder);
   temporary.reset();
   catch_interrupts();  // nothing is left to clean up, so a second Ctrl-C may end the program
   const RunResult& result = real.run;
   watching.finish(result.virtual_time);
-  OutputErrors outputs;
-  outputs.attempt([&] { written.write(loaded, result, names); });
+  output_errors.attempt([&] { written.write(loaded, result, names); });
 
-  std::string again = repeatable.command("live", loaded, " --seed " + std::to_string(drawn));
-  for (const std::string& fault : faults.settings()) again += " --set " + shell_word(fault);
-  RunReport report{loaded, result, names, false, again};
-  report.live = true;
-  report.by_hand = faults.settings();
-  report.fdatasyncs = real.writes;
-  report.state_in_memory = in_memory;
-  const auto spent = std::chrono::steady_clock::now() - start;
+  CommandLine again = suggest("live", repeatable_, loaded, {{"--seed", std::to_string(seed_)}});
+  for (const std::string& fault : faults.settings()) again = again.with("--set", fault);
+  RunReport shown{registry, loaded, result, names, false, again.text()};
+  shown.live = true;
+  shown.by_hand = faults.settings();
+  shown.fdatasyncs = real.writes;
+  shown.state_in_memory = in_memory;
+  const int64_t wall_ms = stopwatch.ms();
   std::optional<Prediction> prediction;
   if (const std::optional<Reality> reality = watching.reality(real); reality && !interrupted()) {
-    report.prediction = &prediction.emplace(faults.scenario(), drawn, *reality, output.quiet);
+    shown.prediction = &prediction.emplace(faults.scenario(), seed_, *reality, output.quiet);
   }
-  if (interrupted()) report.conclusion.add(api::interruption());
-  cli::tell(report, output, spent);
-  outputs.throw_first();
-  return static_cast<int>(report.conclusion.status());
+  if (interrupted()) shown.conclusion.add(api::interruption());
+  return make_report(shown, output, wall_ms);
 }
 
-int LiveVerb::execute() const {
-  const BoundProgram none(kWhyProgramsAreNotLive);
-  Scenario loaded = as.empty()
-                        ? scenario.load()
-                        : load_scenario_file(scenario.path, scenario.request, scenario.inputs);
+LiveJob::LiveJob(LiveCommand& parsed, Printer& to) : JobOf(parsed, to) {
+  for (const Protocol& protocol : builtin_registry().protocols()) {
+    if (protocol.runs_programs)
+      make_unusable(registry, protocol, {"", kWhyProgramsAreNotLive, "", ""});
+  }
+  const ScenarioOptions& source = command.scenario;
+  Scenario loaded = command.as.empty()
+                        ? load(source)
+                        : api::load_request(registry, source.path, source.request, source.inputs);
   // The nodes cannot read this process's pipes, so all of them use a copy.
-  const ScenarioOptions repeatable = scenario.repeatable(loaded);
-  if (repeatable.path != scenario.path) loaded = load_scenario_file(repeatable.path);
-  const uint64_t drawn = seed.empty() ? loaded.seed : parse_seed(seed);
-  Scenario one = api::prepare(builtin_registry(), loaded, drawn).scenario;
-  withhold_from_live_run(one, builtin_registry());
-  if (!as.empty()) return live::be_node(one, builtin_registry());
-  catch_all_signals();
-  return play(repeatable, one, drawn);
+  repeatable_ = source.repeatable(loaded);
+  if (repeatable_.path != source.path) loaded = api::load(registry, repeatable_.path);
+  seed_ = command.seed.value_or(loaded.seed);
+  loaded_ = api::prepare(builtin_registry(), loaded, seed_).scenario;
+  withhold_from_live_run(loaded_, builtin_registry());
 }
 
 }  // namespace
 
-void add_live_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("live", "Run and check the nodes as real processes");
-  verb->footer(kLiveNotes);
-  auto options = std::make_shared<LiveVerb>();
-  add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
-  add_seed_option(*verb, options->seed, "the scenario's seed");
-  verb->add_flag("--verbose,-v", options->watch.verbose, "print every event");
-  verb->add_flag("--compare", options->watch.compare,
-                 "compare elections, latencies and outages with simulated runs");
-  verb->add_option("--record", options->record, "record each node's inputs, for `ordain replay`")
+void add_live_verb(Parser& parser) {
+  auto [verb, command] = parser.add<LiveJob>("live", "Run and check the nodes as real processes");
+  verb.footer(kLiveNotes);
+  add_scenario_options(verb, command.scenario, "SCENARIO", "the scenario file");
+  add_seed_option(verb, command, "the scenario's seed");
+  verb.add_flag("--verbose,-v", command.watch.verbose, "print every event");
+  verb.add_flag("--compare", command.watch.compare,
+                "compare elections, latencies and outages with simulated runs");
+  verb.add_option("--record", command.record, "record each node's inputs, for `ordain replay`")
       ->option_text("FOLDER");
-  verb->add_flag("--by-hand", options->by_hand,
-                 "inject faults from standard input, one per line, such as `crash leader`; the run "
-                 "stops early if the input ends");
-  verb->add_option("--feed", options->watch.feed,
-                   "stream events to this file, one JSON object per line")
+  verb.add_flag("--by-hand", command.by_hand,
+                "inject faults from standard input, one per line, such as `crash leader`; the run "
+                "stops early if the input ends");
+  verb.add_option("--feed", command.watch.feed,
+                  "stream events to this file, one JSON object per line")
       ->option_text("FILE");
-  verb->add_option("--as", options->as)->group("");  // a node's own process
-  add_run_output_options(*verb, options->files);
-  verb->get_option("--save-repro")
+  verb.add_option("--as", command.as)->group("");  // a node's own process
+  add_run_output_options(verb, command, command.files);
+  verb.get_option("--save-repro")
       ->description("writes nothing: a live run has no repro; use --record");
-  refuse_program_option(*verb, kWhyProgramsAreNotLive);
-  add_output_options(*verb, options->output);
-  verb->callback([options, &status] { status = options->execute(); });
+  refuse_program_option(verb, kWhyProgramsAreNotLive);
+  add_output_options(verb, command.output);
 }
 
 }  // namespace ordain::cli

@@ -1,5 +1,4 @@
-#include "tools/cli/whole/verb_serve.h"
-
+// `ordain serve [WHAT]`: the explorer's page over a folder, a file or a bundled system.
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -19,6 +18,7 @@
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/terminal.h"
+#include "tools/cli/whole/entry.h"
 #include "tools/cli/whole/serve_program.h"
 #include "tools/cli/whole/serve_target.h"
 #include "tools/explorer/server/http.h"
@@ -37,21 +37,20 @@ edit, the button Rerun repeats your story. Press Ctrl-C to stop the server.)";
 
 constexpr uint16_t kPort = 8090;
 
-struct ServeVerb {
+struct ServeCommand : Command {
   std::string folder;
   std::string address = "127.0.0.1";
   uint16_t port = kPort;
   std::string target;
   std::vector<std::string> allowed_hosts;
-  ProgramOptions program;
   std::string lab_folder, workload;
 
-  void execute() const;
+  Report execute(Printer& printer) const;
 
  private:
   std::optional<grader::Lab> find_lab(const ServeTarget& served) const;
   std::shared_ptr<explorer::ServedProgram> choose_program(ServeTarget& served) const;
-  void serve(const std::string& page, ServeTarget served) const;
+  void serve(Printer& printer, const std::string& page, ServeTarget served) const;
 };
 
 bool knows_more_than_the_page() {
@@ -86,7 +85,7 @@ bool simulates_on_server(const std::string& scenarios) {
 }
 
 // A served file never selects a lab, not even by its place: it may come from someone else.
-std::optional<grader::Lab> ServeVerb::find_lab(const ServeTarget& served) const {
+std::optional<grader::Lab> ServeCommand::find_lab(const ServeTarget& served) const {
   if (!lab_folder.empty()) return named_lab(lab_folder);
   if (!workload.empty() || !program.cluster.empty()) return std::nullopt;
   if (folder.empty()) return lab_in(".");
@@ -97,7 +96,7 @@ std::optional<grader::Lab> ServeVerb::find_lab(const ServeTarget& served) const 
 }
 
 // Also makes the program's playground the first page, unless the user has named another.
-std::shared_ptr<explorer::ServedProgram> ServeVerb::choose_program(ServeTarget& served) const {
+std::shared_ptr<explorer::ServedProgram> ServeCommand::choose_program(ServeTarget& served) const {
   const std::optional<grader::Lab> lab = find_lab(served);
   bool opens_playground = !workload.empty();
   if (lab) {
@@ -110,7 +109,7 @@ std::shared_ptr<explorer::ServedProgram> ServeVerb::choose_program(ServeTarget& 
   return served_program(program, lab, workload);
 }
 
-void ServeVerb::serve(const std::string& page, ServeTarget served) const {
+void ServeCommand::serve(Printer& printer, const std::string& page, ServeTarget served) const {
   const auto own_program = choose_program(served);
   const std::string& scenarios = served.scenarios;
   Registry registry = builtin_registry();
@@ -153,7 +152,7 @@ void ServeVerb::serve(const std::string& page, ServeTarget served) const {
     text += "To see the results, open this private address:\n" + server_url(local, server.port()) +
             results->path() + "\n";
   }
-  write_to(stdout, text);
+  printer.stream(text);
   server.run();
   if (!site || !server.busy()) return;
   // A thread that reads or runs a posted scenario cannot be stopped, except with the process.
@@ -162,7 +161,7 @@ void ServeVerb::serve(const std::string& page, ServeTarget served) const {
   std::_Exit(0);
 }
 
-void ServeVerb::execute() const {
+Report ServeCommand::execute(Printer& printer) const {
   const ServeTarget served = serve_target(builtin_registry(), folder);
   std::string page;
   try {
@@ -171,7 +170,10 @@ void ServeVerb::execute() const {
     if (served.results.empty() || !target.empty()) throw;  // results need no explorer
   }
   const std::string& scenarios = served.scenarios;
-  if (target.empty()) return serve(page, served);
+  if (target.empty()) {
+    serve(printer, page, served);
+    return {};
+  }
   if (program.names_programs()) {
     throw InputError("--write", Problem{"", "a static site cannot run a program", "",
                                         "record a run with `ordain replay FILE --html run.html`"});
@@ -187,48 +189,46 @@ void ServeVerb::execute() const {
                              "use `serve` without --write for all protocols"});
   }
   const size_t files = explorer::publish(page, scenarios, target);
-  write_to(stdout, "wrote the explorer and " + count(files, "file") + " from " + scenarios +
-                       " to " + target + "\n");
-  if (!served.fragment.empty()) write_to(stdout, "add " + served.fragment + " to its address\n");
+  return {0, "wrote the explorer and " + count(files, "file") + " from " + scenarios + " to " +
+                 target + "\n" +
+                 (served.fragment.empty() ? "" : "add " + served.fragment + " to its address\n")};
 }
+
+Report serve(const Job& job, const ServeCommand& command) { return command.execute(job.printer); }
 
 }  // namespace
 
-void add_serve_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("serve", "Start the explorer, a web UI for scenarios");
-  verb->footer(kServeNotes);
-  auto options = std::make_shared<ServeVerb>();
-  verb->add_option("WHAT", options->folder,
-                   "a system, a lesson's name, a scenario, a repro, a lab or a folder; default: "
-                   "the lab in this folder, or ./scenarios")
+void add_serve_verb(Parser& parser) {
+  auto [verb, command] = parser.add<PlainJob<serve, ServeCommand>>(
+      "serve", "Start the explorer, a web UI for scenarios");
+  verb.footer(kServeNotes);
+  verb.add_option("WHAT", command.folder,
+                  "a system, a lesson's name, a scenario, a repro, a lab or a folder; default: "
+                  "the lab in this folder, or ./scenarios")
       ->option_text(" ");
-  verb->add_option("--port,-p", options->port,
-                   "the port, or 0 for any free one; default: " + std::to_string(kPort))
+  verb.add_option("--port,-p", command.port,
+                  "the port, or 0 for any free one; default: " + std::to_string(kPort))
       ->option_text("N");
-  verb->add_option("--listen", options->address,
-                   "the address to listen on; default: 127.0.0.1 (this machine only)")
+  verb.add_option("--listen", command.address,
+                  "the address to listen on; default: 127.0.0.1 (this machine only)")
       ->option_text("ADDRESS");
-  verb->add_option("--allow-host", options->allowed_hosts,
-                   "also accept this host name, such as a proxy's; may be repeated")
+  verb.add_option("--allow-host", command.allowed_hosts,
+                  "also accept this host name, such as a proxy's; may be repeated")
       ->allow_extra_args(false)
       ->option_text("NAME");
-  verb->add_option("--write", options->target,
-                   "write a static folder or one .html file; do not serve")
+  verb.add_option("--write", command.target,
+                  "write a static folder or one .html file; do not serve")
       ->option_text("PATH");
-  add_program_options(*verb, options->program);
-  for (const char* name : {"--arg", "--env"}) verb->get_option(name)->needs("--bin");
-  verb->add_option("--workload,-w", options->workload,
-                   "open the program as a playground with this workload's requests, such as lin-kv")
+  add_program_options(verb, command.program);
+  for (const char* name : {"--arg", "--env"}) verb.get_option(name)->needs("--bin");
+  verb.add_option("--workload,-w", command.workload,
+                  "open the program as a playground with this workload's requests, such as lin-kv")
       ->needs("--bin")
       ->option_text("NAME");
-  verb->add_option("--lab", options->lab_folder,
-                   "build and run the code in this lab's folder; default: the working directory")
+  verb.add_option("--lab", command.lab_folder,
+                  "build and run the code in this lab's folder; default: the working directory")
       ->excludes("--workload", "--cluster", "--write")
       ->option_text("FOLDER");
-  verb->callback([options, &status] {
-    options->execute();
-    status = 0;
-  });
 }
 
 }  // namespace ordain::cli

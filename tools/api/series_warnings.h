@@ -1,0 +1,33 @@
+// What a scenario keeps a series of runs from checking.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/story/continuation.h"
+#include "tools/files/warning_sink.h"
+
+namespace ordain::api {
+
+// A summary cannot say in which runs a continuation has cancelled a check.
+inline void add_continuation_warning(const Scenario& scenario, Warnings& to) {
+  if (!has_continuation(scenario.tree)) return;
+  to.push_back({scenario.source + R"(: "continuation" can cancel the liveness check and a story's )"
+                                  "expectations; remove this key to check them"});
+}
+
+// The stories of older labs repeat one schedule.
+inline void add_timing_warning(const Scenario& scenario, Warnings& to) {
+  const Value* start_seeds = scenario.tree.at_pointer("/config/start_seeds");
+  if (scenario.story == nullptr || start_seeds == nullptr || start_seeds->text != "1") return;
+  std::string fixed = "the program's random timeouts";
+  std::string options = "--set /config/start_seeds=16";
+  if (const Distribution& delay = scenario.network.all.delay; delay.shortest() == delay.longest()) {
+    fixed += " or the network's delays";
+    options += R"( --set '/network/delay=["1ms","10ms"]')";
+  }
+  to.push_back({scenario.source + ": the seeds do not vary " + fixed + "; add " + options});
+}
+
+}  // namespace ordain::api

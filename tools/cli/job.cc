@@ -1,0 +1,71 @@
+#include "tools/cli/job.h"
+
+#include <ordain/load.h>
+
+#include <random>
+
+#include "sim/core/program.h"
+#include "tools/api/requests.h"
+#include "tools/api/system_scenarios.h"
+#include "tools/cli/scenario_files.h"
+#include "tools/process/interrupt.h"
+
+namespace ordain::cli {
+
+void OutputErrors::attempt(const std::function<void()>& write) {
+  try {
+    write();
+  } catch (const InputError& error) {
+    all.push_back(error);
+  }
+}
+
+Job::Job(Command& command, Printer& to)
+    : printer(to), output(command.output), program(command.program) {
+  if (command.seed.text != kRandomSeed) return;
+  command.seed.value = random_seed();
+  command.seed.text = std::to_string(command.seed.value);
+}
+
+int Job::finish() {
+  const int status = printer.print(execute());
+  output_errors.throw_first();
+  return status;
+}
+
+void Job::bind(const SavedRuns& saved) {
+  refuse_mismatches(program, registry);
+  if (!program.names_programs()) return;
+  catch_all_signals();  // the launcher has a folder to remove
+  survive_failed_writes();
+  cluster = bind_programs(program, registry, saved);
+  for (const Protocol& protocol : registry.protocols()) {
+    if (protocol.launcher != nullptr) protocol.launcher->named_by = program.typed();
+  }
+}
+
+Scenario Job::load(const ScenarioOptions& source, const std::string& seed) const {
+  Scenario out = api::load_for_seed(registry, source.path, source.request, source.inputs, seed);
+  printer.warn(warnings_about(out, api::warnings(out)));
+  return out;
+}
+
+CommandLine Job::suggest(const std::string& verb, const ScenarioOptions& source,
+                         const Scenario& loaded, const ArgumentList& more) const {
+  ScenarioOptions again = source;
+  try {
+    again = source.repeatable(loaded);
+  } catch (const InputError& error) {  // the run's result still counts
+    printer.warn({{std::string(error.what()) + "; the printed command needs the same pipe again",
+                   {},
+                   true}});
+  }
+  return suggested_command(registry, verb, again.path).with_all(more).with_all(again.arguments());
+}
+
+uint64_t random_seed() {
+  std::random_device device;
+  return std::uniform_int_distribution<uint64_t>(1, 999'999'999'999)(device);
+}
+
+}  // namespace ordain::cli

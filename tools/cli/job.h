@@ -1,0 +1,83 @@
+// A loaded command. A subcommand's constructor binds the user's program, fixes the seed, reads the
+// inputs and opens the outputs. Its execute() then does the work, and returns the report.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/builtin.h"
+#include "tools/cli/options/command.h"
+#include "tools/cli/printer.h"
+
+namespace ordain::cli {
+
+// An output that cannot be written must not cost the verdict, so its error comes after the report.
+struct OutputErrors {
+  std::vector<InputError> all;
+
+  void attempt(const std::function<void()>& write);
+  void throw_first() const {
+    if (!all.empty()) throw InputError(all.front());
+  }
+};
+
+class Job {
+ public:
+  Job(Command& command, Printer& to);
+  virtual ~Job() = default;
+
+  // Executes the job and prints its report. Returns the exit status.
+  int finish();
+
+  // Makes the registry run the command's program. Loading a scenario then fails if it needs a
+  // program and there is none, or the reverse. The `saved` runs may select an earlier build.
+  void bind(const SavedRuns& saved = {});
+  // Also shows the scenario's warnings. `seed` may be the token of an earlier release.
+  Scenario load(const ScenarioOptions& source, const std::string& seed = "") const;
+  // Returns "ordain VERB FILE MORE --set ... --input ...", which loads the same scenario again.
+  CommandLine suggest(const std::string& verb, const ScenarioOptions& source,
+                      const Scenario& loaded, const ArgumentList& more = {}) const;
+
+  template <class Status>
+  Report report(Status status, const Forms& forms) const {
+    return make_report(output, static_cast<int>(status), forms);
+  }
+
+  bool is_lone_command() const {
+    return cluster && cluster->is_lone_command();
+  }  // also a Procfile's
+  bool runs_earlier_build() const { return cluster && cluster->has_earlier_build; }
+
+  Printer& printer;
+  const OutputOptions& output;
+  const ProgramOptions& program;
+  const Palette palette = output.palette();
+  Registry registry = builtin_registry();
+  std::optional<programs::ClusterDefaults> cluster;
+  OutputErrors output_errors;
+
+ private:
+  virtual Report execute() = 0;
+};
+
+template <class OwnCommand>
+struct JobOf : Job {
+  using Options = OwnCommand;
+  JobOf(OwnCommand& parsed, Printer& to) : Job(parsed, to), command(parsed) {}
+
+  OwnCommand& command;
+};
+
+// The job of a subcommand that has nothing to load.
+template <auto work, class OwnCommand>
+struct PlainJob : JobOf<OwnCommand> {
+  using JobOf<OwnCommand>::JobOf;
+  Report execute() override { return work(*this, this->command); }
+};
+
+// Returns a new seed of at most 12 digits, so that seed tokens stay short.
+uint64_t random_seed();
+
+}  // namespace ordain::cli
