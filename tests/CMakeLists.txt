@@ -207,8 +207,8 @@ ordain_area(compat ordain tests/compat/all)
 ordain_area(fuzz fuzz_targets)
 ordain_area(consumer tests/consumer/all)
 
-# One test for each case in cases/*/cases.sh. The runner limits address space, which sanitizers need.
-file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.sh)
+# One test for each case in a cases.sh. The runner limits address space, which sanitizers need.
+file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.sh cases/*/*/cases.sh)
 if(ORDAIN_SANITIZE)
   set(areas "")
 endif()

@@ -326,10 +326,11 @@ class Cases(unittest.TestCase):
     SCRIPT = ('# It passes.\ncase_right() {\n  [ -z "${SHARD-}" ]\n}\n'
               '# It should pass.\ncase_wrong() { # slow cpu=5\n  echo why; false\n  true\n}\n')
 
-    def run_cases(self, *words, script=SCRIPT, **environment):
+    def run_cases(self, *words, script=SCRIPT, areas=("area",), **environment):
         with tempfile.TemporaryDirectory() as folder:
-            Path(folder, "area").mkdir()
-            Path(folder, "area/cases.sh").write_text(script)
+            for area in areas:
+                Path(folder, area).mkdir(parents=True)
+                Path(folder, area, "cases.sh").write_text(script)
             done = subprocess.run(
                 ["tests/cases/run", "/bin/true", "--cases", folder, *words], cwd=SETUP.parents[1],
                 env={**os.environ, **environment}, text=True, capture_output=True, check=False)
@@ -344,6 +345,12 @@ class Cases(unittest.TestCase):
         self.assertEqual(self.run_cases("--only", "area/right"), (0, "1 passed, 0 failed\n"))
         self.assertEqual(self.run_cases("--only", "area/rihgt"), (2, ""))
         self.assertEqual(self.run_cases(script=self.SCRIPT + "case_odd () {\n  :\n}\n"), (2, ""))
+
+    def test_an_area_in_a_group_keeps_its_name_which_must_be_unique(self):
+        self.assertEqual(self.run_cases("--only", "area/right", areas=["group/area"]),
+                         (0, "1 passed, 0 failed\n"))
+        self.assertEqual(self.run_cases("--only", "one/right", areas=["one", "a/two", "b/two"]),
+                         (2, ""))
 
 
 class Ci(unittest.TestCase):
