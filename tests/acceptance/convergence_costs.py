@@ -12,7 +12,7 @@ from pathlib import Path
 
 import running
 
-SERVER = Path(__file__).resolve().parents[1] / "cases/convergence/store.c"
+SERVER = Path(__file__).resolve().parents[1] / "cases/test/convergence/store.c"
 REPETITIONS = 5
 
 

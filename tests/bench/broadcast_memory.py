@@ -8,7 +8,7 @@ from pathlib import Path
 import running
 
 MOST_BYTES_PER_BYTE = 4
-NODE = Path(__file__).resolve().parents[1] / "cases/passes/node.py"
+NODE = Path(__file__).resolve().parents[1] / "cases/test/passes/node.py"
 
 
 def main():

@@ -34,7 +34,7 @@ def main():
     parser.add_argument("--repeats", type=int, default=3, help="of which the fastest counts")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        shutil.copytree(ROOT / "tests/cases/durability", folder, dirs_exist_ok=True)
+        shutil.copytree(ROOT / "tests/cases/test/durability", folder, dirs_exist_ok=True)
         for name in ("set_node", "set_cluster"):
             subprocess.run(["cc", "-w", name + ".c", "-o", name], cwd=folder, check=True)
         for name in options.only or TESTS:

@@ -1,4 +1,4 @@
-// The front ends agree on every sentence. tests/cases/reports covers shrink and explore.
+// The front ends agree on every sentence. tests/cases/runs/reports covers shrink and explore.
 #include <gtest/gtest.h>
 
 #include <algorithm>

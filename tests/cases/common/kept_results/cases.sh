@@ -186,7 +186,7 @@ case_simulator_limit_is_undecided() {
 case_longest_time_limit() {
   long=(test --time-limit 3600 --latency 10 --nemesis partition --set /limits/events=20 --no-store)
   exits 4 "$ORDAIN" "${long[@]}" -w echo --node-count 2 "${node[@]}"
-  exits 4 "$ORDAIN" "${long[@]}" --cluster "$CASES/real_servers/cluster.json"
+  exits 4 "$ORDAIN" "${long[@]}" --cluster "$CASES/test/real_servers/cluster.json"
 }
 
 # Saved runs do not count once a file that the program only tests for makes it crash.

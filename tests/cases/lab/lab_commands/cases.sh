@@ -130,7 +130,7 @@ case_slow_start_is_measured() {
 case_released_lab_keeps_its_marks() {
   mkdir lab
   cp damage.json lab
-  cp "$CASES/program_campaigns/set.py" .
+  cp "$CASES/test/program_campaigns/set.py" .
   echo '{"lab": 1, "name": "set", "engine": "0.10", "tests": [{"name": "all", "points": 5, "scenario": "damage.json"}]}' >lab/lab.json
   graded 0 --bin python3 set.py correct; says 'passed, but .*no damage to ..wal'
   sed -i s/0.10/0.11/ lab/lab.json

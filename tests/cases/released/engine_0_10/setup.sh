@@ -1,4 +1,4 @@
 # shellcheck shell=bash
 # Each case starts with this file, and works in a copy of the release's files.
 engine=0.10
-. "$CASES/engine_0_8/setup.sh"
+. "$CASES/released/engine_0_8/setup.sh"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
 # Each case starts with this file, and works in a copy of the release's files.
 engine=0.12
-. "$CASES/engine_0_8/setup.sh"
+. "$CASES/released/engine_0_8/setup.sh"
 export XDG_CACHE_HOME=$PWD/cache

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Each case starts with this file, and works in a copy of the release's files.
 engine=0.13/more
-. "$CASES/engine_0_8/setup.sh"
+. "$CASES/released/engine_0_8/setup.sh"
 export XDG_CACHE_HOME=$PWD/cache
 
 # A lone command's run depends on the system calls of its shell, its libraries and its compiler.

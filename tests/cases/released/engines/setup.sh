@@ -13,7 +13,7 @@ in_each_release() {
     (
       trap 'fail "failed: $BASH_COMMAND"' ERR
       cd "$engine" || exit
-      . "$CASES/engine_0_8/setup.sh"
+      . "$CASES/released/engine_0_8/setup.sh"
       # From 0.13 on, the program ran with -S, so that Python read none of the site's files.
       [[ $engine == 0.1[012] ]] || bin=(--bin /usr/bin/python3 --arg -S --arg programs/node.py)
       "$1"

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$CASES/stories/story.sh"
+. "$CASES/stories/stories/story.sh"
 
 # A transaction is written as the timeline prints it, in facts and in messages.
 case_transaction_names() {

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$CASES/stories/story.sh"
+. "$CASES/stories/stories/story.sh"
 
 put='"put": {"x": "red"}, "name": "old"'
 transaction='"transaction": {"write": {"x": 1, "y": 2}}, "to": "n3"'

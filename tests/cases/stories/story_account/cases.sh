@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$CASES/stories/story.sh"
+. "$CASES/stories/stories/story.sh"
 
 # outcomes FILE OUTCOME...: the run passes with these outcomes, and remarks on any gap.
 outcomes() {

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$CASES/stories/story.sh"
+. "$CASES/stories/stories/story.sh"
 
 # An expectation counts no event from above its place, and the report names the earlier one.
 case_downwards() {

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$CASES/stories/story.sh"
+. "$CASES/stories/stories/story.sh"
 
 # by_steps MOST: shrinks s.json to at most so many steps. Both repros must replay, and the correct
 # protocol must violate nothing in those steps. Leaves small.json in `stdout`.

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
-. "$CASES/stories/story.sh"
+. "$CASES/stories/stories/story.sh"
 
 # Bundled stories pass under the default swarm, and a wrong expectation does not.
 case_bundled() {

@@ -1,1 +1,1 @@
-../../../tools/examples/ordain_client.py
+../../../../tools/examples/ordain_client.py

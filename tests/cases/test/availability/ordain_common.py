@@ -1,1 +1,1 @@
-../../../tools/examples/ordain_common.py
+../../../../tools/examples/ordain_common.py

@@ -116,7 +116,7 @@ case_campaigns() { # slow
   cluster_test 0 --time-limit 1 --set /network/corrupt=5% --set /network/corruption=delivered \
     --save-scenario saved.json --trace trace.ndjson --format json
   holds "r['faults']['corrupt'] > 0"
-  /usr/bin/python3 "$CASES/programs/serve.py" "$ORDAIN" \
+  /usr/bin/python3 "$CASES/test/programs/serve.py" "$ORDAIN" \
     "$(value "r['digest']")" --cluster cluster.json
   grep -q '"to_port":7000,"bytes":4,"text":"read"' trace.ndjson
   exits 0 "$ORDAIN" fuzz saved.json --cluster cluster.json --runs 2 --shard 0/1 --report shard.json
