@@ -12,6 +12,7 @@
 #include "protocols/cluster/log_pattern.h"
 #include "protocols/cluster/maintenance.h"
 #include "sim/check/verdict/check_plan.h"
+#include "sim/core/dotted_address.h"
 #include "sim/core/program.h"
 #include "sim/program/restart_policy.h"
 
@@ -24,11 +25,7 @@ inline constexpr std::string_view kCheckCommandId = "check command";  // for Pro
 inline constexpr uint32_t kFirstServerAddress = 0x0A00'0001, kSetupAddress = 0x0A00'0101,
                           kFirstClientAddress = 0x0A00'0201;
 
-inline std::string dotted_address(uint32_t address) {
-  std::string out = std::to_string(address >> 24);
-  for (const int shift : {16, 8, 0}) out += '.' + std::to_string(address >> shift & 0xFF);
-  return out;
-}
+using ordain::dotted_address;
 
 // The ProgramStart::variant of a server's first start, if its role has "first_args". Any other
 // variant is a version.

@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/check/probe.h"
+#include "sim/core/dotted_address.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/program/declared_invariant.h"

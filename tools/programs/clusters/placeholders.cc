@@ -6,6 +6,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/core/dotted_address.h"
 #include "sim/scenario/reading.h"
 #include "tools/files/procfile_name.h"
 
@@ -150,7 +151,7 @@ class Expansion {
   static void add_node(Node node, const std::string& prefix, Values& out) {
     out[prefix + "name"] = node.name();
     out[prefix + "index"] = std::to_string(node.index);
-    out[prefix + "address"] = cluster::dotted_address(address_of_node(node));
+    out[prefix + "address"] = dotted_address(address_of_node(node));
     if (node.role != nullptr) add_ports(*node.role, prefix, out);
   }
 

@@ -7,6 +7,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/core/dotted_address.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/placeholders.h"
@@ -91,8 +92,7 @@ std::string start_script(const ClusterFile& file, const std::vector<std::string>
   for (const auto& [name, version] : versions) {
     const Node node = find_node(fixed, name).value();
     const Role& role = *node.role;
-    const uint32_t address = role.first_address + node.index - 1;
-    const std::string host = " 10.0.0." + std::to_string(address % 256);
+    const std::string host = " " + dotted_address(role.first_address + node.index - 1);
     if (is_role_a_host_name(fixed, role))
       links.insert("  add_name " + shell_quoted(role.name) + host);
     std::string line = "  start " + shell_quoted(name) + host + " " +

@@ -1,6 +1,5 @@
 #include "tools/programs/runner/files/host_files.h"
 
-#include <arpa/inet.h>
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -8,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/quirks/runner.h"
+#include "sim/core/dotted_address.h"
 #include "tools/programs/runner/files/paths.h"
 
 namespace ordain::runner {
@@ -15,12 +15,8 @@ namespace {
 
 std::string hosts_file(const ProgramNetwork& place) {
   std::string text = "127.0.0.1 localhost\n::1 ip6-localhost\n";
-  for (const HostEntry& host : place.hosts) {
-    char dotted[INET_ADDRSTRLEN] = "";
-    const in_addr address{htonl(host.address)};
-    inet_ntop(AF_INET, &address, dotted, sizeof dotted);
-    text += dotted + (" " + host.name) + "\n";
-  }
+  for (const HostEntry& host : place.hosts)
+    text += dotted_address(host.address) + " " + host.name + "\n";
   return text;
 }
 

@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <cstring>
 
+#include "sim/core/dotted_address.h"
 #include "tools/programs/runner/processes/signals.h"
 
 namespace ordain::runner {
@@ -102,13 +103,10 @@ int SocketCall::store_address(const std::string& address, uint64_t at, uint64_t 
 }
 
 Outcome SocketCall::refuse_route(transport::Endpoint to) const {
-  char text[INET_ADDRSTRLEN] = "";
-  const in_addr address{htonl(to.address)};
-  inet_ntop(AF_INET, &address, text, sizeof text);
   if (to.address == transport::kNowhere) {
     return call.refuse(ENETUNREACH, "", "nodes reach each other only by their IPv4 addresses");
   }
-  return call.refuse(ENETUNREACH, text, "no node has this address");
+  return call.refuse(ENETUNREACH, dotted_address(to.address), "no node has this address");
 }
 
 void SocketCall::report_ambiguous_port(transport::Endpoint to) const {
