@@ -41,7 +41,7 @@ class Drawer {
 };
 
 struct RatioKind {
-  const char* name;
+  const char *name, *noun;
   const std::optional<Range<Ratio>>& range;
   Ratio& target;
 };
@@ -84,6 +84,29 @@ std::string occasion_of(const Trigger& trigger) {
   return trigger.message->sampled ? " at some " + message + "s" : " at each " + message;
 }
 
+// JSON reports call the fault by its `name`, and people by its `noun`.
+void add_entry(SwarmDraw& out, std::string_view name, std::string_view noun, std::string extent) {
+  out.on.push_back(std::string(name) + extent);
+  out.detail.push_back({noun, std::move(extent)});
+}
+
+std::string_view sampled_noun(const Action& fault) {
+  switch (kind_of(fault)) {
+    case FaultKind::duplicate:
+      return "message duplication";
+    case FaultKind::stall:
+      return "thread stall";
+    case FaultKind::link:
+      return "slow or unreliable link";
+    case FaultKind::hold:
+    case FaultKind::slow:
+    case FaultKind::clock:
+      return row_of(fault).counted.noun;
+    default:
+      return fault.text().name;
+  }
+}
+
 // Returns whether the rule is the first fault of a kind that each run must have.
 bool is_first_fault(const FaultRule& rule) {
   return rule.trigger.message && rule.trigger.times != 0 && !row_of(rule.action).is_permanent;
@@ -106,7 +129,7 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
       first.id = kFirstSwarmRule + i;
       nth = nth > 0 ? nth + 1 : drawer.between(100 + i, 1, first.trigger.nth);
       first.trigger.nth = static_cast<uint32_t>(nth);
-      out.on.push_back(std::string(first.action.text().name) + " at an early message");
+      add_entry(out, first.action.text().name, sampled_noun(first.action), " at an early message");
       continue;
     }
     const bool is_needed =
@@ -120,9 +143,13 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
     rule.id = kFirstSwarmRule + i;
     const Target* target = rule.action.target();
     const bool of_client = target != nullptr && target->kind == TargetKind::any_client;
-    const std::string what = (of_client ? "client " : "") + std::string(rule.action.text().name);
+    const auto add = [&](std::string when) {
+      const std::string_view name = rule.action.text().name;
+      if (of_client) return add_entry(out, "client ", "client ", std::string(name) + when);
+      add_entry(out, name, sampled_noun(rule.action), std::move(when));
+    };
     if (is_once || rule.trigger.kind == TriggerKind::fact) {
-      out.on.push_back(is_once ? what : what + occasion_of(rule.trigger));
+      add(is_once ? "" : occasion_of(rule.trigger));
       faults.push_back(std::move(rule));
       continue;
     }
@@ -131,7 +158,7 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
         drawer.between(100 + i, rule.trigger.every_low.ns, rule.trigger.every_high.ns) * stretch};
     rule.trigger.every_low = period / 2;
     rule.trigger.every_high = period + period / 2;
-    out.on.push_back(what + " about every " + format_duration(period));
+    add(" about every " + format_duration(period));
     faults.push_back(std::move(rule));
   }
 }
@@ -150,26 +177,27 @@ SwarmDraw draw_swarm(const SwarmSpec& spec, const Choices& choices, NetworkConfi
   const LinkConfig before = network.all;
   uint32_t link_kinds = 0;  // the ratios of links that were drawn
   Duration longest;         // the delay that was drawn
-  const RatioKind ratios[] = {{"loss", spec.loss, network.all.loss},
-                              {"duplicate", spec.duplicate, network.all.duplicate},
-                              {"corrupt", spec.corrupt, network.all.corrupt},
-                              {"stall", spec.stall, disk.stall},
-                              {"torn", spec.torn, disk.torn},
-                              {"lying", spec.lying, disk.lying},
-                              {"bit_rot", spec.bit_rot, disk.bit_rot}};
+  const RatioKind ratios[] = {
+      {"loss", "message loss", spec.loss, network.all.loss},
+      {"duplicate", "message duplication", spec.duplicate, network.all.duplicate},
+      {"corrupt", "message corruption", spec.corrupt, network.all.corrupt},
+      {"stall", "disk stalls", spec.stall, disk.stall},
+      {"torn", "torn writes", spec.torn, disk.torn},
+      {"lying", "ignored fsyncs", spec.lying, disk.lying},
+      {"bit_rot", "bit rot", spec.bit_rot, disk.bit_rot}};
   uint32_t kind = 0;
   for (const RatioKind& r : ratios) {
     ++kind;
     if (!r.range || !drawer.on(kind)) continue;
     r.target = drawer.ratio(kind, *r.range);
     link_kinds |= setting_bit<LinkConfig>(r.name);
-    out.on.push_back(std::string(r.name) + " " + format_ratio(r.target));
+    add_entry(out, r.name, r.noun, " " + format_ratio(r.target));
   }
   if (spec.delay && drawer.on(20)) {
     longest = Duration{drawer.between(20, spec.delay->low.ns, spec.delay->high.ns)};
     const Duration high = std::max(network.all.delay.shortest(), longest);
     set_longest(network.all.delay, high);
-    out.on.push_back("delay up to " + format_duration(high));
+    add_entry(out, "delay", "message delay", " up to " + format_duration(high));
   }
   if (spec.every_link) {
     for (LinkRule& rule : network.links) {
@@ -179,19 +207,20 @@ SwarmDraw draw_swarm(const SwarmSpec& spec, const Choices& choices, NetworkConfi
   if (spec.disk_latency && drawer.on(21)) {
     const Duration high{drawer.between(21, spec.disk_latency->low.ns, spec.disk_latency->high.ns)};
     disk.latency = Distribution::uniform({}, high);
-    out.on.push_back("disk latency up to " + format_duration(high));
+    add_entry(out, "disk latency", "disk latency", " up to " + format_duration(high));
   }
   if (spec.skew && drawer.on(22)) {
     const Duration most{drawer.between(22, spec.skew->low.ns, spec.skew->high.ns)};
     clocks.skew_low = -most;
     clocks.skew_high = most;
-    out.on.push_back("clock skew up to " + format_duration(most));
+    add_entry(out, "clock skew", "clock skew", " up to " + format_duration(most));
   }
   if (spec.drift_ppm && drawer.on(23)) {
     const int64_t most = drawer.between(23, spec.drift_ppm->low, spec.drift_ppm->high);
     clocks.drift_low_ppm = -most;
     clocks.drift_high_ppm = most;
     out.on.push_back("clock drift up to " + std::to_string(most) + " ppm");
+    out.detail.push_back({"clock drift", "", most});
   }
   draw_rules(spec, drawer, faults, out);
   return out;

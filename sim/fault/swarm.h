@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/clock/clock_config.h"
@@ -40,9 +41,19 @@ struct SwarmSpec {
   bool empty() const;
 };
 
+namespace detail {
+// An entry of SwarmDraw::on, in the parts that sampled_words() needs.
+struct SampledFault {
+  std::string_view noun;  // "message loss"
+  std::string extent;     // " 3.1%", " at each elected"
+  std::optional<int64_t> drift_ppm{};
+};
+}  // namespace detail
+
 // What a run drew: told with its failure.
 struct SwarmDraw {
-  std::vector<std::string> on;  // "loss 3.1%", "crash every 1.2s"
+  std::vector<std::string> on;                         // "loss 3.1%", "crash every 1.2s"
+  std::vector<ordain::detail::SampledFault> detail{};  // internal
 };
 
 // Draws from stream `fault` and adds what is on to the configuration.

@@ -4,6 +4,7 @@
 // keeps its tree, so that a repro is the same file with some members changed (write_scenario).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,14 @@ struct ServerConfig {
   std::vector<uint32_t> servers;       // in the group's numbers
   std::shared_ptr<const void> config;  // like ClusterPlan::config
 };
+
+namespace detail {
+// An entry of Scenario::drawn, in the parts that sampled_words() needs.
+struct SampledRange {
+  std::string path;  // the range's pointer without its first slash, or its name
+  std::optional<Value> value{};
+};
+}  // namespace detail
 
 // A group of nodes, with everything that is its own.
 struct ScenarioGroup {
@@ -86,6 +95,8 @@ struct Scenario {
   std::shared_ptr<const StorySpec> story{};  // null without "events"
   std::vector<SettingTime> long_settings{};  // see setting_times.h
   bool leaves_out_swarm = false;             // see story_swarm.h
+
+  std::vector<ordain::detail::SampledRange> detail{};  // internal
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

@@ -145,12 +145,16 @@ Ratio chance_of(const Scenario& scenario, const Value& range) {
 struct Drawn {
   std::vector<std::string> settings;
   std::vector<std::string> told;  // "nodes 7"
+  std::vector<detail::SampledRange> ranges;
 };
 
 // Leaves out the settings of the clients that a drawn workload only repeats.
-std::string drawn_text(const Scenario& scenario, const std::string& pointer, Value value) {
+void add_told(const Scenario& scenario, const std::string& pointer, Value value, Drawn& out) {
   if (is_set_of_settings(pointer, value)) {  // its first setting stands for all
-    return pointer + " (" + value.keys[0].name + " " + write_value_inline(value.items[0]) + ")";
+    const std::string& first = value.keys[0].name;
+    out.told.push_back(pointer + " (" + first + " " + write_value_inline(value.items[0]) + ")");
+    const std::string path = first.substr(first.starts_with('/') ? 1 : 0);
+    return out.ranges.push_back({pointer, Value::object().with(path, std::move(value.items[0]))});
   }
   const Value* own = pointer == "/clients" ? scenario.tree.find("clients") : nullptr;
   for (size_t i = 0; own != nullptr && i < own->keys.size(); ++i) {
@@ -159,7 +163,8 @@ std::string drawn_text(const Scenario& scenario, const std::string& pointer, Val
       value.erase(own->keys[i].name);
     }
   }
-  return pointer.substr(1) + " " + write_value_inline(value);
+  out.told.push_back(pointer.substr(1) + " " + write_value_inline(value));
+  out.ranges.push_back({pointer.substr(1), std::move(value)});
 }
 
 // Returns nothing if this attempt leaves the setting as the scenario has it.
@@ -188,7 +193,7 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
     const std::string& pointer = ranges.keys[i].name;
     if (is_set_of_settings(pointer, *value) && value->keys.empty()) continue;
     add_drawn(pointer, *value, out.settings);
-    out.told.push_back(drawn_text(scenario, pointer, std::move(*value)));
+    add_told(scenario, pointer, std::move(*value), out);
   }
   return out;
 }
@@ -245,6 +250,7 @@ std::optional<Scenario> valid_draw(const Scenario& scenario, const Registry& reg
       if (must_arm) require_armed_story(out, registry);
       prepare_groups(out, registry);
       out.drawn = std::move(drawn.told);
+      out.detail = std::move(drawn.ranges);
       return out;
     } catch (const InputError&) {  // these do not go together: others
     }

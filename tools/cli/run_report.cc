@@ -163,7 +163,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   if (report.state_in_memory) {
     add("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
   }
-  add("sampled", sampled_text(drawn_of(report)));
+  add("sampled", sampled_text(report.scenario, result));
   add("faults", faults_text(result));
   out += unchecked_row(unchecked_properties(report), palette);
   add("liveness", liveness_text(report));

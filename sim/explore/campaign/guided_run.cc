@@ -33,10 +33,10 @@ bool changes_clients(const RunSummary& run) {
 }
 
 // Replaces what the swarm has sampled for the clients.
-std::vector<std::string> with_readers(std::vector<std::string> drawn) {
-  std::erase_if(drawn, [](const std::string& one) { return one.starts_with("clients"); });
-  drawn.emplace_back("reading clients");
-  return drawn;
+void note_readers(Scenario& scenario) {
+  std::erase_if(scenario.drawn, [](const std::string& one) { return one.starts_with("clients"); });
+  std::erase_if(scenario.detail, [](const auto& one) { return one.path.starts_with("clients"); });
+  scenario.detail.push_back({scenario.drawn.emplace_back("reading clients")});
 }
 
 PreparedRun with_settings(const Scenario& drawn, const std::vector<std::string>& settings,
@@ -76,7 +76,9 @@ void GuidedRun::change_workload() {
   workload_ = order_.strategy.workload(scenario_, order_.registry);
   if (workload_.empty()) return;
   PreparedRun changed = with_settings(scenario_, workload_, order_.registry);
-  changed.scenario.drawn = with_readers(std::move(scenario_.drawn));
+  changed.scenario.drawn = std::move(scenario_.drawn);
+  changed.scenario.detail = std::move(scenario_.detail);
+  note_readers(changed.scenario);
   scenario_ = std::move(changed.scenario);
   spec_ = std::move(changed.spec);
 }
@@ -204,7 +206,8 @@ Scenario with_choices(Scenario scenario, const Registry& registry, const RunSumm
   write_choices(tree, prepared, registry, run);
   Scenario out = read_scenario(std::move(tree), scenario.source, registry);
   out.drawn = prepared.scenario.drawn;
-  if (changes_clients(run)) out.drawn = with_readers(std::move(out.drawn));
+  out.detail = prepared.scenario.detail;
+  if (changes_clients(run)) note_readers(out);
   return out;
 }
 

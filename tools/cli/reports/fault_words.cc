@@ -8,6 +8,7 @@
 #include "sim/fault/fault_table.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/fault_effects.h"
+#include "sim/scenario/swarm/sampled_words.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {
@@ -63,50 +64,6 @@ std::string fault_detail(const RunResult& result, const std::string& kind, uint6
   return times == 1 ? " of " + nodes : " (the largest of " + nodes + ")";
 }
 
-// Applied in this order to each entry, which begins with "^".
-constexpr std::pair<std::string_view, const char*> kSampledWords[] = {
-    {"^swarm/chance", "chance of each kind of fault"},
-    {"^clients/count", "clients"},
-    {"^clients/", "clients' "},
-    {"^config/", ""},
-    {"^loss ", "message loss "},
-    {"^duplicate ", "message duplication "},
-    {"^corrupt ", "message corruption "},
-    {"^delay up", "message delay up"},
-    {"^stall a", "thread stall a"},
-    {"^stall ", "disk stalls "},
-    {"^torn ", "torn writes "},
-    {"^lying ", "ignored fsyncs "},
-    {"^hold a", "network delay a"},
-    {"^link a", "slow or unreliable link a"},
-    {"^slow a", "slowdown a"},
-    {"^clock a", "clock error a"},
-    {"^", ""},
-    {"(/", "("},
-    {"\":", ""},
-    {"\"", ""},
-    {"{", "("},
-    {"}", ")"},
-    {"[(", "("},
-    {")]", ")"},
-    {"[", "("},
-    {"]", ")"},
-    {"_", " "}};
-
-std::string sampled_words(std::string text) {
-  if (text.ends_with(" ppm")) {
-    text.resize(text.rfind(' '));
-    const size_t number = text.rfind(' ') + 1;
-    return text.substr(0, number) + drift_text(std::stoll(text.substr(number)));
-  }
-  text.insert(0, "^");
-  for (const auto& [from, to] : kSampledWords) {
-    for (size_t at = 0; (at = text.find(from, at)) != text.npos;) text.replace(at, from.size(), to);
-  }
-  std::replace(text.begin(), std::find(text.begin(), text.end(), ' '), '/', ' ');
-  return with_rounded_durations(std::move(text));
-}
-
 }  // namespace
 
 std::string faults_text(const RunResult& result, bool is_brief) {
@@ -143,10 +100,8 @@ std::string faults_text(const RunResult& result, bool is_brief) {
   return join(parts, ", ") + "; " + counted_faults(data_losses, "crash") + " lost synced writes";
 }
 
-std::string sampled_text(const std::vector<std::string>& entries) {
-  std::vector<std::string> parts = entries;
-  for (std::string& part : parts) part = sampled_words(std::move(part));
-  return join(parts, "; ");
+std::string sampled_text(const Scenario& scenario, const RunResult& result) {
+  return with_rounded_durations(join(sampled_words(scenario, result.swarm), "; "));
 }
 
 }  // namespace ordain::cli

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "sim/run/run.h"
+#include "sim/scenario/scenario.h"
 
 namespace ordain::cli {
 
@@ -12,7 +12,7 @@ namespace ordain::cli {
 // repairs, such as restarts. The brief form names at most seven kinds.
 std::string faults_text(const RunResult& result, bool is_brief = false);
 
-// Rewords the entries of the JSON member "swarm".
-std::string sampled_text(const std::vector<std::string>& entries);
+// Returns the words for the entries of the JSON member "swarm".
+std::string sampled_text(const Scenario& scenario, const RunResult& result);
 
 }  // namespace ordain::cli
