@@ -1,1 +1,0 @@
-../../../tools/examples/ordain_common.py
