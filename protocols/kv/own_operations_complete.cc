@@ -64,48 +64,42 @@ bool OwnOperationsComplete::reached() const {
                                           [](const auto& one) { return one.second.is_pending(); });
 }
 
-NodeId OwnOperationsComplete::idle_client() const {
+// An idle client comes first, unless it is waiting for a response.
+OwnOperationsComplete::Stuck OwnOperationsComplete::stuck_client() const {
+  const auto name = [this](NodeId node) { return "c" + std::to_string(node.value - servers_ + 1); };
   for (const auto& [node, client] : clients_) {
     if (!client.owes_response || client.has_invoked) continue;
-    if (client.open.empty() || inner_.reached()) return node;
-  }
-  return kNoNode;
-}
-
-std::string OwnOperationsComplete::name_of_client(NodeId client) const {
-  return "c" + std::to_string(client.value - servers_ + 1);
-}
-
-std::string OwnOperationsComplete::pending() const {
-  if (const NodeId idle = idle_client(); idle.valid()) {
-    return name_of_client(idle) +
-           " has invoked no operation since healing; its on_liveness_phase() must start one";
+    if (!client.open.empty() && !inner_.reached()) continue;
+    const char* what =
+        " has invoked no operation since healing; its on_liveness_phase() must start one";
+    return {node, name(node) + what, true};
   }
   for (const auto& [node, client] : clients_) {
     if (client.owes_response && client.has_failed) {
-      return name_of_client(node) +
-             "'s operations since healing have only failed; a refusal that "
-             "is a real answer needs .fresh = true";
+      return {node, name(node) +
+                        "'s operations since healing have only failed; a refusal that is a real "
+                        "answer needs .fresh = true"};
     }
     if (!client.owes_response && !client.fresh.empty()) {
-      return "an operation issued after healing has not ended: " + name_of_client(node) + "'s " +
-             std::string(client.fresh.begin()->second);
+      return {node, "an operation issued after healing has not ended: " + name(node) + "'s " +
+                        std::string(client.fresh.begin()->second)};
     }
   }
-  return inner_.pending();
+  return {};
+}
+
+std::string OwnOperationsComplete::pending() const {
+  const Stuck stuck = stuck_client();
+  return stuck.client.valid() ? stuck.reason : inner_.pending();
 }
 
 std::string OwnOperationsComplete::pending_signature() const {
-  return idle_client().valid() ? "idle_client" : "";
+  return stuck_client().is_idle ? "idle_client" : "";
 }
 
 GoalSubject OwnOperationsComplete::pending_subject() const {
-  const NodeId idle = idle_client();
-  if (idle.valid()) return {idle};
-  for (const auto& [node, client] : clients_) {
-    if (client.owes_response ? client.has_failed : !client.fresh.empty()) return {node};
-  }
-  return inner_.pending_subject();
+  const NodeId client = stuck_client().client;
+  return client.valid() ? GoalSubject{client} : inner_.pending_subject();
 }
 
 }  // namespace ordain::kv

@@ -14,7 +14,13 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
  public:
   static constexpr PropertyText kText = OperationsComplete::kText;
   explicit OwnOperationsComplete(const ClientConfig& config);
-  bool wants_operations() const override { return true; }
+  // Without a client it is no liveness property, so that no run counts as recovered. Only then does
+  // the model checker see it, and it has no state.
+  PropertyKind kind() const override {
+    return clients_.empty() ? PropertyKind::always : kText.kind;
+  }
+  bool encode(Encoder& /*out*/) const override { return clients_.empty(); }
+  bool wants_operations() const override { return !clients_.empty(); }
   void on_operation(const OpRecord& record, Report& report) override;
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place, Report& report) override;
   void on_heal(const std::vector<NodeId>& core) override;
@@ -33,9 +39,12 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
     bool has_failed = false;     // a fresh operation has failed without a response
     bool is_pending() const { return owes_response || !fresh.empty(); }
   };
-  // Returns a client that has invoked nothing since healing, unless it is waiting for a response.
-  NodeId idle_client() const;
-  std::string name_of_client(NodeId client) const;
+  struct Stuck {
+    NodeId client{};  // invalid if only `inner_` is pending
+    std::string reason{};
+    bool is_idle = false;
+  };
+  Stuck stuck_client() const;
 
   uint32_t servers_;
   OperationsComplete inner_;

@@ -25,14 +25,6 @@ kv::ClientConfig client_counts(const ClusterPlan& plan) {
   return config;
 }
 
-// This is no liveness property, so a run without clients does not count as recovered.
-class NoClientToCheck final : public PropertyOf<NoClientToCheck> {
- public:
-  std::string_view name() const override { return kv::OwnOperationsComplete::kText.name; }
-  std::vector<const FactType*> facts() const override { return {}; }
-  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
-};
-
 }  // namespace
 
 void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
@@ -51,11 +43,6 @@ void add_completion_check(Protocol& protocol) {
   if (std::any_of(protocol.properties.begin(), protocol.properties.end(), is_same)) return;
   add_properties(property_rows<kv::ClientConfig, kv::OwnOperationsComplete>(), client_counts,
                  protocol.properties);
-  auto& make = protocol.properties.back().make;
-  make = [with_clients = make](const ClusterPlan& plan) -> std::unique_ptr<Property> {
-    if (plan.clients > plan.story_clients) return with_clients(plan);
-    return std::make_unique<NoClientToCheck>();
-  };
 }
 
 void detail::reject_shared_config(const std::string& mutant) {
