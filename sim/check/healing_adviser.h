@@ -39,4 +39,10 @@ class HealingAdviser final : public PropertyOf<HealingAdviser> {
   Report ignored_;
 };
 
+// Returns whether the property can fail a run after healing.
+inline bool is_liveness_property(const Property& property) {
+  return property.kind() == PropertyKind::eventually &&
+         dynamic_cast<const HealingAdviser*>(&property) == nullptr;
+}
+
 }  // namespace ordain

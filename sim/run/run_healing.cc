@@ -28,8 +28,7 @@ std::string too_few_are_healthy(const World& world, uint16_t number) {
 bool checks_only_idleness(const GroupMonitor& monitor) {
   bool out = false;
   for (const auto& property : monitor.properties()) {
-    if (property->kind() != PropertyKind::eventually) continue;
-    if (dynamic_cast<const HealingAdviser*>(property.get()) != nullptr) continue;
+    if (!is_liveness_property(*property)) continue;
     if (dynamic_cast<const IdleInvariant*>(property.get()) == nullptr) return false;
     out = true;
   }

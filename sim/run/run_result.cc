@@ -25,13 +25,10 @@ void fail_at_end(Violation violation, const World& world, RunResult& out) {
   out.verdict = Verdict::violation;
 }
 
-// An adviser stands for a liveness property that is switched off.
 bool has_liveness_property(const Monitor& monitor, const Groups& groups) {
   for (uint16_t group = 0; group < groups.size(); ++group) {
     for (const auto& property : monitor.of(group).properties()) {
-      if (property->kind() == PropertyKind::eventually &&
-          dynamic_cast<const HealingAdviser*>(property.get()) == nullptr)
-        return true;
+      if (is_liveness_property(*property)) return true;
     }
   }
   return false;

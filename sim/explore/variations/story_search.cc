@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "sim/check/healing_adviser.h"
 #include "sim/core/story_account.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/worker_runs.h"
@@ -11,6 +12,15 @@
 
 namespace ordain::variations {
 namespace {
+
+bool checks_liveness(const RunSpec& spec) {
+  for (const GroupSpec& group : spec.groups) {
+    for (const auto& make : group.properties) {
+      if (spec.liveness.on && is_liveness_property(*make())) return true;
+    }
+  }
+  return false;
+}
 
 class StorySearch {
  public:
@@ -22,7 +32,7 @@ class StorySearch {
 
   StorySearchResult run() {
     coverage_.fault_length = story_.length();
-    coverage_.checks_liveness = story_.workload().spec.liveness.on;
+    coverage_.checks_liveness = checks_liveness(story_.workload().spec);
     run_without_faults();
     if (!end_) deepen();
     for (const PlacementKind kind : kinds_) coverage_.kinds.emplace_back(enum_name(kind));
