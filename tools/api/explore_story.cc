@@ -172,10 +172,6 @@ ExploreStoryOutcome explore_story_for_report(const Registry& registry, const Sce
   ExploreStoryOutcome out{{}, Names(make_cast(story.workload().spec)), found.coverage};
   out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
   set_conclusion(out, conclude_story(registry, story.workload(), found, options.budget));
-  const Evidence& sum = found.outcome.evidence;
-  const bool has_no_goal = sum.runs_without_liveness_property > 0 && sum.recovered_runs == 0;
-  out.coverage.checks_liveness &=
-      selects_liveness_property(story.workload().scenario, registry) && !has_no_goal;
   out.events = found.outcome.events;
   if (out.conclusion.passed() && !found.failure)
     out.warnings = api::run(registry, story.as_written()).warnings;
