@@ -51,6 +51,12 @@ struct RunOptions {
   detail::TraceSelector* filter = nullptr;       // internal
 };
 
+namespace detail {
+struct RunNotes {
+  bool ends_in_recovery = false;  // a running server has not reported its recovery fact
+};
+}  // namespace detail
+
 struct RunResult {
   uint64_t seed = 0;
   Digest128 digest;
@@ -84,9 +90,8 @@ struct RunResult {
   std::optional<Time> last_data_loss{};   // when a fault last dropped or refused a program's data
   std::vector<StoryNote> story_notes{};
   std::shared_ptr<StoryAccount> story_account{};  // null without a story
-  // The next two are internal.
-  bool lacks_liveness_property = false;  // although its liveness phase is on
-  bool ends_in_recovery = false;         // a running server has not reported its recovery fact
+  bool lacks_liveness_property = false;           // internal; although its liveness phase is on
+  detail::RunNotes detail{};
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);

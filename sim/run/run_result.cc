@@ -84,8 +84,8 @@ void Run::note_unchecked_recovery() {
       phases_.liveness().on && !has_liveness_property(monitor_, world_.groups());
   if (result_.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
   for (const NodeId server : world_.groups().servers()) {
-    result_.ends_in_recovery |=
-        world_.awaits_recovery_fact(server) && world_.is_up(server) && !world_.is_faulty(server);
+    result_.detail.ends_in_recovery |=
+        world_.down_limit_.awaits_fact(server) && world_.is_up(server) && !world_.is_faulty(server);
   }
 }
 

@@ -171,8 +171,6 @@ class World {
   bool is_damaged(NodeId node) const { return disks_.is_damaged(node); }
   // Whether a server counts against WorldSpec::max_down: it is down or recovering.
   bool is_unavailable(NodeId node) const;
-  // Whether a restarted server has yet to report the fact that ends its recovery.
-  bool awaits_recovery_fact(NodeId node) const { return down_limit_.awaits_fact(node); }
   // How many more servers of the group max_down allows to stop.
   uint32_t room_to_stop(uint16_t group) const;
   // The ids of the rules whose crashes spared a target because of max_down.
@@ -227,6 +225,7 @@ class World {
   Digest128 final_digest() const;
 
  private:
+  friend class Run;  // asks which servers are still recovering
   using NodeDisk = detail::NodeDisk;
 
   // world_step.cc
