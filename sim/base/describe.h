@@ -48,8 +48,7 @@ namespace detail {
 constexpr size_t aligned(size_t at, size_t to) { return (at + to - 1) / to * to; }
 
 template <class T, template <class...> class List, class... Field>
-constexpr size_t described_end(List<Field...>) {
-  size_t end = 0;
+constexpr size_t described_end(List<Field...>, size_t end = 0) {
   ((end = aligned(end, alignof(FieldType<T, Field>)) + sizeof(FieldType<T, Field>)), ...);
   return end;
 }
@@ -83,9 +82,9 @@ struct WithTail {
 
 // Whether an undescribed member lies where the described ones leave padding. An aggregate then
 // takes one more initializer. In other types, only a member that moves the end of the data shows.
-template <class T, template <class...> class List, class... Field>
+template <class T, size_t kStart = 0, template <class...> class List, class... Field>
 constexpr bool hides_field(List<Field...>) {
-  constexpr size_t kEnd = described_end<T>(List<Field...>{});
+  constexpr size_t kEnd = described_end<T>(List<Field...>{}, kStart);
   if constexpr ((sizeof(FieldType<T, Field>) + ... + 0) == sizeof(T) || std::is_empty_v<T> ||
                 (std::is_array_v<FieldType<T, Field>> || ...)) {
     return false;
@@ -115,6 +114,36 @@ struct Each<List<Description...>> {
   }
 };
 
+ORDAIN_DEFINE_WARNING(EnumeratorUndescribed,
+                      "an enumerator is missing from this enum's description, so it has no name in "
+                      "reports and scenarios; list every enumerator");
+
+// The compiler prints an enumerator by its name, and any other value as a number or character.
+template <auto kValue>
+constexpr bool is_enumerator() {
+  std::string_view text = __PRETTY_FUNCTION__;
+  text = text.substr(0, text.rfind(']'));
+  const char first = text[text.find_last_of(" :)") + 1];
+  return first != '\'' && first != '-' && (first < '0' || first > '9');
+}
+
+// Tries the first value from kFrom on that the description lacks. Only an enum with a fixed
+// underlying type, as every scoped one has, can hold any value.
+template <class E, int kFrom>
+constexpr bool omits_enumerator() {
+  using Described = boost::describe::describe_enumerators<E>;
+  if constexpr (requires { E{std::underlying_type_t<E>{}}; }) {
+    constexpr E kGap = [] {
+      int value = kFrom;
+      while (value < 255 && Each<Described>::name_of(static_cast<E>(value)) != "?") ++value;
+      return static_cast<E>(value);
+    }();
+    return Each<Described>::name_of(kGap) == "?" && is_enumerator<kGap>();
+  } else {
+    return false;
+  }
+}
+
 }  // namespace detail
 
 // Whether the fields, laid out one by one, fill the object. A forgotten field that fits into
@@ -140,6 +169,8 @@ constexpr void for_each_field(T& object, Visit&& visit) {
 // The enumerator's name, or "?" for a value outside of the description.
 template <DescribedEnum E>
 constexpr std::string_view enum_name(E value) {
+  if constexpr (detail::omits_enumerator<E, 0>() || detail::omits_enumerator<E, 1>())
+    detail::warn<detail::EnumeratorUndescribed, E>();
   return detail::Each<boost::describe::describe_enumerators<E>>::name_of(value);
 }
 

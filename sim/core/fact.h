@@ -226,9 +226,27 @@ constexpr void add_field(FactType& to) {
 }
 
 template <class F, class... Field>
-constexpr bool has_distinct_names() {
+constexpr FactType fields_of_fact() {
   FactType type{};
   (add_field<FieldType<F, Field>, Field>(type), ...);
+  return type;
+}
+
+ORDAIN_DEFINE_WARNING(PlaceholderUnknown,
+                      "a placeholder in this fact's sentence names no field; the member b of a "
+                      "struct a is {a_b}");
+
+constexpr bool has_unknown_placeholder(std::string_view sentence, const FactType& type) {
+  for (size_t at = sentence.find('{'); at != sentence.npos; at = sentence.find('{', at + 1)) {
+    const std::string_view name = sentence.substr(at + 1, sentence.find('}', at) - at - 1);
+    bool is_known = false;
+    for (uint32_t i = 0; i < type.fields; ++i) is_known |= type.field_names[i] == name;
+    if (!is_known) return true;
+  }
+  return false;
+}
+
+constexpr bool has_distinct_names(const FactType& type) {
   for (uint32_t i = 0; i < type.fields; ++i) {
     for (uint32_t j = 0; j < i; ++j) {
       if (type.field_names[i] == type.field_names[j]) return false;
@@ -270,17 +288,22 @@ constexpr FactType describe_fact(List<Field...>) {
     static_assert(meaning.subject.empty() ||
                       (size_t{0} + ... + size_t{lists_name(meaning.subject, Field::name)}) ==
                           occurrences(meaning.subject, ' ') + 1,
-                  "the subject of a fact must name its members, separated by single spaces");
+                  "the subject of a fact must name its members, separated by single spaces; name a "
+                  "struct inside it as a whole: vote, not vote_ballot");
     static_assert((meaning.peer.empty() || ... ||
                    (meaning.peer == Field::name && std::is_same_v<FieldType<F, Field>, NodeId>)),
                   "the peer of a fact must name one of its members of the type NodeId");
     static_assert((meaning.key.empty() || ... || (meaning.key == Field::name)),
                   "the key of a fact must name one of its members");
+    if constexpr (kFits) {
+      if constexpr (has_unknown_placeholder(meaning.sentence, fields_of_fact<F, Field...>()))
+        warn<PlaceholderUnknown, F>();
+    }
     out.meaning = meaning;
   }
   if constexpr (kFits &&
                 ((HasParts<FieldType<F, Field>> && !NamesParts<FieldType<F, Field>>) || ...)) {
-    static_assert(has_distinct_names<F, Field...>(),
+    static_assert(has_distinct_names(fields_of_fact<F, Field...>()),
                   "two fields of a fact have the same name, since the member b of a struct a is "
                   "the field a_b: rename one of them");
   }

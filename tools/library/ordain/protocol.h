@@ -244,6 +244,7 @@ void add_completion_check(Protocol& protocol);
 // constructor.
 template <class P>
 void add_property(Protocol& protocol) {
+  detail::check_added_property<P>();
   const auto make = [](const ClusterPlan& plan) -> std::unique_ptr<Property> {
     if constexpr (std::is_constructible_v<P, const ClusterPlan&>) {
       return std::make_unique<P>(plan);

@@ -14,6 +14,9 @@
 // fits into padding; in a type with a constructor, a small member before a larger one can escape
 // both. The model checker treats states with equal descriptions as one.
 //
+// An enumerator that BOOST_DESCRIBE_ENUM omits prints as "?". It gets a warning if the enum is
+// scoped, and counts from 0 or 1.
+//
 // A member may be a bool, an integer, a described enum or struct, a std::string, one of the types
 // below, or a std::optional, pair, variant, array, vector, deque, set or map of these. Floating
 // point, pointers and unordered containers are refused, because runs would differ between machines.
