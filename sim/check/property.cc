@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/error.h"
 #include "sim/base/rng.h"
 #include "sim/base/strings.h"
 #include "sim/core/group_names.h"
+#include "sim/core/node_error.h"
 
 namespace ordain {
 
@@ -86,5 +88,11 @@ Undecided Report::undecided_cause() const {
 }
 
 std::string Undecided::text() const { return property.empty() ? reason : property + ": " + reason; }
+
+void detail::rethrow_from(const Property& property, const std::exception& error) {
+  if (is_exception<std::bad_alloc, InternalError, InputError, RunAborted>(error)) throw;
+  throw std::runtime_error("the property " + std::string(property.name()) +
+                           " threw an exception: " + error.what());
+}
 
 }  // namespace ordain

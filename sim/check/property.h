@@ -227,6 +227,22 @@ class Property {
   virtual void on_byzantine(NodeId /*server*/) {}
 };
 
+namespace detail {
+
+// Rethrows the current exception. One that has no meaning for the engine gets the property's name.
+[[noreturn]] void rethrow_from(const Property& property, const std::exception& error);
+
+template <class Call>
+[[gnu::always_inline]] inline auto call_property(Property& property, Call call) {
+  try {
+    return call(property);
+  } catch (const std::exception& error) {
+    rethrow_from(property, error);
+  }
+}
+
+}  // namespace detail
+
 // Implements clone() for a copyable property: struct P : PropertyOf<P> {...}. Base is a property
 // that leaves something to those derived from it.
 template <class P, class Base = Property>

@@ -40,4 +40,11 @@ class NondeterminismError : public RunAborted {
   using RunAborted::RunAborted;
 };
 
+namespace detail {
+template <class... Type>
+bool is_exception(const std::exception& error) {
+  return ((dynamic_cast<const Type*>(&error) != nullptr) || ...);
+}
+}  // namespace detail
+
 }  // namespace ordain

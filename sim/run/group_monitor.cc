@@ -84,13 +84,17 @@ void GroupMonitor::subscribe() {
 void GroupMonitor::on_operation(const OpRecord& record, Report& report) {
   news_ = true;
   if (healed_ && record.op.phase == OpPhase::ok) livelock_.on_progress();
-  for (size_t i : operation_watchers_) properties_[i]->on_operation(record, report);
+  for (size_t i : operation_watchers_)
+    detail::call_property(*properties_[i],
+                          [&](Property& one) { one.on_operation(record, report); });
 }
 
 void GroupMonitor::on_lifecycle(NodeId node, Lifecycle change, const FactEvent& place,
                                 Report& report) {
   news_ = true;
-  for (const auto& property : properties_) property->on_lifecycle(node, change, place, report);
+  for (const auto& property : properties_)
+    detail::call_property(*property,
+                          [&](Property& one) { one.on_lifecycle(node, change, place, report); });
 }
 
 void GroupMonitor::note_restart(NodeId node, RestartKind kind) {
@@ -115,7 +119,8 @@ void GroupMonitor::on_byzantine(NodeId server) {
 
 void GroupMonitor::heal(const std::vector<NodeId>& core) {
   healed_ = news_ = true;
-  for (const auto& property : properties_) property->on_heal(core);
+  for (const auto& property : properties_)
+    detail::call_property(*property, [&](Property& one) { one.on_heal(core); });
 }
 
 bool GroupMonitor::core_suffices(const std::vector<NodeId>& core) const {
@@ -137,13 +142,15 @@ bool GroupMonitor::is_exempt_from_deadline() const {
 }
 
 void GroupMonitor::finish(Report& report) {
-  for (const auto& property : properties_) property->finish(report);
+  for (const auto& property : properties_)
+    detail::call_property(*property, [&](Property& one) { one.finish(report); });
 }
 
 bool GroupMonitor::goals_reached() {
   if (!std::exchange(news_, false)) return reached_;
   reached_ = std::all_of(properties_.begin(), properties_.end(), [](const auto& property) {
-    return property->kind() != PropertyKind::eventually || property->reached();
+    return property->kind() != PropertyKind::eventually ||
+           detail::call_property(*property, std::mem_fn(&Property::reached));
   });
   return reached_;
 }

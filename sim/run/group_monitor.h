@@ -82,7 +82,11 @@ inline GroupMonitor::Subscription& GroupMonitor::subscription(const FactType* ty
   const Subscription heard = subscription(event.fact.type);
   const uint32_t* const first = listeners_.data() + heard.first;
   for (const uint32_t* at = first; at != first + heard.count; ++at) {
-    properties_[*at]->on_fact(event, report);
+    try {
+      properties_[*at]->on_fact(event, report);
+    } catch (const std::exception& error) {
+      detail::rethrow_from(*properties_[*at], error);
+    }
   }
 }
 

@@ -22,10 +22,7 @@ struct HandlerException : std::runtime_error {
   std::string handler;
 };
 
-template <class... Type>
-bool is_exception(const std::exception& error) {
-  return ((dynamic_cast<const Type*>(&error) != nullptr) || ...);
-}
+using detail::is_exception;
 
 // The other handlers host a program, and are Ordain's own.
 bool is_of_protocol(const HandlerCall& call) {

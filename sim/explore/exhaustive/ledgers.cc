@@ -139,7 +139,7 @@ Ledgers::After Ledgers::hear_alone(Kind& kind, uint32_t page, uint32_t batch) {
     if (!wants(kind, seen)) continue;
     heard = true;
     kind.heard = kind.heard || seen.kind != LocalEffects::Seen::Kind::lifecycle;
-    tell(*property, seen, report);
+    detail::call_property(*property, [&](Property& one) { tell(one, seen, report); });
     if (kind.encodes) continue;
     Encoder out;
     out.word(history.high);
