@@ -7,6 +7,7 @@
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
 #include "sim/core/sanitizer_error.h"
+#include "sim/world/unknown_receiver.h"
 
 namespace ordain {
 namespace {
@@ -273,6 +274,12 @@ NodeFailure failure_of(const std::exception& error, NodeId node, const NodeTable
     out.what += thrown->handler + ")";
     if (counts_as_abort(error, rules))
       take(crash_error(groups.name(node), thrown->handler, {"crashed with SIGABRT", ""}));
+  } else if (const auto* unknown = dynamic_cast<const UnknownReceiver*>(&error)) {
+    const NodeId id = groups[unknown->channel].inside(unknown->to);
+    out.signature = out.what;
+    out.is_assertion = true;
+    out.what += ": " + (id.valid() ? "NodeId(" + std::to_string(id.value) + ")" : "kNoNode") +
+                " (in " + std::string(table.kind()) + ")";
   } else {
     out.is_assertion = is_exception<AssertionError>(error);
   }
