@@ -24,6 +24,18 @@ bool Ctx::fires(uint8_t point, std::string_view name) {
   return true;
 }
 
+void Ctx::note_reversed_bounds(std::string_view pick) const {
+  source_.choices->detail.mistakes.insert("pick(" + std::string(pick) +
+                                          ", low, high) was called with high below low");
+}
+
+// The ids above a group's own stand for the nodes of the world, so with one group they wrap around.
+void Ctx::note_outside_receiver(const Payload& message) const {
+  if (source_.groups->size() > 1 || source_.choices == nullptr) return;
+  source_.choices->detail.mistakes.insert("a handler sent " + std::string(message.name()) +
+                                          " to an id above those of the nodes");
+}
+
 void Ctx::crash_point(const CrashPoint& point) {
   Effect& effect = record(EffectKind::output, source_.node);
   effect.payload = Payload::make(point);

@@ -54,6 +54,7 @@ struct RunOptions {
 namespace detail {
 struct RunNotes {
   bool ends_in_recovery = false;  // a running server has not reported its recovery fact
+  ContextNotes context{};
 };
 }  // namespace detail
 

@@ -1,4 +1,5 @@
 // Makes the result of a run that has ended.
+#include <algorithm>
 #include <utility>
 
 #include "sim/check/conclusion/listed_names.h"
@@ -54,7 +55,9 @@ void RunResult::conclude(const Monitor& monitor) {
   verdict = !violations.empty()  ? Verdict::violation
             : !undecided.empty() ? Verdict::undecided
                                  : Verdict::pass;
-  operations.indeterminate = operations.invoked - operations.ok - operations.failed;
+  // A faulty client may end more operations than it has invoked.
+  operations.indeterminate =
+      operations.invoked - std::min(operations.invoked, operations.ok + operations.failed);
   probes = monitor.probes();
   known_failures = monitor.report().known_failures();
   lacks_model = monitor.report().lacks_model();
@@ -106,6 +109,7 @@ RunResult Run::finish() {
   check_bounds(monitor_, world_, limits_, out);
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
+  out.detail.context = world_.choices().detail;
   out.damage = world_.damage_counts();
   out.faults = listed_faults(world_.fault_counts(), out.damage);
   out.power_losses = world_.power_losses();

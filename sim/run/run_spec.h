@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/check/property.h"
+#include "sim/check/review.h"
 #include "sim/clock/clock_config.h"
 #include "sim/core/choice.h"
 #include "sim/core/node_table.h"
@@ -78,6 +79,7 @@ struct GroupSpec {
   size_t listeners = 0;  // the last properties, which only report to a strategy
   uint32_t tolerated_byzantine = 0;
   std::vector<std::string> need_honest_servers{};  // names of `properties`
+  detail::Registration detail{};
   bool runs_programs() const { return subject != TestSubject::protocol; }
 };
 

@@ -77,6 +77,7 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   };
   out.naming = naming_of(protocol, group.plan);
   out.subject = protocol.subject();
+  out.detail = protocol.detail;
   if (protocol.runs_programs) {
     ClusterPlan cold = group.plan;
     cold.cold_start = true;

@@ -12,6 +12,7 @@
 
 #include "sim/base/rule_versions.h"
 #include "sim/check/property.h"
+#include "sim/check/review.h"
 #include "sim/check/statements.h"
 #include "sim/check/summary.h"
 #include "sim/core/node_table.h"
@@ -264,6 +265,7 @@ struct Protocol {
   // It was bundled after users could choose its name, so Registry::add() lets theirs replace it.
   bool is_replaceable = false;
   std::shared_ptr<const detail::RunPolicy> run_policy{};  // internal: see RunSpec::policy
+  detail::Registration detail{};
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

@@ -1,10 +1,38 @@
 #include <algorithm>
 
 #include "sim/base/assert.h"
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/scenario/always_checked.h"
 #include "sim/scenario/protocol.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain {
+namespace {
+
+void review_registration(Protocol& protocol) {
+  std::set<std::string>& mistakes = protocol.detail.mistakes;
+  const std::vector<std::string> properties = names_of(protocol.properties);
+  for (const std::vector<std::string>& names : {properties, names_of(protocol.mutants)}) {
+    for (const std::string& name : names) {
+      if (std::count(names.begin(), names.end(), name) > 1)
+        mistakes.insert(name + " is registered twice");
+    }
+  }
+  // In a scenario with several protocols, another one may have the property.
+  if (protocol.role_only || !protocol.roles.empty()) return;
+  for (const MutantEntry& mutant : protocol.mutants) {
+    const std::string& name = mutant.violates;
+    if (is_listed(name, properties) || is_always_checked(name) ||
+        is_listed(name, {"", "no_exception", "no_hang", "no_exhaustion", "story"}))
+      continue;
+    const std::string hint = did_you_mean(name, properties);
+    mistakes.insert("the mutant " + mutant.name + " violates \"" + name +
+                    "\", which is no property" + (hint.empty() ? "" : " (" + hint + ")"));
+  }
+}
+
+}  // namespace
 
 void Protocol::declare_reporters(ReportedBy nodes, const std::vector<const FactType*>& types) {
   for (const FactType* type : types) {
@@ -51,6 +79,9 @@ void Registry::add(Protocol protocol) {
       protocol.facts.push_back(type);
     }
   }
+  if (protocol.is_replaceable || !protocol.detail.is_reviewed)
+    protocol.detail = {};  // it is bundled
+  if (protocol.detail.is_reviewed) review_registration(protocol);
   protocols_.push_back(std::move(protocol));
 }
 

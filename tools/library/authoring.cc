@@ -33,6 +33,8 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.about = std::move(text.about);
   entry.violates = std::move(text.violates);
   entry.slip = mutator;
+  if (name == "?")
+    protocol.detail.mistakes.insert("a mutant is missing from the description of its enum");
 }
 
 void add_completion_check(Protocol& protocol) {
@@ -82,6 +84,7 @@ namespace ordain::kv {
 namespace {
 
 void add_workloads(Protocol& protocol, Workloads offered) {
+  protocol.detail.has_bundled_clients = true;
   if (offered == Workloads::all) {
     // The state machine's own mutants need the protocol's help, so they are left out.
     const size_t own_mutants = protocol.mutants.size();

@@ -46,6 +46,7 @@ void StoryEvidence::add(const StoryEvidence& more) {
 
 void Evidence::add(const Evidence& more) {
   story.add(more.story);
+  detail.add(more.detail);
   for (const auto member : kEvidenceCounts) this->*member += more.*member;
   longest_recovery = std::max(longest_recovery, more.longest_recovery);
   watched_runs += more.watched_runs;

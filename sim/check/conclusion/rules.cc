@@ -119,7 +119,7 @@ std::string time_scales(const RuleInput& in) {
          "; shorten it for this test, or set /duration to choose the runs' length yourself";
 }
 
-std::string activity(const RuleInput& in) {
+std::string little_activity(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (sum.runs_without_model > 0) {
     return "no model checked the operations, only assertions or invariants";
@@ -143,6 +143,17 @@ std::string activity(const RuleInput& in) {
   if (!is_silent || !in.is_search || in.may_be_blocked) return "";
   // Replicated sites count as silent, although their replicas exchange heartbeats.
   return in.takes_clients ? "no client ran an operation" : "no message was sent";
+}
+
+std::string activity(const RuleInput& in) {
+  std::vector<std::string> texts;
+  if (std::string text = little_activity(in); !text.empty()) texts.push_back(std::move(text));
+  const detail::Findings& found = in.evidence->detail;
+  for (const auto& [text, runs] : found.mistakes) texts.push_back(text);
+  if (!in.may_be_blocked || in.story_has_checks) {
+    for (std::string& text : never_counted(found.inputs)) texts.push_back(std::move(text));
+  }
+  return join(texts, "; ");
 }
 
 std::string faults(const RuleInput& in) {

@@ -84,17 +84,46 @@ class Activity::Observer final : public PropertyOf<Observer> {
   std::map<std::pair<NodeId, uint64_t>, std::string> open_calls_;  // keys in Activity::calls_
 };
 
+class Activity::Review final : public PropertyOf<Review> {
+ public:
+  Review(const GroupSpec& group, detail::Findings& out) : reviewer_(group.detail, out), out_(&out) {
+    for (const auto& make : group.properties) reviewer_.watch(*make(), group.detail, out);
+  }
+
+  std::string_view name() const override { return "review"; }
+  std::vector<const FactType*> facts() const override { return reviewer_.facts(); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    reviewer_.on_input(event.fact.type, *out_);
+  }
+  bool wants_operations() const override { return true; }
+  void on_operation(const OpRecord& record, Report& /*report*/) override {
+    reviewer_.on_operation(record, *out_);
+  }
+  void on_lifecycle(NodeId node, Lifecycle change, const FactEvent& /*place*/,
+                    Report& /*report*/) override {
+    if (change == Lifecycle::crashed) reviewer_.on_crash(node);
+  }
+
+ private:
+  detail::Reviewer reviewer_;
+  detail::Findings* out_;
+};
+
 void Activity::watch(RunSpec& spec) {
   for (GroupSpec& group : spec.groups) {
     if (group.runs_programs()) continue;
     watched_ = true;
     Observer observer(group, spec.groups.back().of_groups && !group.of_groups, *this);
     if (!spec.groups.back().of_groups) observer.watch_work(group);
+    if (group.detail.is_reviewed) {
+      is_reviewed_ = true;
+      group.properties.emplace_back([review = Review(group, findings_)] { return review.clone(); });
+    }
     group.properties.emplace_back([observer] { return observer.clone(); });
   }
 }
 
-Evidence Activity::evidence() const {
+Evidence Activity::evidence(const RunResult& result) const {
   Evidence evidence{.watched_runs = watched_ ? 1U : 0U, .runs_with_input = has_input_ ? 1U : 0U};
   evidence.runs_with_facts = has_fact_ ? 1 : 0;
   evidence.runs_with_elections = has_election_ ? 1 : 0;
@@ -102,6 +131,9 @@ Evidence Activity::evidence() const {
     evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
   for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;
   for (const auto& [name, ok] : group_work_) evidence.operations[name] += ok ? 1 : 0;
+  if (!is_reviewed_) return evidence;
+  evidence.detail = findings_;
+  for (const std::string& text : result.detail.context.mistakes) evidence.detail.mistakes[text] = 1;
   return evidence;
 }
 

@@ -135,15 +135,18 @@ void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes
   for (const auto member : kStepCounts) out.*member = in.counts();
 }
 
-void detail::write_recovery_evidence(WireWriter& out, const Evidence& evidence) {
+void detail::write_remark_evidence(WireWriter& out, const Evidence& evidence) {
   out.number(evidence.runs_without_liveness_property);
   out.number(evidence.runs_ending_in_recovery);
+  out.counts(evidence.detail.mistakes);
+  out.counts(evidence.detail.inputs);
 }
 
-void detail::read_recovery_evidence(WireReader& in, Evidence& out) {
+void detail::read_remark_evidence(WireReader& in, Evidence& out) {
   if (in.at_end()) return;
   out.runs_without_liveness_property = in.number();
   out.runs_ending_in_recovery = in.number();
+  out.detail = {in.counts(), in.counts()};
 }
 
 void write_story_evidence(WireWriter& out, const StoryEvidence& story) {
@@ -253,7 +256,7 @@ std::string encode_summary(const RunSummary& summary) {
   write_story_account(out, summary.evidence.story);
   out.counts(summary.evidence.fault_kinds);
   out.number(summary.is_storm ? 1 : 0);
-  detail::write_recovery_evidence(out, summary.evidence);
+  detail::write_remark_evidence(out, summary.evidence);
   return out.take();
 }
 
@@ -298,7 +301,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   read_story_account(in, out.evidence.story);
   if (!in.at_end()) out.evidence.fault_kinds = in.counts();
   if (!in.at_end()) out.is_storm = in.number() != 0;
-  detail::read_recovery_evidence(in, out.evidence);
+  detail::read_remark_evidence(in, out.evidence);
   return out;
 }
 

@@ -95,8 +95,8 @@ void write_story_evidence(WireWriter& out, const StoryEvidence& story);
 StoryEvidence read_story_evidence(WireReader& in);
 namespace detail {
 // The part that follows all those of engine 0.13.
-void write_recovery_evidence(WireWriter& out, const Evidence& evidence);
-void read_recovery_evidence(WireReader& in, Evidence& out);
+void write_remark_evidence(WireWriter& out, const Evidence& evidence);
+void read_remark_evidence(WireReader& in, Evidence& out);
 }  // namespace detail
 
 void write_violation(WireWriter& out, const Violation& violation);

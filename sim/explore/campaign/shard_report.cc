@@ -343,7 +343,7 @@ std::string encode_block(const BlockReport& block) {
   write_story_evidence(out, outcome.evidence.story);
   write_story_account(out, outcome.evidence.story);
   out.counts(outcome.evidence.fault_kinds);
-  detail::write_recovery_evidence(out, outcome.evidence);
+  detail::write_remark_evidence(out, outcome.evidence);
   return out.take();
 }
 
@@ -387,7 +387,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
   outcome.evidence.story = read_story_evidence(in);
   read_story_account(in, outcome.evidence.story);
   if (!in.at_end()) outcome.evidence.fault_kinds = in.counts();
-  detail::read_recovery_evidence(in, outcome.evidence);
+  detail::read_remark_evidence(in, outcome.evidence);
   return out;
 }
 

@@ -38,7 +38,9 @@ void tell(Property& property, const LocalEffects::Seen& seen, Report& report) {
 }  // namespace
 
 Ledgers::Ledgers(const RunSpec& spec, Groups groups)
-    : groups_(std::move(groups)), leader_tag_(spec.group().leader.tag) {
+    : groups_(std::move(groups)),
+      leader_tag_(spec.group().leader.tag),
+      reviewer_(spec.group().detail, input_.detail) {
   input_.has_election = spec.group().leader.type != nullptr;
   Ledger first;
   for (const auto& make : spec.group().properties) {
@@ -49,6 +51,7 @@ Ledgers::Ledgers(const RunSpec& spec, Groups groups)
       invariants_.push_back(std::move(property));
       continue;
     }
+    reviewer_.watch(*property, spec.group().detail, input_.detail);
     Kind& kind = kinds_.emplace_back();
     kind.facts = property->facts();
     kind.operations = property->wants_operations();
@@ -78,8 +81,10 @@ void Ledgers::note_input(const LocalEffects::Seen& seen) {
   if (seen.kind == LocalEffects::Seen::Kind::operation) {
     const OpEvent& op = seen.operation;
     (op.phase == OpPhase::ok ? input_.ok : input_.invoked).emplace(seen.node, op.number);
+    reviewer_.on_input(nullptr, input_.detail);
   }
   if (seen.kind != LocalEffects::Seen::Kind::fact) return;
+  reviewer_.on_input(seen.fact.type, input_.detail);
   if (input_.awaits_job && job_->ends_job(seen.fact)) input_.awaits_job = false;
   for (const Kind& kind : kinds_) {
     if (kind.fresh->kind() != PropertyKind::always || !wants(kind, seen)) continue;

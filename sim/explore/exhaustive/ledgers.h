@@ -30,6 +30,7 @@ struct ExploredInput {
   bool has_fact = false, has_election = false;
   bool checks_operations = false, checks_states = false;
   bool awaits_job = false;  // the protocol runs a job, which has ended on no path
+  detail::Findings detail{};
 };
 
 class Ledgers {
@@ -110,6 +111,7 @@ class Ledgers {
   Groups groups_;
   uint64_t leader_tag_;
   ExploredInput input_;
+  detail::Reviewer reviewer_;  // it gets the events of all paths, so it checks no history
   const JobGoal* job_ = nullptr;
   std::vector<Kind> kinds_;
   std::vector<std::unique_ptr<Property>> invariants_;

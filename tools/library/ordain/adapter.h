@@ -98,8 +98,11 @@ using platform::SharedLibrary;
 // To construct the adapter in another way, pass a Factory to library_protocol() or raft_protocol().
 template <std::derived_from<Instance> Adapter>
 Protocol make_protocol(const Library& library) {
-  const auto make = std::derived_from<Adapter, RaftInstance> ? raft_protocol : library_protocol;
-  return make(library, [](Env& env) { return std::make_unique<Adapter>(env); });
+  constexpr bool kIsRaft = std::derived_from<Adapter, RaftInstance>;
+  const auto make = kIsRaft ? raft_protocol : library_protocol;
+  Protocol protocol = make(library, [](Env& env) { return std::make_unique<Adapter>(env); });
+  protocol.detail = {.is_reviewed = true, .has_clients = kIsRaft, .has_bundled_clients = kIsRaft};
+  return protocol;
 }
 
 }  // namespace ordain::adapter

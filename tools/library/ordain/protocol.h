@@ -204,6 +204,7 @@ Protocol make_protocol(const std::string& name, const std::string& about,
   protocol.name = name;
   protocol.about = about;
   protocol.config = settings.share();
+  protocol.detail.is_reviewed = true;
   protocol.build = [name](const ClusterPlan& plan) {
     std::vector<std::unique_ptr<NodeTable>> nodes;
     detail::add_planned_nodes<Server>(plan.config_as<typename Server::Config>(), plan.servers, name,
@@ -223,6 +224,8 @@ Protocol make_protocol(const std::string& name, const std::string& about) {
 // the scenario's mutants. Call this function once, after `build` is set.
 template <class Client, class ConfigOf>
 void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
+  if (std::exchange(protocol.detail.has_clients, true))
+    protocol.detail.mistakes.insert("add_clients() was called twice, so both sets of clients run");
   protocol.workloads.push_back(std::move(workload));
   protocol.build = [servers = protocol.build, name = protocol.name,
                     config_of](const ClusterPlan& plan) {
@@ -245,6 +248,7 @@ void add_completion_check(Protocol& protocol);
 template <class P>
 void add_property(Protocol& protocol) {
   detail::check_added_property<P>();
+  protocol.detail.own_properties.emplace(P::kText.name, nullptr);
   const auto make = [](const ClusterPlan& plan) -> std::unique_ptr<Property> {
     if constexpr (std::is_constructible_v<P, const ClusterPlan&>) {
       return std::make_unique<P>(plan);

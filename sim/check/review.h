@@ -1,0 +1,50 @@
+// Finds the mistakes in a user's protocol that would let a run pass without checking what its
+// author meant. They become remarks on a pass, and change no status and no digest.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/check/property.h"
+
+namespace ordain::detail {
+
+// What the functions of <ordain/protocol.h> note about a protocol.
+struct Registration {
+  bool is_reviewed = false;  // it comes from make_protocol(), and is not bundled
+  bool has_clients = false, has_bundled_clients = false;
+  // Each has the fact without which it checks nothing, or null if any of its inputs will do.
+  std::map<std::string, const FactType*, std::less<>> own_properties{};
+  std::set<std::string> mistakes{};
+};
+
+// Both maps count runs, by the text of a remark.
+struct Findings {
+  std::map<std::string, uint64_t> mistakes{};
+  std::map<std::string, uint64_t> inputs{};  // of a property; the remark applies if it had none
+
+  void add(const Findings& more);
+};
+
+// Follows one group of one run. It is copied with the run, and the findings are not.
+class Reviewer {
+ public:
+  Reviewer(const Registration& registration, Findings& out);
+  void watch(const Property& property, const Registration& registration, Findings& out);
+
+  std::vector<const FactType*> facts() const;
+  void on_input(const FactType* fact, Findings& out);  // null stands for an operation
+  void on_operation(const OpRecord& record, Findings& out);
+  // A crash loses the events that wait for the client's disk, and may reset its numbers.
+  void on_crash(NodeId node) { crashed_.insert(node); }
+
+ private:
+  bool checks_history_;
+  std::vector<std::pair<const FactType*, std::string>> awaited_;  // with a key of Findings::inputs
+  std::map<std::pair<NodeId, uint64_t>, bool> is_in_flight_;      // by client and number
+  std::set<NodeId> crashed_;
+};
+
+}  // namespace ordain::detail
