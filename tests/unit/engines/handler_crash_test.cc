@@ -266,7 +266,7 @@ TEST_F(UserProgram, AWrongAppendNamesTheNodeTheAreaAndBothIndexes) {
 
 TEST_F(UserProgram, AMessageToAnUnknownNodeNamesItsType) {
   write(R"("does": "wrong_receiver")");
-  expect_says("run s.json", 1, "sent Knock to an id that no node has");
+  expect_says("run s.json", 1, "sent Knock to an id that no node has: NodeId(77)");
 }
 
 TEST_F(UserProgram, OtherMisusesOfTheDiskNameTheMistake) {
