@@ -22,6 +22,7 @@
 #include "sim/base/node_bits.h"
 #include "sim/base/time.h"
 #include "sim/base/type_name.h"
+#include "sim/core/fact_layout.h"
 #include "sim/core/fact_meaning.h"
 #include "sim/core/field_format.h"
 
@@ -112,89 +113,6 @@ constexpr SnakeName snake_case(std::string_view pascal) {
 
 template <class F>
 inline constexpr SnakeName kFactName = snake_case(type_name<F>());
-
-template <class T>
-struct AnyBaseWithMembers {
-  template <class Base>
-  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T> && !std::is_empty_v<Base>)
-  operator Base() const {
-    __builtin_unreachable();
-  }
-};
-
-template <class T, class Member, class Owner>
-constexpr bool is_inherited(Member Owner::* /*member*/) {
-  return !std::is_same_v<T, Owner>;
-}
-
-// Returns whether T certainly has a member that its description lacks. Unlike describes_all(), this
-// accepts the members in any order, because a fact is copied member by member.
-template <class T, template <class...> class List, class... Field>
-constexpr bool omits_member([[maybe_unused]] List<Field...> fields) {
-  constexpr size_t kMostBytes = (aligned(sizeof(FieldType<T, Field>), alignof(T)) + ... + 0);
-  if constexpr (std::is_empty_v<T> || std::is_polymorphic_v<T>) {
-    return false;
-  } else if constexpr (sizeof(T) > kMostBytes) {
-    return true;
-  } else if constexpr (!std::is_aggregate_v<T>) {
-    // Its size cannot tell an omitted member from another order.
-    if constexpr (!describes_all<T>()) warn<FieldUndescribed, T>();
-    return false;
-  } else if constexpr (requires { T{AnyBaseWithMembers<T>{}}; }) {
-    return !(is_inherited<T>(Field::pointer) || ...);
-  } else {
-    return hides_field<T>(fields);
-  }
-}
-
-template <class T, class... Initializer>
-concept TakesInitializers = requires {
-  T{Initializer{}...};
-};
-template <class T>
-concept HasOneMember = (std::is_aggregate_v<T> && !TakesInitializers<T, AnyBase<T>> &&
-                        !TakesInitializers<T, AnyElement<T>, AnyElement<T>>) ||
-                       (kFieldCount<T> == 1 && !omits_member<T>(FieldsOf<T>{}));
-
-// A bit-field may share its bytes with another one. It has no sizeof, so it fails the comparison.
-template <class T>
-concept HasOnlyNs = (sizeof(T) == sizeof(T::ns)) || HasOneMember<T>;
-template <class T>
-concept HasOnlyValue = (sizeof(T) == sizeof(T::value)) || HasOneMember<T>;
-
-// These structs wrap one number, as times and identifiers do, and are one field.
-template <class T>
-concept WrapsNs = requires(T& wrapper) {
-  wrapper.ns = static_cast<decltype(wrapper.ns)>(static_cast<uint64_t>(wrapper.ns));
-  requires HasOnlyNs<T>;
-};
-template <class T>
-concept WrapsValue = requires(T& wrapper) {
-  wrapper.value = static_cast<decltype(wrapper.value)>(static_cast<uint64_t>(wrapper.value));
-  requires HasOnlyValue<T>;
-};
-
-template <class T>
-concept NamesParts = requires {
-  T::kFactParts;
-};
-template <class T>
-concept HasParts = NamesParts<T> ||(DescribedStruct<T> && !std::is_same_v<T, NodeBits> &&
-                                    !WrapsNs<T> && !WrapsValue<T> && !std::is_empty_v<T>);
-
-template <class T>
-inline constexpr size_t kWordsOf = 1;
-
-template <class T, template <class...> class List, class... Field>
-constexpr size_t count_words(List<Field...> fields) {
-  static_assert(!omits_member<T>(decltype(fields){}),
-                "a member is missing from the description of this fact, or of a struct inside it, "
-                "so no property would receive it: list every member, and use no base class");
-  return (kWordsOf<FieldType<T, Field>> + ... + 0);
-}
-
-template <HasParts T>
-inline constexpr size_t kWordsOf<T> = count_words<T>(FieldsOf<T>{});
 
 struct FactPart {
   SnakeName name;
@@ -308,9 +226,27 @@ constexpr void add_field(FactType& to) {
 }
 
 template <class F, class... Field>
-constexpr bool has_distinct_names() {
+constexpr FactType fields_of_fact() {
   FactType type{};
   (add_field<FieldType<F, Field>, Field>(type), ...);
+  return type;
+}
+
+ORDAIN_DEFINE_WARNING(PlaceholderUnknown,
+                      "a placeholder in this fact's sentence names no field; the member b of a "
+                      "struct a is {a_b}");
+
+constexpr bool has_unknown_placeholder(std::string_view sentence, const FactType& type) {
+  for (size_t at = sentence.find('{'); at != sentence.npos; at = sentence.find('{', at + 1)) {
+    const std::string_view name = sentence.substr(at + 1, sentence.find('}', at) - at - 1);
+    bool is_known = false;
+    for (uint32_t i = 0; i < type.fields; ++i) is_known |= type.field_names[i] == name;
+    if (!is_known) return true;
+  }
+  return false;
+}
+
+constexpr bool has_distinct_names(const FactType& type) {
   for (uint32_t i = 0; i < type.fields; ++i) {
     for (uint32_t j = 0; j < i; ++j) {
       if (type.field_names[i] == type.field_names[j]) return false;
@@ -352,17 +288,22 @@ constexpr FactType describe_fact(List<Field...>) {
     static_assert(meaning.subject.empty() ||
                       (size_t{0} + ... + size_t{lists_name(meaning.subject, Field::name)}) ==
                           occurrences(meaning.subject, ' ') + 1,
-                  "the subject of a fact must name its members, separated by single spaces");
+                  "the subject of a fact must name its members, separated by single spaces; name a "
+                  "struct inside it as a whole: vote, not vote_ballot");
     static_assert((meaning.peer.empty() || ... ||
                    (meaning.peer == Field::name && std::is_same_v<FieldType<F, Field>, NodeId>)),
                   "the peer of a fact must name one of its members of the type NodeId");
     static_assert((meaning.key.empty() || ... || (meaning.key == Field::name)),
                   "the key of a fact must name one of its members");
+    if constexpr (kFits) {
+      if constexpr (has_unknown_placeholder(meaning.sentence, fields_of_fact<F, Field...>()))
+        warn<PlaceholderUnknown, F>();
+    }
     out.meaning = meaning;
   }
   if constexpr (kFits &&
                 ((HasParts<FieldType<F, Field>> && !NamesParts<FieldType<F, Field>>) || ...)) {
-    static_assert(has_distinct_names<F, Field...>(),
+    static_assert(has_distinct_names(fields_of_fact<F, Field...>()),
                   "two fields of a fact have the same name, since the member b of a struct a is "
                   "the field a_b: rename one of them");
   }

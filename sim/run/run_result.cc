@@ -1,4 +1,5 @@
 // Makes the result of a run that has ended.
+#include <algorithm>
 #include <utility>
 
 #include "sim/check/conclusion/listed_names.h"
@@ -25,13 +26,10 @@ void fail_at_end(Violation violation, const World& world, RunResult& out) {
   out.verdict = Verdict::violation;
 }
 
-// An adviser stands for a liveness property that is switched off.
 bool has_liveness_property(const Monitor& monitor, const Groups& groups) {
   for (uint16_t group = 0; group < groups.size(); ++group) {
     for (const auto& property : monitor.of(group).properties()) {
-      if (property->kind() == PropertyKind::eventually &&
-          dynamic_cast<const HealingAdviser*>(property.get()) == nullptr)
-        return true;
+      if (is_liveness_property(*property)) return true;
     }
   }
   return false;
@@ -57,7 +55,9 @@ void RunResult::conclude(const Monitor& monitor) {
   verdict = !violations.empty()  ? Verdict::violation
             : !undecided.empty() ? Verdict::undecided
                                  : Verdict::pass;
-  operations.indeterminate = operations.invoked - operations.ok - operations.failed;
+  // A faulty client may end more operations than it has invoked.
+  operations.indeterminate =
+      operations.invoked - std::min(operations.invoked, operations.ok + operations.failed);
   probes = monitor.probes();
   known_failures = monitor.report().known_failures();
   lacks_model = monitor.report().lacks_model();
@@ -87,8 +87,8 @@ void Run::note_unchecked_recovery() {
       phases_.liveness().on && !has_liveness_property(monitor_, world_.groups());
   if (result_.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
   for (const NodeId server : world_.groups().servers()) {
-    result_.ends_in_recovery |=
-        world_.awaits_recovery_fact(server) && world_.is_up(server) && !world_.is_faulty(server);
+    result_.detail.ends_in_recovery |=
+        world_.down_limit_.awaits_fact(server) && world_.is_up(server) && !world_.is_faulty(server);
   }
 }
 
@@ -109,6 +109,7 @@ RunResult Run::finish() {
   check_bounds(monitor_, world_, limits_, out);
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
+  out.detail.context = world_.choices().detail;
   out.damage = world_.damage_counts();
   out.faults = listed_faults(world_.fault_counts(), out.damage);
   out.power_losses = world_.power_losses();
