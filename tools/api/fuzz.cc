@@ -184,9 +184,7 @@ FuzzOutcome warn_and_fuzz(const Registry& registry, LoadedCampaign loaded,
 }  // namespace
 
 void require_valid(const CampaignOptions& campaign) {
-  if (campaign.runs != 0 && campaign.first_seed + (campaign.runs - 1) < campaign.first_seed) {
-    throw InputError("--runs", Problem{"", "more runs than there are seeds", "", ""});
-  }
+  if (campaign.runs != 0) seeds_of_runs(campaign.first_seed, campaign.runs);
   if (find_strategy(campaign.strategy) != nullptr) return;
   std::vector<std::string> names;
   for (const StrategyEntry& entry : strategies()) names.emplace_back(entry.name);

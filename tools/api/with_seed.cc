@@ -7,6 +7,11 @@
 
 namespace ordain::api {
 
+Seeds seeds_of_runs(uint64_t first, uint64_t runs) {
+  if (first + (runs - 1) >= first) return {first, first + (runs - 1)};
+  throw InputError("--runs", Problem{"", "more runs than there are seeds", "", ""});
+}
+
 uint64_t read_plain_seed(const std::string& text) {
   if (const std::optional<uint64_t> seed = parse_count(text)) return *seed;
   if (is_seed_token(text)) {

@@ -18,6 +18,9 @@ struct SeededScenario {
 SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
                             const std::string& seed, const Control& control);
 
+// Throws InputError if the last seed would overflow.
+Seeds seeds_of_runs(uint64_t first, uint64_t runs);
+
 // Throws InputError for anything but a number.
 uint64_t read_plain_seed(const std::string& text);
 

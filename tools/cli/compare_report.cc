@@ -104,14 +104,8 @@ std::string compare_json(const CompareReport& report) {
     out.field("first_seed", std::to_string(report.first));
     out.field("last_seed", std::to_string(report.last));
     out.field("outage_ns", report.outage);
-    out.key("contenders");
-    out.begin_array();
-    for (const Contender& c : report.contenders) {
-      out.begin_object();
-      write_measurements(out, c);
-      out.end_object();
-    }
-    out.end_array();
+    write_objects(out, "contenders", report.contenders,
+                  [&](const Contender& c) { write_measurements(out, c); });
     report.conclusion.write_members(out);
     const VerdictReason* first = report.conclusion.first_of_a_run();
     if (first != nullptr && !first->again.empty()) out.field("reproduce", first->again);

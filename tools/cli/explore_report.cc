@@ -119,22 +119,16 @@ std::string unchecked_text(const ExploreReport& report) {
 }
 
 void write_violations(JsonWriter& out, const ExploreReport& report, const Names& names) {
-  out.key("violations");
-  out.begin_array();
-  for (const ToldViolation& told : report.violations) {
-    out.begin_object();
+  write_objects(out, "violations", report.violations, [&](const ToldViolation& told) {
     write_members(out, told.violation, names);
     out.field("depth", told.steps);
-    out.key("repro");
-    told.repro.empty() ? out.null() : out.string(told.repro);
+    write_text_or_null(out, "repro", told.repro);
     if (told.repro.empty()) out.field("no_repro", told.no_repro);
     out.key("story");
     out.begin_array();
     for (const StoryLine& line : told.story) out.string(line.text);
     out.end_array();
-    out.end_object();
-  }
-  out.end_array();
+  });
 }
 
 }  // namespace

@@ -247,15 +247,13 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("property", failure.violation.property);
   out.field("fingerprint", hex64(failure.violation.fingerprint));
   out.field("seed", std::to_string(failure.first.seed()));
-  out.key("seed_token");
-  failure.first.token.empty() ? out.null() : out.string(failure.first.token);
+  write_text_or_null(out, "seed_token", failure.first.token);
   out.field("count", failure.count);
   if (const DistinctFailure* primary = primary_of(report, saved)) {
     out.field("part_of", hex64(primary->violation.fingerprint));
   }
   out.field("runs_to_first", failure.first.index() + 1);
-  out.key("repro");
-  saved.repro.empty() ? out.null() : out.string(saved.repro);
+  write_text_or_null(out, "repro", saved.repro);
   const StoryCounts counts = saved.original.value_or(failure.first.counts);
   write_size(out, "original", lost ? std::nullopt : std::optional(counts),
              saved.shrunk ? std::optional(saved.original_steps) : std::nullopt);
@@ -265,12 +263,10 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("expected", failure.expected);
   out.field("swarm", failure.first.swarm);
   out.field("again", failure.again);
-  out.key("seed_command");
-  failure.seed_command.empty() ? out.null() : out.string(failure.seed_command);
+  write_text_or_null(out, "seed_command", failure.seed_command);
   out.field("strategy_choices", static_cast<uint64_t>(failure.first.answered.size()));
   if (!failure.first.settings.empty()) out.field("strategy_settings", failure.first.settings);
-  out.key("original_repro");
-  saved.original_repro.empty() ? out.null() : out.string(saved.original_repro);
+  write_text_or_null(out, "original_repro", saved.original_repro);
   if (!saved.shrunk_story.empty()) out.field("shrunk_story", saved.shrunk_story);
   if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   write_last_states(out, saved);

@@ -51,8 +51,8 @@ class RunRecorder {
     const cli::Palette plain;
     cli::RunReport report = cli::report_of(builtin_registry(), run, command);
     report.timeline = story_ && report.shown == nullptr ? story_->text() : "";
-    std::string text =
-        cli::header_text(run.scenario, run.result.seed, plain) + cli::report_text(report, plain);
+    std::string text = cli::header_text(run.scenario, std::to_string(run.result.seed), plain) +
+                       cli::report_text(report, plain);
     for (const Problem& warning : run.warnings) text += "warning: " + warning.text() + "\n";
     if (run.divergence) text += "the runs differ at " + run.divergence->text() + "\n";
     const bool conclusive = is_conclusive(run.status) && run.result.verdict != Verdict::undecided;

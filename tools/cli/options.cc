@@ -77,10 +77,7 @@ CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string
         return is_seed_token(text) ? without_token_blanks(text) : text;
       })
       // An empty word, of an unset variable in a script, must not mean the default.
-      ->check([](const std::string& text) {
-        return text.empty() ? std::string("the seed is empty; leave --seed out for the default")
-                            : std::string();
-      })
+      ->check(not_empty("the seed is empty; leave --seed out for the default"))
       ->option_text("N");
 }
 

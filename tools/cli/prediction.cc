@@ -7,6 +7,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/reports/json_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -117,18 +118,13 @@ void Prediction::write(JsonWriter& out) const {
   out.field("expected", plain_.expected);
   out.field("first_seed", std::to_string(seed_));
   out.field("last_seed", std::to_string(seed_ + plain_.runs - 1));
-  out.key("figures");
-  out.begin_array();
-  for (const Range& r : plain_.ranges) {
-    out.begin_object();
+  write_objects(out, "figures", plain_.ranges, [&](const Range& r) {
     out.field("name", r.key);
     out.field("unit", r.unit);
     out.field("least", r.least);
     out.field("most", r.most);
     out.field("real", r.real);
-    out.end_object();
-  }
-  out.end_array();
+  });
   out.field("remark", remark_);
   out.end_object();
 }

@@ -257,10 +257,6 @@ std::string missed_probes(const std::map<std::string, uint64_t>& probes) {
   return names.empty() ? "" : "not reached: " + some_of(names);
 }
 
-std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette) {
-  return header_text(scenario, std::to_string(seed), palette);
-}
-
 std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette,
                         bool is_brief) {
   std::string out =

@@ -80,7 +80,6 @@ void write_old_rules(JsonWriter& out, const Scenario& scenario);
 // Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
 std::string with_rounded_durations(std::string text);
 
-std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette);
 std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette,
                         bool is_brief = false);
 // Returns all that follows the header.

@@ -95,10 +95,7 @@ Conclusion conclude_listed(const std::vector<ListedResult>& results, size_t list
 
 std::string listed_json(const std::vector<ListedResult>& results, const Conclusion& whole) {
   return report_line([&](JsonWriter& out) {
-    out.key("scenarios");
-    out.begin_array();
-    for (const ListedResult& result : results) {
-      out.begin_object();
+    write_objects(out, "scenarios", results, [&](const ListedResult& result) {
       out.field("file", result.listed.source.path);
       out.field("scenario", result.listed.scenario.name);
       out.field("protocol", result.listed.scenario.protocol);
@@ -107,9 +104,7 @@ std::string listed_json(const std::vector<ListedResult>& results, const Conclusi
       result.conclusion.write_members(out);
       write_story(out, result.conclusion.evidence.story);
       if (!result.conclusion.passed()) out.field("reproduce", result.reproduce());
-      out.end_object();
-    }
-    out.end_array();
+    });
     whole.write_members(out);
   });
 }

@@ -36,8 +36,6 @@ struct WholeProgram {
   void (*validate_cluster)(const std::string& path, const Words& variables);
   decltype(&cli::replay_live) replay_live;
   decltype(&cli::debug_node) debug_node;
-  decltype(&cli::stack_lines) stack_lines;
-  decltype(&cli::write_stacks) write_stacks;
   decltype(&programs::with_stack) with_stack;
   decltype(&programs::keep_evidence) keep_evidence;
 };

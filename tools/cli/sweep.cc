@@ -69,18 +69,13 @@ class SweepReport {
       out.field("last_seed", std::to_string(job_.seeds().last));
       out.field("outage_ns", job_.command.outage());
       out.field("keys", rows_.keys);
-      out.key("points");
-      out.begin_array();
-      for (const api::SweepPoint& point : outcome_.points) {
-        out.begin_object();
+      write_objects(out, "points", outcome_.points, [&](const api::SweepPoint& point) {
         out.field("values", point.values);
         write_measurements(out, point.measured);
         write_failed_seeds(out, point.runs);
         if (point.runs.conclusion.first_of_a_run() != nullptr)
           out.field("reproduce", command(point));
-        out.end_object();
-      }
-      out.end_array();
+      });
       outcome_.conclusion.write_members(out);
       out.field("interrupted", outcome_.status == api::Status::interrupted);
       out.field("wall_ms", wall_ms);

@@ -227,8 +227,7 @@ ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
 // Returns the text below the headline for a lone command. `again` is the command of this replay.
 std::string ReplayJob::command_text(const Replayed& replayed, const std::string& again) const {
   const api::RunOutcome& run = replayed.outcome.run;
-  const std::string stack =
-      replayed.stack ? whole_program().stack_lines(*replayed.stack, {}, palette) : "";
+  const std::string stack = replayed.stack ? stack_lines(*replayed.stack, {}, palette) : "";
   std::string text = replayed_command_text(run, stack, replay_command(run.scenario), palette);
   if (!text.empty() || !command.expect_pass || replayed.outcome.conclusion.passed()) return text;
   return labelled_command(palette, "reproduce", again);
@@ -265,7 +264,7 @@ void ReplayJob::write_replay_members(JsonWriter& out, const Replayed& replayed,
     out.field("changed_files", changed_files);
     if (runs_earlier_build()) out.field("earlier_build", true);
   }
-  if (replayed.stack) whole_program().write_stacks(out, {*replayed.stack});
+  if (replayed.stack) write_stacks(out, {*replayed.stack});
   out.field("wall_ms", stopwatch_.ms());
 }
 
@@ -289,8 +288,7 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   if (output_errors.all.empty()) shown.closing = page_row(told.files.report, palette);
   if (replayed.stack)
     shown.timeline.insert(
-        0,
-        whole_program().stack_lines(*replayed.stack, replay_command(run.scenario), palette) + "\n");
+        0, stack_lines(*replayed.stack, replay_command(run.scenario), palette) + "\n");
   const std::vector<std::string> changed_files =
       report_changed_files(*this, outcome, command.expect_pass);
 
@@ -447,15 +445,14 @@ Report ReplayJob::replay_file() {
 }
 
 void add_debug_options(CLI::App& verb, DebugOptions& options) {
-  const auto not_empty = [](const std::string& text) { return text.empty() ? "it is empty" : ""; };
   CLI::Option* debug = verb.add_option("--debug", options.node,
                                        "stop this node's program, and open it in a debugger")
-                           ->check(not_empty)
+                           ->check(not_empty("it is empty"))
                            ->excludes("--state", "--why", "--verbose")
                            ->option_text("NODE");
   verb.add_option("--debugger", options.command,
                   "gdb, dlv, py-spy, or a shell command with {pid}; default: by the program")
-      ->check(not_empty)
+      ->check(not_empty("it is empty"))
       ->needs(debug)
       ->option_text("COMMAND");
   verb.get_option("--at")

@@ -9,6 +9,7 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/options/program_options.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
@@ -134,17 +135,12 @@ std::string search_row(const Job& job, const ScenarioOptions& given, const Scena
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {
   out.field("missed_faults", outcome.missed_faults);
-  out.key("also_tried");
-  out.begin_array();
-  for (const api::FixTrial& trial : outcome.trials) {
-    out.begin_object();
+  write_objects(out, "also_tried", outcome.trials, [&](const api::FixTrial& trial) {
     out.field("original", trial.is_of_original);
     out.field("settings", trial.settings);
     out.field("verdict", trial.verdict);
     if (trial.violation) out.field("property", trial.violation->property);
-    out.end_object();
-  }
-  out.end_array();
+  });
 }
 
 }  // namespace ordain::cli

@@ -3,6 +3,7 @@
 
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/swarm/story_swarm.h"
+#include "tools/api/with_seed.h"
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/run_job.h"
 #include "tools/cli/scenario_files.h"
@@ -50,10 +51,7 @@ uint64_t first_seed(const RunCommand& command, const Scenario& loaded) {
 api::Seeds seeds_from(uint64_t first, const SeriesOptions& series) {
   if (series.seeds) return *series.seeds;
   if (series.runs == 0) return {first, series.time ? UINT64_MAX : first};
-  if (first + (series.runs - 1) < first) {
-    throw InputError("--runs", Problem{"", "more runs than there are seeds", "", ""});
-  }
-  return {first, first + (series.runs - 1)};
+  return api::seeds_of_runs(first, series.runs);
 }
 
 }  // namespace

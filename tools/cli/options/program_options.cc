@@ -4,6 +4,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "tools/cli/options.h"
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/files/command_line.h"
@@ -69,7 +70,7 @@ void add_bin_options(CLI::App& verb, ProgramOptions& options) {
   CLI::Option* bin =
       verb.add_option("--bin", options.bin,
                       "the program that each node runs; its arguments follow it, or follow --")
-          ->check([](const std::string& text) { return text.empty() ? "the path is empty" : ""; })
+          ->check(not_empty("the path is empty"))
           ->option_text("FILE");
   verb.add_option("--arg", options.arguments, "an argument for the program; repeatable")
       ->allow_extra_args(false)
@@ -87,7 +88,7 @@ void add_cluster_options(CLI::App& verb, ProgramOptions& options) {
   CLI::Option* cluster =
       verb.add_option("--cluster", options.cluster,
                       "the Procfile or cluster file of real servers and their clients")
-          ->check([](const std::string& text) { return text.empty() ? "the path is empty" : ""; })
+          ->check(not_empty("the path is empty"))
           ->option_text("FILE");
   verb.add_option("--var", options.variables, "set a variable of the cluster file; repeatable")
       ->allow_extra_args(false)

@@ -8,6 +8,7 @@
 #include "sim/run/undecided_label.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/counterexample_text.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/output_file.h"
@@ -80,17 +81,36 @@ std::string last_state_lines(const api::SavedFailure& saved, const Palette& pale
 
 void write_last_states(JsonWriter& out, const api::SavedFailure& saved) {
   if (saved.last_states.empty()) return;
-  out.key("last_states");
-  out.begin_array();
-  for (const api::NodeExcerpt& each : saved.last_states) {
-    out.begin_object();
+  write_objects(out, "last_states", saved.last_states, [&](const api::NodeExcerpt& each) {
     out.field("node", each.node);
     out.field("kind", each.kind);
     out.field("title", each.title);
     out.field("lines", each.lines);
-    out.end_object();
+  });
+}
+
+std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
+                        const Palette& palette) {
+  std::string out = labelled(palette, "stack",
+                             stack.node + " with seed " + std::to_string(stack.seed) +
+                                 ", read by " + stack.debugger + ":");
+  for (const std::string& frame : stack.frames) {
+    out += hanging(palette, std::string(kLabel, ' '), frame, kLabel + 2);
   }
-  out.end_array();
+  if (replay) {
+    out += labelled_command(palette, "debug", replay->with("--debug", stack.node).text());
+  }
+  return out;
+}
+
+void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks) {
+  if (stacks.empty()) return;
+  write_objects(out, "stacks", stacks, [&](const programs::NodeStack& stack) {
+    out.field("seed", std::to_string(stack.seed));
+    out.field("node", stack.node);
+    out.field("debugger", stack.debugger);
+    out.field("frames", stack.frames);
+  });
 }
 
 std::string page_row(const std::string& path, const Palette& palette) {

@@ -7,6 +7,8 @@
 #include <string>
 
 #include "tools/cli/terminal.h"
+#include "tools/files/command_line.h"
+#include "tools/programs/debuggers.h"
 
 namespace ordain {
 class OutputFile;
@@ -24,6 +26,11 @@ std::string violated_rows(const Violation& found, const std::string& where,
 // These two show SavedFailure::last_states, if it has any.
 std::string last_state_lines(const api::SavedFailure& saved, const Palette& palette);
 void write_last_states(JsonWriter& out, const api::SavedFailure& saved);  // one member
+
+// `replay` is the command that repeats the run, if there is one.
+std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
+                        const Palette& palette);
+void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks);  // one member
 
 // Returns a row with the path of the page, or else with the option that writes one.
 std::string page_row(const std::string& path, const Palette& palette);

@@ -7,6 +7,7 @@
 #include "sim/core/job_result.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -162,10 +163,7 @@ std::string brief_job_results(const std::map<std::string, Bytes>& outputs, const
 void write_job_results(JsonWriter& out, const std::map<std::string, Bytes>& outputs) {
   const std::vector<JobResult> results = job_results(outputs, kElementsInJson);
   if (results.empty()) return;
-  out.key("results");
-  out.begin_array();
-  for (const JobResult& result : results) {
-    out.begin_object();
+  write_objects(out, "results", results, [&](const JobResult& result) {
     out.field("job", result.name.job);
     out.field("action", result.name.action);
     out.field("size", static_cast<uint64_t>(result.size));
@@ -173,9 +171,7 @@ void write_job_results(JsonWriter& out, const std::map<std::string, Bytes>& outp
     out.begin_array();
     for (const std::string_view element : result.elements) out.string(element);
     out.end_array();
-    out.end_object();
-  }
-  out.end_array();
+  });
 }
 
 }  // namespace ordain::cli

@@ -7,6 +7,7 @@
 #include "sim/story/story.h"
 #include "tools/api/cancelled_checks.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -72,15 +73,10 @@ void write_story(JsonWriter& out, const RunReport& report) {
   out.begin_object();
   out.field("disturbed", report.scenario.story->is_workload);
   const auto write_notes = [&](const char* key, StoryNote::Kind kind) {
-    out.key(key);
-    out.begin_array();
-    for (const StoryNote& note : reported_notes(report, kind)) {
-      out.begin_object();
+    write_objects(out, key, reported_notes(report, kind), [&](const StoryNote& note) {
       out.field("entry", note.entry);
       out.field("text", note.text);
-      out.end_object();
-    }
-    out.end_array();
+    });
   };
   write_notes("excused", StoryNote::Kind::excused);
   write_notes("skipped", StoryNote::Kind::missed);

@@ -3,6 +3,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/binding.h"
@@ -64,35 +65,6 @@ void debug_node(const Job& job, const PreparedRun& prepared, const DebugOptions&
     throw InputError("--debug",
                      {"", "the debugger exited with status " + std::to_string(status), "", advice});
   });
-}
-
-std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
-                        const Palette& palette) {
-  std::string out = labelled(palette, "stack",
-                             stack.node + " with seed " + std::to_string(stack.seed) +
-                                 ", read by " + stack.debugger + ":");
-  for (const std::string& frame : stack.frames) {
-    out += hanging(palette, std::string(kLabel, ' '), frame, kLabel + 2);
-  }
-  if (replay) {
-    out += labelled_command(palette, "debug", replay->with("--debug", stack.node).text());
-  }
-  return out;
-}
-
-void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks) {
-  if (stacks.empty()) return;
-  out.key("stacks");
-  out.begin_array();
-  for (const programs::NodeStack& stack : stacks) {
-    out.begin_object();
-    out.field("seed", std::to_string(stack.seed));
-    out.field("node", stack.node);
-    out.field("debugger", stack.debugger);
-    out.field("frames", stack.frames);
-    out.end_object();
-  }
-  out.end_array();
 }
 
 }  // namespace ordain::cli

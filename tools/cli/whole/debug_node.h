@@ -1,4 +1,4 @@
-// `replay --debug`, and the stacks in the reports of programs.
+// `replay --debug`.
 #pragma once
 
 #include <optional>
@@ -21,10 +21,5 @@ struct DebugOptions {
 
 // Prints where the node stands, and runs the debugger. Throws InputError if that fails.
 void debug_node(const Job& job, const PreparedRun& prepared, const DebugOptions& options);
-
-// `replay` is the command that repeats the run, if there is one.
-std::string stack_lines(const programs::NodeStack& stack, const std::optional<CommandLine>& replay,
-                        const Palette& palette);
-void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks);  // one member
 
 }  // namespace ordain::cli

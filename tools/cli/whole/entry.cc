@@ -34,8 +34,6 @@ const WholeProgram kWholeProgramFunctions{
     .validate_cluster = clusters::check_cluster,
     .replay_live = replay_live,
     .debug_node = debug_node,
-    .stack_lines = stack_lines,
-    .write_stacks = write_stacks,
     .with_stack = programs::with_stack,
     .keep_evidence = programs::keep_evidence,
 };

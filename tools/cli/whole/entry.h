@@ -7,7 +7,7 @@ namespace ordain::cli {
 
 extern const WholeProgram kWholeProgramFunctions;
 
-// Each is in the file verb_NAME.cc.
+// Each is in the file verb_NAME.cc, and the first in harness/.
 void add_test_verb(Parser& parser);
 void add_lab_verb(Parser& parser);
 void add_grade_verb(Parser& parser);

@@ -5,6 +5,7 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/programs/grader/feedback/failure_groups.h"
 
@@ -104,11 +105,6 @@ std::string other_tests_line(const Marks& marks, const grader::FailureGroup& gro
 void write_points(JsonWriter& out, std::string_view key, grader::Hundredths points) {
   out.key(key);
   out.number(hundredths_text(points));
-}
-
-void write_text_or_null(JsonWriter& out, std::string_view key, const std::string& text) {
-  out.key(key);
-  text.empty() ? out.null() : out.string(text);
 }
 
 void write_graded_test(JsonWriter& out, const GradedTest& graded) {

@@ -8,9 +8,22 @@
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
+#include "tools/cli/whole/entry.h"
+#include "tools/cli/whole/harness_execution.h"
 
 namespace ordain::cli {
 namespace {
+
+constexpr const char* kTestExamples =
+    R"(The program reads and writes Maelstrom's JSON messages on its standard streams.
+A cluster file names real servers and their clients, and has its own defaults.
+Without either, the words after -- are a command that passes if it exits with 0.
+The same flags and seed give the same run. A failure is shrunk and saved for
+`ordain replay`. The history, logs and plots are in store/latest; with --runs
+they are those of the first failure, or else of the first seed.
+
+Exit status: 0 passed, 1 failed, 2 bad input, 3 nondeterministic, 4 undecided,
+130 interrupted.)";
 
 std::string fault_choices() {
   const std::vector<std::string> common = fault_words(TestSubject::workload, true);
@@ -29,7 +42,7 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   const auto value = [&](const char* name, std::string& target, const char* word,
                          const std::string& about) {
     verb.add_option(name, target, about + (target.empty() ? "" : "; default: " + target))
-        ->check([](const std::string& text) { return text.empty() ? "the value is empty" : ""; })
+        ->check(not_empty("the value is empty"))
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeLast)
         ->group(kTestFlagsGroup)
         ->option_text(word);
@@ -140,7 +153,10 @@ void settle_flags_without_bin(TestCommand& options) {
 
 }  // namespace
 
-void add_test_options(CLI::App& verb, TestCommand& options) {
+void add_test_verb(Parser& parser) {
+  auto [verb, options] =
+      parser.add<TestJob>("test", "Test a Maelstrom node, a server or a flaky test");
+  verb.footer(kTestExamples);
   add_program_options(verb, options.program);
   verb.remove_option(verb.get_option("--driver"));
   add_maelstrom_options(verb, options.flags);

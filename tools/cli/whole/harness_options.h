@@ -40,8 +40,6 @@ struct TestCommand : CampaignCommand {
   bool is_campaign() const { return series.runs > 0 || series.time; }
 };
 
-void add_test_options(CLI::App& verb, TestCommand& options);
-
 // Requires --bin, --cluster or a command. Without --bin, it refuses the flags of Maelstrom's
 // workloads, and empties those that were not given. Warns of Jepsen's options for real machines.
 // Throws InputError.

@@ -11,9 +11,9 @@
 #include "sim/scenario/faults/named_faults.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/failure_report.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/whole/debug_node.h"
 #include "tools/cli/whole/harness_software.h"
 #include "tools/cli/whole/setup_report.h"
 #include "tools/programs/clusters/refusals.h"
@@ -290,8 +290,7 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
     out.field("refusals", refusals);
   write_stacks(out, test.stacks);
   if (!test.setup.nodes.empty()) out.field("setup", test.setup.nodes);
-  out.key("results");
-  results.empty() ? out.null() : out.string(results);
+  write_text_or_null(out, "results", results);
 }
 
 void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {

@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 
 namespace ordain::cli {
@@ -57,17 +58,11 @@ void write_software_members(JsonWriter& out,
                             const std::optional<programs::ClusterDefaults>& cluster) {
   if (!cluster) return;
   const auto write = [&](const char* key, const std::vector<Software>& list) {
-    out.key(key);
-    out.begin_array();
-    for (const Software& each : list) {
-      out.begin_object();
+    write_objects(out, key, list, [&](const Software& each) {
       out.field("name", each.name);
       out.field("path", each.path);
-      out.key("version");
-      each.version.empty() ? out.null() : out.string(each.version);
-      out.end_object();
-    }
-    out.end_array();
+      write_text_or_null(out, "version", each.version);
+    });
   };
   write("server_programs", cluster->server_programs);
   write("packages", cluster->fetched_packages);

@@ -35,16 +35,12 @@ struct GradeCommand : Command {
   std::string class_folder, gradebook, gradebook_column;
 };
 
-std::string no_empty_value(const std::string& text) {
-  return text.empty() ? "the value is empty" : "";
-}
-
 void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
   grader::GradeOptions& grading = arguments.grading;
   const auto add = [&](const char* name, auto& value, const char* word, const char* about) {
     return verb.add_option(name, value, about)
         ->allow_extra_args(false)
-        ->check(no_empty_value)
+        ->check(not_empty("the value is empty"))
         ->option_text(word);
   };
   verb.add_option("LAB", arguments.lab, "the lab.json, or its folder")->required();
@@ -80,7 +76,7 @@ void add_grade_options(CLI::App& verb, GradeCommand& arguments) {
       .add_time(
           verb, "--time-limit", arguments.time_limit,
           "the real time for a submission (with --class: 30m); the remaining tests are not graded")
-      ->check(no_empty_value)
+      ->check(not_empty("the value is empty"))
       ->option_text("DURATION");
   add("--build-log", grading.build_log, "FILE",
       "instead of --bin: the build failed, and this file has the errors")

@@ -196,7 +196,7 @@ Report LiveJob::execute() {
     written.take(event, names);
     print(event);
   };
-  if (!output.quiet) printer.stream(header_text(loaded, seed_, palette));
+  if (!output.quiet) printer.stream(header_text(loaded, std::to_string(seed_), palette));
   const live::LiveResult real = live::run_live(loaded, builtin_registry(), seed_, options);
   const bool in_memory = platform::is_in_memory(options.folder);
   temporary.reset();
