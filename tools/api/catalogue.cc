@@ -12,7 +12,7 @@
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/story/program_actions.h"
-#include "tools/files/given_inputs.h"
+#include "tools/api/loading/given_inputs.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 

@@ -3,8 +3,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/prepare_groups.h"
+#include "tools/api/loading/given_inputs.h"
 #include "tools/api/requests.h"
-#include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
 
 namespace ordain::api {

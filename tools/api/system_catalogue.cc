@@ -13,10 +13,10 @@
 #include "sim/scenario/story/message_pattern.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
+#include "tools/api/loading/scenario_names.h"
+#include "tools/api/loading/starter_scenario.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
-#include "tools/files/scenario_names.h"
-#include "tools/files/starter_scenario.h"
 
 namespace ordain::api {
 namespace {

@@ -13,12 +13,12 @@
 #include "sim/scenario/swarm/default_ranges.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/loading/given_inputs.h"
+#include "tools/api/loading/scenario_candidates.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/api/requests.h"
-#include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
-#include "tools/files/scenario_candidates.h"
-#include "tools/files/scenario_names.h"
 
 namespace ordain::api {
 namespace {

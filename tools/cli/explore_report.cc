@@ -7,12 +7,12 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/codec.h"
 #include "tools/api/explore_verdict.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
-#include "tools/files/scenario_names.h"
 
 namespace ordain::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include "tools/cli/job.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/options/shared_options.h"
-#include "tools/cli/summary_files.h"
+#include "tools/cli/reports/summary_files.h"
 #include "tools/cli/told_run.h"
 
 namespace ordain::cli {

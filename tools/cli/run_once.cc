@@ -1,5 +1,6 @@
 // `ordain run` with one seed.
 #include "sim/explore/campaign/seed_token.h"
+#include "tools/api/loading/unmet_settings.h"
 #include "tools/api/requests.h"
 #include "tools/api/seeds.h"
 #include "tools/api/with_seed.h"
@@ -10,7 +11,6 @@
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_job.h"
 #include "tools/files/portable_scenario.h"
-#include "tools/files/unmet_settings.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::cli {

@@ -5,9 +5,9 @@
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/api/requests.h"
 #include "tools/files/read_file.h"
-#include "tools/files/scenario_names.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {

@@ -13,13 +13,13 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/api/system_catalogue.h"
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/read_file.h"
-#include "tools/files/scenario_names.h"
 
 namespace ordain::cli {
 namespace {

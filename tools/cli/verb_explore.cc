@@ -13,6 +13,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/explore_for_report.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/shared_options.h"
@@ -28,7 +29,6 @@
 #include "tools/cli/terminal.h"
 #include "tools/files/command_line.h"
 #include "tools/files/output_file.h"
-#include "tools/files/scenario_names.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {

@@ -8,10 +8,10 @@
 #include "sim/base/text.h"
 #include "sim/scenario/systems.h"
 #include "sim/scenario/value.h"
+#include "tools/api/loading/starter_scenario.h"
 #include "tools/cli/options.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
-#include "tools/files/starter_scenario.h"
 #include "tools/files/typed_command.h"
 #include "tools/library/new/project.h"
 

@@ -11,6 +11,8 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/story/continuation.h"
+#include "tools/api/loading/given_inputs.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/fault_options.h"
 #include "tools/cli/options/help_examples.h"
@@ -21,10 +23,8 @@
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
 #include "tools/explorer/lesson/lesson_file.h"
-#include "tools/files/given_inputs.h"
 #include "tools/files/procfile_name.h"
 #include "tools/files/read_file.h"
-#include "tools/files/scenario_names.h"
 
 namespace ordain::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/files/scenario_names.h"
+#include "tools/api/loading/scenario_names.h"
 
 #include <gtest/gtest.h>
 #include <ordain/load.h>

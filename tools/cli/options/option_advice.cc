@@ -11,6 +11,7 @@
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/setting_names.h"
+#include "tools/api/loading/scenario_guide.h"
 #include "tools/cli/options/command_trial.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/options/program_options.h"
@@ -18,7 +19,6 @@
 #include "tools/cli/options/shipped_paths.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/subcommands.h"
-#include "tools/files/scenario_guide.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {

@@ -11,12 +11,12 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/story/playground.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/loading/scenario_names.h"
 #include "tools/explorer/server/public_files.h"
 #include "tools/explorer/server/shelf.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
-#include "tools/files/scenario_names.h"
 #include "tools/report/pages/failure_page.h"
 
 namespace ordain::cli {

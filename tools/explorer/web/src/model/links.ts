@@ -1,5 +1,5 @@
 // Finds the run that a link of an earlier engine showed: under that engine's rules, and from the file
-// that its scenario's name then stood for. tools/files/replaced_scenarios.h does the latter for commands.
+// that its scenario's name then stood for. tools/api/loading/replaced_scenarios.h does the latter for commands.
 import type {Core} from '../core/questions';
 import {kEngine} from './address';
 import {type Change, change, kRules} from './changes';

@@ -1,4 +1,6 @@
 
+#include "tools/cli/whole/harness/job.h"
+
 #include <ordain/load.h>
 
 #include <utility>
@@ -13,8 +15,7 @@
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/cli/whole/harness_execution.h"
-#include "tools/cli/whole/harness_software.h"
+#include "tools/cli/whole/harness/software.h"
 #include "tools/files/warnings.h"
 #include "tools/process/run_deadline.h"
 #include "tools/programs/aimed_search.h"

@@ -1,4 +1,4 @@
-#include "tools/cli/summary_files.h"
+#include "tools/cli/reports/summary_files.h"
 
 namespace ordain::cli {
 

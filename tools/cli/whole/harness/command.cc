@@ -1,4 +1,4 @@
-#include "tools/cli/whole/harness_options.h"
+#include "tools/cli/whole/harness/command.h"
 
 #include "sim/base/error.h"
 #include "sim/base/strings.h"
@@ -9,7 +9,7 @@
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/whole/entry.h"
-#include "tools/cli/whole/harness_execution.h"
+#include "tools/cli/whole/harness/job.h"
 
 namespace ordain::cli {
 namespace {

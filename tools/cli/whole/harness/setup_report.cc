@@ -1,4 +1,4 @@
-#include "tools/cli/whole/setup_report.h"
+#include "tools/cli/whole/harness/setup_report.h"
 
 #include <algorithm>
 #include <utility>

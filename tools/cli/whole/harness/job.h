@@ -6,9 +6,9 @@
 #include "tools/cli/options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/fuzz_notices.h"
+#include "tools/cli/reports/summary_files.h"
 #include "tools/cli/story.h"
-#include "tools/cli/summary_files.h"
-#include "tools/cli/whole/lone_command_report.h"
+#include "tools/cli/whole/harness/lone_command_report.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/clusters/setup_observer.h"
 #include "tools/programs/harness_run.h"
@@ -27,14 +27,14 @@ class TestJob : public JobOf<TestCommand> {
  private:
   Report execute() override;
 
-  // harness_one_run.cc. Each write_index() returns the row that names a failure's page, if any.
+  // one_run.cc. Each write_index() returns the row that names a failure's page, if any.
   Report one_run();
   programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr);
   void save_early(programs::TestRun& test);
   void add_reruns(programs::TestRun& test);
   std::string write_index(const programs::TestRun& test, const report::TestScope& scope);
 
-  // harness_campaign.cc
+  // campaign.cc
   Report many_runs();
   void set_commands(api::FuzzOutcome& outcome) const;
   api::FuzzOutcome search(FirstRun& first);
@@ -45,7 +45,7 @@ class TestJob : public JobOf<TestCommand> {
   RunWatch watch_first_run(FirstRun& first);
   std::string write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
 
-  // harness_command.cc
+  // job.cc
   report::TestScope scope_of(const Evidence& evidence) const;
   void settle_scenario();
   void settle_in_time();

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/files/scenario_candidates.h"
+#include "tools/api/loading/scenario_candidates.h"
 
 namespace ordain {
 

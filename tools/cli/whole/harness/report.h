@@ -6,7 +6,7 @@
 #include "tools/cli/reports/fuzz_notices.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/terminal.h"
-#include "tools/cli/whole/harness_options.h"
+#include "tools/cli/whole/harness/command.h"
 #include "tools/programs/harness_run.h"
 #include "tools/report/pages/index_page.h"
 

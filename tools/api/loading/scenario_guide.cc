@@ -1,12 +1,12 @@
-#include "tools/files/scenario_guide.h"
+#include "tools/api/loading/scenario_guide.h"
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/loading/scenario_names.h"
+#include "tools/api/loading/starter_scenario.h"
 #include "tools/files/command_line.h"
-#include "tools/files/scenario_names.h"
-#include "tools/files/starter_scenario.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain {

@@ -1,4 +1,4 @@
-#include "tools/files/given_inputs.h"
+#include "tools/api/loading/given_inputs.h"
 
 #include <exception>
 #include <utility>
@@ -8,14 +8,14 @@
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/saved_inputs.h"
+#include "tools/api/loading/scenario_candidates.h"
+#include "tools/api/loading/scenario_guide.h"
+#include "tools/api/loading/scenario_names.h"
+#include "tools/api/loading/unmet_settings.h"
 #include "tools/files/input_reference.h"
 #include "tools/files/key_file.h"
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
-#include "tools/files/scenario_candidates.h"
-#include "tools/files/scenario_guide.h"
-#include "tools/files/scenario_names.h"
-#include "tools/files/unmet_settings.h"
 #include "tools/files/warnings.h"
 
 namespace ordain {

@@ -1,4 +1,4 @@
-#include "tools/cli/whole/harness_software.h"
+#include "tools/cli/whole/harness/software.h"
 
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"

@@ -1,4 +1,4 @@
-#include "tools/files/replaced_scenarios.h"
+#include "tools/api/loading/replaced_scenarios.h"
 
 #include <algorithm>
 #include <array>

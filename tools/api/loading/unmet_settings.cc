@@ -1,4 +1,4 @@
-#include "tools/files/unmet_settings.h"
+#include "tools/api/loading/unmet_settings.h"
 
 #include <algorithm>
 #include <span>
@@ -7,7 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/swarm/pinned_settings.h"
-#include "tools/files/scenario_candidates.h"
+#include "tools/api/loading/scenario_candidates.h"
 #include "tools/files/warnings.h"
 
 namespace ordain {

@@ -1,4 +1,4 @@
-#include "tools/cli/whole/lone_command_report.h"
+#include "tools/cli/whole/harness/lone_command_report.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -14,7 +14,7 @@
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/whole/harness_report.h"
+#include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/whole/harness_report.h"
+#include "tools/cli/whole/harness/report.h"
 #include "tools/programs/harness_run.h"
 
 namespace ordain::cli {

@@ -1,4 +1,4 @@
-#include "tools/cli/verb_replay_fix.h"
+#include "tools/cli/replay_fix.h"
 
 #include <algorithm>
 #include <filesystem>

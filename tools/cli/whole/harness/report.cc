@@ -1,4 +1,4 @@
-#include "tools/cli/whole/harness_report.h"
+#include "tools/cli/whole/harness/report.h"
 
 #include <utility>
 
@@ -14,8 +14,8 @@
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/whole/harness_software.h"
-#include "tools/cli/whole/setup_report.h"
+#include "tools/cli/whole/harness/setup_report.h"
+#include "tools/cli/whole/harness/software.h"
 #include "tools/programs/clusters/refusals.h"
 
 namespace ordain::cli {

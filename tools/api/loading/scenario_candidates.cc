@@ -1,4 +1,4 @@
-#include "tools/files/scenario_candidates.h"
+#include "tools/api/loading/scenario_candidates.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,10 +6,10 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/systems.h"
-#include "tools/files/replaced_scenarios.h"
+#include "tools/api/loading/replaced_scenarios.h"
+#include "tools/api/loading/scenario_names.h"
+#include "tools/api/loading/starter_scenario.h"
 #include "tools/files/scenario_files.h"
-#include "tools/files/scenario_names.h"
-#include "tools/files/starter_scenario.h"
 
 namespace ordain {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/files/scenario_names.h"
+#include "tools/api/loading/scenario_names.h"
 
 #include <filesystem>
 
@@ -6,9 +6,9 @@
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/systems.h"
-#include "tools/files/replaced_scenarios.h"
+#include "tools/api/loading/replaced_scenarios.h"
+#include "tools/api/loading/starter_scenario.h"
 #include "tools/files/scenario_files.h"
-#include "tools/files/starter_scenario.h"
 
 namespace ordain {
 namespace {

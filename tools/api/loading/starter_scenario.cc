@@ -1,4 +1,4 @@
-#include "tools/files/starter_scenario.h"
+#include "tools/api/loading/starter_scenario.h"
 
 #include <algorithm>
 
