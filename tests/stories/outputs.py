@@ -16,7 +16,7 @@ MASK = b'#'
 REAL_TIMES = [re.compile(pattern, re.MULTILINE) for pattern in (
     rb'"(?:wall_ms|runs_per_second|states_per_second)": ?([\d.e+-]+)',
     rb'^(?:\x1b\[\d+m)?ran\b.* (?:events?|runs?) in ([\d.]+[a-z]+(?: \(\d+ runs/s\))?)',
-    rb'^(?:\x1b\[\d+m)?speed\b.* (\d+) states per second',
+    rb'^(?:\x1b\[\d+m)?speed\b.*[ m](\d+) states per second',
     rb'/(\d{8}T\d{6})\b',  # the name of a results folder
     # The grader's temporary folder, and Python's bytecode there, which holds its source's time.
     rb'/ordain-submission-(\w{6})/', rb'/ordain-submission-#/.*\.pyc": "(\w+)')]

@@ -119,6 +119,10 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
     if (campaign.report.empty()) early.save(scenarios, scenario, failure);
   };
   campaign.verifies_programs = false;  // save_failures() does
+  Warnings warnings;
+  for (const CampaignScenario& each : scenarios) add_continuation_warning(each.scenario, warnings);
+  for (const CampaignScenario& each : scenarios) add_timing_warning(each.scenario, warnings);
+  report_warnings(warnings);
   keep_saved_swarms(scenarios, registry, campaign);
   if (!saved_in.empty()) {
     const TestedProgram program(registry, scenarios, campaign, options.control);
@@ -167,20 +171,6 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
   out.warnings = unhandled_in_runs(out.conclusion.evidence);
 }
 
-LoadedCampaign with_series_warnings(LoadedCampaign loaded) {
-  for (const auto add : {add_continuation_warning, add_timing_warning}) {
-    for (const CampaignScenario& each : loaded.scenarios) add(each.scenario, loaded.warnings);
-  }
-  return loaded;
-}
-
-// The library's caller gets the warnings before the first run, through the handler.
-FuzzOutcome warn_and_fuzz(const Registry& registry, LoadedCampaign loaded,
-                          const FuzzOptions& options) {
-  report_warnings(loaded.warnings);
-  return fuzz_loaded(registry, std::move(loaded), options);
-}
-
 }  // namespace
 
 void require_valid(const CampaignOptions& campaign) {
@@ -196,16 +186,16 @@ void require_valid(const CampaignOptions& campaign) {
 FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario, const FuzzOptions& options) {
   const PathClaimScope claims;
   note_input(scenario.source);
-  return warn_and_fuzz(registry, with_series_warnings({{{scenario, scenario.source}}}), options);
+  return fuzz_loaded(registry, {{{scenario, scenario.source}}}, options);
 }
 
 FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,
                  const LoadOptions& load, const FuzzOptions& options) {
   const PathClaimScope claims;
-  return warn_and_fuzz(registry,
-                       load_campaign(registry, paths, {parse_settings(load.settings)}, load.inputs,
-                                     options.campaign),
-                       options);
+  LoadedCampaign loaded = load_campaign(registry, paths, {parse_settings(load.settings)},
+                                        load.inputs, options.campaign);
+  report_warnings(loaded.warnings);
+  return fuzz_loaded(registry, std::move(loaded), options);
 }
 
 LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::string>& paths,
@@ -222,7 +212,7 @@ LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::st
                                         scope.further_swarms);
   if (scope.has_random_seed) out.first_seed = saved.first_seed;
   out.load_raw = [read] { return read(Decoding::none); };
-  return with_series_warnings(std::move(out));
+  return out;
 }
 
 FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOptions options) {

@@ -52,12 +52,12 @@ CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), 
   if (!command.page.empty()) page_.emplace("--report", command.page);
 }
 
-Report CampaignEnd::report_on(const api::FuzzOutcome& outcome, bool has_random_seed) {
+Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
   const Registry& registry = job_.registry;
   const Palette& palette = job_.palette;
   FuzzReport shown{registry, outcome.scenarios, outcome.campaign, outcome.failures,
                    outcome.options};
-  shown.has_random_seed = has_random_seed;
+  shown.command = &command_;
   shown.runs_earlier_build = job_.runs_earlier_build();
   const std::string index = report::save_index_of_repros(outcome, command_.repros.folder);
   const std::vector<const SavedFailure*> failures = primary_failures(shown);
@@ -72,7 +72,7 @@ Report CampaignEnd::report_on(const api::FuzzOutcome& outcome, bool has_random_s
   out.add_file(junit_, [&] { return junit_xml(outcome.scenarios, outcome.campaign, registry); });
   if (page_ && failures.size() == 1 && !failures[0]->steps.empty() &&
       !failures[0]->failure.expected && !interrupted()) {
-    out.saves.emplace_back([this, only = *failures[0]] {
+    out.after.emplace_back([this, only = *failures[0]] {
       write_failure_page(job_.registry, *page_, api::load(job_.registry, only.repro), only.steps,
                          only.failure.again);
     });

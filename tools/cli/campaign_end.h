@@ -32,7 +32,7 @@ class CampaignEnd {
   CampaignEnd(const Job& job, CampaignCommand& command);
 
   // The outcome's failures are saved already.
-  Report report_on(const api::FuzzOutcome& outcome, bool has_random_seed = false);
+  Report report_on(const api::FuzzOutcome& outcome);
 
  private:
   const Job& job_;

@@ -11,6 +11,7 @@
 #include "sim/explore/shrink/budget.h"
 #include "sim/scenario/faults/byzantine_properties.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/campaign_end.h"
 #include "tools/cli/reports/checked_text.h"
 #include "tools/cli/reports/counterexample_text.h"
 #include "tools/cli/reports/evidence_report.h"
@@ -123,7 +124,8 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   // A campaign with new seeds cannot simply be run again, so its log has the whole command.
-  out += report.has_random_seed || saved.repro.empty() || failure.first.token.empty()
+  out += (report.command != nullptr && report.command->has_random_seed) || saved.repro.empty() ||
+                 failure.first.token.empty()
              ? seed_line(failure, palette)
              : labelled(palette, "seed",
                         failure.first.token + " (for --seed, if you lack the saved file)");

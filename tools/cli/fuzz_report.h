@@ -15,6 +15,8 @@ namespace ordain::cli {
 
 using api::SavedFailure;
 
+struct CampaignCommand;
+
 struct FuzzReport {
   const Registry& registry;
   const std::vector<CampaignScenario>& scenarios;
@@ -22,7 +24,7 @@ struct FuzzReport {
   const std::vector<SavedFailure>& failures;
   const CampaignOptions& options;
   Conclusion conclusion = conclude(outcome);
-  bool has_random_seed = false;
+  const CampaignCommand* command = nullptr;  // of `fuzz` or `merge`
   bool runs_earlier_build = false;
 };
 

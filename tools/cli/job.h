@@ -45,9 +45,8 @@ class Job {
     return make_report(output, static_cast<int>(status), forms);
   }
 
-  bool is_lone_command() const {
-    return cluster && cluster->is_lone_command();
-  }  // also a Procfile's
+  // A Procfile may name one too.
+  bool is_lone_command() const { return cluster && cluster->is_lone_command(); }
   bool runs_earlier_build() const { return cluster && cluster->has_earlier_build; }
 
   Printer& printer;

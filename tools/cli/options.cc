@@ -60,7 +60,8 @@ ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
 CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string& otherwise) {
   const bool takes_token = verb.get_name() != "fuzz" && verb.get_name() != "live";
   const auto read = [&command](const char*, const std::string& text) -> uint64_t {
-    if (text == kRandomSeed) return 0;
+    command.has_random_seed = text == "random";
+    if (command.has_random_seed) return 0;
     try {
       return api::read_plain_seed(text);
     } catch (const InputError& error) {

@@ -9,13 +9,13 @@
 namespace ordain::cli {
 
 void Report::add_error(const std::string& message, const std::string& guide) {
-  remarks.emplace_back(with_guide(message_lines(stderr, "error: ", message), guide));
+  after.emplace_back(with_guide(message_lines(stderr, "error: ", message), guide));
 }
 
 void Report::add_file(std::optional<OutputFile>& file,
                       const std::function<std::string()>& contents) {
   if (!file) return;
-  saves.emplace_back([&file, text = contents()] { save_text(*file, text); });
+  after.emplace_back([&file, text = contents()] { save_text(*file, text); });
 }
 
 Report make_report(const OutputOptions& output, int status, const Forms& forms) {
@@ -33,14 +33,11 @@ void Printer::begin(const CommandLine& line, const OutputOptions& output) {
 
 int Printer::print(const Report& report) {
   write_to(stdout, report.output);
-  for (const auto& remark : report.remarks) {
-    if (const Warning* warning = std::get_if<Warning>(&remark)) {
-      warn({*warning});
-    } else {
-      note(std::get<std::string>(remark));
-    }
+  for (const auto& step : report.after) {
+    if (const auto* warning = std::get_if<Warning>(&step)) warn({*warning});
+    if (const auto* lines = std::get_if<std::string>(&step)) note(*lines);
+    if (const auto* save = std::get_if<std::function<void()>>(&step)) (*save)();
   }
-  for (const auto& save : report.saves) save();
   return report.status;
 }
 

@@ -18,13 +18,12 @@ namespace ordain::cli {
 struct Report {
   int status = 0;
   std::string output{};  // for stdout, in the chosen form
-  // For stderr, after the output: warnings, and finished lines.
-  std::vector<std::variant<Warning, std::string>> remarks{};
-  // These come last, since a file that cannot be written must not cost the verdict.
-  std::vector<std::function<void()>> saves{};
+  // What follows, in this order: warnings, lines for stderr, and the saving of files. A file that
+  // cannot be written thus does not cost the verdict.
+  std::vector<std::variant<Warning, std::string, std::function<void()>>> after{};
 
   void add(const Warnings& warnings) {
-    remarks.insert(remarks.end(), warnings.begin(), warnings.end());
+    after.insert(after.end(), warnings.begin(), warnings.end());
   }
   void add_error(const std::string& message, const std::string& guide = "");
   void add_file(std::optional<OutputFile>& file, const std::function<std::string()>& contents);

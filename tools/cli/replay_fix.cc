@@ -8,7 +8,6 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/options/program_options.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/files/warnings.h"

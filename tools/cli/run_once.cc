@@ -10,7 +10,6 @@
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_job.h"
-#include "tools/files/portable_scenario.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::cli {
@@ -87,7 +86,7 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   out.add(job.warnings_of(run.warnings, run.conclusion.evidence));
   if (run.result.messages.sent == 0)
     out.add(idle_network_warnings(scenario, job.command.scenario.request, job.registry));
-  if (run.divergence) out.remarks.emplace_back(divergence_text(*run.divergence, run.names));
+  if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
   job.files->add_junit(out, report);
   return out;
 }
@@ -129,7 +128,7 @@ Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& 
   if (others.any())
     out.add({{"this run hangs or crashes, so only --save-repro and --junit write files"}});
   if (!path.empty()) {
-    out.saves.emplace_back([&job, path, repro] {
+    out.after.emplace_back([&job, path, repro] {
       OutputFile file("--save-repro", path);
       save_repro_as_found(file, repro.tree, repro.source, job.registry);
     });

@@ -7,7 +7,6 @@
 #include "sim/explore/counterexample/standstill.h"
 #include "sim/run/export/names.h"
 #include "sim/run/run.h"
-#include "sim/scenario/in_vain.h"
 #include "sim/scenario/scenario.h"
 #include "tools/api/run_steps.h"
 #include "tools/cli/options.h"

@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <array>
-#include <memory>
 #include <new>
 
 #include "sim/base/error.h"

@@ -1,7 +1,6 @@
 // `ordain explore SCENARIO`: every schedule up to a bound, exact counts, and a shortest violation.
 #include <ordain/explore.h>
 
-#include <memory>
 #include <string>
 
 #include "protocols/builtin.h"
@@ -248,7 +247,7 @@ void ExploreJob::add_page(Report& to, const std::optional<Scenario>& failing,
     if (page_) to.add({{"--report: no page is written, because there is no failing run"}});
     return;
   }
-  to.saves.emplace_back([=, this] {
+  to.after.emplace_back([=, this] {
     const std::string again =
         saved.empty() ? "" : suggested_command(registry, "replay", saved).text();
     if (page_) write_failure_page(registry, *page_, *failing, steps, again);

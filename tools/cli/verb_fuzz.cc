@@ -1,7 +1,6 @@
 // `ordain fuzz SCENARIO...`: many seeds; distinct failures, each saved as a repro.
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <memory>
 #include <optional>
 
 #include "sim/base/error.h"
@@ -94,7 +93,7 @@ void FuzzJob::settle_options() {
   if (!campaign.report.empty() && !campaign.resume.empty())
     throw CLI::ExcludesError("--resume", "--report");
   series.apply_seed_range(command.seed);
-  scope_.has_random_seed = command.has("--seed") && command.given["--seed"].back() == kRandomSeed;
+  scope_.has_random_seed = command.has_random_seed;
   scope_.further_swarms = scope_.has_random_seed || (!command.seed && series.runs == 0);
   scope_.mutant_scenario = scope_.further_swarms || campaign.until_failure;
   campaign.first_seed = command.seed.value_or(campaign.first_seed);
@@ -253,7 +252,7 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
 Report FuzzJob::execute() {
   const api::FuzzOutcome outcome = run();
   const ScenarioRequest& request = command.scenario.request;
-  Report out = end_ ? end_->report_on(outcome, scope_.has_random_seed)
+  Report out = end_ ? end_->report_on(outcome)
                     : shard_report(*this, outcome, command.campaign, shard_variables_);
   for (const CampaignScenario& each : outcome.scenarios) {
     if (end_ && each.scenario.story)

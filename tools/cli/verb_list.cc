@@ -4,7 +4,6 @@
 #include <cctype>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <string>
 #include <utility>
 
@@ -178,8 +177,8 @@ Report rows_report(Value rows, const ListCommand& options) {
       {[&] { return (whole ? whole_text : brief_text)(rows.items, options.output.palette()); },
        [&] { return write_value(rows); }});
   if (!whole && options.output.is_full_text())
-    out.remarks.emplace_back(std::to_string(rows.items.size()) + " " + options.what +
-                             "; add words to filter them\n");
+    out.after.emplace_back(std::to_string(rows.items.size()) + " " + options.what +
+                           "; add words to filter them\n");
   return out;
 }
 
@@ -194,7 +193,7 @@ Value rows_called(const std::string& name, Value rows) {
   return rows;
 }
 
-// Prints one of the system's lists, or else the entry that the first word names.
+// Reports one of the system's lists, or else the entry that the first word names.
 Report list_part_of_system(const Protocol& protocol, ListCommand options) {
   const std::vector<std::string> known = api::system_sections();
   const std::string word = options.words.front();

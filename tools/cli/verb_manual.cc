@@ -1,6 +1,5 @@
 // `ordain manual [--of SUBCOMMAND]` prints a man page, made from the same definitions as `--help`.
 // Installing runs it (tools/setup/package/documents.cmake).
-#include <memory>
 #include <sstream>
 #include <string>
 

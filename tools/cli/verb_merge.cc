@@ -1,7 +1,6 @@
 // `ordain merge FILE...`: the reports of a campaign's shards into the one that a single machine
 // gives.
 #include <CLI/CLI.hpp>
-#include <memory>
 
 #include "sim/explore/campaign/shard_report.h"
 #include "tools/cli/campaign_end.h"

@@ -1,7 +1,6 @@
 // `ordain new NAME`: writes a story, a scenario, or a project with a working protocol or server.
 #include <CLI/CLI.hpp>
 #include <filesystem>
-#include <memory>
 
 #include "protocols/builtin.h"
 #include "sim/base/strings.h"

@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
-#include <memory>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -317,8 +316,8 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   };
   Report out =
       report(outcome.conclusion.status(), {text, [&] { return report_line(members); }, quiet});
-  if (output.json()) out.remarks.emplace_back(quiet() + search);
-  if (run.divergence) out.remarks.emplace_back(divergence_text(*run.divergence, run.names));
+  if (output.json()) out.after.emplace_back(quiet() + search);
+  if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
   return out;
 }
 

@@ -3,7 +3,6 @@
 #include <ordain/run.h>
 
 #include <CLI/CLI.hpp>
-#include <memory>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"

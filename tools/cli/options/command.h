@@ -14,15 +14,14 @@
 
 namespace ordain::cli {
 
-inline constexpr std::string_view kRandomSeed = "random";  // as a value of --seed
-
 struct Command {
   CommandLine line;
   OutputOptions output;
   ScenarioOptions scenario;
   std::vector<std::string> paths;  // of scenarios, apart from that in `scenario`
   ProgramOptions program;
-  Typed<uint64_t> seed;  // a token or `random` has only its text
+  Typed<uint64_t> seed;          // a token has only its text
+  bool has_random_seed = false;  // the job draws it
 
   std::map<std::string, std::vector<std::string>> given;  // the words of each option, by long name
   std::optional<InputError> malformed;                    // the first error of a typed value

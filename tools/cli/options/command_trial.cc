@@ -3,14 +3,10 @@
 #include <filesystem>
 
 #include "protocols/builtin.h"
-#include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/request/setting_names.h"
-#include "sim/scenario/scenario_text.h"
 #include "tools/api/run_steps.h"
-#include "tools/api/save_failures.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/program_options.h"
 #include "tools/cli/scenario_files.h"

@@ -17,7 +17,8 @@ void add_fault_options(CLI::App& verb, ScenarioRequest& request);
 // Throws InputError for `--faults crash pause`, whose last word would be a file or an argument.
 void require_commas_in_faults(const std::vector<std::string>& words);
 
-// Warns if a correct protocol may fail under the named faults. fault_warnings() does so too.
+// Returns a warning if a correct protocol may fail under the named faults. fault_warnings() has it
+// too.
 Warnings intolerance_warnings(const Registry& registry, const FaultSelection& named,
                               const Scenario& scenario);
 

@@ -62,10 +62,11 @@ Warnings ignored_options(const Command& command, const char* options, const std:
 
 Warnings idle_options(const Command& command) {
   Warnings out = idle_seed_settings(command);
+  const auto is_given = [&](const std::string& name) { return command.has(name); };
   const bool is_csv = command.output.format == "csv";  // a CSV table is a sweep over no key
   for (const IdleOptions& row : kIdleOptions) {
     if (!row.subcommand.empty() && (row.subcommand != command.line.subcommand || is_csv)) continue;
-    if (ignored_options(command, row.others, "").empty() == row.with) continue;
+    if (std::ranges::any_of(listed_words(row.others), is_given) != row.with) continue;
     const std::string reason =
         (row.with ? "with " : "without ") + listed_words(row.others).front() + row.remark;
     std::ranges::move(ignored_options(command, row.options, reason), std::back_inserter(out));

@@ -8,10 +8,11 @@
 
 namespace ordain::cli {
 
-// Warns of those of `options`, a list with spaces, that were given: "--x is ignored REASON".
+// Returns a warning for those of `options`, a list with spaces, that were given: "--x is ignored
+// REASON".
 Warnings ignored_options(const Command& command, const char* options, const std::string& reason);
 
-// Warns of each option that needs another one, or that another one overrides.
+// Returns a warning for each option that needs another one, or that another one overrides.
 Warnings idle_options(const Command& command);
 
 }  // namespace ordain::cli

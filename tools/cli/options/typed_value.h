@@ -17,8 +17,11 @@ struct Typed {
 
   // An empty word, as of an unset variable, counts as no option.
   explicit operator bool() const { return !text.empty(); }
-  const T& operator*() const {
+  void require_valid() const {
     if (error) throw InputError(*error);
+  }
+  const T& operator*() const {
+    require_valid();
     return value;
   }
   T value_or(const T& otherwise) const { return *this ? **this : otherwise; }

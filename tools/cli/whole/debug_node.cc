@@ -3,10 +3,10 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/binding.h"
+#include "tools/programs/debuggers.h"
 
 namespace ordain::cli {
 namespace {

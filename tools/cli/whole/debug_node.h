@@ -4,11 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "sim/base/json_writer.h"
 #include "tools/cli/job.h"
 #include "tools/cli/terminal.h"
 #include "tools/programs/debug_moment.h"
-#include "tools/programs/debuggers.h"
 #include "tools/programs/failure_evidence.h"
 
 namespace ordain::cli {

@@ -55,7 +55,7 @@ const grader::LabTest* first_test_of_program(const grader::Lab& lab) {
   return nullptr;
 }
 
-// Both return a scenario's text, and throw InputError. A lab without stories/playground.json gets
+// Returns a scenario's text, and throws InputError. A lab without stories/playground.json gets
 // the cluster of that first test. A workload's registry must have the program.
 std::string playground_of_lab(const grader::Lab& lab, const Registry& registry) {
   const std::string file = lab.file("stories/playground.json");

@@ -1,6 +1,5 @@
 // `ordain grade`: marks a submission to a lab.
 #include <algorithm>
-#include <memory>
 
 #include "protocols/builtin.h"
 #include "tools/api/save_failures.h"

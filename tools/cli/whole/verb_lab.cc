@@ -1,6 +1,5 @@
 // `ordain lab`: lists the labs, writes one for students, or packages one for Gradescope.
 #include <algorithm>
-#include <memory>
 
 #include "protocols/builtin.h"
 #include "tools/cli/options.h"

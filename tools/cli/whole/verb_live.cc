@@ -2,9 +2,7 @@
 #include <ordain/load.h>
 #include <unistd.h>
 
-#include <chrono>
 #include <filesystem>
-#include <memory>
 #include <optional>
 #include <random>
 

@@ -203,7 +203,7 @@ Report TestJob::many_runs() {
       out.number(member.value);  // writes any JSON value as it is spelled
     }
   });
-  const TestEnding ending{scope, write_index(outcome, scope)};
+  const TestEnding ending{passed, scope, write_index(outcome, scope)};
   Report out = report(whole.conclusion.status(),
                       {[&] { return report_->of_campaign(whole, seed.text, ending); },
                        [&] { return json; }, [&] { return fuzz_quiet_text(whole, palette); }});

@@ -182,7 +182,7 @@ void settle_test_flags(TestCommand& options, Printer& printer) {
         "", Problem{"", "--bin, --cluster or a command is required", "", kHowToNameTestedProgram});
   }
   options.series.apply_seed_range(options.seed);
-  options.series.time.value_or({});  // a malformed one is refused before any program starts
+  if (options.series.time) options.series.time.require_valid();  // before any program starts
   if (options.program.bin.empty()) {
     settle_flags_without_bin(options);
   } else if (options.has("--faults-from")) {

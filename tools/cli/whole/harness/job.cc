@@ -1,4 +1,3 @@
-
 #include "tools/cli/whole/harness/job.h"
 
 #include <ordain/load.h>
@@ -199,7 +198,8 @@ api::TestRuns TestJob::test_runs(const std::vector<programs::NodeStack>& known_s
                     command.verify,      repros_, display_.control()};
   how.repros.on_saved = [this](const api::SavedFailure& saved) {
     ++saved_failures_;
-    if (!output.quiet && !interrupted()) display_.note(report_->before_reruns(saved));
+    if (!output.quiet && !interrupted() && !is_lone_command())
+      display_.note(report_->before_reruns(saved));
   };
   how.repros.on_final = [this, known_stacks](api::SavedFailure& saved) {
     // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.
@@ -223,10 +223,8 @@ std::vector<std::string> TestJob::warnings_of(const programs::TestRun& test) con
 Report TestJob::deliver(Report report, const std::string& json) {
   deadline_.reset();
   display_.finish();
-  const auto saves = std::exchange(report.saves, {});
-  printer.print(report);
-  results_->append("results.json", json);
-  for (const auto& save : saves) output_errors.attempt(save);
+  report.after.emplace(report.after.begin(), [&] { results_->append("results.json", json); });
+  output_errors.attempt([&] { printer.print(report); });
   return report_errors(report.status);
 }
 

@@ -61,8 +61,8 @@ class TestJob : public JobOf<TestCommand> {
   CommandLine seed_command(const std::string& seed) const;
   std::string own_command() const;  // with the scenario's own seed
 
+  const programs::TestPlan plan_;  // making it binds the program, which may build it
   const Stopwatch stopwatch_;
-  const programs::TestPlan plan_;  // making it binds the program
   Duration time_ = command.series.time.value_or({});
   Scenario scenario_ = plan_.load(registry);
   RunOutputs files_{*this, command.files, scenario_};

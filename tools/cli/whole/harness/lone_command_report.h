@@ -14,7 +14,6 @@ class LoneCommandReport final : public TestReport {
   using TestReport::TestReport;
 
   std::string while_searching(const api::SavedFailure& saved) override;
-  std::string before_reruns(const api::SavedFailure& /*saved*/) override { return ""; }
   std::string of_run(const programs::TestRun& test, const std::string& again, RunReport report,
                      const TestEnding& ending) const override;
   std::string rows_of_seed(const programs::TestRun& test, const std::string& again,

@@ -140,7 +140,7 @@ Report TestJob::one_run() {
     shown.shown = &saved.steps;
   }
   if (is_seed_token(command.seed.text)) shown.seed_token = command.seed.text;
-  const bool passed = is_clean_pass(run);
+  const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   if (passed) warn_of(programs::unmatched_patterns(scenario_, run.result.probes, 1));
   warn_of_named_faults(run.conclusion.evidence);
   const report::TestScope scope = scope_of(run.conclusion.evidence);
@@ -152,14 +152,14 @@ Report TestJob::one_run() {
     if (passed) out.field("untried_faults", scope.untried);
     out.field("wall_ms", stopwatch_.ms());
   });
-  const TestEnding ending{scope, write_index(test, scope)};
+  const TestEnding ending{passed, scope, write_index(test, scope)};
   const auto text = [&] {
     shown.timeline = story_->text(run.violation());
     return report_->of_run(test, command_last(again), shown, ending);
   };
   Report out =
       report(run.status, {text, [&] { return json; }, [&] { return quiet_text(shown, palette); }});
-  if (run.divergence) out.remarks.emplace_back(divergence_text(*run.divergence, run.names));
+  if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
   junit_.add_junit(out, shown);
   return deliver(std::move(out), json);
 }

@@ -210,7 +210,7 @@ std::string TestReport::of_run(const programs::TestRun& test, const std::string&
                                RunReport report, const TestEnding& ending) const {
   const api::RunOutcome& run = test.run;
   const api::SavedFailure& saved = test.saved;
-  const bool passed = is_clean_pass(run);
+  const bool passed = ending.has_passed;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   if (report.shown != nullptr || (passed && !run.names.groups().is_cluster_file()))
     report.timeline.clear();
@@ -258,7 +258,7 @@ std::string TestReport::of_campaign(const FuzzReport& report, const std::string&
                                     const TestEnding& ending) const {
   const std::string text = fuzz_text(report, palette_) + seed_rows +
                            software_lines(job_.cluster, palette_) + ending.page_row + results_row();
-  if (!report.conclusion.passed()) return text;
+  if (!ending.has_passed) return text;
   return text +
          untried_lines(ending.scope.untried, report.scenarios.front().scenario.nodes, palette_);
 }

@@ -14,6 +14,7 @@ namespace ordain::cli {
 
 // What a report says of the whole test.
 struct TestEnding {
+  bool has_passed = false;
   report::TestScope scope;
   std::string page_row;  // names the index or a failure's page, if there is one
 };
@@ -30,7 +31,7 @@ class TestReport {
   virtual std::string while_searching(const api::SavedFailure& saved) {
     return notices_.while_searching(saved);
   }
-  virtual std::string before_reruns(const api::SavedFailure& saved) {
+  std::string before_reruns(const api::SavedFailure& saved) {
     return notices_.before_reruns(saved);
   }
 
@@ -57,9 +58,6 @@ class TestReport {
   FailureNotices notices_;
 };
 
-inline bool is_clean_pass(const api::RunOutcome& run) {
-  return run.status == api::Status::passed && run.result.verdict == Verdict::pass;
-}
 // Returns the value of --seed that repeats the scenario's run.
 std::string seed_of_test(const TestCommand& command, const Scenario& scenario);
 
