@@ -171,3 +171,10 @@ case_child_traps() { # slow
 case_socket_timestamps() {
   node 0 "$(cat timestamps.py)"
 }
+
+# A single test and a campaign of one run save the same repro.
+case_one_run_saves_the_repro_of_a_campaign() {
+  exits 1 "$ORDAIN" test --seed 7 --no-store --out one -- sh -c 'exit 3'
+  exits 1 "$ORDAIN" test --seed 7 --runs 1 --jobs 1 --no-store --out many -- sh -c 'exit 3'
+  diff one/*.json many/*.json
+}
