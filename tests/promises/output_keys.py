@@ -28,6 +28,7 @@ SIMULATOR: list[Command] = [
     ("run", "run mapreduce/short_story --seed 1", {}),
     ("run", "run groups/planted_in_one", {}),
     ("run", f"run {BUG} --why --save-repro run.json", {"repro": "run.json"}),
+    ("run", "run raft/put_crash_get --seed 1 --mutant revote", {}),
     ("run-state", "run ping/happy --state n1", {}),
     ("run-seeds", f"run paxos/short_story --seeds 1..2 --jobs 1 {MUST_FAIL}", {}),
     ("run-several", f"run ping/happy ping/crash --jobs 1 {MUST_FAIL}", {}),

@@ -2,6 +2,8 @@
 
 #include <cstdio>
 
+#include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/terminal.h"
@@ -28,17 +30,30 @@ Printer::Printer() {
 
 void Printer::begin(const CommandLine& line, const OutputOptions& output) {
   line_ = line;
+  is_json_ = output.json();
   people_ = output.people();
 }
 
 int Printer::print(const Report& report) {
-  write_to(stdout, report.output);
+  write_to(stdout, is_json_ ? with_warnings(report.output, report) : report.output);
   for (const auto& step : report.after) {
     if (const auto* warning = std::get_if<Warning>(&step)) warn({*warning});
     if (const auto* lines = std::get_if<std::string>(&step)) note(*lines);
     if (const auto* save = std::get_if<std::function<void()>>(&step)) (*save)();
   }
+  unreported_.clear();
   return report.status;
+}
+
+std::string Printer::with_warnings(std::string json, const Report& report) const {
+  std::vector<std::string> texts = unreported_;
+  for (const auto& step : report.after) {
+    const auto* warning = std::get_if<Warning>(&step);
+    if (warning != nullptr && !is_listed(warning->text, texts)) texts.push_back(warning->text);
+  }
+  if (texts.empty() || !json.starts_with('{')) return json;
+  const std::string key = json.starts_with("{\n") ? ",\n  \"warnings\": " : ",\"warnings\":";
+  return json.insert(json.find_last_not_of(" \n", json.rfind('}') - 1) + 1, key + to_json(texts));
 }
 
 void Printer::warn(const Warnings& warnings) {
@@ -47,7 +62,9 @@ void Printer::warn(const Warnings& warnings) {
     std::string lines = message_lines(stderr, "warning: ", text);
     // A command is never wrapped, so that it can be copied.
     if (change) lines += "  " + change->purpose + ": " + line_.changed(*change).text() + "\n";
-    if (may_repeat || shown_.insert(lines).second) note(lines);
+    if (!may_repeat && !shown_.insert(lines).second) continue;
+    note(lines);
+    unreported_.push_back(text);
   }
 }
 

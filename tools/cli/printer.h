@@ -50,6 +50,10 @@ class Printer {
   // Returns the report's status. A command over several files prints a report for each.
   int print(const Report& report);
 
+  // Returns a JSON object with the member "warnings", if there are any: those shown since the last
+  // report, and those that will follow this one. Any other JSON stays as it is.
+  std::string with_warnings(std::string json, const Report& report = {}) const;
+
   // These are for what cannot wait for the report.
   void warn(const Warnings& warnings);
   void note(std::string_view lines);    // on stderr
@@ -59,9 +63,11 @@ class Printer {
 
  private:
   CommandLine line_;
+  bool is_json_ = false;
   std::FILE* people_ = stdout;
   std::mutex mutex_;  // shrinking warns from its threads
   std::set<std::string> shown_;
+  std::vector<std::string> unreported_;  // texts of the shown warnings
 };
 
 }  // namespace ordain::cli

@@ -1,4 +1,4 @@
-// A command's report as one line of JSON. It ends with the engine, on which its seeds and digests
+// A command's report as one line of JSON. It names the engine, on which its seeds and digests
 // depend.
 #pragma once
 

@@ -224,3 +224,16 @@ case_nested_keys_in_reference() {
   test -z "$(grep '^| `' "$SCENARIOS/REFERENCE.md" | sort | uniq -d)"
   test "$(grep -c '"catch_up": {' "$SCENARIOS/scenario.schema.json")" = 1
 }
+
+# The first comes before the campaign, the second after the report, and the last from a lower layer.
+case_warnings_reach_json() {
+  exits 0,1 "$ORDAIN" fuzz raft --mutant revote --seed 1 --runs 1 --no-shrink --format json
+  holds 'len([w for w in r["warnings"] if "swarm_lease" in w]) == 1'
+  exits 0 "$ORDAIN" run raft/put_crash_get --seed 1 --mutant revote --format json
+  holds '["was not detected" in w for w in r["warnings"]] == [True]'
+  [[ $(grep -c '^warning: .*was not detected' stderr) == 1 ]]
+  exits 0 "$ORDAIN" run plain.json --seed 1 --loss 1% --set /network/loss=2% --state n1 --format json
+  holds '"is ignored with" in r["warnings"][0]'
+  exits 0 "$ORDAIN" run plain.json --seed 1 --format json
+  holds '"warnings" not in r'
+}

@@ -223,7 +223,8 @@ std::vector<std::string> TestJob::warnings_of(const programs::TestRun& test) con
 Report TestJob::deliver(Report report, const std::string& json) {
   deadline_.reset();
   display_.finish();
-  report.after.emplace(report.after.begin(), [&] { results_->append("results.json", json); });
+  report.after.emplace(report.after.begin(),
+                       [&] { results_->append("results.json", printer.with_warnings(json)); });
   output_errors.attempt([&] { printer.print(report); });
   return report_errors(report.status);
 }
