@@ -9,6 +9,8 @@ namespace ordain::detail {
 void Findings::add(const Findings& more) {
   for (const auto& [text, runs] : more.mistakes) mistakes[text] += runs;
   for (const auto& [text, runs] : more.inputs) inputs[text] += runs;
+  runs_without_liveness_property += more.runs_without_liveness_property;
+  runs_ending_in_recovery += more.runs_ending_in_recovery;
 }
 
 Reviewer::Reviewer(const Registration& registration, Findings& out)

@@ -24,6 +24,8 @@ struct Registration {
 struct Findings {
   std::map<std::string, uint64_t> mistakes{};
   std::map<std::string, uint64_t> inputs{};  // of a property; the remark applies if it had none
+  // These count the runs with the like-named flags of RunNotes.
+  uint64_t runs_without_liveness_property = 0, runs_ending_in_recovery = 0;
 
   void add(const Findings& more);
 };

@@ -53,7 +53,8 @@ struct RunOptions {
 
 namespace detail {
 struct RunNotes {
-  bool ends_in_recovery = false;  // a running server has not reported its recovery fact
+  bool lacks_liveness_property = false;  // although its liveness phase is on
+  bool ends_in_recovery = false;         // a running server has not reported its recovery fact
   ContextNotes context{};
 };
 }  // namespace detail
@@ -91,7 +92,6 @@ struct RunResult {
   std::optional<Time> last_data_loss{};   // when a fault last dropped or refused a program's data
   std::vector<StoryNote> story_notes{};
   std::shared_ptr<StoryAccount> story_account{};  // null without a story
-  bool lacks_liveness_property = false;           // internal; although its liveness phase is on
   detail::RunNotes detail{};
 
   void set_undecided(Undecided cause);  // sets both fields

@@ -83,9 +83,9 @@ void Run::apply_run_rules() {
 
 // Without a liveness property, all goals count as reached even if every client waits for ever.
 void Run::note_unchecked_recovery() {
-  result_.lacks_liveness_property =
+  result_.detail.lacks_liveness_property =
       phases_.liveness().on && !has_liveness_property(monitor_, world_.groups());
-  if (result_.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
+  if (result_.detail.lacks_liveness_property) result_.liveness.outcome = LivenessOutcome::unchecked;
   for (const NodeId server : world_.groups().servers()) {
     result_.detail.ends_in_recovery |=
         world_.down_limit_.awaits_fact(server) && world_.is_up(server) && !world_.is_faulty(server);

@@ -56,8 +56,6 @@ void Evidence::add(const Evidence& more) {
   runs_with_facts += more.runs_with_facts;
   runs_with_elections += more.runs_with_elections;
   runs_without_model += more.runs_without_model;
-  runs_without_liveness_property += more.runs_without_liveness_property;
-  runs_ending_in_recovery += more.runs_ending_in_recovery;
   explored_operations = explored_operations || more.explored_operations;
   runs_with_step_counts += more.runs_with_step_counts;
   for (const auto member : kStepCounts) {

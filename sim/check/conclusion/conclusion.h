@@ -88,8 +88,6 @@ struct Evidence {
   std::map<std::string, uint64_t> messages{}, timers{}, picks{};
   StoryEvidence story{};
   std::map<std::string, uint64_t> fault_kinds{};  // internal; see campaign/fault_account.h
-  // The next two are internal. They count the runs with the like-named flags of RunResult.
-  uint64_t runs_without_liveness_property = 0, runs_ending_in_recovery = 0;
   detail::Findings detail{};
 
   void add(const Evidence& more);

@@ -136,17 +136,18 @@ void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes
 }
 
 void detail::write_remark_evidence(WireWriter& out, const Evidence& evidence) {
-  out.number(evidence.runs_without_liveness_property);
-  out.number(evidence.runs_ending_in_recovery);
+  out.number(evidence.detail.runs_without_liveness_property);
+  out.number(evidence.detail.runs_ending_in_recovery);
   out.counts(evidence.detail.mistakes);
   out.counts(evidence.detail.inputs);
 }
 
 void detail::read_remark_evidence(WireReader& in, Evidence& out) {
   if (in.at_end()) return;
-  out.runs_without_liveness_property = in.number();
-  out.runs_ending_in_recovery = in.number();
-  out.detail = {in.counts(), in.counts()};
+  out.detail.runs_without_liveness_property = in.number();
+  out.detail.runs_ending_in_recovery = in.number();
+  out.detail.mistakes = in.counts();
+  out.detail.inputs = in.counts();
 }
 
 void write_story_evidence(WireWriter& out, const StoryEvidence& story) {

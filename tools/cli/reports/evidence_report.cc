@@ -59,12 +59,12 @@ std::string liveness_rows(const Evidence& evidence, const Palette& palette) {
         approximate_duration(evidence.longest_recovery) + " of healing" +
         (evidence.late_runs > 0 ? late : ""));
   }
-  if (const uint64_t runs = evidence.runs_without_liveness_property; runs > 0) {
+  if (const uint64_t runs = evidence.detail.runs_without_liveness_property; runs > 0) {
     add("not checked: " + count(runs, "run") +
         " had no liveness property; select one in /properties, or add one with "
         "add_eventual_invariant(), or with add_completion_check() and clients");
   }
-  if (const uint64_t runs = evidence.runs_ending_in_recovery; runs > 0) {
+  if (const uint64_t runs = evidence.detail.runs_ending_in_recovery; runs > 0) {
     add(count(runs, "run") +
         " ended with a server still recovering; to require that it finishes, use "
         "add_eventual_invariant()");
@@ -176,8 +176,8 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   out.field("recovered_runs", evidence.recovered_runs);
   out.field("late_runs", evidence.late_runs);
   out.field("longest_recovery_ns", evidence.longest_recovery.ns);
-  if (evidence.runs_ending_in_recovery > 0)
-    out.field("runs_still_recovering", evidence.runs_ending_in_recovery);
+  if (evidence.detail.runs_ending_in_recovery > 0)
+    out.field("runs_still_recovering", evidence.detail.runs_ending_in_recovery);
   out.end_object();
 }
 
