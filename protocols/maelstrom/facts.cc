@@ -75,7 +75,7 @@ template <class F>
 void write_with_name(JsonWriter& out, const Fact& fact) {
   const F fields = fact.as<F>();
   out.begin_object();
-  out.field("txn", fields.transaction.text());
+  out.field(kAddedFactKey<F>, fields.transaction.text());
   for_each_field(fields, WriteWords{out, fact.type->field_names.data()});
   out.end_object();
 }

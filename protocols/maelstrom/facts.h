@@ -139,9 +139,15 @@ std::string tell_reported(const Fact& fact);
 // The JSON of these facts also has the transaction's name, as "txn".
 namespace ordain::detail {
 template <>
+inline constexpr std::string_view kAddedFactKey<maelstrom::Began> = "txn";
+template <>
 void write_fact<maelstrom::Began>(JsonWriter& out, const Fact& fact);
 template <>
+inline constexpr std::string_view kAddedFactKey<maelstrom::Prepared> = "txn";
+template <>
 void write_fact<maelstrom::Prepared>(JsonWriter& out, const Fact& fact);
+template <>
+inline constexpr std::string_view kAddedFactKey<maelstrom::Decided> = "txn";
 template <>
 void write_fact<maelstrom::Decided>(JsonWriter& out, const Fact& fact);
 }  // namespace ordain::detail

@@ -77,10 +77,18 @@ ORDAIN_DEFINE_WARNING(PendingMissing,
 template <class Function, class P, class... Facts>
 void member_of_hears(Function Hears<P, Facts...>::*);
 
+// The model checker leaves out such a property, so nothing reads its description.
+template <class P>
+concept IsDeclaredEventual = requires {
+  member_of_hears(&P::kind);
+  requires P::kText.kind == PropertyKind::eventually;
+};
+
 // Emits the warnings of add_property(). The bundled properties leave their settings undescribed.
 template <class P>
 constexpr void check_added_property() {
-  if constexpr (DescribedStruct<P> && requires { member_of_hears(&P::encode); }) {
+  if constexpr (DescribedStruct<P> && !IsDeclaredEventual<P> &&
+                requires { member_of_hears(&P::encode); }) {
     constexpr size_t kEnd = described_end<P>(FieldsOf<P>{}, sizeof(Property));
     if constexpr (aligned(kEnd, alignof(P)) != sizeof(P) ||
                   hides_field<P, sizeof(Property)>(FieldsOf<P>{}))

@@ -236,10 +236,15 @@ ORDAIN_DEFINE_WARNING(PlaceholderUnknown,
                       "a placeholder in this fact's sentence names no field; the member b of a "
                       "struct a is {a_b}");
 
+// The key that a specialization of write_fact() adds to the fields. A sentence may use it too.
+template <class F>
+inline constexpr std::string_view kAddedFactKey{};
+
+template <class F>
 constexpr bool has_unknown_placeholder(std::string_view sentence, const FactType& type) {
   for (size_t at = sentence.find('{'); at != sentence.npos; at = sentence.find('{', at + 1)) {
     const std::string_view name = sentence.substr(at + 1, sentence.find('}', at) - at - 1);
-    bool is_known = false;
+    bool is_known = !name.empty() && name == kAddedFactKey<F>;
     for (uint32_t i = 0; i < type.fields; ++i) is_known |= type.field_names[i] == name;
     if (!is_known) return true;
   }
@@ -296,7 +301,7 @@ constexpr FactType describe_fact(List<Field...>) {
     static_assert((meaning.key.empty() || ... || (meaning.key == Field::name)),
                   "the key of a fact must name one of its members");
     if constexpr (kFits) {
-      if constexpr (has_unknown_placeholder(meaning.sentence, fields_of_fact<F, Field...>()))
+      if constexpr (has_unknown_placeholder<F>(meaning.sentence, fields_of_fact<F, Field...>()))
         warn<PlaceholderUnknown, F>();
     }
     out.meaning = meaning;

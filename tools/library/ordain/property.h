@@ -28,9 +28,9 @@
 //
 // Hears<P, Facts...> requires one handler for each fact type. The description must list all state
 // on which later verdicts depend, because the model checker merges states that are equal in it.
-// add_property() warns of an omitted member, within the limits of state.h. To leave one out on
-// purpose, override `bool encode(Encoder& out) const`: call ordain::encode(out, member) for each of
-// the others, and return true.
+// Except in a liveness property, add_property() warns of an omitted member, within the limits of
+// state.h. To leave one out on purpose, override `bool encode(Encoder& out) const`: call
+// ordain::encode(out, member) for each of the others, and return true.
 //
 // FactEvent has the reporting `node`, the true `time` and the `event` number.
 //
