@@ -6,6 +6,20 @@
 
 namespace ordain::detail {
 
+void Registration::begin_review() {
+  is_reviewed = true;
+  unregistered.names = std::make_shared<std::set<std::string>>();
+}
+
+void Registration::note_entry(std::string_view name) const {
+  if (unregistered.names) unregistered.names->emplace(name);
+}
+
+void Registration::note_own_property(std::string_view name) {
+  note_entry(name);
+  own_properties.emplace(name, nullptr);
+}
+
 void Findings::add(const Findings& more) {
   for (const auto& [text, runs] : more.mistakes) mistakes[text] += runs;
   for (const auto& [text, runs] : more.inputs) inputs[text] += runs;
@@ -16,6 +30,10 @@ void Findings::add(const Findings& more) {
 Reviewer::Reviewer(const Registration& registration, Findings& out)
     : checks_history_(!registration.has_bundled_clients) {
   for (const std::string& text : registration.mistakes) out.mistakes[text] = 1;
+  for (const std::string& text : registration.wrong_entries) out.mistakes[text] = 1;
+  if (!registration.unregistered.names) return;
+  for (const std::string& name : *registration.unregistered.names)
+    out.mistakes[name + " is missing, because it was added after registry.add()"] = 1;
 }
 
 void Reviewer::watch(const Property& property, const Registration& registration, Findings& out) {
@@ -31,8 +49,9 @@ void Reviewer::watch(const Property& property, const Registration& registration,
   names.reserve(inputs.size());
   for (const FactType* fact : inputs)
     names.push_back(fact != nullptr ? "the fact " + std::string(fact->name) : "an operation");
+  // The words must also be true of a property that forbids its fact.
   const std::string text =
-      own->first + " checked nothing, because no node reported " + join(names, " or ");
+      "no node reported " + join(names, " or ") + ", which " + own->first + " checks";
   out.inputs.try_emplace(text);
   for (const FactType* fact : inputs) awaited_.emplace_back(fact, text);
 }

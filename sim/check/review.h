@@ -3,25 +3,44 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
+#include <typeinfo>
 #include <vector>
 
 #include "sim/check/property.h"
 
 namespace ordain::detail {
 
+// The properties and mutants that were added to any copy of a protocol since one was last
+// registered. It has no move operations, so that a protocol still shares it after std::move().
+struct Unregistered {
+  Unregistered() = default;
+  Unregistered(const Unregistered&) = default;
+  Unregistered& operator=(const Unregistered&) = default;
+
+  std::shared_ptr<std::set<std::string>> names{};  // null unless the protocol is reviewed
+};
+
 // What the functions of <ordain/protocol.h> note about a protocol.
 struct Registration {
   bool is_reviewed = false;  // it comes from make_protocol(), and is not bundled
-  bool has_clients = false, has_bundled_clients = false;
+  bool has_bundled_clients = false;
+  const std::type_info* build_with_clients = nullptr;  // the type of `build` after add_clients()
   // Each has the fact without which it checks nothing, or null if any of its inputs will do.
   std::map<std::string, const FactType*, std::less<>> own_properties{};
   std::set<std::string> mistakes{};
+  std::set<std::string> wrong_entries{};  // mistakes that each Registry::add() finds anew
+  Unregistered unregistered{};
+
+  void begin_review();
+  void note_entry(std::string_view name) const;  // of a property or a mutant
+  void note_own_property(std::string_view name);
 };
 
-// Both maps count runs, by the text of a remark.
 struct Findings {
+  // Both maps count runs, by the text of a remark.
   std::map<std::string, uint64_t> mistakes{};
   std::map<std::string, uint64_t> inputs{};  // of a property; the remark applies if it had none
   // These count the runs with the like-named flags of RunNotes.

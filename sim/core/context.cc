@@ -30,8 +30,9 @@ void Ctx::note_reversed_bounds(std::string_view pick) const {
 }
 
 // The ids above a group's own stand for the nodes of the world, so with one group they wrap around.
-void Ctx::note_outside_receiver(const Payload& message) const {
+void Ctx::note_outside_receiver(NodeId to, const Payload& message) const {
   if (source_.groups->size() > 1 || source_.choices == nullptr) return;
+  if (!group_->has(group_->outside(to))) return;  // the run fails, and names the id
   source_.choices->detail.mistakes.insert("a handler sent " + std::string(message.name()) +
                                           " to an id above those of the nodes");
 }

@@ -65,7 +65,7 @@ class Ctx {
   void send_payload(NodeId to, Payload payload) {
     if (to.value < group_->parties) return send_to_party(to, payload);
     if (to.value >= group_->size) [[unlikely]]
-      note_outside_receiver(payload);
+      note_outside_receiver(to, payload);
     record(EffectKind::send, group_->outside(to)).payload = std::move(payload);
   }
 
@@ -252,7 +252,7 @@ class Ctx {
  private:
   bool fires(uint8_t point, std::string_view name);
   void note_reversed_bounds(std::string_view pick) const;
-  void note_outside_receiver(const Payload& message) const;
+  void note_outside_receiver(NodeId to, const Payload& message) const;
   void send_to_party(NodeId party, const Payload& payload) {
     const Group& members = (*source_.groups)[static_cast<uint16_t>(party.value)];
     for (uint32_t i = 0; i < members.servers; ++i) {

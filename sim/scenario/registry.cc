@@ -11,7 +11,9 @@ namespace ordain {
 namespace {
 
 void review_registration(Protocol& protocol) {
-  std::set<std::string>& mistakes = protocol.detail.mistakes;
+  protocol.detail.unregistered.names->clear();
+  std::set<std::string>& mistakes = protocol.detail.wrong_entries;
+  mistakes.clear();
   const std::vector<std::string> properties = names_of(protocol.properties);
   for (const std::vector<std::string>& names : {properties, names_of(protocol.mutants)}) {
     for (const std::string& name : names) {

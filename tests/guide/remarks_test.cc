@@ -12,13 +12,14 @@ namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Mutant, hides_win, hides_operations, ends_twice, never_invokes,
                         reuses_number, counts_from_zero, reverses_bounds, sends_past_end,
-                        sends_to_no_node, wins_ballot_zero)
+                        sends_to_no_node, wins_ballot_zero, wins_other_value)
 BOOST_DEFINE_ENUM_CLASS(Wait, next)
 
 struct Settings : Planted<Mutant> {};
 struct Vote {
   uint64_t ballot = 0;
   int64_t value = 0;
+  auto operator<=>(const Vote&) const = default;
 };
 struct Voted {
   Vote vote;
@@ -64,6 +65,7 @@ struct Candidate {
   void on(const Vote& vote, NodeId /*from*/, Ctx& ctx) {
     if (vote.ballot != ballot) return;
     if (ctx.config().broken(Mutant::wins_ballot_zero)) ctx.fact(Won{});
+    if (ctx.config().broken(Mutant::wins_other_value)) ctx.fact(Won{{ballot, 8}});
     if (!ctx.config().broken(Mutant::hides_win)) ctx.fact(Won{vote});
     report(OpPhase::ok, ctx);
     if (ctx.config().broken(Mutant::ends_twice)) report(OpPhase::ok, ctx);
@@ -85,6 +87,27 @@ struct KnownBallot : Hears<KnownBallot, Won> {
   }
 };
 
+struct VotesWin : Hears<VotesWin, Voted, Won> {
+  static constexpr PropertyText kText{"votes_win", "each ballot with a vote is eventually won",
+                                      PropertyKind::eventually};
+
+  void on(const Voted& fact, const FactEvent& /*at*/, Report& /*report*/) {
+    is_won.try_emplace(fact.vote.ballot, false);
+  }
+  void on(const Won& fact, const FactEvent& /*at*/, Report& /*report*/) {
+    is_won[fact.vote.ballot] = true;
+  }
+  std::string pending() const override {
+    for (const auto& [ballot, won] : is_won) {
+      if (!won) return "ballot " + std::to_string(ballot) + " is not won";
+    }
+    return "";
+  }
+
+  std::map<uint64_t, bool> is_won;  // by ballot
+  BOOST_DESCRIBE_CLASS(VotesWin, (), (is_won), (), ())
+};
+
 void add_candidates(Protocol& protocol) {
   add_clients<Candidate>(protocol, {"ballots", "", nullptr},
                          [](const ClusterPlan& plan) { return plan.config_as<Settings>(); });
@@ -94,10 +117,10 @@ Protocol voting() {
   Protocol protocol = make_protocol<Voter>("voting", "A candidate wins two ballots.");
   add_candidates(protocol);
   add_property<KnownBallot>(protocol);
-  const auto voted = [](const Voted& fact) { return fact.vote.ballot; };
-  const auto won = [](const Won& fact) { return fact.vote.ballot; };
-  add_monotonic_check(protocol, {"ballots_grow", "no server returns to an older ballot"}, voted);
-  add_quorum_check(protocol, {"won_by_quorum", "a majority has voted for a winner"}, won, voted);
+  add_monotonic_check(protocol, {"ballots_grow", "no server returns to an older ballot"},
+                      [](const Voted& fact) { return fact.vote.ballot; });
+  add_quorum_check(protocol, {"won_by_quorum", "a majority has cast the winning vote"}, &Won::vote,
+                   &Voted::vote);
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
     add_mutant(protocol, mutant.value, {"a mistake", "known_ballot"});
   });
@@ -150,8 +173,8 @@ TEST(Remarks, ACorrectProtocolGetsNone) { expect_all_say(Trial(""), ""); }
 
 TEST(Remarks, NameEachPropertyWithoutInput) {
   expect_all_say(Trial("hides_win"),
-                 "known_ballot checked nothing, because no node reported the fact won; "
-                 "won_by_quorum checked nothing, because no node reported the fact won");
+                 "no node reported the fact won, which known_ballot checks; "
+                 "no node reported the fact won, which won_by_quorum checks");
   EXPECT_EQ(Trial("hides_win", voting(), {R"(/properties=["ballots_grow"])"}).run(), "");
   EXPECT_EQ(Trial("hides_win", voting(), {"/expect/blocked=true"}).run(), "");
 }
@@ -161,7 +184,7 @@ TEST(Remarks, NameAHistoryCheckWithoutOperations) {
   add_history_check(protocol, "linearizable");
   EXPECT_EQ(Trial("", protocol).run(), "");
   EXPECT_EQ(Trial("hides_operations", protocol).run(),
-            "linearizable checked nothing, because no node reported an operation");
+            "no node reported an operation, which linearizable checks");
 }
 
 TEST(Remarks, LeaveOutBundledProtocols) {
@@ -184,6 +207,15 @@ TEST(Remarks, NameAMalformedHistory) {
       "a client invoked an operation with the number 0, but numbers count from 1");
   const Trial twice("ends_twice");
   EXPECT_EQ(api::run(twice.registry, twice.scenario).result.operations.indeterminate, 0U);
+}
+
+TEST(Remarks, AFailureNamesAMalformedHistoryToo) {
+  Protocol protocol = voting();
+  add_completion_check(protocol);
+  const Trial trial("never_invokes", protocol);
+  const std::string mistake = "; a client ended an operation whose number it had not invoked";
+  EXPECT_EQ(trial.run(), "operations_complete is violated" + mistake);
+  EXPECT_EQ(trial.fuzz(), "1 distinct failure in 3 runs" + mistake);
 }
 
 TEST(Remarks, LetARestartedClientCountFromOneAgain) {
@@ -227,6 +259,58 @@ TEST(Remarks, NameAWrongRegistration) {
   expect_all_say(Trial("", protocol), "known_ballot is registered twice");
 }
 
+TEST(Remarks, NameWhatIsAddedAfterTheRegistration) {
+  Protocol protocol = voting();
+  const Trial trial("", protocol);
+  add_property<VotesWin>(protocol);
+  expect_all_say(trial, "votes_win is missing, because it was added after registry.add()");
+
+  Protocol moved = voting();
+  const Trial second("", std::move(moved));
+  add_mutant(moved, "late", nullptr, {});  // NOLINT(bugprone-use-after-move)
+  add_invariant(moved, {"later", ""}, [](const NodeStates& /*nodes*/) { return true; });
+  EXPECT_EQ(second.run(),
+            "late is missing, because it was added after registry.add(); "
+            "later is missing, because it was added after registry.add()");
+}
+
+TEST(Remarks, AChangedCopyOfARegisteredProtocolGetsNone) {
+  Trial trial("");
+  Protocol variant = *trial.registry.find("voting");
+  variant.name = "variant";
+  add_property<VotesWin>(variant);
+  trial.registry.add(variant);
+  EXPECT_EQ(trial.run(), "");
+
+  variant = *trial.registry.find("voting");
+  variant.build = make_protocol<Voter>("voting", "").build;
+  add_candidates(variant);
+  trial.registry.replace(variant);
+  EXPECT_EQ(trial.run(), "");
+}
+
+TEST(Remarks, AReplacementCanCorrectARegistration) {
+  Protocol protocol = voting();
+  protocol.mutants[0].violates = "votes_win";
+  Trial trial("", protocol);
+  EXPECT_NE(trial.run(), "");
+  protocol = *trial.registry.find("voting");
+  add_property<VotesWin>(protocol);
+  trial.registry.replace(protocol);
+  EXPECT_EQ(trial.run(), "");
+}
+
+TEST(Manual, TheQuorumCheckComparesWholeVotes) {
+  EXPECT_EQ(Trial("wins_other_value").run(), "won_by_quorum is violated");
+}
+
+TEST(Manual, TheLivenessClassWaitsForEachBallot) {
+  Protocol protocol = voting();
+  add_property<VotesWin>(protocol);
+  EXPECT_EQ(Trial("", protocol).run(), "");
+  EXPECT_EQ(Trial("hides_win", protocol).run(), "votes_win is violated");
+}
+
 TEST(Remarks, AnExceptionNamesItsProperty) {
   const Trial trial("wins_ballot_zero");
   for (const auto command : {&Trial::run, &Trial::explore}) {
@@ -242,6 +326,7 @@ TEST(Remarks, AnUnknownReceiverIsNamed) {
   const Trial trial("sends_to_no_node");
   EXPECT_EQ(api::run(trial.registry, trial.scenario).result.violations.at(0).reason,
             "a handler sent Vote to an id that no node has: kNoNode (in Candidate)");
+  EXPECT_EQ(trial.run(), "no_exception is violated");
 }
 
 }  // namespace

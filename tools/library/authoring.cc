@@ -33,6 +33,7 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.about = std::move(text.about);
   entry.violates = std::move(text.violates);
   entry.slip = mutator;
+  protocol.detail.note_entry(name);
   if (name == "?")
     protocol.detail.mistakes.insert("a mutant is missing from the description of its enum");
 }
@@ -43,6 +44,7 @@ void add_completion_check(Protocol& protocol) {
   };
   // The bundled clients bring their own, which is stricter.
   if (std::any_of(protocol.properties.begin(), protocol.properties.end(), is_same)) return;
+  protocol.detail.note_entry(kv::OwnOperationsComplete::kText.name);
   add_properties(property_rows<kv::ClientConfig, kv::OwnOperationsComplete>(), client_counts,
                  protocol.properties);
 }
@@ -67,6 +69,7 @@ void detail::add_invariant_entry(Protocol& protocol, const InvariantText& text,
   const auto make = [text, own = std::move(check)](const ClusterPlan& plan) {
     return invariant_for(plan, text, own).clone();
   };
+  protocol.detail.note_entry(text.name);
   protocol.properties.push_back({text.name, text.about, PropertyKind::always, make});
 }
 
@@ -75,6 +78,7 @@ void detail::add_eventual_entry(Protocol& protocol, const InvariantText& text, I
   const auto make = [text, holds_for, own = std::move(check)](const ClusterPlan& plan) {
     return EventualInvariant(invariant_for(plan, text, own), holds_for).clone();
   };
+  protocol.detail.note_entry(text.name);
   protocol.properties.push_back({text.name, text.about, PropertyKind::eventually, make});
 }
 

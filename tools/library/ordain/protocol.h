@@ -8,7 +8,7 @@
 //     add_fact(protocol, [](const Elected& e) { return "leads term " + std::to_string(e.term); });
 //     add_mutant(protocol, Mutant::skips_quorum, {.about = "...", .violates = "one_leader"});
 //     protocol.declare_leader(&Elected::term);
-//     registry.add(std::move(protocol));     // the name must not be in the registry yet
+//     registry.add(std::move(protocol));     // last; the name must not be in the registry yet
 //   }
 //
 // SETTINGS
@@ -204,7 +204,7 @@ Protocol make_protocol(const std::string& name, const std::string& about,
   protocol.name = name;
   protocol.about = about;
   protocol.config = settings.share();
-  protocol.detail.is_reviewed = true;
+  protocol.detail.begin_review();
   protocol.build = [name](const ClusterPlan& plan) {
     std::vector<std::unique_ptr<NodeTable>> nodes;
     detail::add_planned_nodes<Server>(plan.config_as<typename Server::Config>(), plan.servers, name,
@@ -224,7 +224,8 @@ Protocol make_protocol(const std::string& name, const std::string& about) {
 // the scenario's mutants. Call this function once, after `build` is set.
 template <class Client, class ConfigOf>
 void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
-  if (std::exchange(protocol.detail.has_clients, true))
+  const std::type_info*& with_clients = protocol.detail.build_with_clients;
+  if (with_clients != nullptr && *with_clients == protocol.build.target_type())
     protocol.detail.mistakes.insert("add_clients() was called twice, so both sets of clients run");
   protocol.workloads.push_back(std::move(workload));
   protocol.build = [servers = protocol.build, name = protocol.name,
@@ -234,6 +235,7 @@ void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of)
       detail::add_planned_nodes<Client>(config_of(plan), plan.clients, name, plan, nodes);
     return nodes;
   };
+  with_clients = &protocol.build.target_type();
 }
 
 // Adds the liveness property `operations_complete` for your own clients. After healing, each
@@ -248,7 +250,7 @@ void add_completion_check(Protocol& protocol);
 template <class P>
 void add_property(Protocol& protocol) {
   detail::check_added_property<P>();
-  protocol.detail.own_properties.emplace(P::kText.name, nullptr);
+  protocol.detail.note_own_property(P::kText.name);
   const auto make = [](const ClusterPlan& plan) -> std::unique_ptr<Property> {
     if constexpr (std::is_constructible_v<P, const ClusterPlan&>) {
       return std::make_unique<P>(plan);
@@ -342,6 +344,7 @@ void declare_log(Protocol& protocol, Slots slots) {
 // Adds a coverage probe that counts the facts of type F. The texts must be string literals.
 template <class F>
 void add_probe(Protocol& protocol, const char* name, const char* about) {
+  protocol.detail.note_entry(name);
   add_probes({{name, about, &kFactType<F>}}, protocol.properties);
 }
 
