@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/base/make_as.h"
+#include "sim/base/user_code.h"
 #include "sim/check/claim.h"
 #include "sim/check/conclusion/reason.h"
 #include "sim/core/fact.h"
@@ -234,6 +235,7 @@ namespace detail {
 
 template <class Call>
 [[gnu::always_inline]] inline auto call_property(Property& property, Call call) {
+  const UserCode running("a property");
   try {
     return call(property);
   } catch (const std::exception& error) {

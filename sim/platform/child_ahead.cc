@@ -90,17 +90,17 @@ ChildAhead::~ChildAhead() {
 }
 
 void ChildAhead::become_child(int output) {
+  note_crash_in(&shared_->crash);
   try {
     for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_IGN);
     exit_with_parent();
     detach_child(output);
     divert_open_files();
     step_hook = nullptr;
-    if (std::get_new_handler() != nullptr) std::set_new_handler([] { ::_exit(kWatchdogStatus); });
-    note_crash_in(shared_->crash);
+    if (std::get_new_handler() != nullptr) std::set_new_handler(give_up);
     start_watchdog(kLongestCall, kForever);  // an alarm would interrupt a handler's sleep
   } catch (const std::exception&) {
-    ::_exit(kWatchdogStatus);
+    give_up();
   }
 }
 
@@ -108,7 +108,7 @@ std::span<std::byte> ChildAhead::notes() { return shared_->notes; }
 
 void ChildAhead::pass(uint32_t mark) {
   if (is_child()) {
-    if (position_ == shared_->marks.size()) ::_exit(kWatchdogStatus);
+    if (position_ == shared_->marks.size()) give_up();
     shared_->marks[position_] = mark;
     shared_->count.store(position_ + 1, std::memory_order_release);
     reset_watchdog(kLongestCall, kForever);
@@ -185,7 +185,7 @@ std::optional<CrashCause> ChildAhead::crash() const {
     if (name.empty()) return std::nullopt;
     return CrashCause{"crashed with " + std::string(name), ""};
   }
-  if (WEXITSTATUS(status_) == kWatchdogStatus) return std::nullopt;
+  if (shared_->crash.has_given_up) return std::nullopt;
   if (output_.find(": runtime error: ") != output_.npos)
     return CrashCause{"failed a sanitizer's check (UndefinedBehaviorSanitizer)", ""};
   return CrashCause{"exited with status " + std::to_string(WEXITSTATUS(status_)), ""};

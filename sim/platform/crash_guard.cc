@@ -19,7 +19,9 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/user_code.h"
 #include "sim/platform/handler_guard.h"
+#include "sim/platform/handler_output.h"
 
 namespace ordain::platform {
 namespace {
@@ -38,10 +40,9 @@ std::array<struct sigaction, kFatalSignals.size()> earlier_fatal_actions;
 thread_local sigjmp_buf* guard_exit = nullptr;  // null outside run_guarded()
 thread_local CrashNote own_crash;
 thread_local bool has_failed_assertion = false;  // the next signal is that of the assertion
-CrashNote* child_crash = nullptr;                // null unless this is a child that runs ahead
+CrashNote* child_crash = nullptr;                // null unless a parent watches this process
 
 std::atomic<bool> guards_handlers = false, is_handler_guard_disabled = false;
-std::atomic<bool> exits_after_stray_crash = false;
 
 bool is_in_guarded_handler() {
   return handler_exit.is_set && guards_handlers && !is_handler_guard_disabled;
@@ -51,6 +52,7 @@ bool is_in_guarded_handler() {
 void publish_crash() {
   if (!child_crash->what.empty()) ::_exit(1);
   *child_crash = own_crash;
+  child_crash->user_code = handler_exit.is_set ? nullptr : detail::running_user_code;
   std::fflush(stdout);
 }
 
@@ -59,20 +61,6 @@ void note_failed_check(std::initializer_list<std::string_view> what, std::string
   own_crash = {};
   own_crash.what.assign(what);
   own_crash.place.assign({" at ", file.substr(file.rfind('/') + 1), ":", std::to_string(line)});
-}
-
-// Reports a crash that no handler's boundary catches.
-void report_stray_crash() {
-  const HandlerRecord& last = handler_record();
-  if (is_handler_guard_disabled || last.handler.empty()) return;
-  FixedText<1024> text;
-  text.assign({"error: no_crash is violated: the process ", own_crash.what.view(),
-               " outside a handler.\n       The last recorded handler was ", last.handler.view(),
-               " of ", last.node.view(),
-               ".\n       A property may have crashed, or a handler may have corrupted memory.",
-               "\n       To find the cause, build with -fsanitize=address.\n"});
-  [[maybe_unused]] const auto size = ::write(STDERR_FILENO, text.view().data(), text.view().size());
-  if (exits_after_stray_crash) ::_exit(1);
 }
 
 void on_fatal_signal(int number, siginfo_t* info, void* /*context*/) {
@@ -91,7 +79,6 @@ void on_fatal_signal(int number, siginfo_t* info, void* /*context*/) {
       handler_exit.is_set = false;
       ORDAIN_JUMP(handler_exit.target);
     }
-    if (earlier_fatal_actions.at(i).sa_handler == SIG_DFL) report_stray_crash();
   }
   // A faulting instruction runs again after the return, but a signal that was sent does not.
   sigaction(number, &earlier_fatal_actions.at(i), nullptr);
@@ -202,20 +189,25 @@ CrashCause last_crash() {
   return own_crash.cause();
 }
 
-void exit_after_stray_crash(bool exits) { exits_after_stray_crash = exits; }
-
 CrashCause CrashNote::cause() const {
   if (is_just_beyond_stack(address)) return {"overflowed its stack", ""};
   return {what.str(), place.str()};
 }
 
-void note_crash_in(CrashNote& note) {
-  disable_handler_guard();
-  child_crash = &note;
+void give_up() {
+  if (child_crash != nullptr) child_crash->has_given_up = true;
+  ::_exit(1);
+}
+
+void note_crash_in(CrashNote* note) {
+  is_handler_guard_disabled = note != nullptr;
+  child_crash = note;
+  if (note == nullptr) return;
   prepare_thread();
   handle_fatal_signals();  // the program may have replaced them
   // It runs before the parent's exit handlers, which would clean up the parent's files.
   const auto on_exit = [] {
+    if (child_crash == nullptr) return;
     own_crash = {};
     own_crash.what.assign({"called exit()"});
     publish_crash();
@@ -288,7 +280,7 @@ extern "C" [[gnu::weak]] void __ubsan_on_report() {
   reinterpret_cast<Reader>(reader)(&kind, &message, &file, &line, &column, &address);
   note_failed_check({"failed a sanitizer's check (UndefinedBehaviorSanitizer: ", kind, ")"}, file,
                     line);
-  std::fprintf(stderr, "%s:%u:%u: runtime error: %s\n", file, line, column, message);
+  std::fprintf(own_stream(stderr), "%s:%u:%u: runtime error: %s\n", file, line, column, message);
   if (child_crash != nullptr) publish_crash();
   ::_exit(1);
 }

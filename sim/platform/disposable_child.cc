@@ -8,6 +8,9 @@
 #include <atomic>
 #include <csignal>
 
+#include "sim/platform/handler_guard.h"
+#include "sim/platform/handler_output.h"
+
 namespace ordain::platform {
 namespace {
 
@@ -19,13 +22,13 @@ std::atomic<uint64_t> most_resident = 0;
 
 void on_watchdog_tick(int signal) {
   std::atomic<int64_t>& left = signal == SIGPROF ? cpu_ns_left : wall_ns_left;
-  if ((left -= kWatchdogTick.ns) < 0 || peak_resident_bytes() > most_resident)
-    ::_exit(kWatchdogStatus);
+  if ((left -= kWatchdogTick.ns) < 0 || peak_resident_bytes() > most_resident) give_up();
 }
 
 }  // namespace
 
 void detach_child(int output) {
+  forget_handler_output();
   const rlimit no_core{0, 0};
   ::setrlimit(RLIMIT_CORE, &no_core);
   const int null = ::open("/dev/null", O_RDWR);

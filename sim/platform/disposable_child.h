@@ -5,9 +5,6 @@
 
 namespace ordain::platform {
 
-// The status with which the watchdog ends the child.
-inline constexpr int kWatchdogStatus = 121;
-
 // Turns off core dumps and standard input, and sends both output streams to `output`, or discards
 // them if it is negative.
 void detach_child(int output);

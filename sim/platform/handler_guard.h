@@ -37,19 +37,21 @@ void prepare_handler_guard();
 // From now on, a handler's crash ends this process.
 void disable_handler_guard();
 CrashCause last_crash();  // of this thread
-// If set, a crash that follows a recorded handler ends the process with status 1.
-void exit_after_stray_crash(bool exits);
-
 // What a signal handler can record of a crash.
 struct CrashNote {
   FixedText<399> what, place;
   int signal = 0;  // 0 if an assertion has failed, or if exit() was called
   uintptr_t address = 0;
+  const char* user_code = nullptr;  // as in user_code.h; null in a handler, too
+  bool has_given_up = false;        // the child has ended itself, and nothing has crashed
 
   CrashCause cause() const;
 };
 // Makes a child write the cause of its death to `note`, before any other signal handler runs.
-void note_crash_in(CrashNote& note);
+// Null ends that.
+void note_crash_in(CrashNote* note);
+// Ends a child that cannot go on.
+[[noreturn]] void give_up();
 // Returns "" unless a fault of the process itself may cause the signal.
 std::string_view crash_signal_name(int signal);
 

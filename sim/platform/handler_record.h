@@ -39,10 +39,11 @@ struct HandlerName {
   std::string_view argument;
 };
 
-// A worker keeps this in memory that it shares with its parent.
+// A worker or a supervised child keeps this in memory that it shares with its parent.
 struct HandlerRecord {
-  bool has_handlers = false;  // a node of a C++ protocol has started
-  uint64_t crashes = 0;       // of handlers, which this process has outlived
+  bool has_handlers = false;      // a node of a C++ protocol has started
+  bool is_out_of_memory = false;  // a worker has ended for that reason
+  uint64_t crashes = 0;           // of handlers, which this process has outlived
 
   // The latest call. It costs time, so it is recorded only while handlers are watched.
   FixedText<64> node;
@@ -58,5 +59,7 @@ struct HandlerRecord {
 
 // The record of this thread.
 HandlerRecord& handler_record();
+// Makes this thread use a record that another process reads, or with null a copy of it.
+void share_handler_record(HandlerRecord* record);
 
 }  // namespace ordain::platform

@@ -3,42 +3,31 @@
 #include <unistd.h>
 
 #include <cstdio>
-#include <fstream>
 #include <set>
 #include <system_error>
 #include <utility>
 
 #include "sim/base/assert.h"
 #include "sim/platform/child_ahead.h"
-#include "sim/platform/disposable_child.h"
-#include "sim/platform/usable_memory.h"
+#include "sim/platform/handler_output.h"
+#include "sim/platform/supervisor.h"
 
 namespace ordain::platform {
 namespace {
 
-std::atomic<bool> expects_crashes = false, is_protected = false, is_worker = false;
+std::atomic<bool> expects_crashes = false, is_worker = false;
 // Describes the first crash in this process itself. It is never freed.
 std::atomic<const std::string*> first_own_crash = nullptr;
 
 // These have no destructors, which a handler's exit() would run.
 thread_local int scope_depth = 0;
 thread_local ChildAhead* child_ahead = nullptr;
-thread_local HandlerRecord own_record;
-thread_local HandlerRecord* worker_record = nullptr;
 
 thread_local std::set<std::string> shown_crashes;
 using HandlerKey = std::array<const void*, 3>;
 thread_local std::set<HandlerKey> blocked_handlers;  // in a child
 
 void end_child_ahead() { delete std::exchange(child_ahead, nullptr); }
-
-bool is_under_debugger() {
-  std::ifstream status("/proc/self/status");
-  for (std::string word; status >> word;) {
-    if (word == "TracerPid:") return status >> word && word != "0";
-  }
-  return false;
-}
 
 // The names of handlers are static, so they have the same addresses in the child. 0 is no call.
 uint32_t mark_of(const HandlerName& name, int64_t time) {
@@ -52,15 +41,12 @@ uint32_t mark_of(const HandlerName& name, int64_t time) {
 
 bool start_child_ahead() {
   SIM_ASSERT(child_ahead == nullptr);
-  // The child may come to need as much memory again, which a precaution does not justify.
-  if (!expects_crashes && peak_resident_bytes() > usable_memory() / 4) return false;
   try {
     child_ahead = new ChildAhead();
   } catch (const std::system_error&) {
     return false;
   }
-  if (child_ahead->is_child() && worker_record != nullptr)
-    own_record = *std::exchange(worker_record, nullptr);
+  if (child_ahead->is_child()) share_handler_record(nullptr);
   return true;
 }
 
@@ -89,7 +75,8 @@ std::optional<CallOutcome> outcome_in_child() {
   if (is_to_be_shown(*cause)) {
     shown_crashes.insert(handler + cause->what);
     if (is_under_debugger()) return std::nullopt;  // which must stop at the fault
-    std::fputs(child_ahead->output().c_str(), stderr);
+    if (!take_shown_crash(child_ahead->output()))
+      std::fputs(child_ahead->output().c_str(), own_stream(stderr));
   }
   expect_handler_crashes();
   ++handler_record().crashes;
@@ -107,14 +94,10 @@ std::optional<CallOutcome> ask_child_ahead(const HandlerName& name, uint32_t mar
     if (child_ahead->survives(mark, [](const CrashCause&) { return false; })) return std::nullopt;
     end_child_ahead();
   }
-  if (!start_child_ahead()) {
-    is_protected = false;
-    return std::nullopt;
-  }
+  if (!start_child_ahead()) return std::nullopt;
   if (child_ahead->is_child() || child_ahead->survives(mark, is_to_be_shown)) return std::nullopt;
   std::optional<CallOutcome> out = outcome_in_child();
   if (!out && child_ahead->was_blocked()) {
-    is_protected = false;
     blocked_handlers.insert(key_of(name));
     out = outcome_if_blocked();
   }
@@ -137,61 +120,50 @@ class MarkedCall {
 
 }  // namespace
 
-HandlerRecord& handler_record() { return worker_record != nullptr ? *worker_record : own_record; }
-
-RunAheadScope::RunAheadScope() : protects_(is_protected) {
-  ++scope_depth;
-  if (protects_) ++handler_watchers;
+RunAheadScope::RunAheadScope() {
+  if (scope_depth++ == 0) begin_shown_run();
 }
 
 RunAheadScope::~RunAheadScope() {
-  if (protects_) --handler_watchers;
-  if (--scope_depth == 0) end_child_ahead();
+  if (--scope_depth > 0) return;
+  end_child_ahead();
+  end_shown_run();
 }
 
 bool is_child_ahead() { return child_ahead != nullptr && child_ahead->is_child(); }
 
 void exit_if_child_ahead() {
-  if (is_child_ahead()) ::_exit(kWatchdogStatus);
+  if (is_child_ahead()) give_up();
 }
 
 void expect_handler_crashes() {
   if (!expects_crashes.exchange(true)) record_handlers();
 }
 
-bool may_run_ahead() { return expects_crashes || is_protected; }
+bool expects_handler_crashes() { return expects_crashes; }
 
 bool has_blocked_handler() { return first_own_crash != nullptr && !blocked_handlers.empty(); }
 
-CrashProtection::CrashProtection() {
-  is_protected = !is_under_debugger();
-  exit_after_stray_crash(is_protected);
-}
-
-CrashProtection::~CrashProtection() {
-  is_protected = false;
-  exit_after_stray_crash(false);
-}
-
 void become_worker(HandlerRecord& record) {
+  leave_supervision();
+  forget_handler_output();
   disable_handler_guard();
   is_worker = true;
-  expects_crashes = is_protected = false;
+  expects_crashes = false;
   handler_watchers = scope_depth = 0;
   child_ahead = nullptr;  // it belongs to the parent
-  worker_record = &record;
+  share_handler_record(&record);
 }
 
 void record_handlers() { ++handler_watchers; }
 
 CallOutcome call_watched(const HandlerName& name, int64_t time, const WatchedCall& call) {
-  const bool wants_child = expects_crashes || (is_protected && scope_depth > 0);
   const RunAheadScope scope;
   handler_record().begin(name);
   const uint32_t mark = mark_of(name, time);
   std::span<std::byte> notes;
   std::optional<CallOutcome> skipped;
-  if (wants_child && !is_child_ahead()) {
+  if (expects_crashes && !is_child_ahead()) {
     skipped = ask_child_ahead(name, mark);
     if (is_child_ahead()) notes = child_ahead->notes();
   }

@@ -7,8 +7,8 @@
 // 2. A call has crashed if a child that was forked just before it dies in it. This process then
 //    skips the call, and reports how the child died.
 //
-// That doubles the cost of a run, so it begins when a handler has crashed, here or in a worker,
-// or if CrashProtection is on.
+// That doubles the cost of a run, so it begins only when a handler has crashed: here, in a worker,
+// or in a supervised child (supervisor.h).
 #pragma once
 
 #include <atomic>
@@ -32,16 +32,14 @@ inline uint64_t handler_crashes() { return 0; }
 #else
 
 // Marks code that changes nothing outside its process, so that one child can run through all of it.
-// Any other call needs a child of its own. The child exits where the outermost scope ends.
+// Any other call needs a child of its own. The child exits where the outermost scope ends. The
+// scope also decides where the handlers' own output goes (handler_output.h).
 class RunAheadScope {
  public:
   RunAheadScope();
   RunAheadScope(const RunAheadScope&) = delete;
   RunAheadScope& operator=(const RunAheadScope&) = delete;
   ~RunAheadScope();
-
- private:
-  bool protects_;
 };
 
 // Code in a scope must skip the caller's callbacks if this is true.
@@ -51,19 +49,9 @@ void exit_if_child_ahead();
 
 // From now on, a child runs ahead of every run.
 void expect_handler_crashes();
-bool may_run_ahead();  // for that reason, or for CrashProtection
+bool expects_handler_crashes();
 // Whether a crash in this process has left a handler unable to return, so that runs do not repeat.
 bool has_blocked_handler();
-
-// While it lives, a child runs ahead in each scope even before the first crash, and a crash outside
-// a handler ends the process with status 1. It does nothing under a debugger.
-class CrashProtection {
- public:
-  CrashProtection();
-  CrashProtection(const CrashProtection&) = delete;
-  CrashProtection& operator=(const CrashProtection&) = delete;
-  ~CrashProtection();
-};
 
 // Call this in a forked worker. A handler's crash then ends it, unless it expects crashes.
 void become_worker(HandlerRecord& record);

@@ -3,6 +3,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/base/user_code.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/protocol.h"
 #include "sim/scenario/systems.h"
@@ -67,7 +68,23 @@ bool Protocol::has_leader() const {
                      [&](const FactType* fact) { return fact->tag == leader.tag; });
 }
 
+namespace {
+
+template <class Function>
+void mark_as_configuration(Function& function) {
+  if (!function) return;
+  function = [inner = std::move(function)](const ClusterPlan& plan) {
+    const detail::UserCode running("a configuration function");
+    return inner(plan);
+  };
+}
+
+}  // namespace
+
 void Registry::add(Protocol protocol) {
+  mark_as_configuration(protocol.build);
+  mark_as_configuration(protocol.check_config);
+  mark_as_configuration(protocol.prepare);
   const std::string called = protocol_called(*this, protocol.name);
   std::erase_if(protocols_, [&](const Protocol& known) {
     return known.is_replaceable && known.name == called;

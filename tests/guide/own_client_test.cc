@@ -232,9 +232,9 @@ TEST(OwnClient, AFailureIsSavedAndNamedBeforeItIsShrunk) {
   std::vector<char*> argv;
   argv.reserve(words.size());
   for (std::string& word : words) argv.push_back(word.data());
-  EXPECT_EXIT(program(static_cast<int>(argv.size()), argv.data(), register_unshrinkable),
-              testing::ExitedWithCode(42),
-              "operations_complete, saved as .*/e-operations_complete-.*json");
+  EXPECT_EXIT(std::exit(program(static_cast<int>(argv.size()), argv.data(), register_unshrinkable)),
+              testing::ExitedWithCode(1),
+              "operations_complete, saved as .*/e-operations_complete-.*json.*status 42");
   EXPECT_FALSE(std::filesystem::is_empty(folder.path("failures")));
 }
 

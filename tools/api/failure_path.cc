@@ -5,6 +5,7 @@
 #include "sim/explore/campaign/time_limit.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/platform/supervisor.h"
 #include "tools/process/run_deadline.h"
 
 namespace ordain::api {
@@ -64,7 +65,9 @@ ExaminedFailure examine_failure(const Registry& registry, const Scenario& failin
   try {
     for (const auto stage : {verify_found_run, shrink_found_run, describe_found_run}) {
       out.is_interrupted = plan.stop && plan.stop();
-      if (out.is_interrupted || out.divergence || !plan.may_repeat) break;
+      if (out.is_interrupted || out.divergence || !plan.may_repeat ||
+          !platform::may_repeat_failure())
+        break;
       stage(registry, failing, plan, out);
     }
   } catch (const NondeterminismError& error) {
@@ -92,6 +95,7 @@ bool has_crashed_handler(const Registry& registry, const Scenario& scenario, con
 
 bool is_safe_to_repeat(const Registry& registry, const Scenario& failing, const Control& control) {
   platform::expect_handler_crashes();  // the failure may be from a resume file or a shard
+  if (platform::is_supervised()) return platform::may_repeat_failure();
   PoolTasks trial;
   trial.count = 1;
   trial.stop = [&] { return control.stopped() || RunDeadline::has_passed(); };

@@ -69,7 +69,8 @@ bool can_shrink(const RunSummary& run);
 bool has_crashed_handler(const Registry& registry, const Scenario& scenario, const RunSummary& run,
                          const Violation& violation);
 // Such a crash may be the effect of an earlier handler that corrupts memory and returns. This
-// process would call that one, so a worker first tries the beginning of the path.
+// process would call that one, so unless it is supervised, a worker first tries the beginning of
+// the path.
 bool is_safe_to_repeat(const Registry& registry, const Scenario& failing, const Control& control);
 inline constexpr const char* kCorruptsMemory =
     "not examined further, because repeating a failing run corrupted memory; to find the "

@@ -231,6 +231,7 @@ FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOpt
   early.remove_uncited(out.campaign);
   out.options.strategy = out.campaign.strategy;
   out.options.first_run = nullptr;
+  if (loaded.after_search) loaded.after_search();
   conclude_campaign(registry, options.repros, options.control, campaign.time, out);
   return out;
 }

@@ -30,6 +30,7 @@ struct LoadedCampaign {
   std::optional<uint64_t> first_seed{};  // of a saved campaign, in place of a random one
   // Loads the scenarios again, with the raw bytes of their inputs. It may be null.
   std::function<std::vector<CampaignScenario>()> load_raw{};
+  std::function<void()> after_search{};  // before the failures are repeated; it may be null
 };
 
 // The result refers to the registry.

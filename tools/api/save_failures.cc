@@ -17,6 +17,7 @@
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
+#include "sim/platform/supervisor.h"
 #include "tools/api/repro_files.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
@@ -97,6 +98,7 @@ class Saver {
   // One crash that corrupts memory keeps this process from repeating any run.
   bool may_repeat(const std::vector<CampaignScenario>& scenarios,
                   const std::vector<SavedFailure>& failures) const {
+    if (!failures.empty() && !platform::may_repeat_failure()) return false;
     std::function<bool()> ask = options_.may_repeat_crashes;
     for (const SavedFailure& saved : failures) {
       const CampaignScenario& scenario = scenarios[saved.scenario];

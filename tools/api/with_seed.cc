@@ -24,6 +24,37 @@ uint64_t read_plain_seed(const std::string& text) {
                                      "--seed random selects a new one"});
 }
 
+namespace {
+
+SeededScenario lost_scenario(const Registry& registry, const Scenario& scenario,
+                             const RunSummary& lost, const WorkerLimits& limits) {
+  const PreparedRun prepared = prepare(registry, scenario, lost.seed());
+  RunOutcome outcome{prepared.scenario, {}, Names(make_cast(prepared.spec))};
+  outcome.result.seed = lost.seed();
+  outcome.result.verdict = lost.verdict;
+  outcome.result.violations = lost.violations;
+  set_conclusion(outcome, conclude(outcome.scenario, outcome.result));
+  return {read_scenario(make_campaign_repro(scenario, registry, lost, 0, limits), scenario.source,
+                        registry),
+          std::move(outcome)};
+}
+
+}  // namespace
+
+std::optional<SeededScenario> lose_in_worker(const Registry& registry, const Scenario& scenario,
+                                             const std::string& reason) {
+  const WorkerLimits limits;
+  Repro repro;
+  repro.time = limits.time;
+  repro.memory = limits.memory;
+  const std::optional<Violation> violation = replay_lost(scenario, registry, repro);
+  if (!violation) return std::nullopt;
+  RunSummary lost = lost_run(0, scenario.seed, {});
+  lost.violations = {*violation};
+  lost.violations.front().reason = reason;
+  return lost_scenario(registry, scenario, lost, limits);
+}
+
 SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
                             const std::string& seed, const Control& control) {
   if (!is_seed_token(seed)) {
@@ -38,16 +69,7 @@ SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
   const std::optional<RunSummary> lost = rerun_lost(run.order(), *token.limits, control.stop);
   if (control.stopped()) throw Interrupted{};
   if (!lost) return {run.scenario(control.stop)};
-  const Scenario& of_token = run.order().scenario;
-  const PreparedRun prepared = prepare(registry, of_token, lost->seed());
-  RunOutcome outcome{prepared.scenario, {}, Names(make_cast(prepared.spec))};
-  outcome.result.seed = lost->seed();
-  outcome.result.verdict = lost->verdict;
-  outcome.result.violations = lost->violations;
-  set_conclusion(outcome, conclude(outcome.scenario, outcome.result));
-  return {read_scenario(make_campaign_repro(of_token, registry, *lost, 0, *token.limits),
-                        scenario.source, registry),
-          std::move(outcome)};
+  return lost_scenario(registry, run.order().scenario, *lost, *token.limits);
 }
 
 Scenario with_seed(const Registry& registry, const Scenario& scenario, const std::string& seed,

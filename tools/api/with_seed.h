@@ -14,6 +14,11 @@ struct SeededScenario {
   std::optional<RunOutcome> lost{};
 };
 
+// Repeats a run that has ended its process in a worker, whose fingerprint a replay expects. Returns
+// nothing if the run now ends.
+std::optional<SeededScenario> lose_in_worker(const Registry& registry, const Scenario& scenario,
+                                             const std::string& reason);
+
 // Does the work of with_seed().
 SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
                             const std::string& seed, const Control& control);

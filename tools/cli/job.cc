@@ -5,6 +5,7 @@
 #include <random>
 
 #include "sim/core/program.h"
+#include "sim/platform/run_ahead.h"
 #include "tools/api/requests.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/cli/scenario_files.h"
@@ -27,10 +28,41 @@ Job::Job(Command& command, Printer& to)
   command.seed.text = std::to_string(command.seed.value);
 }
 
-int Job::finish() {
-  const int status = printer.print(execute());
+int Job::print(const Report& report) {
+  const int status = printer.print(report);
   output_errors.throw_first();
   return status;
+}
+
+// Each death leads to a more careful execution, so there are at most three.
+void Job::checkpoint() {
+  if (!platform::is_supervised()) return;
+  while (const std::optional<platform::Death> death = platform::fork_supervised()) {
+    if (death->has_reported) throw platform::Death(*death);
+    if (death->user_code == nullptr && !platform::expects_handler_crashes()) {
+      platform::expect_handler_crashes();
+    } else if (death->has_found_failure && crash_in_repetition_.empty()) {
+      crash_in_repetition_ = crash_reason(*death);
+      platform::forbid_repetitions();
+    } else {
+      throw platform::Death(*death);
+    }
+  }
+}
+
+int Job::finish() {
+  Report report;
+  try {
+    if (!sets_own_checkpoint_) checkpoint();
+    report = execute();
+    if (!crash_in_repetition_.empty())
+      report.add({{"the failure is shown as it was found; when it was repeated or shrunk, " +
+                   crash_in_repetition_}});
+  } catch (const platform::Death& death) {
+    report = death.has_reported ? crash_report(output, death) : report_crash(death);
+  }
+  platform::begin_last_report();
+  return print(report);
 }
 
 void Job::bind(const SavedRuns& saved) {

@@ -10,6 +10,7 @@
 #include "protocols/builtin.h"
 #include "tools/cli/options/command.h"
 #include "tools/cli/printer.h"
+#include "tools/cli/reports/crash_report.h"
 
 namespace ordain::cli {
 
@@ -30,6 +31,8 @@ class Job {
 
   // Executes the job and prints its report. Returns the exit status.
   int finish();
+  // The same for a job that is a part of another one.
+  int finish_part() { return print(execute()); }
 
   // Makes the registry run the command's program. Loading a scenario then fails if it needs a
   // program and there is none, or the reverse. The `saved` runs may select an earlier build.
@@ -47,6 +50,7 @@ class Job {
 
   // A Procfile may name one too.
   bool is_lone_command() const { return cluster && cluster->is_lone_command(); }
+  bool may_repeat_failure() const { return crash_in_repetition_.empty(); }
   bool runs_earlier_build() const { return cluster && cluster->has_earlier_build; }
 
   Printer& printer;
@@ -57,8 +61,18 @@ class Job {
   std::optional<programs::ClusterDefaults> cluster;
   OutputErrors output_errors;
 
+ protected:
+  // In a supervised command, what follows is executed again if it crashes. Returns in a child.
+  void checkpoint();
+
+  bool sets_own_checkpoint_ = false;  // otherwise it is at the start of execute()
+
  private:
   virtual Report execute() = 0;
+  virtual Report report_crash(const platform::Death& death) { return crash_report(output, death); }
+  int print(const Report& report);
+
+  std::string crash_in_repetition_;  // the reason why a failure is not repeated
 };
 
 template <class OwnCommand>

@@ -4,6 +4,8 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
+#include "sim/platform/handler_output.h"
+#include "sim/platform/supervisor.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/terminal.h"
@@ -35,7 +37,7 @@ void Printer::begin(const CommandLine& line, const OutputOptions& output) {
 }
 
 int Printer::print(const Report& report) {
-  write_to(stdout, is_json_ ? with_warnings(report.output, report) : report.output);
+  write_once(stdout, is_json_ ? with_warnings(report.output, report) : report.output);
   for (const auto& step : report.after) {
     if (const auto* warning = std::get_if<Warning>(&step)) warn({*warning});
     if (const auto* lines = std::get_if<std::string>(&step)) note(*lines);
@@ -68,19 +70,22 @@ void Printer::warn(const Warnings& warnings) {
   }
 }
 
-void Printer::note(std::string_view lines) { write_to(stderr, lines); }
+void Printer::note(std::string_view lines) { write_once(stderr, lines); }
 
-void Printer::stream(std::string_view lines) { write_to(people_, lines); }
+void Printer::stream(std::string_view lines) { write_once(people_, lines); }
 
 void Printer::stream_unflushed(std::string_view lines) {
+  if (platform::own_stream(people_) != people_)
+    return stream(lines);  // a crash would lose the buffer
   const std::string bytes = terminal_bytes(lines);
   std::fwrite(bytes.data(), 1, bytes.size(), people_);
 }
 
 void Printer::stream_csv(std::string_view row) {
-  stream(row.substr(0, row.size() - 2));
-  std::fputc('\r', people_);  // write_to() would escape it
-  stream("\n");
+  if (!platform::is_new_write()) return;
+  write_to(people_, row.substr(0, row.size() - 2));
+  std::fputc('\r', platform::own_stream(people_));  // write_to() would escape it
+  write_to(people_, "\n");
 }
 
 }  // namespace ordain::cli

@@ -17,8 +17,8 @@
 #include "sim/base/over_budget.h"
 #include "sim/base/strings.h"
 #include "sim/core/node_error.h"
+#include "sim/platform/handler_output.h"
 #include "sim/platform/platform.h"
-#include "sim/platform/run_ahead.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/systems.h"
 #include "tools/cli/help_format.h"
@@ -91,6 +91,12 @@ Report help_report(const CLI::App& app, const CLI::Success& asked,
   return {0, text.str()};
 }
 
+// Only a user's own protocol can crash. A tested program has processes of its own.
+bool needs_supervision(const Command& command) {
+  return command.calls_handlers && !has_only_bundled_protocols() &&
+         !command.program.names_programs() && !command.has("--debug");
+}
+
 int run_command(const std::vector<std::string>& arguments, std::string_view built_from,
                 Printer& printer) {
   std::string version =
@@ -102,7 +108,13 @@ int run_command(const std::vector<std::string>& arguments, std::string_view buil
   const std::vector<std::string> typed = with_help_as_option(parser.app, arguments);
   const CommandLine line = parser.expand(typed);
   try {
-    parser.parse(line);
+    const Command& command = parser.parse(line);
+    if (needs_supervision(command)) {
+      platform::manage_handler_output(command.output.format != "text");
+      // This covers the loading, and reports what the job's own checkpoint does not.
+      if (const auto death = platform::fork_supervised())
+        return printer.print(crash_report(command.output, *death));
+    }
     return parser.load(printer)->finish();
   } catch (const CLI::Success& asked) {
     return printer.print(help_report(parser.app, asked, line.words()));
@@ -149,18 +161,19 @@ int run_program(int argc, char** argv, Registration more, std::string_view built
   link_whole_program(whole);
   Printer printer;
   set_only_bundled_protocols(more == nullptr);
-  std::optional<platform::CrashProtection> protection;
   if (more != nullptr) {
-    protection.emplace();
     register_also(more);
     set_program_name(argv[0]);
   }
+  Report last;
   try {
-    return printer.print(
-        checked_output(run_command({argv + 1, argv + std::max(argc, 1)}, built_from, printer)));
+    last = checked_output(run_command({argv + 1, argv + std::max(argc, 1)}, built_from, printer));
   } catch (...) {
-    return printer.print(exception_report());
+    last = exception_report();
   }
+  platform::finish_supervision();
+  platform::restore_handler_output();
+  return printer.print(last);
 }
 
 }  // namespace ordain::cli

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/platform/handler_output.h"
 #include "tools/api/failure_path.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/terminal.h"
@@ -22,7 +23,7 @@ std::chrono::milliseconds pace(bool moving) {
   return std::chrono::milliseconds(ms ? std::min<uint64_t>(*ms, 60'000) : 10'000);
 }
 
-void erase_line() { std::fputs("\r\x1b[K", stderr); }
+void erase_line() { std::fputs("\r\x1b[K", platform::own_stream(stderr)); }
 
 // ./dev sets the variable if it runs the quick build. The advice is printed once.
 void advise_on_speed() {
@@ -92,7 +93,7 @@ api::Control ProgressDisplay::control() {
 
 void ProgressDisplay::note(const std::string& lines) {
   if (progress_) progress_->finish();
-  write_to(stderr, lines);
+  write_once(stderr, lines);
 }
 
 void ProgressDisplay::finish() {

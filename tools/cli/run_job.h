@@ -64,12 +64,16 @@ class RunJob : public JobOf<RunCommand> {
 
  private:
   Report execute() override;
+  Report report_crash(const platform::Death& death) override;
   void load_several();
   void load_comparison();
   void load_series();
 
   Report (*work_)(RunJob&) = run_once;
 };
+
+// Reports a run that has crashed or hung its worker.
+Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& repro);
 
 // Each of the words holds one or more, with commas between; throws InputError.
 std::vector<api::Variant> parse_contenders(const std::vector<std::string>& words);

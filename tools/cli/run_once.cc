@@ -1,5 +1,6 @@
 // `ordain run` with one seed.
 #include "sim/explore/campaign/seed_token.h"
+#include "sim/platform/handler_output.h"
 #include "tools/api/loading/unmet_settings.h"
 #include "tools/api/requests.h"
 #include "tools/api/seeds.h"
@@ -60,6 +61,7 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   RunPrinter printer(job, scenario, told);
   api::RunOptions options = printer.run_options();
   options.verify = job.command.verify;
+  platform::show_next_run();
   const api::RunOutcome run = api::run(job.registry, prepared, options);
 
   std::string timeline;
@@ -108,7 +110,8 @@ Report show_state(const RunJob& job, const PreparedRun& prepared) {
   return state_report(prepared, wanted, job.output, &whole);
 }
 
-// The run of a seed token has crashed or hung its worker.
+}  // namespace
+
 Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& repro) {
   const RunReport report = report_of(job.registry, run, repeating_command(job, repro));
   const auto quiet = [&] { return result_line(run.conclusion, job.palette); };
@@ -137,8 +140,6 @@ Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& 
       [&] { job.files.emplace("", job.command.junit).add_junit(out, report); });
   return out;
 }
-
-}  // namespace
 
 Report run_once(RunJob& job) {
   const auto report = [&](const PreparedRun& prepared) {

@@ -4,6 +4,7 @@
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
+#include "sim/platform/handler_output.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/json_report.h"
@@ -41,6 +42,7 @@ ListedResult run_listed(const RunJob& job, size_t index) {
     options.seed = listed.seeds.first;
     options.verify = job.command.verify;
     options.control = display.control();
+    platform::show_next_run();
     const api::RunOutcome run = api::run(job.registry, listed.scenario, options);
     return {job, index, run.conclusion, 1, run.result.probes, run.warnings};
   }

@@ -11,6 +11,8 @@
 
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
+#include "sim/platform/handler_output.h"
+#include "sim/platform/supervisor.h"
 
 namespace ordain::cli {
 namespace {
@@ -57,7 +59,8 @@ uint64_t columns_variable() {
 size_t columns_of(std::FILE* stream) {
   uint64_t columns = columns_variable();
   winsize size{};
-  if (columns == 0 && ::ioctl(::fileno(stream), TIOCGWINSZ, &size) == 0) columns = size.ws_col;
+  if (columns == 0 && ::ioctl(::fileno(platform::own_stream(stream)), TIOCGWINSZ, &size) == 0)
+    columns = size.ws_col;
   return columns == 0 ? 80 : std::clamp<size_t>(columns, kNarrowest, kWidest);
 }
 
@@ -100,7 +103,9 @@ bool begins_with_control(std::string_view text) {
 
 }  // namespace
 
-bool is_terminal(std::FILE* stream) { return ::isatty(::fileno(stream)) == 1; }
+bool is_terminal(std::FILE* stream) {
+  return ::isatty(::fileno(platform::own_stream(stream))) == 1;
+}
 
 bool wraps_messages(std::FILE* stream) { return is_terminal(stream) || columns_variable() != 0; }
 
@@ -139,11 +144,16 @@ std::string harmless(std::string_view text) {
 std::string terminal_bytes(std::string_view text) { return with_plain_codes(harmless(text)); }
 
 void write_to(std::FILE* stream, std::string_view text) {
+  std::FILE* const own = platform::own_stream(stream);
   errno = 0;
   const std::string shown = terminal_bytes(text);
-  const bool whole = std::fwrite(shown.data(), 1, shown.size(), stream) == shown.size() &&
-                     std::fflush(stream) == 0;
+  const bool whole =
+      std::fwrite(shown.data(), 1, shown.size(), own) == shown.size() && std::fflush(own) == 0;
   if (!whole && stream == stdout && output_error == 0) output_error = errno != 0 ? errno : EIO;
+}
+
+void write_once(std::FILE* stream, std::string_view text) {
+  if (!text.empty() && platform::is_new_write()) write_to(stream, text);
 }
 
 std::string lost_output() {

@@ -44,6 +44,9 @@ std::string terminal_bytes(std::string_view text);
 // Writes what is harmless of it, and flushes. What stdout does not take is remembered for the end.
 void write_to(std::FILE* stream, std::string_view text);
 
+// The same, unless an earlier execution of the command has written it before it crashed.
+void write_once(std::FILE* stream, std::string_view text);
+
 // Why not all that was written to stdout has arrived; empty if it has. That nobody reads a pipe to
 // its end is not an error of ours.
 std::string lost_output();

@@ -337,6 +337,7 @@ void add_explore_verb(Parser& parser) {
   auto [verb, command] =
       parser.add<ExploreJob>("explore", "Try every schedule, or every fault in a story");
   verb.footer(kExploreNotes);
+  command.calls_handlers = true;
   add_scenario_options(verb, command.scenario, "SCENARIO",
                        "a story, another scenario file, or a system such as raft");
   add_story_search_options(verb, command);

@@ -247,6 +247,8 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   loaded_ = api::load_campaign(registry, command.paths, command.scenario.request,
                                command.scenario.inputs, command.campaign, scope_);
   printer.warn(loaded_.warnings);
+  sets_own_checkpoint_ = true;  // workers do the search, which may have taken hours
+  loaded_.after_search = [this] { checkpoint(); };
 }
 
 Report FuzzJob::execute() {
@@ -277,6 +279,7 @@ void add_fuzz_verb(Parser& parser) {
   auto [verb, command] =
       parser.add<FuzzJob>("fuzz", "Run many seeds, and save each distinct failure");
   verb.footer(kFuzzExamples);
+  command.calls_handlers = true;
   CampaignOptions& campaign = command.campaign;
   verb.add_option("SCENARIO", command.paths,
                   "stories or other scenario files, or names such as raft or raft/put_crash_get")

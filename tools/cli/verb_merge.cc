@@ -58,6 +58,7 @@ void add_merge_verb(Parser& parser) {
   auto [verb, command] =
       parser.add<MergeJob>("merge", "Combine the shard reports of a fuzz campaign");
   verb.footer(kMergeNotes);
+  command.calls_handlers = true;
   verb.add_option("FILE", command.reports,
                   "files from `fuzz --report`, or folders that contain them")
       ->required()

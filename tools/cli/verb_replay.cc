@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/counterexample/record_steps.h"
+#include "sim/platform/handler_output.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/request/stated_bounds.h"
 #include "tools/api/loading/scenario_names.h"
@@ -207,6 +208,7 @@ ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
       events.note("no property is violated in the saved schedule; trying other schedules\n");
     };
   }
+  platform::show_next_run();
   Replayed out{{{}, {loaded, {}, Names(Groups(), {})}, {}}};
   const auto run = [&] { out.outcome = api::replay(registry, loaded, options); };
   if (program.names_programs() && (printing.output.json() || !printing.output.quiet)) {
@@ -375,7 +377,7 @@ Report ReplayJob::replay_each() {
     command.scenario.path = repro;
     printer.stream(repro + "\n");
     ReplayJob one(command, printer);
-    one.finish();
+    one.finish_part();
     conclusion_.add(one.conclusion_);
   }
   return {static_cast<int>(conclusion_.status())};
@@ -465,6 +467,7 @@ void add_debug_options(CLI::App& verb, DebugOptions& options) {
 void add_replay_verb(Parser& parser) {
   auto [verb, command] = parser.add<ReplayJob>("replay", "Reproduce a saved run");
   verb.footer(kReplayExamples);
+  command.calls_handlers = true;
   add_scenario_options(
       verb, command.scenario, "REPRO",
       "a saved run, a folder such as ordain-failures or store/latest, or a live recording");

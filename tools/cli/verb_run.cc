@@ -145,6 +145,18 @@ Report RunJob::execute() {
   return out;
 }
 
+// A single run gets its usual JSON and its repro.
+Report RunJob::report_crash(const platform::Death& death) {
+  if (work_ == run_once && variants.empty() && !is_seed_token(command.seed.text) &&
+      !is_own_crash(death)) {
+    Scenario seeded = loaded();
+    seeded.seed = seeds().first;
+    if (const auto again = api::lose_in_worker(registry, seeded, crash_reason(death)))
+      return report_lost_run(*this, *again->lost, again->scenario);
+  }
+  return crash_report(output, death);
+}
+
 CommandLine RunJob::seed_command(uint64_t seed, size_t scenario) const {
   return suggest("run", scenarios[scenario].source, scenarios[scenario].scenario,
                  {{"--seed", std::to_string(seed)}});
@@ -167,6 +179,7 @@ void add_run_verb(Parser& parser) {
   auto [verb, command] =
       parser.add<RunJob>("run", "Simulate and check a story or another scenario");
   verb.footer(kRunExamples);
+  command.calls_handlers = true;
   add_scenario_options(
       verb, command.scenario, "SCENARIO",
       "a story or another scenario file, or a name such as raft or raft/put_crash_get");

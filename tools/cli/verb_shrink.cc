@@ -227,6 +227,7 @@ void add_shrink_verb(Parser& parser) {
   auto [verb, command] =
       parser.add<ShrinkJob>("shrink", "Reduce a failing run to a small counterexample");
   verb.footer(kShrinkExamples);
+  command.calls_handlers = true;
   add_scenario_options(verb, command.scenario, "REPRO",
                        "a saved run, or a story or scenario that fails");
   add_fault_options(verb, command.scenario.request);

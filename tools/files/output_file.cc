@@ -9,6 +9,7 @@
 #include <random>
 
 #include "sim/base/error.h"
+#include "sim/platform/handler_output.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 
@@ -22,7 +23,9 @@ namespace fs = std::filesystem;
 OutputFile::OutputFile(std::string option, std::string path, std::string replaceable)
     : option_(std::move(option)), path_(std::move(path)), replaceable_(std::move(replaceable)) {
   claim_output(option_, path_, replaceable_);
-  if (const int descriptor = named_descriptor(path_); descriptor >= 0) {
+  if (int descriptor = named_descriptor(path_); descriptor >= 0) {
+    if (descriptor == STDOUT_FILENO) descriptor = ::fileno(platform::own_stream(stdout));
+    if (descriptor == STDERR_FILENO) descriptor = ::fileno(platform::own_stream(stderr));
     // A duplicate shares the offset, so the text and this program's stdout follow each other.
     file_.reset(::fdopen(::fcntl(descriptor, F_DUPFD_CLOEXEC, 0), "wb"));
     if (!file_) fail();

@@ -6,6 +6,8 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "sim/platform/handler_output.h"
+
 namespace ordain {
 namespace {
 
@@ -18,7 +20,7 @@ void report_early_exit() {
   std::fputs(
       "error: the tested protocol or library called exit() before the command finished\n"
       "       To find the call, set a debugger's breakpoint on exit.\n",
-      stderr);
+      platform::own_stream(stderr));
   std::_Exit(1);
 }
 

@@ -32,7 +32,6 @@
 namespace ordain {
 namespace {
 
-constexpr int kOutOfMemory = 77;
 constexpr uint32_t kNone = ~uint32_t{0};
 constexpr uint64_t kAbortedMark = uint64_t{1} << 32;  // in place of a number; a reason follows
 constexpr int kMostKills = 5;                         // of the workers of one number, from outside
@@ -212,7 +211,10 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   platform::exit_with_parent();  // nobody else would end one that sleeps
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
-  std::set_new_handler([] { _exit(kOutOfMemory); });
+  std::set_new_handler([] {
+    platform::handler_record().is_out_of_memory = true;
+    _exit(1);
+  });
   dup2(worker.complaints, STDERR_FILENO);
   platform::become_worker(shared_->handlers[worker.slot]);
   const bool repeats_crash = crashes_.contains(shared_->at[worker.slot]);
@@ -331,7 +333,8 @@ WorkResult Pool::death_of(const Worker& worker, int status) const {
             "killed from outside in each of " + std::to_string(kMostKills) +
                 " attempts, probably because the machine ran out of memory"};
   }
-  if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) return out_of_memory(limits_);
+  if (std::exchange(shared_->handlers[worker.slot].is_out_of_memory, false))
+    return out_of_memory(limits_);
   return signal == SIGPROF ? stuck_work(limits_.time) : crashed_work(status, worker.complaints);
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/platform/run_ahead.h"
+#include "sim/platform/supervisor.h"
 
 namespace ordain {
 namespace {
@@ -124,7 +125,9 @@ RunPlace in_workers(WorkerRuns options) {
 }
 
 RunPlace in_jobs(unsigned jobs, const TimeLimit& time) {
-  if (jobs <= 1 && !time.is_set() && !platform::may_run_ahead()) return {};
+  if (jobs <= 1 && !time.is_set() && !platform::expects_handler_crashes() &&
+      !platform::is_supervised())
+    return {};
   return in_workers({.limits = {jobs, seconds(86'400), UINT64_MAX},
                      .ends_at_lost_run = true,
                      .allows_gaps = [time] { return time.has_ended(TimeLimit::Work::new_runs); }});

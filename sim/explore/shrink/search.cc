@@ -14,7 +14,7 @@ namespace {
 
 // A child that runs ahead would inherit the locks that other threads hold.
 size_t threads_for(const ShrinkOptions& options) {
-  return platform::may_run_ahead() ? 1 : std::max(1U, options.jobs);
+  return platform::expects_handler_crashes() ? 1 : std::max(1U, options.jobs);
 }
 
 // What runs longer than this many times the original is given up.

@@ -19,7 +19,8 @@ namespace {
 BOOST_DEFINE_ENUM_CLASS(Mistake, null, abort, divide, recurse, assertion, scribble, overrun,
                         small_overrun, double_free, trap, exit, raw_exit, terminate, throw_error,
                         throw_text, throw_number, overflow, spin, poison, wear, second_run,
-                        read_file, smaller_cluster, gap, overwrite, wrong_type, wrong_receiver)
+                        read_file, leak, smaller_cluster, gap, overwrite, wrong_type,
+                        wrong_receiver)
 BOOST_DEFINE_ENUM_CLASS(Handler, message, timer, start, recover, liveness, own_message, pick,
                         buggify)
 BOOST_DEFINE_ENUM_CLASS(FragilePick, die, detour)
@@ -133,6 +134,7 @@ struct Fragile {
       void* volatile block = std::malloc(4096);
       for (int i = opaque_zero; i < 2; ++i) std::free(block);  // NOLINT(*-unix.Malloc)
     }
+    for (int i = 0; mistake == Mistake::leak && i < 9; ++i) opaque_zero = *new int(0);  // NOLINT
     if (mistake == Mistake::poison) poison.is_set = true;
     if (char byte = 0; mistake == Mistake::read_file) {
       if (::read(kFragileInput, &byte, 1) != 1 || ::write(kFragileLog, &byte, 1) != 1) std::abort();

@@ -217,7 +217,7 @@ TEST_F(HandlerCrash, AHandlerReadsAndWritesItsFilesOnce) {
 
 TEST_F(HandlerCrash, ACrashOutsideAHandlerNamesTheLastOne) {
   write(R"("does": "poison")");  // destroying the node crashes
-  expect_says("run s.json", 1, "outside a handler. The last recorded handler was Door::");
+  expect_says("run s.json", 1, "outside a handler; the last was Door::");
   expect_says("fuzz s.json --runs 2 --seed 1", 1, "outside a handler; the last was Door::");
 }
 

@@ -33,6 +33,22 @@ TEST_F(UserProgram, ACampaignPrintsTheSanitizersReportOnce) {
   EXPECT_EQ(text.find(summary), text.rfind(summary));
 }
 
+TEST_F(UserProgram, OtherCommandsPrintTheSanitizersReportOnce) {
+  write(R"("does": "small_overrun")");
+  const std::string summary = "SUMMARY: AddressSanitizer: heap-buffer-overflow";
+  for (const char* command : {"run s.json --why", "explore s.json"}) {
+    const std::string text = output(command, 1);
+    EXPECT_NE(text.find(summary), text.npos) << command;
+    EXPECT_EQ(text.find(summary), text.rfind(summary)) << command;
+  }
+}
+
+TEST_F(UserProgram, ALeakIsReportedAndKeepsTheStatus) {
+  write(R"("does": "leak")");
+  exit_as_main_does();
+  expect_says("run s.json", 4, "LeakSanitizer: detected memory leaks");
+}
+
 TEST_F(UserProgram, TheUsersOwnSanitizerOptionsWin) {
   write(R"("does": "overflow")");
   before_each_command([] { setenv("UBSAN_OPTIONS", "halt_on_error=0", 1); });

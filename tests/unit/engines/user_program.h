@@ -42,7 +42,7 @@ class UserProgram : public testing::Test {
       argv.reserve(words.size());
       for (std::string& word : words) argv.push_back(word.data());
       prepare_();
-      _exit(program(static_cast<int>(argv.size()), argv.data(), test::register_fragile));
+      exit_(program(static_cast<int>(argv.size()), argv.data(), registration_));
     }
     int status = 0;
     waitpid(child, &status, 0);
@@ -75,7 +75,12 @@ class UserProgram : public testing::Test {
     return std::stoi(saved(name).find(run)->find("steps")->text);
   }
 
+  void write_file(const std::string& name, const std::string& text) const {
+    folder_.file(name, text);
+  }
   std::string path(const std::string& name) const { return folder_.path(name); }
+  void use_protocol(Registration registration) { registration_ = registration; }
+  void exit_as_main_does() { exit_ = std::exit; }
   void before_each_command(void (*prepare)()) { prepare_ = prepare; }
 
  private:
@@ -86,6 +91,8 @@ class UserProgram : public testing::Test {
 
   test::TemporaryFolder folder_;
   void (*prepare_)() = [] {};
+  void (*exit_)(int) = _exit;
+  Registration registration_ = test::register_fragile;
 };
 
 }  // namespace ordain

@@ -23,6 +23,8 @@ struct Command {
   Typed<uint64_t> seed;          // a token has only its text
   bool has_random_seed = false;  // the job draws it
 
+  bool calls_handlers = false;  // the subcommand simulates in this process
+
   std::map<std::string, std::vector<std::string>> given;  // the words of each option, by long name
   std::optional<InputError> malformed;                    // the first error of a typed value
 

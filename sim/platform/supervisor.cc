@@ -1,0 +1,176 @@
+#include "sim/platform/supervisor.h"
+
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include "sim/platform/platform.h"
+#include "sim/platform/sanitizer_error.h"
+
+namespace ordain::platform {
+namespace {
+
+// A handler may exit with any status, so all that the parent must know is in this shared memory.
+struct SharedState {
+  CrashNote crash;
+  HandlerRecord handlers;
+  uint64_t writes = 0, runs = 0;  // that have been shown
+  bool has_found_failure = false, has_reported = false, has_finished = false;
+  std::optional<int> status;  // that main() has returned
+};
+
+// A child inherits this.
+struct Supervision {
+  SharedState* shared = nullptr;
+  uint64_t writes = 0, runs = 0;
+  bool may_repeat = true;
+  bool has_dead_child = false;
+};
+Supervision supervision;
+
+bool has_other_threads() {
+  std::error_code none;
+  const std::filesystem::directory_iterator threads("/proc/self/task", none);
+  return std::distance(begin(threads), end(threads)) > 1;
+}
+
+// Passes on signals until the child ends. Returns its status, as from waitpid().
+int wait_for(pid_t child, const sigset_t& signals) {
+  int status = 0, signal = 0, interrupts = 0;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    if (::sigwait(&signals, &signal) != 0 || signal == SIGCHLD) continue;
+    // Ctrl-C reaches the child too, which a second SIGINT would end without a report.
+    if (signal == SIGINT) signal = ++interrupts == 1 ? SIGTERM : SIGKILL;
+    ::kill(child, signal);
+  }
+  return interrupts > 0 && WIFSIGNALED(status) ? SIGINT : status;
+}
+
+[[noreturn]] void end_like(int status, const SharedState& shared) {
+  // A leak check runs after main(), and would replace its status.
+  if (!WIFSIGNALED(status) || shared.status) ::_exit(shared.status.value_or(WEXITSTATUS(status)));
+  sigset_t none;
+  sigemptyset(&none);
+  std::signal(WTERMSIG(status), SIG_DFL);
+  ::sigprocmask(SIG_SETMASK, &none, nullptr);
+  ::raise(WTERMSIG(status));
+  ::_exit(1);
+}
+
+// Returns "" if the command has finished, or if a signal from outside has ended it.
+std::string cause_of_death(int status, const SharedState& shared) {
+  if (shared.has_finished) return "";
+  if (!shared.crash.what.empty()) return shared.crash.cause().what + shared.crash.cause().place;
+  if (WIFEXITED(status)) return "exited with status " + std::to_string(WEXITSTATUS(status));
+  const std::string name(crash_signal_name(WTERMSIG(status)));
+  return name.empty() ? "" : "crashed with " + name;
+}
+
+bool is_new(uint64_t& own, uint64_t& shown) {
+  if (++own <= shown) return false;
+  shown = own;
+  return true;
+}
+
+}  // namespace
+
+std::optional<Death> fork_supervised() {
+  if (is_under_debugger() || has_other_threads()) return std::nullopt;
+  SharedState* shared = supervision.shared;
+  if (shared == nullptr) {
+    void* memory = ::mmap(nullptr, sizeof(SharedState), PROT_READ | PROT_WRITE,
+                          MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (memory == MAP_FAILED) return std::nullopt;
+    shared = new (memory) SharedState;
+  }
+  sigset_t signals, earlier;
+  sigfillset(&signals);
+  for (const int stop : {SIGTSTP, SIGTTIN, SIGTTOU}) sigdelset(&signals, stop);  // for job control
+  ::sigprocmask(SIG_SETMASK, &signals, &earlier);
+  struct sigaction waits {
+  }, on_child{};
+  waits.sa_handler = [](int) {};  // a program that ignores SIGCHLD gets no status
+  ::sigaction(SIGCHLD, &waits, &on_child);
+  std::fflush(nullptr);
+  const pid_t child = ::fork();
+  const int status = child > 0 ? wait_for(child, signals) : 0;
+  const std::string cause = child > 0 ? cause_of_death(status, *shared) : "";
+  if (child > 0 && cause.empty()) end_like(status, *shared);
+  ::sigaction(SIGCHLD, &on_child, nullptr);
+  ::sigprocmask(SIG_SETMASK, &earlier, nullptr);
+  if (child == 0) {
+    exit_with_parent();
+    supervision.shared = shared;
+    share_handler_record(&shared->handlers);
+    note_crash_in(&shared->crash);
+  }
+  if (child <= 0) return std::nullopt;
+  supervision.has_dead_child = true;
+  const Death out{cause, shared->crash.user_code, shared->handlers, shared->has_found_failure,
+                  shared->has_reported};
+  shared->crash = {};
+  shared->handlers = {};
+  return out;
+}
+
+bool is_supervised() { return supervision.shared != nullptr; }
+
+void finish_supervision() {
+  if (!is_supervised()) return;
+  supervision.shared->has_finished = true;
+#ifdef __GLIBC__
+  ::on_exit([](int status, void* shared) { static_cast<SharedState*>(shared)->status = status; },
+            supervision.shared);
+#endif
+  share_handler_record(nullptr);
+  leave_supervision();
+}
+
+void leave_supervision() {
+  if (is_supervised()) note_crash_in(nullptr);
+  supervision = {};
+}
+
+bool may_repeat_failure() {
+  if (is_supervised()) supervision.shared->has_found_failure = true;
+  return supervision.may_repeat;
+}
+
+void forbid_repetitions() { supervision.may_repeat = false; }
+
+bool is_new_write() {
+  return !is_supervised() || is_new(supervision.writes, supervision.shared->writes);
+}
+
+void begin_last_report() {
+  if (!is_supervised()) return;
+  supervision.writes = supervision.shared->writes;
+  supervision.shared->has_reported = true;
+}
+
+bool take_shown_run() {
+  return is_supervised() && !is_new(supervision.runs, supervision.shared->runs);
+}
+
+// A sanitizer's report gets through even if no run is shown.
+bool take_shown_crash(const std::string& output) {
+  return std::exchange(supervision.has_dead_child, false) && is_supervised() &&
+         (supervision.shared->runs > 0 || !sanitizer_error(output).empty());
+}
+
+bool is_under_debugger() {
+  std::ifstream status("/proc/self/status");
+  for (std::string word; status >> word;) {
+    if (word == "TracerPid:") return status >> word && word != "0";
+  }
+  return false;
+}
+
+}  // namespace ordain::platform

@@ -1,0 +1,57 @@
+// Executes the rest of a command in a forked child, so that the user's code cannot take the report
+// with it. Until something crashes, this costs one fork.
+//
+// The child goes on as the program, and returns to its main(). The parent only passes on signals,
+// and ends as the child ends. If the child dies before the command has finished, the parent goes on
+// instead: it may fork again, or report the death.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "sim/platform/handler_guard.h"
+
+namespace ordain::platform {
+
+#ifdef __wasi__  // a browser has no processes
+inline bool is_supervised() { return false; }
+inline bool may_repeat_failure() { return true; }
+#else
+
+struct Death {
+  std::string cause;                // a predicate, such as "crashed with SIGSEGV"
+  const char* user_code = nullptr;  // as in user_code.h
+  HandlerRecord handlers{};
+  bool has_found_failure = false;  // the child has asked may_repeat_failure()
+  bool has_reported = false;
+};
+
+// Returns nothing in the child. It also returns nothing, without a fork, under a debugger, which
+// must stop at the fault, and if the process has threads, which a child would lack.
+std::optional<Death> fork_supervised();
+bool is_supervised();
+// Call this when the command has finished. The parent then passes on the status that main()
+// returns.
+void finish_supervision();
+// Call this in a process that a supervised child has forked.
+void leave_supervision();
+
+// Ask this before a failure is repeated or shrunk. It is false after forbid_repetitions().
+bool may_repeat_failure();
+void forbid_repetitions();
+
+// Ask this before each write of the command. It is false for the writes that a dead child has made,
+// since a later child makes the same ones first.
+bool is_new_write();
+// The command's last report follows. It is always written.
+void begin_last_report();
+// Returns whether a dead child has shown the handlers' output of the next run.
+bool take_shown_run();
+// The same for the output of the first crashing call.
+bool take_shown_crash(const std::string& output);
+
+bool is_under_debugger();
+
+#endif
+
+}  // namespace ordain::platform

@@ -1,0 +1,221 @@
+// A user's program executes its command once, in a supervised child.
+#include <fcntl.h>
+#include <gtest/gtest.h>
+#include <ordain/protocol.h>
+
+#include <csignal>
+#include <cstdio>
+#include <fstream>
+
+#include "tests/unit/engines/user_program.h"
+
+namespace ordain {
+namespace supervised {
+
+BOOST_DEFINE_ENUM_CLASS(Does, nothing, fail, crash, crash_in_property, crash_in_invariant,
+                        crash_in_configuration, crash_when_shrunk, exit_77, exit_121, interrupt,
+                        interrupt_group)
+BOOST_DEFINE_ENUM_CLASS(BeatTimer, tick)
+
+struct Settings {
+  Does does = Does::nothing;
+};
+struct Beat {
+  uint64_t number = 0;
+};
+BOOST_DESCRIBE_STRUCT(Beat, (), (number))
+struct Heard {
+  uint64_t number = 0;
+  Does does = Does::nothing;
+  uint32_t servers = 0;
+};
+BOOST_DESCRIBE_STRUCT(Heard, (), (number, does, servers))
+
+pid_t program_process = 0;
+void crash() { std::raise(SIGSEGV); }
+
+// n1 sends three beats to n2, which prints a line and writes one to the file `calls` for each.
+struct Drummer {
+  using Config = Settings;
+  using Messages = std::variant<Beat>;
+  using Timer = BeatTimer;
+  uint64_t beats = 0;
+  bool breaks_invariant = false;
+
+  Drummer(const Config& /*config*/, NodeId /*self*/) {}
+  static Drummer recover(const Config& config, NodeId self, const Durable& /*disk*/) {
+    return {config, self};
+  }
+  void on_start(Context<Drummer>& ctx) {
+    if (ctx.self() == NodeId(0)) ctx.set_timer(Timer::tick, milliseconds(10));
+  }
+  void on_timer(Timer /*timer*/, Context<Drummer>& ctx) {
+    ctx.send(NodeId(1), Beat{++beats});
+    if (beats < 3) on_start(ctx);
+  }
+  void on(const Beat& beat, NodeId /*from*/, Context<Drummer>& ctx) {
+    const Does does = ctx.config().does;
+    std::printf("BEAT\n");
+    std::ofstream("calls", std::ios::app) << "x";
+    ctx.fact(Heard{beat.number, does, ctx.servers()});
+    if (beat.number < 3) return;
+    breaks_invariant = does == Does::crash_in_invariant;
+    if (does == Does::crash) crash();
+    if (does == Does::exit_77 || does == Does::exit_121) _exit(does == Does::exit_77 ? 77 : 121);
+    if (does != Does::interrupt && does != Does::interrupt_group) return;
+    kill(does == Does::interrupt ? program_process : -program_process, SIGINT);
+    for (int i = 0; i < 5; ++i) usleep(40'000);  // for each process to pass the signal on
+  }
+};
+BOOST_DESCRIBE_STRUCT(Drummer, (), (beats, breaks_invariant))
+
+struct FewBeats : Hears<FewBeats, Heard> {
+  static constexpr PropertyText kText{"few_beats", "there are few beats"};
+  void on(const Heard& heard, const FactEvent& at, Report& report) {
+    if (heard.does == Does::crash_when_shrunk && heard.servers < 3) crash();
+    if (heard.number < 3) return;
+    if (heard.does == Does::crash_in_property) crash();
+    if (heard.does == Does::fail || heard.does == Does::crash_when_shrunk)
+      report.violated(name(), "a third beat", at);
+  }
+};
+
+void register_drums(Registry& registry) {
+  Protocol drums = make_protocol<Drummer>(
+      "drums", "Beats.", Table<Settings>("drums").field("does", &Settings::does, "the mistake"));
+  add_property<FewBeats>(drums);
+  add_invariant(drums, {"intact", "nothing is broken"}, [](const NodeStates& nodes) {
+    for (const auto& [id, drummer] : nodes.running<Drummer>()) {
+      if (drummer.breaks_invariant) crash();
+    }
+    return true;
+  });
+  drums.build = [build = drums.build](const ClusterPlan& plan) {
+    if (plan.config_as<Settings>().does == Does::crash_in_configuration) crash();
+    return build(plan);
+  };
+  registry.add(drums);
+}
+
+}  // namespace supervised
+
+namespace {
+
+class Supervision : public UserProgram {
+ protected:
+  void drums(const std::string& does) {
+    use_protocol(supervised::register_drums);
+    write_file("s.json", R"({"protocol": "drums", "nodes": 3, "seed": 1, "duration": "100ms",
+        "network": {"delay": "1ms"}, "explore": {"timeouts": 3}, "config": {"does": ")" +
+                             does + "\"}}");
+  }
+  static size_t occurrences(const std::string& text, const std::string& part) {
+    size_t out = 0;
+    for (size_t at = 0; (at = text.find(part, at)) != text.npos; ++at) ++out;
+    return out;
+  }
+  // Requires that stdout is one JSON object, and returns the text of its first reason.
+  std::string json_reason(const std::string& command, int status) {
+    before_each_command([] { dup2(creat("errors", 0600), STDERR_FILENO); });
+    output(command + " --format json", status);
+    const Value report = read_json(test::read_text(path("out")), command);
+    const Value* text = report.at_pointer("/reasons/0/text");
+    return text == nullptr ? "" : text->text;
+  }
+};
+
+TEST_F(Supervision, EachHandlerIsCalledOnceUntilOneCrashes) {
+  drums("nothing");
+  output("run s.json", 0);
+  EXPECT_EQ(test::read_text(path("calls")), "xxx");
+}
+
+TEST_F(Supervision, AHandlersOutputAndTheReportAppearOnce) {
+  for (const char* does : {"fail", "crash"}) {
+    drums(does);
+    for (const auto& [command, status] : {std::pair{"run s.json --save-repro r.json", 1},
+                                          {"run s.json --why --verify --report page.html", 1},
+                                          {"run s.json --verbose", 1},
+                                          {"replay r.json --why", 0},
+                                          {"replay r.json --expect-pass", 1}}) {
+      const std::string text = output(command, status);
+      EXPECT_EQ(occurrences(text, "BEAT"), 3U) << does << ": " << command;
+      EXPECT_EQ(occurrences(text, "3 servers, seed 1"), 1U) << does << ": " << command;
+    }
+    EXPECT_EQ(occurrences(output("run s.json --verbose", 1), "send Beat to n2: number=1"), 1U)
+        << does;
+  }
+}
+
+TEST_F(Supervision, RepetitionsAreSilent) {
+  drums("fail");
+  output("run s.json --save-repro r.json", 1);
+  for (const auto& [command, status] : {std::pair{"shrink r.json --report page.html --jobs 2", 0},
+                                        {"fuzz s.json --runs 2", 1},
+                                        {"explore s.json --report page.html", 1},
+                                        {"run s.json --runs 2 --jobs 1", 1}})
+    EXPECT_EQ(occurrences(output(command, status), "BEAT"), 0U) << command;
+  EXPECT_LE(occurrences(output("replay r.json --state n2", 0), "BEAT"), 3U);
+}
+
+TEST_F(Supervision, AnOutputFileMayBeStdout) {
+  drums("fail");
+  EXPECT_EQ(occurrences(output("run s.json --junit /dev/stdout", 1), "</testsuites>"), 1U);
+}
+
+TEST_F(Supervision, AHandlersOutputLeavesJsonValid) {
+  drums("fail");
+  EXPECT_EQ(json_reason("run s.json", 1), "a third beat");
+  EXPECT_EQ(occurrences(test::read_text(path("errors")), "BEAT"), 3U);
+  EXPECT_EQ(json_reason("fuzz s.json --runs 2", 1), "a third beat");
+}
+
+TEST_F(Supervision, ACrashInAnyOfTheUsersCodeHasAReport) {
+  for (const auto& [does, reason] :
+       {std::pair{"crash_in_property", "a property crashed with SIGSEGV"},
+        {"crash_in_invariant", "an invariant crashed with SIGSEGV"},
+        {"crash_in_configuration", "a configuration function crashed with SIGSEGV"}}) {
+    drums(does);
+    EXPECT_EQ(json_reason("run s.json", 1), reason);
+    EXPECT_EQ(json_reason("explore s.json", 1), reason);
+    expect_says("run s.json", 1, std::string("no_crash: ") + reason);
+  }
+}
+
+TEST_F(Supervision, ARunThatCrashesInAPropertyIsSavedAndReplays) {
+  drums("crash_in_property");
+  output("run s.json --save-repro r.json --junit r.xml", 1);
+  expect_says("replay r.json", 0, "REPRODUCED");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "a property crashed", test::read_text(path("r.xml")));
+}
+
+TEST_F(Supervision, AFailureIsReportedIfShrinkingItCrashes) {
+  drums("crash_when_shrunk");
+  for (const char* command : {"fuzz s.json --runs 2", "run s.json --why"}) {
+    const std::string text = output(command, 1);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "violated few_beats", text);
+    EXPECT_EQ(occurrences(text, "repeated or shrunk, a property crashed"), 1U) << text;
+  }
+}
+
+TEST_F(Supervision, NoExitStatusOfAHandlerHasAnotherMeaning) {
+  for (const std::string status : {"77", "121"}) {
+    drums("exit_" + status);
+    for (const char* command : {"run s.json", "fuzz s.json --runs 1 --no-shrink"})
+      expect_says(command, 1, "n2 exited with status " + status + " in Drummer::on(Beat)");
+  }
+}
+
+TEST_F(Supervision, OneInterruptEndsTheCommandCleanly) {
+  before_each_command([] {
+    setpgid(0, 0);
+    supervised::program_process = getpid();
+  });
+  for (const char* does : {"interrupt", "interrupt_group"}) {
+    drums(does);
+    expect_says("run s.json", 130, "interrupted");
+  }
+}
+
+}  // namespace
+}  // namespace ordain

@@ -1,0 +1,44 @@
+#include "tools/cli/reports/crash_report.h"
+
+#include "sim/explore/campaign/lost_run.h"
+#include "tools/cli/reports/json_report.h"
+#include "tools/cli/reports/result_line.h"
+
+namespace ordain::cli {
+
+std::string crash_reason(const platform::Death& death) {
+  const platform::HandlerRecord& last = death.handlers;
+  if (death.user_code != nullptr) return death.user_code + (" " + death.cause);
+  if (last.is_running) return last.node.str() + " " + death.cause + " in " + last.handler.str();
+  return "the process " + death.cause + " outside a handler" +
+         (last.handler.empty()
+              ? ""
+              : "; the last was " + last.handler.str() + " of " + last.node.str()) +
+         ". Look for corrupted memory with -fsanitize=address; if there is none, this is a bug in "
+         "Ordain";
+}
+
+Report crash_report(const OutputOptions& output, const platform::Death& death) {
+  Report out{is_own_crash(death) ? 3 : 1};
+  if (is_own_crash(death)) {
+    out.add_error("internal error: Ordain " + death.cause + ", before any handler ran");
+    return out;
+  }
+  const std::string reason = crash_reason(death);
+  if (death.has_reported) {
+    out.add_error("not all files are written, because " + reason);
+    return out;
+  }
+  Conclusion ended{"no_crash is violated"};
+  ended.add({VerdictRule::properties, reason, 1, 0, std::string(kNoCrash)});
+  const Palette palette = output.palette();
+  const auto text = [&] {
+    return result_line(ended, palette) + labelled(palette, "violated", "no_crash: " + reason) +
+           labelled(palette, "hint", "To find the line, run this command in a debugger.");
+  };
+  const auto members = [&](JsonWriter& json) { ended.write_members(json); };
+  return make_report(output, static_cast<int>(ended.status()),
+                     {text, [&] { return report_line(members); }});
+}
+
+}  // namespace ordain::cli

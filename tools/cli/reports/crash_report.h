@@ -1,0 +1,19 @@
+// The report of a command whose process has died outside a handler.
+#pragma once
+
+#include <string>
+
+#include "sim/platform/supervisor.h"
+#include "tools/cli/printer.h"
+
+namespace ordain::cli {
+
+// Returns "an invariant crashed with SIGSEGV".
+std::string crash_reason(const platform::Death& death);
+// Returns whether none of the user's code can be the cause.
+inline bool is_own_crash(const platform::Death& death) {
+  return death.user_code == nullptr && !death.handlers.has_handlers;
+}
+Report crash_report(const OutputOptions& output, const platform::Death& death);
+
+}  // namespace ordain::cli
