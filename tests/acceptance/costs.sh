@@ -52,6 +52,7 @@ line 'campaigns of generated stories, against the baseline' \
 line 'a lookup among 100,000 tokens, against a binary search' ./dev bench ring_lookup_ratio --gate
 line 'word count, against the plain loop' \
   ./dev bench "word_count_$([ "$part" = 1 ] && echo 1g || echo 20m)" --gate
+line "a user's program, against ordain" ./dev bench user-program
 line '100,000 tasks over 1,000 workers' ./dev bench schedule_ratio --gate
 line 'etcd, against real time and the baseline' \
   tests/servers/check.py "$ordain" etcd_speed --share "$part"

@@ -35,3 +35,7 @@ foreach(target ordain_bench ordain_bench_unoptimised ordain_mutants)
   target_link_libraries(${target} PRIVATE benchmark::benchmark)
   set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 endforeach()
+
+add_executable(ordain_user_program EXCLUDE_FROM_ALL user_program/main.cc)
+target_link_libraries(ordain_user_program PRIVATE ordain_lib)
+set_target_properties(ordain_user_program PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})

@@ -60,7 +60,7 @@ def measure(arguments, status=0, samples_memory=False):
     samples, has_ended = [0], threading.Event()
 
     def sample():
-        while not has_ended.wait(0.5):
+        while not has_ended.wait(0.1):
             samples.append(megabytes_below("self"))
 
     if samples_memory:
