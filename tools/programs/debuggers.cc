@@ -13,11 +13,11 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "tools/files/debugger_job.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
+#include "tools/process/search_path.h"
 #include "tools/process/temporary_folder.h"
-#include "tools/programs/debugger_job.h"
-#include "tools/programs/executable.h"
 
 namespace ordain::programs {
 namespace {
@@ -158,8 +158,7 @@ const Debugger* debugger_for(const ReleasedProcess& process) {
 }
 
 std::string with_ids(const std::string& text, const ReleasedProcess& process) {
-  return replace_all(replace_all(text, "{pid}", std::to_string(process.id)), "{tid}",
-                     std::to_string(process.thread));
+  return with_process_ids(text, process.id, process.thread);
 }
 
 // The loader's list has the paths that the node sees, which may not exist on the host.
@@ -198,18 +197,18 @@ std::string default_debugger(const ReleasedProcess& process) {
 
 std::string session_command(const std::string& typed, const ReleasedProcess& process,
                             const TemporaryFolder& folder) {
-  if (std::string filled = with_ids(typed, process); filled != typed) return filled;
-  const std::string program = typed.substr(0, typed.find(' ')), rest = typed.substr(program.size());
-  const bool awaits_id = rest.ends_with(" -p") || rest.ends_with("-pid");
-  for (const Debugger* known : kDebuggers) {
-    if (std::filesystem::path(program).filename() != known->name) continue;
-    if (awaits_id || !(rest.empty() || rest.starts_with(" -"))) break;
-    // At the end of its input, Delve asks whether to kill the process, and fails without an answer.
-    const bool needs_answer = known == &kDelve && isatty(STDIN_FILENO) == 0;
-    return (needs_answer ? "{ cat; echo exit; echo y; } | " : "exec ") + program +
-           arguments_for(known->session, process, folder) + rest;
-  }
-  return typed + " " + std::to_string(process.id);
+  const auto start_of = [&](const std::filesystem::path& program) -> std::string {
+    for (const Debugger* known : kDebuggers) {
+      if (program.filename() != known->name) continue;
+      // At the end of its input, Delve asks whether to kill the process, and fails without an
+      // answer.
+      const bool needs_answer = known == &kDelve && isatty(STDIN_FILENO) == 0;
+      return (needs_answer ? "{ cat; echo exit; echo y; } | " : "exec ") + program.string() +
+             arguments_for(known->session, process, folder);
+    }
+    return "";
+  };
+  return debugger_command(typed, process.id, process.thread, start_of);
 }
 
 Frames frames_of_last_thread(const Debugger& debugger, const ReleasedProcess& process) {
@@ -300,18 +299,11 @@ bool has_any_debugger() {
 }
 
 void require_debugger(const std::string& typed) {
-  if (typed.empty()) {
-    if (has_any_debugger()) return;
-    throw InputError("--debug", {"", "no debugger is installed", "",
-                                 "install gdb, Delve (dlv) for Go or py-spy for Python, or name "
-                                 "another with --debugger"});
-  }
-  const std::string program = typed.substr(0, typed.find(' '));
-  if (program.find_first_of("=$~'\"\\;&|<>({") != program.npos) return;  // the shell decides
-  const bool is_path = program.find('/') != program.npos;
-  if (is_path ? access(program.c_str(), X_OK) == 0 : !find_in_path(program).empty()) return;
-  throw InputError("--debugger", {"", "the program " + to_json(program) + " was not found", "",
-                                  "install it, or name gdb, dlv or py-spy"});
+  if (!typed.empty()) return require_typed_debugger(typed);
+  if (has_any_debugger()) return;
+  throw InputError("--debug", {"", "no debugger is installed", "",
+                               "install gdb, Delve (dlv) for Go or py-spy for Python, or name "
+                               "another with --debugger"});
 }
 
 int run_debugger(const std::string& typed, const ReleasedProcess& process) {

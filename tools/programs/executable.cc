@@ -9,6 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "tools/process/search_path.h"
 #include "tools/programs/runner/processor/description.h"
 
 namespace ordain::programs {
@@ -19,10 +20,6 @@ namespace fs = std::filesystem;
 fs::file_type type_of_file(const fs::path& path) {
   std::error_code ignored;
   return fs::status(path, ignored).type();
-}
-
-bool is_executable(const fs::path& path) {
-  return type_of_file(path) == fs::file_type::regular && access(path.c_str(), X_OK) == 0;
 }
 
 // Keeps symbolic links, since a virtual environment's interpreter is found by its own path.
@@ -59,7 +56,7 @@ void check_interpreter(const std::string& bin, const std::string& first_line) {
   std::string interpreter, argument;
   words >> interpreter >> argument;
   const bool searched = interpreter.ends_with("/env") && !argument.empty() && argument[0] != '-';
-  if (is_executable(interpreter) && (!searched || !find_in_path(argument).empty())) return;
+  if (is_executable_file(interpreter) && (!searched || !find_in_path(argument).empty())) return;
   refuse_program(bin,
                  "its #! line names the interpreter \"" + (searched ? argument : interpreter) +
                      "\", which was not found",
@@ -77,7 +74,7 @@ void check_contents(const std::string& bin, const fs::path& path) {
     refuse_program(bin, "the file is neither a Linux executable nor a script with a #! line",
                    "build it for Linux, or name its interpreter: --bin python3 " + bin);
   }
-  if (!is_executable(path))
+  if (!is_executable_file(path))
     refuse_program(bin, "the file is not executable", "run chmod +x " + bin);
   if (script) return check_interpreter(bin, start.substr(0, start.find('\n')));
   constexpr size_t kMachineField = 18;
@@ -135,15 +132,6 @@ fs::path without_link_to_script(const fs::path& path) {
 }
 
 }  // namespace
-
-fs::path find_in_path(const std::string& name) {
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    if (is_executable(fs::path(folder) / name)) return fs::path(folder) / name;
-  }
-  return {};
-}
 
 std::vector<std::string> absolute_arguments(const ProgramCommand& command) {
   const fs::path path = find_program(command.bin);

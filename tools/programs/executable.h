@@ -17,7 +17,4 @@ std::vector<std::string> absolute_arguments(const ProgramCommand& command);
 std::vector<std::string> with_absolute_paths(const std::vector<std::string>& words,
                                              const std::filesystem::path& folder);
 
-// Returns an empty path if PATH has no such program.
-std::filesystem::path find_in_path(const std::string& name);
-
 }  // namespace ordain::programs

@@ -1,9 +1,9 @@
 #include "tools/cli/whole/debug_node.h"
 
-#include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/result_line.h"
+#include "tools/files/debugger_job.h"
 #include "tools/files/typed_command.h"
 #include "tools/programs/clusters/binding.h"
 #include "tools/programs/debuggers.h"
@@ -56,14 +56,11 @@ void debug_node(const Job& job, const PreparedRun& prepared, const DebugOptions&
       programs::find_moment(prepared, options.node, options.event, clusters::packet_data);
   programs::visit_moment(prepared, moment, [&](const runner::ReleasedProcess& process) {
     job.printer.print({0, moment_lines(moment, job.palette)});
-    const int status = programs::run_debugger(options.command, process);
-    if (status == 0) return;
-    const char* advice =
+    require_debugger_success(
+        programs::run_debugger(options.command, process),
         moment.kind == runner::Stop::Kind::exit
             ? "an interpreter may have shut down by now, so choose an earlier event with --at"
-            : "read its message above, or name another with --debugger";
-    throw InputError("--debug",
-                     {"", "the debugger exited with status " + std::to_string(status), "", advice});
+            : nullptr);
   });
 }
 

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
+#include "tools/process/search_path.h"
 #include "tools/programs/clusters/builds/packages.h"
 #include "tools/programs/executable.h"
 
@@ -27,7 +28,7 @@ std::string program_path(const std::string& name, const ClusterFile& file) {
       if (is_plain_file(folder + '/' + name, file)) return folder + '/' + name;
     }
   }
-  if (std::string found = programs::find_in_path(name).string(); !found.empty()) return found;
+  if (std::string found = find_in_path(name).string(); !found.empty()) return found;
   return is_plain_file("/usr/sbin/" + name, file) ? "/usr/sbin/" + name : "";
 }
 

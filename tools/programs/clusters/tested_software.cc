@@ -9,9 +9,9 @@
 #include "sim/base/strings.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
+#include "tools/process/search_path.h"
 #include "tools/programs/clusters/builds/native_command.h"
 #include "tools/programs/clusters/commands.h"
-#include "tools/programs/executable.h"
 
 namespace ordain::clusters {
 namespace {
@@ -81,7 +81,7 @@ fs::path shim_of_program(const ClusterFile& file, const fs::path& program) {
   for (const Package& package : file.packages) {
     if (package.prefix != "/usr" && fs::exists(package.prefix + "/bin/" + name, ignored)) return {};
   }
-  const fs::path found = programs::find_in_path(name);
+  const fs::path found = find_in_path(name);
   return is_shim(found) ? found : fs::path();
 }
 

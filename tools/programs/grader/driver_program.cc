@@ -4,7 +4,7 @@
 
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/error.h"
-#include "tools/programs/executable.h"
+#include "tools/process/search_path.h"
 #include "tools/programs/grader/lab/bundled_labs.h"
 #include "tools/programs/launcher.h"
 
@@ -15,7 +15,7 @@ namespace {
 programs::ProgramCommand python_driver(const std::string& file) {
   std::map<std::string, std::string> texts;
   for (ProjectFile& each : embedded_files()) texts[each.path] = std::move(each.text);
-  return {programs::find_in_path("python3"),
+  return {find_in_path("python3"),
           {"-c", texts.at("programs/grader/scripts/start_driver.py"), file,
            texts.at("labs/common/python/ordain_lab.py"), texts.at("labs/common/ordain_driver.py")}};
 }

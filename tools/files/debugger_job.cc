@@ -1,4 +1,4 @@
-#include "tools/programs/debugger_job.h"
+#include "tools/files/debugger_job.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -10,12 +10,16 @@
 #include <fstream>
 #include <optional>
 
+#include "sim/base/error.h"
+#include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
 #include "sim/core/node_error.h"
 #include "sim/platform/platform.h"
 #include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
+#include "tools/process/search_path.h"
 
-namespace ordain::programs {
+namespace ordain {
 namespace {
 
 // Makes `to` the terminal's foreground group, if `from` is.
@@ -80,6 +84,38 @@ class DebuggerJob {
 
 }  // namespace
 
+void require_typed_debugger(const std::string& typed) {
+  const std::string program = typed.substr(0, typed.find(' '));
+  if (program.find_first_of("=$~'\"\\;&|<>({") != program.npos) return;  // the shell decides
+  const bool is_path = program.find('/') != program.npos;
+  if (is_path ? access(program.c_str(), X_OK) == 0 : !find_in_path(program).empty()) return;
+  throw InputError("--debugger", {"", "the program " + to_json(program) + " was not found", "",
+                                  "install it, or name gdb, dlv or py-spy"});
+}
+
+std::string with_process_ids(const std::string& text, pid_t process, pid_t thread) {
+  return replace_all(replace_all(text, "{pid}", std::to_string(process)), "{tid}",
+                     std::to_string(thread));
+}
+
+std::string debugger_command(const std::string& typed, pid_t process, pid_t thread,
+                             const DebuggerStart& start_of) {
+  if (std::string filled = with_process_ids(typed, process, thread); filled != typed) return filled;
+  const std::string program = typed.substr(0, typed.find(' ')), rest = typed.substr(program.size());
+  const bool awaits_id = rest.ends_with(" -p") || rest.ends_with("-pid");
+  if (!awaits_id && (rest.empty() || rest.starts_with(" -"))) {
+    if (const std::string start = start_of(program); !start.empty()) return start + rest;
+  }
+  return typed + " " + std::to_string(process);
+}
+
+void require_debugger_success(int status, const char* advice) {
+  if (status == 0) return;
+  if (advice == nullptr) advice = "read its message above, or name another with --debugger";
+  throw InputError("--debug",
+                   {"", "the debugger exited with status " + std::to_string(status), "", advice});
+}
+
 int run_in_foreground(const std::string& command) {
   const DebuggerJob job("trap : INT QUIT; " + command, DebuggerJob::Place::foreground);
   for (;; job.follow_suspension()) {
@@ -102,4 +138,4 @@ std::string run_unattended(const std::string& command, const std::filesystem::pa
   return out;
 }
 
-}  // namespace ordain::programs
+}  // namespace ordain
