@@ -154,6 +154,14 @@ foreach(part bin cluster protocol manual)
     $<TARGET_FILE:ordain> $<TARGET_FILE:library_verdicts> ${part})
   set_tests_properties(agreement.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
+add_executable(debugged_nodes programs/debugger/debugged_nodes.cpp)
+target_compile_options(debugged_nodes PRIVATE -g -O0)
+target_link_libraries(debugged_nodes PRIVATE tools_authoring ${unit_engines_links})
+ordain_area(debugger debugged_nodes)
+ordain_area(slow debugged_nodes)
+add_test(NAME debugger.handlers
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/debugger_test.py $<TARGET_FILE:debugged_nodes>)
+set_tests_properties(debugger.handlers PROPERTIES LABELS debugger TIMEOUT 600)
 add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
   bugs twins --least-share 1 --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
   --only "unlink_first bin|before_sync bin|rewrite_in_place bin|background_writer cluster|retried_fsync bin|partial_record bin|joined|short_write|follower_read|send_commits|sent_only_on_add")

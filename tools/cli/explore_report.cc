@@ -65,8 +65,9 @@ Conclusion conclusion_of(const ExploreReport& report) {
 
 std::string reproduce_text(const ToldViolation& told, const Palette& palette) {
   if (told.repro.empty()) return labelled(palette, "no repro", told.no_repro);
-  return labelled_command(palette, "reproduce",
-                          CommandLine{"replay"}.with("", as_path(told.repro)).text());
+  const CommandLine replay = CommandLine{"replay"}.with("", as_path(told.repro));
+  return labelled_command(palette, "reproduce", replay.text()) +
+         debug_row(replay, told.timed_steps, palette);
 }
 
 std::string violation_text(const ToldViolation& told, const Palette& palette) {

@@ -133,7 +133,11 @@ std::string files_of_failure(const FuzzReport& report, const SavedFailure& saved
          cited_history_line(saved, scenario, palette);
   if (!saved.shrunk_story.empty()) out += labelled_command(palette, "story", saved.shrunk_story);
   if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
-  if (!saved.repro.empty()) out += labelled_command(palette, "reproduce", failure.again);
+  if (!saved.repro.empty()) {
+    out +=
+        labelled_command(palette, "reproduce", failure.again) +
+        debug_row(suggested_command(report.registry, "replay", saved.repro), saved.steps, palette);
+  }
   const std::string page = ordain::report::page_of_failure(saved);
   return ordain::report::is_result_page(page) ? out + page_row(page, palette) : out;
 }

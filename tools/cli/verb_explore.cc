@@ -119,8 +119,9 @@ std::string variations_text(const Registry& registry, const api::ExploreStoryOut
   if (failure && !failure->shrunk_story.empty())
     out += labelled_command(palette, "story", failure->shrunk_story);
   if (failure && !failure->repro.empty()) {
-    out += labelled_command(palette, "reproduce",
-                            suggested_command(registry, "replay", failure->repro).text());
+    const CommandLine replay = suggested_command(registry, "replay", failure->repro);
+    out += labelled_command(palette, "reproduce", replay.text()) +
+           debug_row(replay, failure->steps, palette);
   }
   if (failure || !outcome.conclusion.passed() || coverage.cut_by == StoryCoverage::End::none)
     return out;

@@ -11,6 +11,7 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/request/stated_bounds.h"
 #include "tools/api/loading/scenario_names.h"
+#include "tools/cli/debug_handler.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
@@ -38,10 +39,10 @@ of a program on another processor or with other system files, only the violation
 must recur. To check a fix, add --expect-pass. The repro of a lone command needs
 that command again, after --.
 
-For a repro of --bin or --cluster, --debug n1 opens that node in a debugger at
-the failure, or --at an event. --verbose prints the events with their numbers,
-and the programs' file calls. --output exports the nodes' files at the failure,
-or with --state n1 --at EVENT those of one node at that event.
+--debug n1 opens that node in a debugger at the failure, or --at an event. A C++
+node stops in that event's handler. --verbose prints the events with their
+numbers, and the programs' file calls. --output exports the programs' files at
+the failure, or with --state n1 --at EVENT those of one node at that event.
 
 Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
 130 interrupted. With --expect-pass: 0 no violation, 1 a violation, 4 undecided.)";
@@ -149,8 +150,8 @@ std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette) {
   if (found == nullptr) return "";
   return labelled(palette, "violated", found->property + ": " + found->reason) +
          labelled(palette, "hint",
-                  "The run was in a worker process. For a debugger or a sanitizer's report, use "
-                  "`run` with this file.");
+                  "The run was in a worker process. For a debugger, add --debug NODE. For a "
+                  "sanitizer's report, use `run` with this file.");
 }
 
 std::string lenient_outcome(const api::ReplayOutcome& outcome) {
@@ -284,7 +285,9 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   shown.timeline = replayed.timeline;
   shown.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
   shown.verbose = told.verbose;
-  if (output_errors.all.empty()) shown.closing = page_row(told.files.report, palette);
+  if (shown.shown != nullptr && !shown.shows_other_run)
+    shown.closing = debug_row(replay_command(run.scenario), *shown.shown, palette);
+  if (output_errors.all.empty()) shown.closing += page_row(told.files.report, palette);
   if (replayed.stack)
     shown.timeline.insert(
         0, stack_lines(*replayed.stack, replay_command(run.scenario), palette) + "\n");
@@ -323,17 +326,19 @@ Report ReplayJob::report_on(const Replayed& replayed) {
 
 // An undecided run saves no repro, so any scenario of programs will do.
 void ReplayJob::open_debugger() const {
-  if (!program.names_programs()) {
-    throw InputError("--debug",
-                     Problem{"", "this run's nodes are built into Ordain and run no program", "",
-                             "print a node with --state, or run Ordain itself in a debugger"});
+  const bool has_programs = program.names_programs();
+  const Scenario& loaded = prepared_->scenario;
+  const bool has_no_end = loaded.repro() != nullptr && api::needs_worker(loaded);
+  if (has_no_end && !has_programs && command.state.time) {
+    throw InputError("--at", Problem{"", "this run hangs or crashes, so a time may never come", "",
+                                     "name an event's number, or leave out --at"});
   }
-  if (prepared_->scenario.tree.find("repro") != nullptr && api::needs_worker(prepared_->scenario)) {
+  if (has_no_end && has_programs) {
     throw InputError("--debug", Problem{"", "this run hangs or crashes Ordain's process", "",
                                         "save a shorter test with --save-scenario, and name that"});
   }
   warn_of_unwritten("the run ends in the debugger");
-  whole_program().debug_node(
+  (has_programs ? whole_program().debug_node : debug_handler)(
       *this, *prepared_,
       {command.debug.node, command.debug.command, selected_event(command.state, *prepared_)});
 }
@@ -444,11 +449,12 @@ Report ReplayJob::replay_file() {
 }
 
 void add_debug_options(CLI::App& verb, DebugOptions& options) {
-  CLI::Option* debug = verb.add_option("--debug", options.node,
-                                       "stop this node's program, and open it in a debugger")
-                           ->check(not_empty("it is empty"))
-                           ->excludes("--state", "--why", "--verbose")
-                           ->option_text("NODE");
+  CLI::Option* debug =
+      verb.add_option("--debug", options.node,
+                      "stop this node's handler or program, and open it in a debugger")
+          ->check(not_empty("it is empty"))
+          ->excludes("--state", "--why", "--verbose")
+          ->option_text("NODE");
   verb.add_option("--debugger", options.command,
                   "gdb, dlv, py-spy, or a shell command with {pid}; default: by the program")
       ->check(not_empty("it is empty"))

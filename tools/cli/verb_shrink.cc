@@ -159,10 +159,11 @@ std::string ShrinkJob::text_of(const api::ShrinkAndSave& done) const {
     text += labelled(palette, "also seen",
                      "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
   }
-  text += labelled_command(palette, "reproduce",
-                           command_last(suggested_command(registry, "replay", path_)));
-  if (!output.quiet) text += page_row(interrupted() ? "" : command.page, palette);
-  return text;
+  const CommandLine replay = suggested_command(registry, "replay", path_);
+  text += labelled_command(palette, "reproduce", command_last(replay));
+  if (output.quiet) return text;
+  return text + debug_row(replay, outcome.steps, palette) +
+         page_row(interrupted() ? "" : command.page, palette);
 }
 
 std::string ShrinkJob::json_of(const api::ShrinkAndSave& done) const {

@@ -152,9 +152,10 @@ class StepPrinter {
   void print_step(const NumberedStep& step) {
     const bool is_start = step.kind == EventKind::start && !step.numbered;
     if (brief_ && is_start && step.key_reports.empty()) return;
+    const std::string event = " (event" + (kTiedSpace + std::to_string(step.event)) + ")";
     row(step.numbered ? std::to_string(step.number) : "", format_seconds(step.time.ns),
-        brief_ ? step.summary : step.headline(), is_ordinary(step) ? Colour::bold : Colour::yellow,
-        &step);
+        brief_ ? step.summary : step.headline() + (step.numbered ? event : ""),
+        is_ordinary(step) ? Colour::bold : Colour::yellow, &step);
     for (const StepReport& report : merged(brief_ ? step.key_reports : all_reports(step))) {
       row("", report.kind, report.text, colour_of_label(report.kind));
     }

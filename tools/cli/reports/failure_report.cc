@@ -113,6 +113,19 @@ void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stack
   });
 }
 
+std::string debug_row(const CommandLine& replay, const NumberedSteps& steps,
+                      const Palette& palette) {
+  if (steps.empty() || steps.steps.empty() || steps.of_programs) return "";
+  // An invariant of the states names no node, but the last step has broken it.
+  const std::string& node = !steps.violating_node.empty() || steps.liveness
+                                ? steps.violating_node
+                                : steps.steps.back().node;
+  if (node.empty()) return "";
+  const std::string event = std::to_string(steps.violation.event);
+  return labelled_command(palette, "debug",
+                          replay.with("--debug", node).with("--at", event).text());
+}
+
 std::string page_row(const std::string& path, const Palette& palette) {
   return path.empty() ? labelled(palette, "next",
                                  "add --report FILE.html for a page with diagrams and states")

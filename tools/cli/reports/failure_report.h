@@ -32,6 +32,11 @@ std::string stack_lines(const programs::NodeStack& stack, const std::optional<Co
                         const Palette& palette);
 void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks);  // one member
 
+// Returns a row with the command that opens the violating step in a debugger. `replay` repeats the
+// run of the steps. Returns "" unless there are steps of C++ nodes.
+std::string debug_row(const CommandLine& replay, const NumberedSteps& steps,
+                      const Palette& palette);
+
 // Returns a row with the path of the page, or else with the option that writes one.
 std::string page_row(const std::string& path, const Palette& palette);
 // Runs the scenario's own seed again for its page. `plots` is HTML for the same run.

@@ -73,5 +73,30 @@ case_errors() { # slow
   replayed 2 correct --at 1; says '--state or --debug'
   exits 2 env PATH=/nonexistent "$ORDAIN" replay repro.json --debug n0 --bin ./node
   says 'no debugger is installed'
-  exits 2 "$ORDAIN" replay "$SCENARIOS/ping/corrupted.json" --debug n1; says 'run no program'
+}
+
+# The command of a counterexample opens a bundled node, even in a build without line numbers. If the
+# compiler has inlined the handler, gdb stops at its end, and never in a later one.
+case_bundled_node() { # slow
+  exits 0 "$ORDAIN" run mutants/raft/no_uptodate --save-repro bug.json
+  exits 0 "$ORDAIN" shrink bug.json --out small.json
+  read -ra words < <(sed -n 's/^debug *[^ ]* //p' stdout)
+  exits 0 "$ORDAIN" "${words[@]}" --debugger 'gdb -nx -batch'
+  says 'stopped n1 at event [0-9]+, [0-9.]+s, before Server::on\(RequestVoteReply\)'
+  says 'Temporary breakpoint [0-9.]+, .*(Server::on|handler_has_returned)'
+}
+
+# Any other debugger gets a C++ node's stopped process, which ends with Ordain.
+case_bundled_process() {
+  debugged() { exits "$1" "$ORDAIN" replay "$SCENARIOS/ping/happy.json" --debug "${@:2}"; }
+  debugged 0 n1 --debugger 'echo {pid} >ids; ps -o stat= -p {pid}'; says ' T'
+  all_end ids
+  debugged 137 n1 --debugger 'echo {pid} $$ >ids; kill -9 $PPID; exec sleep 99'
+  all_end ids
+  debugged 2 n77 --debugger true; says 'no node "n77"; n1'
+  debugged 2 n1 --at 99999999 --debugger true; says 'no event 99999999'
+  debugged 2 n1 --debugger missing-debugger; says 'was not found'
+  debugged 2 n1 --debugger false; says 'exited with status 1'
+  exits 2 env PATH=/nonexistent "$ORDAIN" replay "$SCENARIOS/ping/happy.json" --debug n1
+  says 'gdb is not installed'
 }
