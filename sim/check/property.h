@@ -235,7 +235,7 @@ namespace detail {
 
 template <class Call>
 [[gnu::always_inline]] inline auto call_property(Property& property, Call call) {
-  const UserCode running("a property");
+  const UserCode running("the property", property);
   try {
     return call(property);
   } catch (const std::exception& error) {

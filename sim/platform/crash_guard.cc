@@ -52,8 +52,13 @@ bool is_in_guarded_handler() {
 void publish_crash() {
   if (!child_crash->what.empty()) ::_exit(1);
   *child_crash = own_crash;
-  child_crash->user_code = handler_exit.is_set ? nullptr : detail::running_user_code;
   std::fflush(stdout);
+  const detail::UserCode* code = detail::running_user_code;
+  if (code == nullptr || handler_exit.is_set) return;
+  // The name comes last, because the user's name() may crash too.
+  child_crash->user_code.assign({code->what()});
+  if (const std::string_view name = code->name(); !name.empty())
+    child_crash->user_code.assign({code->what(), " ", name});
 }
 
 void note_failed_check(std::initializer_list<std::string_view> what, std::string_view file,

@@ -113,7 +113,7 @@ std::optional<Death> fork_supervised() {
   }
   if (child <= 0) return std::nullopt;
   supervision.has_dead_child = true;
-  const Death out{cause, shared->crash.user_code, shared->handlers, shared->has_found_failure,
+  const Death out{cause, shared->crash.user_code.str(), shared->handlers, shared->has_found_failure,
                   shared->has_reported};
   shared->crash = {};
   shared->handlers = {};

@@ -19,8 +19,8 @@ inline bool may_repeat_failure() { return true; }
 #else
 
 struct Death {
-  std::string cause;                // a predicate, such as "crashed with SIGSEGV"
-  const char* user_code = nullptr;  // as in user_code.h
+  std::string cause;        // a predicate, such as "crashed with SIGSEGV"
+  std::string user_code{};  // as in CrashNote
   HandlerRecord handlers{};
   bool has_found_failure = false;  // the child has asked may_repeat_failure()
   bool has_reported = false;

@@ -79,10 +79,10 @@ inline GroupMonitor::Subscription& GroupMonitor::subscription(const FactType* ty
 [[gnu::always_inline]] inline void GroupMonitor::on_fact(const FactEvent& event, Report& report) {
   news_ = true;
   if (healed_) livelock_.on_fact(event);
-  const detail::UserCode running("a property");
   const Subscription heard = subscription(event.fact.type);
   const uint32_t* const first = listeners_.data() + heard.first;
   for (const uint32_t* at = first; at != first + heard.count; ++at) {
+    const detail::UserCode running("the property", *properties_[*at]);
     try {
       properties_[*at]->on_fact(event, report);
     } catch (const std::exception& error) {

@@ -109,7 +109,7 @@ void Monitor::check_states(const std::vector<InspectedNode>& nodes, uint64_t eve
       if (invariant == nullptr) continue;
       auto* eventual = dynamic_cast<EventualInvariant*>(property.get());
       if (eventual != nullptr && !has_eventual_invariants()) continue;
-      const detail::UserCode running("an invariant");
+      const detail::UserCode running("the invariant", *property);
       const auto failure = invariant->evaluate(nodes, (*members_)[group], report_);
       if (eventual != nullptr) {
         const bool changes = eventual->reached() == failure.has_value();

@@ -39,7 +39,7 @@ void Job::checkpoint() {
   if (!platform::is_supervised()) return;
   while (const std::optional<platform::Death> death = platform::fork_supervised()) {
     if (death->has_reported) throw platform::Death(*death);
-    if (death->user_code == nullptr && !platform::expects_handler_crashes()) {
+    if (death->user_code.empty() && !platform::expects_handler_crashes()) {
       platform::expect_handler_crashes();
     } else if (death->has_found_failure && crash_in_repetition_.empty()) {
       crash_in_repetition_ = crash_reason(*death);

@@ -193,8 +193,8 @@ Ledgers::After Ledgers::hear(uint32_t ledger, uint32_t batch) {
 uint32_t Ledgers::check_states(const std::vector<InspectedNode>& nodes) {
   Report report;
   report.speak_for(groups_, 0);
-  const detail::UserCode running("an invariant");
   for (const auto& property : invariants_) {
+    const detail::UserCode running("the invariant", *property);
     if (const auto failure = property->as_state_invariant()->evaluate(nodes, groups_[0], report)) {
       report.violated(property->name(), failure->reason, 0, Time{}, kNoNode, failure->signature);
     }

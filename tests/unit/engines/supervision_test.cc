@@ -172,8 +172,8 @@ TEST_F(Supervision, AHandlersOutputLeavesJsonValid) {
 
 TEST_F(Supervision, ACrashInAnyOfTheUsersCodeHasAReport) {
   for (const auto& [does, reason] :
-       {std::pair{"crash_in_property", "a property crashed with SIGSEGV"},
-        {"crash_in_invariant", "an invariant crashed with SIGSEGV"},
+       {std::pair{"crash_in_property", "the property few_beats crashed with SIGSEGV"},
+        {"crash_in_invariant", "the invariant intact crashed with SIGSEGV"},
         {"crash_in_configuration", "a configuration function crashed with SIGSEGV"}}) {
     drums(does);
     EXPECT_EQ(json_reason("run s.json", 1), reason);
@@ -186,7 +186,7 @@ TEST_F(Supervision, ARunThatCrashesInAPropertyIsSavedAndReplays) {
   drums("crash_in_property");
   output("run s.json --save-repro r.json --junit r.xml", 1);
   expect_says("replay r.json", 0, "REPRODUCED");
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "a property crashed", test::read_text(path("r.xml")));
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "few_beats crashed", test::read_text(path("r.xml")));
 }
 
 TEST_F(Supervision, AFailureIsReportedIfShrinkingItCrashes) {
@@ -194,7 +194,7 @@ TEST_F(Supervision, AFailureIsReportedIfShrinkingItCrashes) {
   for (const char* command : {"fuzz s.json --runs 2", "run s.json --why"}) {
     const std::string text = output(command, 1);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "violated few_beats", text);
-    EXPECT_EQ(occurrences(text, "repeated or shrunk, a property crashed"), 1U) << text;
+    EXPECT_EQ(occurrences(text, "repeated or shrunk, the property few_beats"), 1U) << text;
   }
 }
 

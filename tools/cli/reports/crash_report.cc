@@ -8,7 +8,7 @@ namespace ordain::cli {
 
 std::string crash_reason(const platform::Death& death) {
   const platform::HandlerRecord& last = death.handlers;
-  if (death.user_code != nullptr) return death.user_code + (" " + death.cause);
+  if (!death.user_code.empty()) return death.user_code + " " + death.cause;
   if (last.is_running) return last.node.str() + " " + death.cause + " in " + last.handler.str();
   return "the process " + death.cause + " outside a handler" +
          (last.handler.empty()

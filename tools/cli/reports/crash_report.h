@@ -12,7 +12,7 @@ namespace ordain::cli {
 std::string crash_reason(const platform::Death& death);
 // Returns whether none of the user's code can be the cause.
 inline bool is_own_crash(const platform::Death& death) {
-  return death.user_code == nullptr && !death.handlers.has_handlers;
+  return death.user_code.empty() && !death.handlers.has_handlers;
 }
 Report crash_report(const OutputOptions& output, const platform::Death& death);
 
