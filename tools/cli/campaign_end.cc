@@ -52,6 +52,14 @@ CampaignEnd::CampaignEnd(const Job& job, CampaignCommand& command) : job_(job), 
   if (!command.page.empty()) page_.emplace("--report", command.page);
 }
 
+std::string CampaignEnd::resume_row(const api::FuzzOutcome& outcome) const {
+  if (!outcome.campaign.interrupted || !command_.is_resumable) return "";
+  return labelled(job_.palette, "hint",
+                  outcome.options.resume.empty()
+                      ? "A campaign that you start with --resume FILE can be continued later."
+                      : "Run the same command again to continue from " + outcome.options.resume);
+}
+
 Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
   const Registry& registry = job_.registry;
   const Palette& palette = job_.palette;
@@ -63,10 +71,10 @@ Report CampaignEnd::report_on(const api::FuzzOutcome& outcome) {
   const std::vector<const SavedFailure*> failures = primary_failures(shown);
   const std::string index_row =
       !index.empty() && failures.size() > 1 ? labelled_command(palette, "index", index) : "";
-  Report out =
-      job_.report(shown.conclusion.status(), {[&] { return fuzz_text(shown, palette) + index_row; },
-                                              [&] { return fuzz_json(shown); },
-                                              [&] { return fuzz_quiet_text(shown, palette); }});
+  const auto text = [&] { return fuzz_text(shown, palette) + index_row + resume_row(outcome); };
+  Report out = job_.report(
+      shown.conclusion.status(),
+      {text, [&] { return fuzz_json(shown); }, [&] { return fuzz_quiet_text(shown, palette); }});
   for (const Problem& warning : outcome.warnings) out.add({{warning.text()}});
 
   out.add_file(junit_, [&] { return junit_xml(outcome.scenarios, outcome.campaign, registry); });

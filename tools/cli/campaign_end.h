@@ -18,7 +18,8 @@ struct CampaignCommand : Command {
   bool no_shrink = false;
   Typed<Duration> shrink_time;  // there is no limit by default
   std::string junit;
-  std::string page;  // the HTML report
+  std::string page;           // the HTML report
+  bool is_resumable = false;  // the subcommand has --resume
 
   // Completes `repros` from the other options. Throws InputError.
   void settle_repros();
@@ -35,6 +36,8 @@ class CampaignEnd {
   Report report_on(const api::FuzzOutcome& outcome);
 
  private:
+  std::string resume_row(const api::FuzzOutcome& outcome) const;
+
   const Job& job_;
   const CampaignCommand& command_;
   std::optional<api::ReproFolder> folder_;

@@ -238,6 +238,7 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   if (command.campaign.report.empty()) {
     bind({.campaigns = {command.campaign.resume}});
     for (const std::string& path : command.paths) note_input(path);  // before --junit is opened
+    command.is_resumable = true;
     end_.emplace(*this, command);
   } else {
     load_shard();

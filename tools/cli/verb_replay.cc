@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <map>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -378,14 +379,25 @@ Report ReplayJob::replay_each() {
                 "", "name one, such as " + repros_.front()});
   }
   command.output.quiet |= !(told.verbose || told.why || told.timeline || output.json());
+  std::map<api::Status, size_t> results;
   for (const std::string& repro : repros_) {
     command.scenario.path = repro;
     printer.stream(repro + "\n");
     ReplayJob one(command, printer);
     one.finish_part();
     conclusion_.add(one.conclusion_);
+    ++results[one.conclusion_.status()];
   }
-  return {static_cast<int>(conclusion_.status())};
+  Report out{static_cast<int>(conclusion_.status())};
+  if (!command.expect_pass || output.json()) return out;
+  std::string total = count(repros_.size(), "repro") + ": " +
+                      std::to_string(results[api::Status::passed]) + " passed, " +
+                      std::to_string(results[api::Status::failed]) + " failed";
+  const size_t others =
+      repros_.size() - results[api::Status::passed] - results[api::Status::failed];
+  if (others > 0) total += ", " + std::to_string(others) + " without a verdict";
+  out.output = "\n" + labelled(palette, "total", total);
+  return out;
 }
 
 ReplayJob::ReplayJob(ReplayCommand& parsed, Printer& to) : JobOf(parsed, to) {

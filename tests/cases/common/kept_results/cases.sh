@@ -89,6 +89,19 @@ case_repro_replaced() { # slow
   cmp first r.json.~1~
 }
 
+# An interrupted campaign says how to continue it.
+case_interrupt_names_resume() {
+  stop() {
+    : >stderr
+    ORDAIN_PROGRESS_MS=0 "$ORDAIN" fuzz 2pc --seed 1 --runs 100000000 "$@" >stdout 2>stderr &
+    pid=$!
+    await grep -q '[1-9][0-9]* \(of .*\)\?runs' stderr
+    interrupt $pid
+  }
+  stop; says 'start with --resume FILE'
+  stop --resume state; says 'same command again to continue from state'
+}
+
 # A test shows progress within a long step, obeys an interrupt there, and keeps its logs and
 # history.
 case_interrupt_keeps_logs() {

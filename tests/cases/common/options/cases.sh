@@ -62,6 +62,8 @@ case_fuzz_report_is_a_page() {
   exits 0 "$ORDAIN" replay ordain-failures
   (($(grep -c ^REPRODUCED stdout) >= 2))
   exits 1 "$ORDAIN" replay ordain-failures --expect-pass
+  local repros=(ordain-failures/*.json)
+  grep -qx "total  *${#repros[@]} repros: 0 passed, ${#repros[@]} failed" stdout
   exits 2 "$ORDAIN" replay ordain-failures --state n1
   sed -i 's/"rf.no_uptodate"//' ordain-failures/*
   exits 1 "$ORDAIN" replay ordain-failures
