@@ -21,6 +21,7 @@
 #include "protocols/sharding/store/registration.h"
 #include "sim/base/assert.h"
 #include "sim/base/strings.h"
+#include "sim/base/user_code.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain {
@@ -101,7 +102,10 @@ const Registry& builtin_registry() {
     out = with_trust_declared(out);
     shipped = out.protocols().size();
     const size_t replaceable = count_replaceable(out);
-    if (further != nullptr) further(out);
+    if (further != nullptr) {
+      const detail::UserCode running("the registration function");
+      further(out);
+    }
     shipped -= replaceable - count_replaceable(out);
     return out;
   }();

@@ -48,17 +48,21 @@ bool is_in_guarded_handler() {
   return handler_exit.is_set && guards_handlers && !is_handler_guard_disabled;
 }
 
+void publish_user_code() {
+  const detail::UserCode* code = detail::running_user_code;
+  if (child_crash == nullptr || code == nullptr || handler_exit.is_set) return;
+  // The name comes last, because the user's name() may crash too.
+  child_crash->user_code.assign({code->what()});
+  if (const std::string_view name = code->name(); !name.empty())
+    child_crash->user_code.assign({code->what(), " ", name});
+}
+
 // The first cause counts, because another signal handler may go on to abort or exit.
 void publish_crash() {
   if (!child_crash->what.empty()) ::_exit(1);
   *child_crash = own_crash;
   std::fflush(stdout);
-  const detail::UserCode* code = detail::running_user_code;
-  if (code == nullptr || handler_exit.is_set) return;
-  // The name comes last, because the user's name() may crash too.
-  child_crash->user_code.assign({code->what()});
-  if (const std::string_view name = code->name(); !name.empty())
-    child_crash->user_code.assign({code->what(), " ", name});
+  publish_user_code();
 }
 
 void note_failed_check(std::initializer_list<std::string_view> what, std::string_view file,
@@ -210,6 +214,9 @@ void note_crash_in(CrashNote* note) {
   if (note == nullptr) return;
   prepare_thread();
   handle_fatal_signals();  // the program may have replaced them
+  // A sanitizer ends the process without a signal or an exit handler.
+  if (void* set_callback = ::dlsym(RTLD_DEFAULT, "__sanitizer_set_death_callback"))
+    reinterpret_cast<void (*)(void (*)())>(set_callback)(publish_user_code);
   // It runs before the parent's exit handlers, which would clean up the parent's files.
   const auto on_exit = [] {
     if (child_crash == nullptr) return;

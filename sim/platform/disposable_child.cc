@@ -20,6 +20,17 @@ constexpr uint64_t kMostGrowth = uint64_t{2} << 30;
 std::atomic<int64_t> cpu_ns_left = 0, wall_ns_left = 0;
 std::atomic<uint64_t> most_resident = 0;
 
+uint64_t peak_resident_bytes() {
+#ifdef __APPLE__
+  constexpr uint64_t kUnit = 1;
+#else
+  constexpr uint64_t kUnit = 1024;
+#endif
+  rusage usage{};
+  ::getrusage(RUSAGE_SELF, &usage);
+  return static_cast<uint64_t>(usage.ru_maxrss) * kUnit;
+}
+
 void on_watchdog_tick(int signal) {
   std::atomic<int64_t>& left = signal == SIGPROF ? cpu_ns_left : wall_ns_left;
   if ((left -= kWatchdogTick.ns) < 0 || peak_resident_bytes() > most_resident) give_up();
@@ -56,17 +67,6 @@ void start_watchdog(Duration cpu, Duration wall) {
 void reset_watchdog(Duration cpu, Duration wall) {
   cpu_ns_left.store(cpu.ns, std::memory_order_relaxed);
   wall_ns_left.store(wall.ns, std::memory_order_relaxed);
-}
-
-uint64_t peak_resident_bytes() {
-#ifdef __APPLE__
-  constexpr uint64_t kUnit = 1;
-#else
-  constexpr uint64_t kUnit = 1024;
-#endif
-  rusage usage{};
-  ::getrusage(RUSAGE_SELF, &usage);
-  return static_cast<uint64_t>(usage.ru_maxrss) * kUnit;
 }
 
 }  // namespace ordain::platform

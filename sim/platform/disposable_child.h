@@ -15,6 +15,4 @@ void start_watchdog(Duration cpu, Duration wall);
 // Records progress, and sets the times until the next call.
 void reset_watchdog(Duration cpu, Duration wall);
 
-uint64_t peak_resident_bytes();
-
 }  // namespace ordain::platform

@@ -42,8 +42,8 @@ struct CrashNote {
   FixedText<399> what, place;
   int signal = 0;  // 0 if an assertion has failed, or if exit() was called
   uintptr_t address = 0;
-  FixedText<128> user_code;   // such as "the property agreement"; empty in a handler
-  bool has_given_up = false;  // the child has ended itself, and nothing has crashed
+  FixedText<128> user_code{};  // such as "the property agreement"; empty in a handler
+  bool has_given_up = false;   // the child has ended itself, and nothing has crashed
 
   CrashCause cause() const;
 };

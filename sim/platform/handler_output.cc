@@ -2,9 +2,12 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <unistd.h>
 
 #include <cstdint>
+#include <cstdlib>
+#include <cstring>
 #include <iostream>
 #include <utility>
 
@@ -25,14 +28,23 @@ thread_local bool shows_next_run = false, shows_run = false;
 int high_copy(int descriptor) { return ::fcntl(descriptor, F_DUPFD_CLOEXEC, 64); }
 
 void send_reports_to(intptr_t descriptor) {
+  for (const char* variable : {"ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS", "TSAN_OPTIONS"}) {
+    const char* options = std::getenv(variable);
+    if (options != nullptr && std::strstr(options, "log_path") != nullptr) return;
+  }
   void* const setter = ::dlsym(RTLD_DEFAULT, "__sanitizer_set_report_fd");
   // NOLINTNEXTLINE(performance-no-int-to-ptr): that is the sanitizers' interface
   if (setter != nullptr)
     reinterpret_cast<void (*)(void*)>(setter)(reinterpret_cast<void*>(descriptor));
 }
 
+void keep_sanitizer_reports() {
+  if (handler_output.error != nullptr) send_reports_to(::fileno(handler_output.error));
+}
+
 void redirect(int out, int error) {
-  std::cout.flush();  // it has its own buffer after sync_with_stdio(false)
+  std::cout.flush();  // these have their own buffers after sync_with_stdio(false)
+  std::clog.flush();
   std::fflush(stdout);
   std::fflush(stderr);
   ::dup2(out, STDOUT_FILENO);
@@ -51,7 +63,9 @@ void manage_handler_output(bool reserves_stdout) {
   handler_output = state;
   std::setvbuf(state.error, nullptr, _IONBF, 0);
   redirect(state.discarded, state.discarded);
-  send_reports_to(::fileno(state.error));
+  keep_sanitizer_reports();
+  // In another process, a sanitizer would close the descriptor and write to a file of its own.
+  ::pthread_atfork(nullptr, nullptr, keep_sanitizer_reports);
 }
 
 void restore_handler_output() {
@@ -73,8 +87,9 @@ void show_next_run() { shows_next_run = !take_shown_run(); }
 void begin_shown_run() {
   const HandlerOutput& state = handler_output;
   shows_run = std::exchange(shows_next_run, false) && state.out != nullptr;
-  if (shows_run)
-    redirect(::fileno(state.reserves_stdout ? state.error : state.out), ::fileno(state.error));
+  if (!shows_run) return;
+  redirect(::fileno(state.reserves_stdout ? state.error : state.out), ::fileno(state.error));
+  std::setvbuf(stdout, nullptr, _IOLBF, 0);  // _exit() or a signal would lose a buffer
 }
 
 void end_shown_run() {

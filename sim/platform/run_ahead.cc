@@ -79,6 +79,7 @@ std::optional<CallOutcome> outcome_in_child() {
       std::fputs(child_ahead->output().c_str(), own_stream(stderr));
   }
   expect_handler_crashes();
+  note_repeated_crash();
   ++handler_record().crashes;
   const std::span<std::byte> notes = child_ahead->notes();
   return CallOutcome{CallOutcome::End::crashed_in_child, *cause, {notes.begin(), notes.end()}};

@@ -1,9 +1,11 @@
 #include "sim/platform/supervisor.h"
 
+#include <dlfcn.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -23,7 +25,8 @@ struct SharedState {
   HandlerRecord handlers;
   uint64_t writes = 0, runs = 0;  // that have been shown
   bool has_found_failure = false, has_reported = false, has_finished = false;
-  std::optional<int> status;  // that main() has returned
+  std::atomic<bool> has_repeated_crash = false;
+  std::optional<int> status;  // that main() has returned, if a leak check follows
 };
 
 // A child inherits this.
@@ -32,6 +35,7 @@ struct Supervision {
   uint64_t writes = 0, runs = 0;
   bool may_repeat = true;
   bool has_dead_child = false;
+  bool has_ended = false;  // an earlier command's parents still wait for this process
 };
 Supervision supervision;
 
@@ -39,18 +43,6 @@ bool has_other_threads() {
   std::error_code none;
   const std::filesystem::directory_iterator threads("/proc/self/task", none);
   return std::distance(begin(threads), end(threads)) > 1;
-}
-
-// Passes on signals until the child ends. Returns its status, as from waitpid().
-int wait_for(pid_t child, const sigset_t& signals) {
-  int status = 0, signal = 0, interrupts = 0;
-  while (::waitpid(child, &status, WNOHANG) == 0) {
-    if (::sigwait(&signals, &signal) != 0 || signal == SIGCHLD) continue;
-    // Ctrl-C reaches the child too, which a second SIGINT would end without a report.
-    if (signal == SIGINT) signal = ++interrupts == 1 ? SIGTERM : SIGKILL;
-    ::kill(child, signal);
-  }
-  return interrupts > 0 && WIFSIGNALED(status) ? SIGINT : status;
 }
 
 [[noreturn]] void end_like(int status, const SharedState& shared) {
@@ -62,6 +54,22 @@ int wait_for(pid_t child, const sigset_t& signals) {
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
   ::raise(WTERMSIG(status));
   ::_exit(1);
+}
+
+// Passes on signals until the child ends. Returns its status, as from waitpid().
+int wait_for(pid_t child, const sigset_t& signals, const SharedState& shared) {
+  int status = 0, signal = 0, interrupts = 0;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    if (::sigwait(&signals, &signal) != 0 || signal == SIGCHLD) continue;
+    // Ctrl-C reaches the child too, which a second SIGINT would end without a report.
+    if (signal == SIGINT) signal = ++interrupts == 1 ? SIGTERM : SIGKILL;
+    ::kill(child, signal);
+    if (crash_signal_name(signal).empty()) continue;
+    // It was sent from outside, as by `timeout -s ABRT`, so the child's death is no crash.
+    ::waitpid(child, &status, 0);
+    end_like(status, shared);
+  }
+  return interrupts > 0 && WIFSIGNALED(status) ? SIGINT : status;
 }
 
 // Returns "" if the command has finished, or if a signal from outside has ended it.
@@ -82,7 +90,7 @@ bool is_new(uint64_t& own, uint64_t& shown) {
 }  // namespace
 
 std::optional<Death> fork_supervised() {
-  if (is_under_debugger() || has_other_threads()) return std::nullopt;
+  if (supervision.has_ended || is_under_debugger() || has_other_threads()) return std::nullopt;
   SharedState* shared = supervision.shared;
   if (shared == nullptr) {
     void* memory = ::mmap(nullptr, sizeof(SharedState), PROT_READ | PROT_WRITE,
@@ -100,7 +108,7 @@ std::optional<Death> fork_supervised() {
   ::sigaction(SIGCHLD, &waits, &on_child);
   std::fflush(nullptr);
   const pid_t child = ::fork();
-  const int status = child > 0 ? wait_for(child, signals) : 0;
+  const int status = child > 0 ? wait_for(child, signals, *shared) : 0;
   const std::string cause = child > 0 ? cause_of_death(status, *shared) : "";
   if (child > 0 && cause.empty()) end_like(status, *shared);
   ::sigaction(SIGCHLD, &on_child, nullptr);
@@ -126,11 +134,12 @@ void finish_supervision() {
   if (!is_supervised()) return;
   supervision.shared->has_finished = true;
 #ifdef __GLIBC__
-  ::on_exit([](int status, void* shared) { static_cast<SharedState*>(shared)->status = status; },
-            supervision.shared);
+  const auto keep = [](int status, void* to) { static_cast<SharedState*>(to)->status = status; };
+  if (::dlsym(RTLD_DEFAULT, "__lsan_do_leak_check") != nullptr) ::on_exit(keep, supervision.shared);
 #endif
   share_handler_record(nullptr);
   leave_supervision();
+  supervision.has_ended = true;
 }
 
 void leave_supervision() {
@@ -144,6 +153,12 @@ bool may_repeat_failure() {
 }
 
 void forbid_repetitions() { supervision.may_repeat = false; }
+
+void note_repeated_crash() {
+  if (is_supervised()) supervision.shared->has_repeated_crash = true;
+}
+
+bool has_repeated_crash() { return is_supervised() && supervision.shared->has_repeated_crash; }
 
 bool is_new_write() {
   return !is_supervised() || is_new(supervision.writes, supervision.shared->writes);

@@ -13,11 +13,6 @@
 
 namespace ordain::platform {
 
-#ifdef __wasi__  // a browser has no processes
-inline bool is_supervised() { return false; }
-inline bool may_repeat_failure() { return true; }
-#else
-
 struct Death {
   std::string cause;        // a predicate, such as "crashed with SIGSEGV"
   std::string user_code{};  // as in CrashNote
@@ -27,7 +22,8 @@ struct Death {
 };
 
 // Returns nothing in the child. It also returns nothing, without a fork, under a debugger, which
-// must stop at the fault, and if the process has threads, which a child would lack.
+// must stop at the fault; if the process has threads, which a child would lack; and after a first
+// command, since each further one would add to the chain of waiting parents.
 std::optional<Death> fork_supervised();
 bool is_supervised();
 // Call this when the command has finished. The parent then passes on the status that main()
@@ -40,6 +36,10 @@ void leave_supervision();
 bool may_repeat_failure();
 void forbid_repetitions();
 
+// A child that runs ahead has crashed in a handler, which explains an earlier death.
+void note_repeated_crash();
+bool has_repeated_crash();
+
 // Ask this before each write of the command. It is false for the writes that a dead child has made,
 // since a later child makes the same ones first.
 bool is_new_write();
@@ -51,7 +51,5 @@ bool take_shown_run();
 bool take_shown_crash(const std::string& output);
 
 bool is_under_debugger();
-
-#endif
 
 }  // namespace ordain::platform

@@ -70,21 +70,35 @@ bool Protocol::has_leader() const {
 
 namespace {
 
-template <class Function>
-void mark_as_configuration(Function& function) {
+template <class Result, class... Arguments>
+void mark_as_user_code(std::function<Result(Arguments...)>& function, const char* what) {
   if (!function) return;
-  function = [inner = std::move(function)](const ClusterPlan& plan) {
-    const detail::UserCode running("a configuration function");
-    return inner(plan);
+  function = [inner = std::move(function), what](Arguments... arguments) {
+    const detail::UserCode running(what);
+    return inner(arguments...);
   };
+}
+
+// A crash in one of these functions is then not taken for Ordain's own.
+void mark_user_code(Protocol& protocol) {
+  const auto configures = [](auto&... functions) {
+    (mark_as_user_code(functions, "a configuration function"), ...);
+  };
+  configures(protocol.check_config, protocol.prepare, protocol.servers_differ, protocol.core,
+             protocol.demands, protocol.can_progress, protocol.adjust_tolerance,
+             protocol.assumes_synchrony, protocol.history_check);
+  for (MutantEntry& mutant : protocol.mutants) configures(mutant.refuse);
+  mark_as_user_code(protocol.build, "a configuration function or a node's constructor");
+  mark_as_user_code(protocol.tell, "a fact's sentence");
+  mark_as_user_code(protocol.explain, "a fact's explanation");
+  for (PropertyEntry& property : protocol.properties)
+    mark_as_user_code(property.make, "a property's constructor");
 }
 
 }  // namespace
 
 void Registry::add(Protocol protocol) {
-  mark_as_configuration(protocol.build);
-  mark_as_configuration(protocol.check_config);
-  mark_as_configuration(protocol.prepare);
+  mark_user_code(protocol);
   const std::string called = protocol_called(*this, protocol.name);
   std::erase_if(protocols_, [&](const Protocol& known) {
     return known.is_replaceable && known.name == called;

@@ -112,7 +112,7 @@ class Handlers(unittest.TestCase):
         for does, cause in [("crash", "SIGSEGV"), ("assertion", "SIGABRT")]:
             self.save(does)
             session = debug("n2", then=("p *this", "continue", "backtrace"))
-            self.assertIn("n2 does not return from Server::on(Ping)", session)
+            self.assertIn("n2 crashes or hangs in Server::on(Ping)", session)
             self.assertIn(state(2, received=4), session)
             self.assertRegex(session, f"received signal {cause}.* pings::Server::on ")
 

@@ -73,7 +73,7 @@ bool has_crashed_handler(const Registry& registry, const Scenario& scenario, con
 // the path.
 bool is_safe_to_repeat(const Registry& registry, const Scenario& failing, const Control& control);
 inline constexpr const char* kCorruptsMemory =
-    "not examined further, because repeating a failing run corrupted memory; to find the "
-    "cause, build with -fsanitize=address";
+    "not examined further, because repeating a failing run crashed or corrupted memory; to "
+    "find the cause, build with -fsanitize=address";
 
 }  // namespace ordain::api

@@ -268,7 +268,7 @@ HandlerMoment find_handler(const PreparedRun& prepared, const std::string& node,
   const NodeId id = parse_node("--debug", node, make_cast(prepared.spec).groups);
   const auto [call, events, violation, last] = find_in_child(prepared, id, event);
   const std::string failure = last.is_running
-                                  ? last.node.str() + " does not return from " + last.handler.str()
+                                  ? last.node.str() + " crashes or hangs in " + last.handler.str()
                                   : violation.str();
   if (call.number == 0) {
     throw InputError("--debug",

@@ -40,6 +40,7 @@ void Job::checkpoint() {
   while (const std::optional<platform::Death> death = platform::fork_supervised()) {
     if (death->has_reported) throw platform::Death(*death);
     if (death->user_code.empty() && !platform::expects_handler_crashes()) {
+      first_death_ = death;
       platform::expect_handler_crashes();
     } else if (death->has_found_failure && crash_in_repetition_.empty()) {
       crash_in_repetition_ = crash_reason(*death);
@@ -50,6 +51,15 @@ void Job::checkpoint() {
   }
 }
 
+// The crash fails the command, unless that would hide another failure.
+Report Job::with_unrepeated_crash(Report repeated, platform::Death death) const {
+  death.cause += " (but not when the command was repeated)";
+  const bool has_failure = starts_from_failure_ || death.has_found_failure || repeated.status == 1;
+  if (!has_failure && !interrupted()) return crash_report(output, death);
+  repeated.add({{crash_reason(death)}});
+  return repeated;
+}
+
 int Job::finish() {
   Report report;
   try {
@@ -58,6 +68,8 @@ int Job::finish() {
     if (!crash_in_repetition_.empty())
       report.add({{"the failure is shown as it was found; when it was repeated or shrunk, " +
                    crash_in_repetition_}});
+    else if (first_death_ && !platform::has_repeated_crash())
+      report = with_unrepeated_crash(std::move(report), *first_death_);
   } catch (const platform::Death& death) {
     report = death.has_reported ? crash_report(output, death) : report_crash(death);
   }

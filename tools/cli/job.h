@@ -66,13 +66,16 @@ class Job {
   void checkpoint();
 
   bool sets_own_checkpoint_ = false;  // otherwise it is at the start of execute()
+  bool starts_from_failure_ = false;  // its other runs only serve to explain that failure
 
  private:
   virtual Report execute() = 0;
   virtual Report report_crash(const platform::Death& death) { return crash_report(output, death); }
+  Report with_unrepeated_crash(Report repeated, platform::Death death) const;
   int print(const Report& report);
 
-  std::string crash_in_repetition_;  // the reason why a failure is not repeated
+  std::optional<platform::Death> first_death_;  // after which handlers run ahead
+  std::string crash_in_repetition_;             // the reason why a failure is not repeated
 };
 
 template <class OwnCommand>

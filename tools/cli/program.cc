@@ -19,6 +19,7 @@
 #include "sim/core/node_error.h"
 #include "sim/platform/handler_output.h"
 #include "sim/platform/platform.h"
+#include "sim/platform/run_ahead.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/systems.h"
 #include "tools/cli/help_format.h"
@@ -114,6 +115,8 @@ int run_command(const std::vector<std::string>& arguments, std::string_view buil
       // This covers the loading, and reports what the job's own checkpoint does not.
       if (const auto death = platform::fork_supervised())
         return printer.print(crash_report(command.output, *death));
+      if (!platform::is_supervised() && !platform::is_under_debugger())
+        platform::expect_handler_crashes();
     }
     return parser.load(printer)->finish();
   } catch (const CLI::Success& asked) {

@@ -142,4 +142,17 @@ void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {
   });
 }
 
+std::string total_row(const std::vector<api::Status>& results, const Palette& palette) {
+  size_t passed = 0, failed = 0;
+  for (const api::Status status : results) {
+    passed += status == api::Status::passed ? 1 : 0;
+    failed += status == api::Status::failed ? 1 : 0;
+  }
+  std::string total = count(results.size(), "repro") + ": " + std::to_string(passed) + " passed, " +
+                      std::to_string(failed) + " failed";
+  if (const size_t others = results.size() - passed - failed; others > 0)
+    total += ", " + std::to_string(others) + " without a verdict";
+  return "\n" + labelled(palette, "total", total);
+}
+
 }  // namespace ordain::cli

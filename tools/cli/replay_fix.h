@@ -29,4 +29,7 @@ void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome);
 // Returns the row whose command looks for the failure of a program's repro with other seeds.
 std::string search_row(const Job& job, const ScenarioOptions& given, const Scenario& repro);
 
+// Returns the last row for the repros of a folder.
+std::string total_row(const std::vector<api::Status>& results, const Palette& palette);
+
 }  // namespace ordain::cli

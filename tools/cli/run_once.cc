@@ -121,8 +121,8 @@ Report report_lost_run(RunJob& job, const api::RunOutcome& run, const Scenario& 
                     run.violation()->property + ": " + run.violation()->reason) +
            labelled_command(job.palette, "reproduce", report.replay) +
            labelled(job.palette, "hint",
-                    "The run was in a worker process. To debug it, save it with --save-repro, and "
-                    "`run` that file in a debugger or with --verbose.");
+                    "The run ended its process. To find the line, save the run with --save-repro, "
+                    "and `run` that file in a debugger.");
   };
   const auto members = [&](JsonWriter& out) { write_members(out, report); };
   Report out = job.report(run.status, {text, [&] { return report_line(members); }, quiet});

@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
-#include <map>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -19,6 +18,7 @@
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/replay_fix.h"
 #include "tools/cli/reports/command_report.h"
+#include "tools/cli/reports/crash_report.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
@@ -145,15 +145,6 @@ std::string strict_outcome(const api::ReplayOutcome& outcome) {
   if (!outcome.same_verdict) return "did not reproduce " + saved_text(repro) + "; " + digests;
   return "did not reproduce the saved run exactly; " + digests +
          "; the verdict is the same, which --lenient accepts";
-}
-
-std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette) {
-  const Violation* found = run.violation();
-  if (found == nullptr) return "";
-  return labelled(palette, "violated", found->property + ": " + found->reason) +
-         labelled(palette, "hint",
-                  "The run was in a worker process. For a debugger, add --debug NODE. For a "
-                  "sanitizer's report, use `run` with this file.");
 }
 
 std::string lenient_outcome(const api::ReplayOutcome& outcome) {
@@ -379,25 +370,17 @@ Report ReplayJob::replay_each() {
                 "", "name one, such as " + repros_.front()});
   }
   command.output.quiet |= !(told.verbose || told.why || told.timeline || output.json());
-  std::map<api::Status, size_t> results;
+  std::vector<api::Status> results;
   for (const std::string& repro : repros_) {
     command.scenario.path = repro;
     printer.stream(repro + "\n");
     ReplayJob one(command, printer);
     one.finish_part();
     conclusion_.add(one.conclusion_);
-    ++results[one.conclusion_.status()];
+    results.push_back(one.conclusion_.status());
   }
-  Report out{static_cast<int>(conclusion_.status())};
-  if (!command.expect_pass || output.json()) return out;
-  std::string total = count(repros_.size(), "repro") + ": " +
-                      std::to_string(results[api::Status::passed]) + " passed, " +
-                      std::to_string(results[api::Status::failed]) + " failed";
-  const size_t others =
-      repros_.size() - results[api::Status::passed] - results[api::Status::failed];
-  if (others > 0) total += ", " + std::to_string(others) + " without a verdict";
-  out.output = "\n" + labelled(palette, "total", total);
-  return out;
+  const bool has_total = command.expect_pass && !output.json();
+  return {static_cast<int>(conclusion_.status()), has_total ? total_row(results, palette) : ""};
 }
 
 ReplayJob::ReplayJob(ReplayCommand& parsed, Printer& to) : JobOf(parsed, to) {

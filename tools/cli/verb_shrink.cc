@@ -67,6 +67,7 @@ class ShrinkJob : public JobOf<ShrinkCommand> {
 };
 
 ShrinkJob::ShrinkJob(ShrinkCommand& parsed, Printer& to) : JobOf(parsed, to) {
+  starts_from_failure_ = true;
   bind({command.seed ? "" : command.scenario.path});
   failing_ = load(command.scenario, command.seed.text);
   if (command.seed) {

@@ -263,7 +263,11 @@ int named_descriptor(const std::string& path) {
     const std::optional<uint64_t> number = parse_u64(path.substr(prefix.size()));
     if (number && *number <= INT32_MAX) return static_cast<int>(*number);
   }
-  return -1;
+  std::error_code error;
+  // A loop of links has no status, so the recursion ends.
+  if (!fs::exists(path, error) || !fs::is_symlink(path, error)) return -1;
+  const fs::path target = fs::read_symlink(path, error);
+  return error ? -1 : named_descriptor((fs::path(path).parent_path() / target).string());
 }
 
 }  // namespace ordain

@@ -6,6 +6,7 @@
 #include "sim/base/quirks/stories.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/base/user_code.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/story/program_actions.h"
@@ -40,7 +41,10 @@ class StoryActionReader final : public ActionReader {
     entry_.interrupts = action_.interrupts;
     entry_.returns = action_.returns;
     entry_.success = action_.statuses.front();
-    if (action_.read) entry_.call.argument = action_.read(*this);
+    if (action_.read) {
+      const detail::UserCode running("an action's reader");
+      entry_.call.argument = action_.read(*this);
+    }
     if (const auto to = option("to"); to && action_.performer == Performer::client) {
       entry_.call.to = late_server(*to, entry_.to);
     }

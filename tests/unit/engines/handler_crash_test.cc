@@ -190,7 +190,7 @@ TEST_F(HandlerCrash, ACampaignIsReportedIfRepeatingItsFailureEndsTheProcess) {
   write(R"("does": "wear")");
   const std::string text = output("fuzz s.json --runs 1 --seed 1", 1);
   for (const char* part :
-       {"n2 crashed with SIGSEGV in Door::on(Knock)", "repeating a failing run corrupted memory"})
+       {"n2 crashed with SIGSEGV in Door::on(Knock)", "repeating a failing run crashed"})
     EXPECT_PRED_FORMAT2(testing::IsSubstring, part, text);
 }
 

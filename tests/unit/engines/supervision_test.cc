@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstdio>
 #include <fstream>
+#include <thread>
 
 #include "tests/unit/engines/user_program.h"
 
@@ -13,8 +14,8 @@ namespace ordain {
 namespace supervised {
 
 BOOST_DEFINE_ENUM_CLASS(Does, nothing, fail, crash, crash_in_property, crash_in_invariant,
-                        crash_in_configuration, crash_when_shrunk, exit_77, exit_121, interrupt,
-                        interrupt_group)
+                        crash_in_configuration, crash_when_shrunk, crash_once, crash_in_assumption,
+                        abort_from_outside, exit_77, exit_121, interrupt, interrupt_group)
 BOOST_DEFINE_ENUM_CLASS(BeatTimer, tick)
 
 struct Settings {
@@ -60,7 +61,8 @@ struct Drummer {
     ctx.fact(Heard{beat.number, does, ctx.servers()});
     if (beat.number < 3) return;
     breaks_invariant = does == Does::crash_in_invariant;
-    if (does == Does::crash) crash();
+    if (does == Does::crash || (does == Does::crash_once && unlink("marker") == 0)) crash();
+    if (does == Does::abort_from_outside && kill(program_process, SIGABRT) == 0) pause();
     if (does == Does::exit_77 || does == Does::exit_121) _exit(does == Does::exit_77 ? 77 : 121);
     if (does != Does::interrupt && does != Does::interrupt_group) return;
     kill(does == Does::interrupt ? program_process : -program_process, SIGINT);
@@ -90,6 +92,10 @@ void register_drums(Registry& registry) {
     }
     return true;
   });
+  drums.assumes_synchrony = [](const ClusterPlan& plan) {
+    if (plan.config_as<Settings>().does == Does::crash_in_assumption) crash();
+    return false;
+  };
   drums.build = [build = drums.build](const ClusterPlan& plan) {
     if (plan.config_as<Settings>().does == Does::crash_in_configuration) crash();
     return build(plan);
@@ -160,7 +166,9 @@ TEST_F(Supervision, RepetitionsAreSilent) {
 
 TEST_F(Supervision, AnOutputFileMayBeStdout) {
   drums("fail");
-  EXPECT_EQ(occurrences(output("run s.json --junit /dev/stdout", 1), "</testsuites>"), 1U);
+  ASSERT_EQ(symlink("/dev/stdout", path("link.xml").c_str()), 0);
+  for (const std::string file : {"/dev/stdout", "link.xml"})
+    EXPECT_EQ(occurrences(output("run s.json --junit " + file, 1), "</testsuites>"), 1U) << file;
 }
 
 TEST_F(Supervision, AHandlersOutputLeavesJsonValid) {
@@ -174,7 +182,8 @@ TEST_F(Supervision, ACrashInAnyOfTheUsersCodeHasAReport) {
   for (const auto& [does, reason] :
        {std::pair{"crash_in_property", "the property few_beats crashed with SIGSEGV"},
         {"crash_in_invariant", "the invariant intact crashed with SIGSEGV"},
-        {"crash_in_configuration", "a configuration function crashed with SIGSEGV"}}) {
+        {"crash_in_configuration",
+         "a configuration function or a node's constructor crashed with SIGSEGV"}}) {
     drums(does);
     EXPECT_EQ(json_reason("run s.json", 1), reason);
     EXPECT_EQ(json_reason("explore s.json", 1), reason);
@@ -203,7 +212,53 @@ TEST_F(Supervision, NoExitStatusOfAHandlerHasAnotherMeaning) {
     drums("exit_" + status);
     for (const char* command : {"run s.json", "fuzz s.json --runs 1 --no-shrink"})
       expect_says(command, 1, "n2 exited with status " + status + " in Drummer::on(Beat)");
+    EXPECT_EQ(occurrences(output("run s.json", 1), "BEAT"), 3U);
   }
+}
+
+TEST_F(Supervision, ACrashThatDoesNotRecurStillFails) {
+  drums("crash_once");
+  write_file("marker", "");
+  expect_says("run s.json", 1, "SIGSEGV (but not when the command was repeated)");
+}
+
+TEST_F(Supervision, ACrashSignalFromOutsideEndsTheCommand) {
+  before_each_command([] { supervised::program_process = getpid(); });
+  drums("abort_from_outside");
+  output("run s.json", -SIGABRT);
+  EXPECT_EQ(test::read_text(path("calls")), "xxx");
+}
+
+TEST_F(Supervision, AFailureAfterMainKeepsItsStatus) {
+  before_each_command([] { std::atexit([] { _exit(9); }); });
+  exit_as_main_does();
+  drums("nothing");
+  expect_says("run s.json", 9, "PASSED");
+}
+
+TEST_F(Supervision, AProgramWithAThreadStillSurvivesAHandlersExit) {
+  before_each_command([] { std::thread(pause).detach(); });
+  drums("exit_77");
+  expect_says("run s.json", 1, "n2 exited with status 77 in Drummer::on(Beat)");
+}
+
+TEST_F(Supervision, ACrashBeforeACampaignsFirstRunIsNotOrdains) {
+  drums("crash_in_assumption");
+  write_file("swarm.json", R"({"protocol": "drums", "nodes": 3, "swarm": "default",
+      "config": {"does": "crash_in_assumption"}})");
+  expect_says("fuzz swarm.json --runs 2", 1, "no_crash");
+}
+
+TEST_F(Supervision, ACrashInAPropertysConstructorIsNotOrdains) {
+  drums("nothing");
+  use_protocol([](Registry& registry) {
+    Protocol drums = make_protocol<supervised::Drummer>("drums", "Beats.");
+    add_property<supervised::FewBeats>(drums);
+    drums.properties.back().make = [](const ClusterPlan&) -> std::unique_ptr<Property> { abort(); };
+    registry.add(drums);
+  });
+  write_file("s.json", R"({"protocol": "drums", "nodes": 3})");
+  EXPECT_EQ(json_reason("run s.json", 1), "a property's constructor crashed with SIGABRT");
 }
 
 TEST_F(Supervision, OneInterruptEndsTheCommandCleanly) {

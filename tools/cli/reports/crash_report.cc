@@ -37,8 +37,19 @@ Report crash_report(const OutputOptions& output, const platform::Death& death) {
            labelled(palette, "hint", "To find the line, run this command in a debugger.");
   };
   const auto members = [&](JsonWriter& json) { ended.write_members(json); };
-  return make_report(output, static_cast<int>(ended.status()),
-                     {text, [&] { return report_line(members); }});
+  return make_report(
+      output, static_cast<int>(ended.status()),
+      {text, [&] { return report_line(members); },
+       [&] { return unwrapped_result(ended.status(), ended.summary + ": " + reason, palette); }});
+}
+
+std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette) {
+  const Violation* found = run.violation();
+  if (found == nullptr) return "";
+  return labelled(palette, "violated", found->property + ": " + found->reason) +
+         labelled(palette, "hint",
+                  "The run was in a worker process. For a debugger, add --debug NODE. For a "
+                  "sanitizer's report, use `run` with this file.");
 }
 
 }  // namespace ordain::cli

@@ -1,6 +1,8 @@
 // The report of a command whose process has died outside a handler.
 #pragma once
 
+#include <ordain/run.h>
+
 #include <string>
 
 #include "sim/platform/supervisor.h"
@@ -15,5 +17,8 @@ inline bool is_own_crash(const platform::Death& death) {
   return death.user_code.empty() && !death.handlers.has_handlers;
 }
 Report crash_report(const OutputOptions& output, const platform::Death& death);
+
+// Returns the rows for a replayed run that has ended its worker.
+std::string lost_run_rows(const api::RunOutcome& run, const Palette& palette);
 
 }  // namespace ordain::cli
