@@ -63,6 +63,15 @@ TEST(Run, PrintsWhatTheReadmeSays) {
   EXPECT_EQ(ordain({"run", "raft", "--seed", "7"}).out, sample);
 }
 
+// The guide's commands are run by its own test, which needs Go.
+TEST(Run, TheReadmeQuotesTheGuidesFlakyTest) {
+  const std::string readme = read_text(source_dir() + "/README.md");
+  const std::string guide = read_text(source_dir() + "/tools/docs/testing-commands.md");
+  const size_t command = readme.find("```console\n$ ") + 13, output = readme.find('\n', command);
+  EXPECT_TRUE(has(guide, readme.substr(command, output - command)));
+  EXPECT_TRUE(has(guide, readme.substr(output, readme.find("```", output) - output)));
+}
+
 TEST(Run, FitsTheTerminal) {
   ProcessOptions narrow;
   narrow.environment = {"COLUMNS=60"};
