@@ -13,7 +13,7 @@ template <class T>
 struct AnyBaseWithMembers {
   template <class Base>
   requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T> && !std::is_empty_v<Base>)
-  operator Base() const {
+  operator Base() const {  // NOLINT(google-explicit-constructor)
     __builtin_unreachable();
   }
 };

@@ -11,6 +11,7 @@
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_job.h"
+#include "tools/files/input_origins.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::cli {

@@ -6,6 +6,7 @@
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/platform/handler_output.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/seeds.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"

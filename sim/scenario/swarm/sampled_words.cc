@@ -31,6 +31,7 @@ std::string value_words(const Value& value) {
     return out;
   }
   std::vector<std::string> parts;
+  parts.reserve(value.items.size());
   for (size_t i = 0; i < value.items.size(); ++i)
     parts.push_back((is_object ? value.keys[i].name + " " : "") + value_words(value.items[i]));
   const std::string inner = join(parts, ", ");
@@ -51,6 +52,7 @@ std::string range_words(const detail::SampledRange& range) {
 
 std::vector<std::string> sampled_words(const Scenario& scenario, const SwarmDraw& faults) {
   std::vector<std::string> out;
+  out.reserve(scenario.detail.size() + faults.detail.size());
   for (const detail::SampledRange& range : scenario.detail) out.push_back(range_words(range));
   for (const auto& [noun, extent, drift_ppm] : faults.detail)
     out.push_back(words(noun) + (drift_ppm ? " up to " + drift_text(*drift_ppm) : words(extent)));

@@ -3,6 +3,7 @@
 #include "sim/base/text.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/result_line.h"
+#include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
 

@@ -11,6 +11,7 @@
 #include "sim/scenario/systems.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/lane_chart.h"
+#include "tools/cli/run_report.h"
 #include "tools/cli/story.h"
 
 namespace ordain::cli {
