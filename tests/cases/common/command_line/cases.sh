@@ -30,7 +30,7 @@ case_fuzz() {
     --set '/expect={"verdict":"pass"}'
   head -n 1 stdout | grep -q '^FAILED: 1 distinct failure in 20 runs'
   [[ $(grep -oE '^[A-Za-z]+' stdout | xargs) == \
-    'FAILED violated Counterexample seed reproduce report' ]]
+    'FAILED violated Counterexample seed reproduce debug report' ]]
   grep -q '<h1>' "$(sed -n 's/^report  *//p' stdout)"
   exits 0 "$ORDAIN" fuzz "$SCENARIOS/ping/corrupted.json" --runs 20 --no-shrink
   head -n 1 stdout | grep -q '^PASSED: .*as the scenario expects'
