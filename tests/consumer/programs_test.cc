@@ -6,10 +6,6 @@
 #include <filesystem>
 #include <string>
 
-#ifndef VISITS_PROGRAM  // CMake defines it
-#define VISITS_PROGRAM "build/visits"
-#endif
-
 namespace {
 
 namespace api = ordain::api;

@@ -32,6 +32,8 @@ LANGUAGES = {
     ".go": "go",
 }
 
+# CMake defines this macro. The file cannot, because tests/compat keeps it as it was released.
+FLAGS_OF_FILE = {"tests/consumer/programs_test.cc": ['-DVISITS_PROGRAM="build/visits"']}
 # These take most of clang-tidy's time, and run only with --deep.
 DEEP_CHECKS = ["clang-analyzer-*", "bugprone-reserved-identifier", "bugprone-stringview-nullptr"]
 
@@ -152,7 +154,8 @@ def clang_tidy(files: list[str], deep: bool) -> str:
         # Nor does it in files with coroutines, whose promise objects it takes as uninitialised.
         # Elsewhere its limit for each function is that of Clang's shallow mode.
         limit = "ipa=none" if is_test(file) or has_coroutines(file) else "max-nodes=75000"
-        return [*CXX_FLAGS, "-Xclang", "-analyzer-config", "-Xclang", limit]
+        own = FLAGS_OF_FILE.get(file, [])
+        return [*CXX_FLAGS, *own, "-Xclang", "-analyzer-config", "-Xclang", limit]
 
     def stamp(file: str) -> Path:
         key = hashlib.sha256((setup + " ".join(flags(file))).encode())
