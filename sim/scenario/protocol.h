@@ -266,6 +266,11 @@ struct Protocol {
   bool is_replaceable = false;
   std::shared_ptr<const detail::RunPolicy> run_policy{};  // internal: see RunSpec::policy
   detail::Registration detail{};
+  // A campaign must show that the system works. Without this, those checks only remark.
+  bool strict_campaigns = false;
+  // The faults that may stop its progress, but under which it stays safe: {&Tolerance::bit_rot}.
+  // Some runs of the default swarm have them, and check only safety.
+  std::vector<bool Tolerance::*> stays_safe_under{};
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

@@ -16,6 +16,10 @@
 
 namespace ordain {
 
+namespace detail {
+struct SwarmVariants;  // swarm/variants.h
+}
+
 // What a run of the scenario is to end with.
 struct Expectation {
   Verdict verdict = Verdict::pass;
@@ -96,7 +100,8 @@ struct Scenario {
   std::vector<SettingTime> long_settings{};  // see setting_times.h
   bool leaves_out_swarm = false;             // see story_swarm.h
 
-  std::vector<ordain::detail::SampledRange> detail{};  // internal
+  std::vector<ordain::detail::SampledRange> detail{};                      // internal
+  std::shared_ptr<const ordain::detail::SwarmVariants> detail_variants{};  // internal
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }
