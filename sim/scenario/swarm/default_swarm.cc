@@ -14,6 +14,7 @@
 #include "sim/scenario/request/tree_edits.h"
 #include "sim/scenario/standard_form.h"
 #include "sim/scenario/story/story_reader.h"
+#include "sim/scenario/swarm/default_clients.h"
 #include "sim/scenario/swarm/default_faults.h"
 #include "sim/scenario/swarm/default_ranges.h"
 #include "sim/scenario/swarm/drift_bound.h"
@@ -387,40 +388,6 @@ void overlay(const Value& request, Value& swarm) {
     swarm.set(key.name, std::move(own));
     swarm.keys.back().place = key.place;
   }
-}
-
-// Independent groups have their own clients. If one has some, the others lack them on purpose.
-void add_clients_to_groups(std::vector<Value>& groups, const std::string& protocol,
-                           const Value& clients) {
-  const auto has_clients = [](const Value& group) { return group.find("clients") != nullptr; };
-  if (std::any_of(groups.begin(), groups.end(), has_clients)) return;
-  for (Value& group : groups) {
-    const Value* own = group.find("protocol");
-    if (group.is(Value::Kind::object) && (own == nullptr || own->text == protocol)) {
-      group.set("clients", clients);
-    }
-  }
-}
-
-// Without clients, most protocols would do nothing, and so pass whatever the faults are.
-void add_clients(Value& tree, const Registry& registry) {
-  const Value* name = tree.find("protocol");
-  const Protocol* protocol = name == nullptr ? nullptr : registry.find(name->text);
-  if (protocol == nullptr || protocol->workloads.empty() || tree.find("clients") != nullptr) return;
-  if (const Value* events = tree.find("events")) {
-    if (!std::all_of(events->items.begin(), events->items.end(), has_fault)) return;
-  }
-  const Value clients = Value::object().with("count", Value::number(3));
-  if (Value* groups = tree.find("groups")) {
-    if (groups->keys.empty() || rules_of_tree(tree).has(quirk::groups_without_clients)) return;
-    const auto is_played = [&](const RoleEntry& role) {
-      return role.played_by(groups->keys[0].name);
-    };
-    if (std::none_of(protocol->roles.begin(), protocol->roles.end(), is_played)) {
-      return add_clients_to_groups(groups->items, protocol->name, clients);
-    }
-  }
-  tree.set("clients", clients);
 }
 
 }  // namespace
