@@ -94,7 +94,8 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   out.declare_blocked(&InDoubt::txn, &DoubtEnded::txn, &DoubtEnded::lasted);
   out.partitions_data = true;
   out.tolerates = Tolerance::everything();
-  out.tolerates.bit_rot = false;  // no other site has a copy
+  out.tolerates.bit_rot = false;                 // no other site has a copy
+  out.stays_safe_under = {&Tolerance::bit_rot};  // the site halts
   out.leading_roles = {"coordinator"};
   out.tell = tell;
   out.state_layouts = {site_layout()};

@@ -27,16 +27,23 @@ struct TimingDemands {
   bool speed = false;
 };
 
-bool changes_clients(const RunSummary& run) {
-  return std::any_of(run.settings.begin(), run.settings.end(),
-                     [](const std::string& setting) { return setting.starts_with("/clients="); });
+bool sets(const std::vector<std::string>& settings, std::string_view start) {
+  return std::any_of(settings.begin(), settings.end(),
+                     [&](const std::string& setting) { return setting.starts_with(start); });
 }
 
-// Replaces what the swarm has sampled for the clients.
-void note_readers(Scenario& scenario) {
-  std::erase_if(scenario.drawn, [](const std::string& one) { return one.starts_with("clients"); });
-  std::erase_if(scenario.detail, [](const auto& one) { return one.path.starts_with("clients"); });
-  scenario.detail.push_back({scenario.drawn.emplace_back("reading clients")});
+// Adds what the strategy has chosen to what the swarm's ranges have sampled, or replaces it.
+void note_settings(const std::vector<std::string>& settings, Scenario& scenario) {
+  const auto note = [&](const char* words) {
+    scenario.detail.push_back({scenario.drawn.emplace_back(words)});
+  };
+  const bool only_safety = sets(settings, "/liveness=false");
+  if (sets(settings, "/clients=")) {
+    std::erase_if(scenario.drawn, [](const auto& one) { return one.starts_with("clients"); });
+    std::erase_if(scenario.detail, [](const auto& one) { return one.path.starts_with("clients"); });
+    note(only_safety ? "reading clients" : "few operations");
+  }
+  if (sets(settings, "/swarm=")) note(only_safety ? "safety only" : "intense faults");
 }
 
 PreparedRun with_settings(const Scenario& drawn, const std::vector<std::string>& settings,
@@ -78,7 +85,7 @@ void GuidedRun::change_workload() {
   PreparedRun changed = with_settings(scenario_, workload_, order_.registry);
   changed.scenario.drawn = std::move(scenario_.drawn);
   changed.scenario.detail = std::move(scenario_.detail);
-  note_readers(changed.scenario);
+  note_settings(workload_, changed.scenario);
   scenario_ = std::move(changed.scenario);
   spec_ = std::move(changed.spec);
 }
@@ -190,7 +197,7 @@ void write_choices(Value& tree, const PreparedRun& prepared, const Registry& reg
   overrides.insert(prepared.scenario.overrides.begin(), prepared.scenario.overrides.end());
   if (overrides.empty()) return;
   const SiteNames names(
-      changes_clients(run)
+      sets(run.settings, "/clients=")
           ? make_cast(with_settings(prepared.scenario, run.settings, registry).spec)
           : make_cast(prepared.spec));
   tree.set("overrides", write_overrides(overrides, names));
@@ -207,7 +214,7 @@ Scenario with_choices(Scenario scenario, const Registry& registry, const RunSumm
   Scenario out = read_scenario(std::move(tree), scenario.source, registry);
   out.drawn = prepared.scenario.drawn;
   out.detail = prepared.scenario.detail;
-  if (changes_clients(run)) note_readers(out);
+  note_settings(run.settings, out);
   return out;
 }
 

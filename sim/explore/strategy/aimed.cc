@@ -27,9 +27,21 @@ constexpr uint64_t kShortRunsForProgress = 20, kLosslessRuns = 40, kDriftingRuns
 constexpr uint64_t kEchoesAmongLateCopies = 30, kReadingClients = 10;
 // Most bugs show in a campaign's first runs, whose counterexamples are simpler without these two.
 constexpr uint64_t kFirstRunWithEchoesOrReaders = 16;
+// Nearly all simple bugs show before this run, and variants find some of them less often.
+constexpr uint64_t kFirstVariant = 100;
+// The percentages of the later runs, by default_swarm::Variant. Half keep the usual swarm.
+constexpr std::array<uint64_t, 4> kVariantShares{24, 11, 11, 4};
 // Among the kinds that draw_swarm() enables:
 constexpr std::array<uint32_t, 4> kLossyKinds{1, 3, 4, 7};
 constexpr uint32_t kDriftKind = 23;
+
+// Returns the number of a variant, or their count for a run that is none.
+size_t draw_variant(uint64_t key) {
+  uint64_t roll = AimDice(derive_key(key, 11)).under(100);
+  size_t out = 0;
+  while (out < kVariantShares.size() && roll >= kVariantShares[out]) roll -= kVariantShares[out++];
+  return out;
+}
 
 Duration usual_delay(const Scenario& scenario) {
   const Duration longest = default_swarm::longest_usual_delay(scenario.network.all.delay);
@@ -223,23 +235,34 @@ class AimDrawer {
 
 }  // namespace
 
-// The tape has 0 for a usual run, 10 for a plain one, and otherwise 11 and the two additions. A
-// token of an engine without them ends before the second 1.
+// The tape has 0 for a usual run, 10 for a plain one, and otherwise 11 and the two additions. A run
+// with neither is a variant, whose number follows. A token of an engine without additions ends
+// before the second 1.
 void Aimed::choose_kind_of_run(const RunStart& start) {
   const bool is_plain = plain_every_ != 0 && start.index % plain_every_ == 0;
   const Scenario* scenario = start.scenario;
-  const bool may_add = !is_plain && start.index >= kFirstRunWithEchoesOrReaders &&
-                       scenario != nullptr && !scenario->story && scenario->overrides.empty() &&
-                       !scenario->rules().has(quirk::no_echoes_or_readers) &&
-                       !start.campaign_rules.has(quirk::no_echoes_or_readers);
+  const auto may_have = [&](uint64_t first_run, const Quirk& lack) {
+    return !is_plain && start.index >= first_run && scenario != nullptr && !scenario->story &&
+           scenario->overrides.empty() && !scenario->rules().has(lack) &&
+           !start.campaign_rules.has(lack);
+  };
+  const bool may_vary =
+      may_have(kFirstVariant, quirk::no_swarm_variants) && scenario->detail_variants;
+  const size_t variant = may_vary ? draw_variant(key_) : kVariantShares.size();
+  const bool varies = variant < kVariantShares.size();
+  const bool may_add =
+      !varies && may_have(kFirstRunWithEchoesOrReaders, quirk::no_echoes_or_readers);
   AimDice dice(derive_key(key_, 9));
   const bool echoes = may_add && dice.percent(kEchoesAmongLateCopies);
   const bool readers = may_add && dice.percent(kReadingClients);
-  const bool is_unusual = tape_->flag(is_plain || echoes || readers);
+  const bool is_unusual = tape_->flag(is_plain || echoes || readers || varies);
   const bool adds = is_unusual && tape_->flag(!is_plain);
   plain_ = is_unusual && !adds;
   wants_echoes_ = adds && tape_->flag(echoes);
   wants_readers_ = adds && tape_->flag(readers);
+  variant_.reset();
+  if (adds && !wants_echoes_ && !wants_readers_)
+    variant_ = static_cast<default_swarm::Variant>(tape_->number(variant) % kVariantShares.size());
 }
 
 void Aimed::begin(RunStart& start) {
@@ -260,7 +283,12 @@ void Aimed::begin(RunStart& start) {
 }
 
 std::vector<std::string> Aimed::workload(const Scenario& scenario, const Registry& registry) const {
-  if (!wants_readers_ || undrawn_ == nullptr) return {};
+  if (undrawn_ == nullptr) return {};
+  if (variant_) {
+    return default_swarm::variant_settings(*variant_, *undrawn_, scenario, registry,
+                                           derive_key(key_, 12));
+  }
+  if (!wants_readers_) return {};
   return default_swarm::reading_clients(*undrawn_, scenario, registry);
 }
 
@@ -369,9 +397,9 @@ void Aimed::learn(const Learned& learned) {
   }
 }
 
-// The counts of a long run would put most later aims beyond the end of a usual run.
+// The counts of a long or intense run would put most later aims beyond the end of a usual run.
 std::vector<uint64_t> Aimed::plan() const {
-  return faults_ && !is_long_ ? faults_->reports() : std::vector<uint64_t>{};
+  return faults_ && !is_long_ && !variant_ ? faults_->reports() : std::vector<uint64_t>{};
 }
 
 }  // namespace ordain

@@ -10,7 +10,8 @@
 // Runs also differ in their length, the size of their cluster, how many of the swarm's kinds of
 // fault they enable and how harshly, and in late copies of messages (late_copies.h). These
 // variations need no facts. Some runs aim their late copies at facts (echoes.h), and some have
-// clients that keep reading during an outage (default_ranges.h).
+// clients that keep reading during an outage (default_ranges.h). Others replace the default swarm
+// by one of its variants (variants.h).
 #pragma once
 
 #include <optional>
@@ -19,6 +20,7 @@
 #include "sim/explore/strategy/echoes.h"
 #include "sim/explore/strategy/late_copies.h"
 #include "sim/explore/strategy/strategy.h"
+#include "sim/scenario/swarm/variants.h"
 
 namespace ordain {
 
@@ -50,6 +52,7 @@ class Aimed final : public SearchStrategy {
   std::shared_ptr<StrategyTape> tape_ = std::make_shared<StrategyTape>();
   bool plain_ = false;
   bool wants_echoes_ = false, wants_readers_ = false;
+  std::optional<default_swarm::Variant> variant_;
   int64_t divisor_ = 1;            // of its duration
   bool harshest_ = false;          // the swarm's settings are at the ends of their ranges
   bool favours_progress_ = false;  // false for programs, and under the rules of older engines

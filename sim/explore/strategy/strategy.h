@@ -1,7 +1,7 @@
 // A search strategy: who answers the choices of a campaign's runs in place of the generator.
 //
 //   begin(start)        a run begins
-//   workload(...)       its settings are drawn, and the strategy may change its clients
+//   workload(...)       its settings are drawn, and the strategy may change its clients or swarm
 //   aim(scenario, ...)  the strategy may add faults to it
 //   answer(site, ...)   one of its choices is to be made (from sim/core/choice.h)
 //   learn(learned)      what came of a run, told in the order of the campaign's runs
@@ -84,7 +84,7 @@ class SearchStrategy : public Strategy {
   }
   // If false, it is asked only until the nodes have started, and the run is faster.
   virtual bool answers_after_start() const { return true; }
-  // Returns how it changes the clients of the run begun last, as `--set` options.
+  // Returns how it changes the clients or the swarm of the run begun last, as `--set` options.
   virtual std::vector<std::string> workload(const Scenario& /*scenario*/,
                                             const Registry& /*registry*/) const {
     return {};

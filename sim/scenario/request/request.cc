@@ -106,13 +106,16 @@ void drop_foreign_reach(Value& tree) {
 Scenario expand_and_decode(Value tree, const std::string& source, const Registry& registry,
                            const SettingList& settings, InputSource* files) {
   std::shared_ptr<Value> unexpanded;
+  DefaultSwarm expanded;
   if (names_a_swarm(tree)) {
     unexpanded = std::make_shared<Value>(tree);
-    tree = with_default_swarm(std::move(tree), source, registry, settings, files);
+    expanded = with_default_swarm(std::move(tree), source, registry, settings, files);
+    tree = std::move(expanded.tree);
     if (const Value* found = tree.find("inputs")) unexpanded->set("inputs", *found);
   }
   Scenario out = decode_scenario(std::move(tree), source, registry, settings, files);
   out.unexpanded = std::move(unexpanded);
+  out.detail_variants = std::move(expanded.variants);
   Reading reading = reading_with(settings);
   check_ranges(out, registry, reading);
   check_sampled_overrides(out, registry, reading);

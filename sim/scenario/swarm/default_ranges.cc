@@ -66,17 +66,11 @@ class RangeBuilder {
   // Returns nothing unless these are the kv clients, and the swarm varies their workload.
   std::optional<Value> reading_clients(const Scenario& drawn) const {
     constexpr uint32_t kMostClients = 7;
-    const Value* ranges = scenario_.tree.at_pointer("/swarm/config");
-    if (ranges == nullptr || ranges->find("/clients") == nullptr) return std::nullopt;
+    if (!varies_workload()) return std::nullopt;
     for (const char* key : {"reads", "cas", "sticky", "timeout", "attempts"}) {
       if (!is_unchosen_option(key)) return std::nullopt;
     }
-    Value out = *scenario_.tree.find("clients");
-    const Value* sampled = drawn.tree.find("clients");
-    for (size_t i = 0; i < sampled->keys.size(); ++i) {
-      const std::string& key = sampled->keys[i].name;
-      if (has_range("/clients/" + key)) out.set(key, sampled->items[i]);
-    }
+    Value out = chosen_clients(drawn);
     const Value* own = out.find("timeout");
     const Value& timeout = own != nullptr ? *own : option("timeout")->fallback;
     const Duration usual = parse_duration(timeout.text).value_or(Duration{});
@@ -89,16 +83,48 @@ class RangeBuilder {
                               .with("timeout", Codec<Duration>::write(usual / 6))
                               .with("think", Value::strings({"0ms", format_duration(usual / 10)}))
                               .with("operations", Value::number(1000));
-    for (size_t i = 0; i < changes.keys.size(); ++i) {
-      if (is_unchosen_option(changes.keys[i].name)) out.set(changes.keys[i].name, changes.items[i]);
-    }
-    if (is_open("/clients/count") && !is_set("/regions")) {
-      out.set("count", Value::number(std::min(drawn.groups.back().plan.servers, kMostClients)));
-    }
-    return out;
+    return changed(std::move(out), changes,
+                   std::min(drawn.groups.back().plan.servers, kMostClients));
+  }
+
+  // The operations spread over most of the run.
+  std::optional<Value> few_operations(const Scenario& drawn, uint32_t operations,
+                                      uint32_t clients) const {
+    if (!varies_workload() || !drawn.liveness.on) return std::nullopt;
+    const Value changes =
+        Value::object()
+            .with("operations", Value::number(operations))
+            .with("keys", Value::number(1))
+            .with("think", Value::strings({"0ms", format_duration(drawn.duration / 5)}));
+    return changed(chosen_clients(drawn), changes, clients);
   }
 
  private:
+  bool varies_workload() const {
+    const Value* ranges = scenario_.tree.at_pointer("/swarm/config");
+    return ranges != nullptr && ranges->find("/clients") != nullptr;
+  }
+  // Returns the scenario's clients, with what its own ranges have sampled for them.
+  Value chosen_clients(const Scenario& drawn) const {
+    Value out = *scenario_.tree.find("clients");
+    const Value* sampled = drawn.tree.find("clients");
+    for (size_t i = 0; i < sampled->keys.size(); ++i) {
+      const std::string& key = sampled->keys[i].name;
+      if (has_range("/clients/" + key)) out.set(key, sampled->items[i]);
+    }
+    return out;
+  }
+  // Applies the changes that the scenario leaves open.
+  Value changed(Value clients, const Value& changes, uint32_t count) const {
+    for (size_t i = 0; i < changes.keys.size(); ++i) {
+      const std::string& key = changes.keys[i].name;
+      if (is_unchosen_option(key)) clients.set(key, changes.items[i]);
+    }
+    if (is_open("/clients/count") && !is_set("/regions"))
+      clients.set("count", Value::number(count));
+    return clients;
+  }
+
   bool is_set(const std::string& pointer) const { return written_.at_pointer(pointer) != nullptr; }
   // Returns whether one of the scenario's own ranges sets this, or an object around it.
   bool has_range(const std::string& pointer) const {
@@ -318,19 +344,34 @@ std::vector<std::string> reading_clients(const Scenario& scenario, const Scenari
   // A longer run, or one at another time scale, would outlast the clients' operations.
   if (!scenario.unexpanded || drawn.duration != scenario.duration) return {};
   if (!why_nothing_is_checked(drawn, registry, false).empty()) return {};
-  CommonTolerance before;
-  before.restrict_to(drawn, registry);
+  CommonTolerance unused;
   const std::optional<Value> clients =
-      RangeBuilder(scenario, *scenario.unexpanded, registry, before).reading_clients(drawn);
+      RangeBuilder(scenario, *scenario.unexpanded, registry, unused).reading_clients(drawn);
   if (!clients) return {};
   std::vector<std::string> out{"/clients=" + write_value_inline(*clients), "/liveness=false"};
-  CommonTolerance after;
+  return keeps_tolerance(drawn, out, registry) ? out : std::vector<std::string>{};
+}
+
+std::optional<Value> few_operations(const Scenario& scenario, const Scenario& drawn,
+                                    const Registry& registry, uint32_t operations,
+                                    uint32_t clients) {
+  // The scenario's clients have the times of the main scale.
+  if (!scenario.unexpanded || drawn.duration != scenario.duration) return std::nullopt;
+  CommonTolerance unused;
+  return RangeBuilder(scenario, *scenario.unexpanded, registry, unused)
+      .few_operations(drawn, operations, clients);
+}
+
+bool keeps_tolerance(const Scenario& drawn, const std::vector<std::string>& settings,
+                     const Registry& registry) {
+  CommonTolerance before, after;
+  before.restrict_to(drawn, registry);
   try {
-    after.restrict_to(read_scenario(drawn.tree, drawn.source, registry, out), registry);
+    after.restrict_to(read_scenario(drawn.tree, drawn.source, registry, settings), registry);
   } catch (const InputError&) {  // a rule names another client, or a mutant needs other ones
-    return {};
+    return false;
   }
-  return after.covers(before) ? out : std::vector<std::string>{};
+  return after.covers(before);
 }
 
 }  // namespace ordain::default_swarm

@@ -22,4 +22,14 @@ bool has_timing_demands(const Scenario& scenario, const Registry& registry);
 std::vector<std::string> reading_clients(const Scenario& scenario, const Scenario& drawn,
                                          const Registry& registry);
 
+// Returns "clients" with so many operations on one key, as far as the scenario leaves that open.
+// Returns nothing if the default swarm may not choose them.
+std::optional<Value> few_operations(const Scenario& scenario, const Scenario& drawn,
+                                    const Registry& registry, uint32_t operations,
+                                    uint32_t clients);
+
+// Returns whether `drawn` is valid with these `--set` options, and still tolerates all its faults.
+bool keeps_tolerance(const Scenario& drawn, const std::vector<std::string>& settings,
+                     const Registry& registry);
+
 }  // namespace ordain::default_swarm

@@ -6,6 +6,7 @@
 
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/quirks/simulator.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/faults/byzantine_text.h"
@@ -23,6 +24,7 @@
 #include "sim/scenario/swarm/sampled_overrides.h"
 #include "sim/scenario/swarm/story_swarm.h"
 #include "sim/scenario/swarm/time_scales.h"
+#include "sim/scenario/swarm/variants.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -59,6 +61,27 @@ Value with_settings(Value tree, const Value& settings) {
   return tree;
 }
 
+// The request's own faults come first, so that an error in one has the index that its author sees.
+void overlay(const Value& request, Value& swarm) {
+  for (size_t i = 0; i < request.keys.size(); ++i) {
+    const Key& key = request.keys[i];
+    if (key.name == "base" || key.name == "without" || key.name == "stops") continue;
+    Value own = request.items[i];
+    if (key.name == "faults" && own.is(Value::Kind::array)) {
+      const std::vector<Value>& usual = swarm.find("faults")->items;
+      own.items.insert(own.items.end(), usual.begin(), usual.end());
+    }
+    const Value* ranges = key.name == "config" ? swarm.find("config") : nullptr;
+    if (ranges != nullptr && own.is(Value::Kind::object)) {  // a later range wins
+      own.keys.insert(own.keys.begin(), ranges->keys.begin(), ranges->keys.end());
+      own.items.insert(own.items.begin(), ranges->items.begin(), ranges->items.end());
+    }
+    swarm.erase(key.name);
+    swarm.set(key.name, std::move(own));
+    swarm.keys.back().place = key.place;
+  }
+}
+
 class Expansion {
  public:
   Expansion(const Scenario& scenario, const Value& request, const Registry& registry)
@@ -67,8 +90,11 @@ class Expansion {
     for (const Scenario& drawn : sample_ranges(scenario, registry)) take_tolerance(drawn);
     drift_.cover_swarm(request);
     if (scenario.rules().has(quirk::default_drift_unbounded)) drift_ = {};
+    only_safe_ = registry.find(scenario.group().protocol)->stays_safe_under;
     for (const ScenarioGroup& group : scenario.groups) {
       const Protocol& protocol = *registry.find(group.protocol);
+      std::erase_if(only_safe_,
+                    [&](auto kind) { return !is_listed(kind, protocol.stays_safe_under); });
       // A program need not report its elections.
       leader_ = leader_ || (protocol.has_leader() && !protocol.runs_programs);
       common_.kinds.partial_broadcasts &= !protocol.runs_programs;  // these have crash points
@@ -91,7 +117,9 @@ class Expansion {
       const auto kind = codec::read_choice(list.element(i), default_swarm_kinds(), reading);
       if (!kind) continue;
       if (*kind == std::size(kKinds)) leave_out_byzantine();
-      if (*kind < std::size(kKinds)) common_.kinds.*kKinds[*kind].tolerated = false;
+      if (*kind >= std::size(kKinds)) continue;
+      common_.kinds.*kKinds[*kind].tolerated = false;
+      std::erase(only_safe_, kKinds[*kind].tolerated);
     }
   }
   void leave_out_byzantine() { byzantine_groups_.clear(); }
@@ -127,14 +155,20 @@ class Expansion {
     if (exact_) exact_->select(kinds);
     if (!scales_.others.empty()) ranges.set("time scale", other_scales(written));
     if (!ranges.keys.empty()) out.set("config", std::move(ranges));
-    for (const RangeRow& row : kRanges) {
-      if (!applies(row.kind, row.needs) || is_set(row.setting)) continue;
-      if (row.kind == &Tolerance::clock_drift && drift_.is_set()) continue;
-      if (std::optional<Value> values = range(row)) out.set(row.key, std::move(*values));
-    }
-    if (exact_) exact_->edit_ranges(out);
-    out.set("faults", rules(scales_.main));
-    return out;
+    return with_faults(std::move(out));
+  }
+
+  // `swarm` is the whole expansion of `request`. One that is limited to some faults has no
+  // variants.
+  std::shared_ptr<const detail::SwarmVariants> variants(const Value& request,
+                                                        const Value& swarm) const {
+    if (exact_ || scenario_.nodes.subject() != TestSubject::protocol) return nullptr;
+    detail::SwarmVariants out{{}, common_.kinds, leader_, {}, safety_only(request)};
+    out.scales.push_back({write_value_inline(*swarm.find("faults")), scales_.main});
+    out.scales.insert(out.scales.end(), other_rules_.begin(), other_rules_.end());
+    if (cuts_power_) out.stops.emplace_back("crash");
+    if (kills_) out.stops.emplace_back("kill");
+    return std::make_shared<const detail::SwarmVariants>(std::move(out));
   }
 
   // Adds the settings outside "swarm" that keep runs within the tolerance.
@@ -164,6 +198,33 @@ class Expansion {
 
  private:
   bool is_set(const char* pointer) const { return scenario_.tree.at_pointer(pointer) != nullptr; }
+
+  Value with_faults(Value swarm) const {
+    for (const RangeRow& row : kRanges) {
+      if (!applies(row.kind, row.needs) || is_set(row.setting)) continue;
+      if (row.kind == &Tolerance::clock_drift && drift_.is_set()) continue;
+      if (std::optional<Value> values = range(row)) swarm.set(row.key, std::move(*values));
+    }
+    if (exact_) exact_->edit_ranges(swarm);
+    return std::move(swarm).with("faults", rules(scales_.main));
+  }
+
+  std::vector<std::string> safety_only(const Value& request) const {
+    const auto is_added = [&](auto kind) { return !(common_.kinds.*kind); };
+    if (std::none_of(only_safe_.begin(), only_safe_.end(), is_added)) return {};
+    Expansion wider = *this;
+    for (const auto kind : only_safe_) wider.common_.kinds.*kind = true;
+    Value swarm = wider.with_faults(Value::object()), limits = Value::object();
+    overlay(request, swarm);
+    swarm.erase("config");  // its ranges are sampled by then
+    std::vector<std::string> out{"/swarm=" + write_value_inline(swarm), "/liveness=false"};
+    wider.add_settings(limits);
+    if (const Value* down = limits.find("max_down"))
+      out.push_back("/max_down=" + write_value_inline(*down));
+    if (wider.common_.kinds.reordering && !common_.kinds.reordering && !is_set("/network/fifo"))
+      out.emplace_back("/network/fifo=false");
+    return out;
+  }
 
   void take_tolerance(const Scenario& sample) {
     common_.restrict_to(sample, registry_);
@@ -205,7 +266,7 @@ class Expansion {
     }
   }
 
-  Value other_scales(const Value& written) const {
+  Value other_scales(const Value& written) {
     const Value* own = written.at_pointer("/swarm/faults");
     const Value first = own != nullptr && own->is(Value::Kind::array) ? *own : Value::array();
     Value sets = Value::array();
@@ -216,6 +277,7 @@ class Expansion {
       if (applies(&Tolerance::client_pauses, Needs::clients))
         pace_clients(scaled_ ? *scaled_ : scenario_, slow, registry_, faults, settings);
       faults.items.insert(faults.items.begin(), first.items.begin(), first.items.end());
+      other_rules_.push_back({write_value_inline(faults), scale});
       settings.set("/swarm/faults", std::move(faults));
     }
     return Value::object().with("any", std::move(sets)).with("chance", Value::string("25%"));
@@ -364,31 +426,12 @@ class Expansion {
   std::optional<Scenario> scaled_;  // at the main scale, if that changes a setting
   std::set<std::string> byzantine_groups_;
   std::optional<ExactSwarm> exact_;
+  std::vector<bool Tolerance::*> only_safe_;  // for every group
+  std::vector<detail::SwarmVariants::Scale> other_rules_;
   bool leader_ = false;
   bool disks_ = false;
   bool kills_ = false, cuts_power_ = true;
 };
-
-// The request's own faults come first, so that an error in one has the index that its author sees.
-void overlay(const Value& request, Value& swarm) {
-  for (size_t i = 0; i < request.keys.size(); ++i) {
-    const Key& key = request.keys[i];
-    if (key.name == "base" || key.name == "without" || key.name == "stops") continue;
-    Value own = request.items[i];
-    if (key.name == "faults" && own.is(Value::Kind::array)) {
-      const std::vector<Value>& usual = swarm.find("faults")->items;
-      own.items.insert(own.items.end(), usual.begin(), usual.end());
-    }
-    const Value* ranges = key.name == "config" ? swarm.find("config") : nullptr;
-    if (ranges != nullptr && own.is(Value::Kind::object)) {  // a later range wins
-      own.keys.insert(own.keys.begin(), ranges->keys.begin(), ranges->keys.end());
-      own.items.insert(own.items.begin(), ranges->items.begin(), ranges->items.end());
-    }
-    swarm.erase(key.name);
-    swarm.set(key.name, std::move(own));
-    swarm.keys.back().place = key.place;
-  }
-}
 
 }  // namespace
 }  // namespace default_swarm
@@ -398,8 +441,8 @@ bool names_a_swarm(const Value& tree) {
   return swarm != nullptr && (swarm->is(Value::Kind::string) || swarm->find("base") != nullptr);
 }
 
-Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
-                         const SettingList& settings, InputSource* files) {
+DefaultSwarm with_default_swarm(Value tree, const std::string& source, const Registry& registry,
+                                const SettingList& settings, InputSource* files) {
   const Value written = tree;
   const Value request = std::exchange(*tree.find("swarm"), Value::object());
   // The ranges stay, because they decide which mutants the scenario may name.
@@ -424,11 +467,12 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
   Value out = expansion.scale(written);
   Value swarm = default_swarm::placed(expansion.swarm(written), request.place);
   default_swarm::overlay(request, swarm);
+  auto variants = expansion.variants(request, swarm);
   out.set("swarm", std::move(swarm));
   expansion.add_settings(out);
   if (can_be_workload(scenario)) confine_default_limits(out, written);
   if (overrides != nullptr) out.set("overrides", *overrides);
-  return out;
+  return {std::move(out), std::move(variants)};
 }
 
 Value without_default_ranges(const Scenario& scenario) {

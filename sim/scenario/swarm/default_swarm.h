@@ -17,11 +17,16 @@ namespace ordain {
 // Returns whether the tree's "swarm" is a name or has a "base", and so needs to be expanded.
 bool names_a_swarm(const Value& tree);
 
+struct DefaultSwarm {
+  Value tree;
+  std::shared_ptr<const detail::SwarmVariants> variants;  // null: it has none
+};
+
 // Returns the tree with its swarm expanded, and with the other settings that the swarm needs unless
 // the tree has them. Throws InputError. The arguments are those of read_scenario(), which must have
 // applied `settings` already.
-Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
-                         const SettingList& settings, InputSource* files);
+DefaultSwarm with_default_swarm(Value tree, const std::string& source, const Registry& registry,
+                                const SettingList& settings, InputSource* files);
 
 // Returns the scenario's tree, with the workload and the cluster's size as its author wrote them.
 Value without_default_ranges(const Scenario& scenario);
