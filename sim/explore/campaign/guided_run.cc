@@ -7,6 +7,7 @@
 #include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/swarm/disabled_timers.h"
+#include "sim/scenario/swarm/variants.h"
 
 namespace ordain {
 namespace {
@@ -41,9 +42,13 @@ void note_settings(const std::vector<std::string>& settings, Scenario& scenario)
   if (sets(settings, "/clients=")) {
     std::erase_if(scenario.drawn, [](const auto& one) { return one.starts_with("clients"); });
     std::erase_if(scenario.detail, [](const auto& one) { return one.path.starts_with("clients"); });
-    note(only_safety ? "reading clients" : "few operations");
+    if (only_safety) return note("reading clients");
+    const Value& clients = *scenario.tree.find("clients");
+    scenario.drawn.push_back("clients " + write_value_inline(clients));
+    scenario.detail.push_back({"clients", clients});
   }
-  if (sets(settings, "/swarm=")) note(only_safety ? "safety only" : "intense faults");
+  if (only_safety) note("safety only");
+  if (sets(settings, default_swarm::kSwarmOff)) note("a few intense faults");
 }
 
 PreparedRun with_settings(const Scenario& drawn, const std::vector<std::string>& settings,

@@ -312,7 +312,7 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   drifts_ = favours_progress_ && dice.percent(kDriftingRuns);
   const CopyTiming timing =
       wants_echoes_ && favours_progress_ ? CopyTiming::aimed : CopyTiming::sampled;
-  if (dice.percent(kLateCopies) && LateCopies::are_possible(scenario, timing)) {
+  if (dice.percent(kLateCopies) && !variant_ && LateCopies::are_possible(scenario, timing)) {
     copies_.emplace(scenario.swarm, derive_key(key_, 6), timing);
     if (timing == CopyTiming::aimed)
       echoes_.emplace(derive_key(key_, 10), LateCopies::tail_between_servers(scenario, registry));

@@ -74,6 +74,7 @@ class RangeBuilder {
     const Value* own = out.find("timeout");
     const Value& timeout = own != nullptr ? *own : option("timeout")->fallback;
     const Duration usual = parse_duration(timeout.text).value_or(Duration{});
+    const uint32_t count = std::min(drawn.groups.back().plan.servers, kMostClients);
     const Value changes = Value::object()
                               .with("reads", Value::string("80%"))
                               .with("cas", Value::string("0%"))
@@ -82,21 +83,15 @@ class RangeBuilder {
                               .with("attempts", Value::number(1))
                               .with("timeout", Codec<Duration>::write(usual / 6))
                               .with("think", Value::strings({"0ms", format_duration(usual / 10)}))
-                              .with("operations", Value::number(1000));
-    return changed(std::move(out), changes,
-                   std::min(drawn.groups.back().plan.servers, kMostClients));
+                              .with("operations", Value::number(1000))
+                              .with("count", Value::number(count));
+    return changed(std::move(out), changes);
   }
 
-  // The operations spread over most of the run.
-  std::optional<Value> few_operations(const Scenario& drawn, uint32_t operations,
-                                      uint32_t clients) const {
+  // Without a liveness phase, the faults could leave all of their requests unanswered.
+  std::optional<Value> changed_clients(const Scenario& drawn, const Value& changes) const {
     if (!varies_workload() || !drawn.liveness.on) return std::nullopt;
-    const Value changes =
-        Value::object()
-            .with("operations", Value::number(operations))
-            .with("keys", Value::number(1))
-            .with("think", Value::strings({"0ms", format_duration(drawn.duration / 5)}));
-    return changed(chosen_clients(drawn), changes, clients);
+    return changed(chosen_clients(drawn), changes);
   }
 
  private:
@@ -115,13 +110,13 @@ class RangeBuilder {
     return out;
   }
   // Applies the changes that the scenario leaves open.
-  Value changed(Value clients, const Value& changes, uint32_t count) const {
+  Value changed(Value clients, const Value& changes) const {
     for (size_t i = 0; i < changes.keys.size(); ++i) {
       const std::string& key = changes.keys[i].name;
-      if (is_unchosen_option(key)) clients.set(key, changes.items[i]);
+      const bool may_change = key == "count" ? is_open("/clients/count") && !is_set("/regions")
+                                             : is_unchosen_option(key);
+      if (may_change) clients.set(key, changes.items[i]);
     }
-    if (is_open("/clients/count") && !is_set("/regions"))
-      clients.set("count", Value::number(count));
     return clients;
   }
 
@@ -253,9 +248,7 @@ class RangeBuilder {
   // Each workload is a whole "clients" object, because its settings belong together.
   std::vector<Value> workloads() const {
     const Duration duration = scenario_.duration;
-    const Value hurried = Value::strings({"0ms", format_duration(duration / 1000)});
-    const Value busy =
-        Value::object().with("think", hurried).with("operations", Value::number(400));
+    const Value busy = busy_clients(duration), hurried = *busy.find("think");
     std::vector<Value> changes{busy, Value::object().with("keys", Value::number(1))};
     if (scenario_.liveness.on) {  // otherwise the faults could leave every request unanswered
       const Value idle =
@@ -352,14 +345,19 @@ std::vector<std::string> reading_clients(const Scenario& scenario, const Scenari
   return keeps_tolerance(drawn, out, registry) ? out : std::vector<std::string>{};
 }
 
-std::optional<Value> few_operations(const Scenario& scenario, const Scenario& drawn,
-                                    const Registry& registry, uint32_t operations,
-                                    uint32_t clients) {
+std::optional<Value> changed_clients(const Scenario& scenario, const Scenario& drawn,
+                                     const Registry& registry, const Value& changes) {
   // The scenario's clients have the times of the main scale.
   if (!scenario.unexpanded || drawn.duration != scenario.duration) return std::nullopt;
   CommonTolerance unused;
   return RangeBuilder(scenario, *scenario.unexpanded, registry, unused)
-      .few_operations(drawn, operations, clients);
+      .changed_clients(drawn, changes);
+}
+
+Value busy_clients(Duration duration) {
+  return Value::object()
+      .with("think", Value::strings({"0ms", format_duration(duration / 1000)}))
+      .with("operations", Value::number(400));
 }
 
 bool keeps_tolerance(const Scenario& drawn, const std::vector<std::string>& settings,

@@ -22,11 +22,13 @@ bool has_timing_demands(const Scenario& scenario, const Registry& registry);
 std::vector<std::string> reading_clients(const Scenario& scenario, const Scenario& drawn,
                                          const Registry& registry);
 
-// Returns "clients" with so many operations on one key, as far as the scenario leaves that open.
-// Returns nothing if the default swarm may not choose them.
-std::optional<Value> few_operations(const Scenario& scenario, const Scenario& drawn,
-                                    const Registry& registry, uint32_t operations,
-                                    uint32_t clients);
+// Returns the scenario's "clients" with those of the changes that it leaves open, or nothing if the
+// default swarm may not choose them.
+std::optional<Value> changed_clients(const Scenario& scenario, const Scenario& drawn,
+                                     const Registry& registry, const Value& changes);
+
+// Returns the changes that make clients send their next request almost at once.
+Value busy_clients(Duration duration);
 
 // Returns whether `drawn` is valid with these `--set` options, and still tolerates all its faults.
 bool keeps_tolerance(const Scenario& drawn, const std::vector<std::string>& settings,

@@ -6,8 +6,6 @@
 
 #include "sim/base/rng.h"
 #include "sim/base/text.h"
-#include "sim/fault/fault_table.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/story/message_pattern.h"
 #include "sim/scenario/swarm/default_ranges.h"
@@ -15,19 +13,19 @@
 namespace ordain::default_swarm {
 namespace {
 
-// The times suit timeouts of about 200 ms, like those of default_faults.h. Each run samples its own
-// period from the range of "every".
-
+// Times are in milliseconds, and suit timeouts of about 200 ms, like those of default_faults.h.
+struct Rhythm {
+  Range<int64_t> period;  // each run samples one
+  Range<int64_t> lasts;
+};
 // A restart takes less than a message, so the server meets the answers to its former self.
-constexpr const char* kQuickRestarts = R"({"every": ["10ms", "60ms"], "for": ["1ms", "5ms"]})";
+constexpr Rhythm kQuickRestarts{{15, 80}, {1, 5}};
 // An isolation lasts just long enough for an election, and the next one follows soon.
-constexpr const char* kIsolatedLeaders =
-    R"({"every": ["300ms", "900ms"], "partition": {"isolate": "leader"}, "for": ["300ms", "600ms"]})";
+constexpr Rhythm kIsolatedLeaders{{300, 900}, {300, 600}};
 // Any server may be in charge of something, so more of them must be isolated.
-constexpr const char* kIsolatedServers =
-    R"({"every": ["100ms", "450ms"], "partition": {"isolate": "any"}, "for": ["100ms", "1s"]})";
+constexpr Rhythm kIsolatedServers{{100, 450}, {100, 1000}};
 // The server misses several changes of leader.
-constexpr const char* kWithheldType = R"({"every": ["300ms", "1400ms"], "for": ["300ms", "3s"]})";
+constexpr Rhythm kWithheldType{{300, 1400}, {300, 3000}};
 // The longest delays outlast several timeouts, and the shortest are a thousandth of them.
 constexpr Duration kLongestSpreadDelay = milliseconds(1024);
 constexpr int64_t kSpreadRatio = 1024;
@@ -47,30 +45,53 @@ class VariantBuilder {
     if (known_.kinds.long_delays) add_spread_delays();
     if (known_.kinds.crashes) {
       const std::string& stop = known_.stops[under(known_.stops.size())];
-      rules_.push_back(rule(kQuickRestarts).with(stop, Value::string("any")));
+      add_rule(kQuickRestarts, stop, Value::string("any"));
     }
-    return settings();
+    // Slow messages leave few operations in flight, unless the clients are busy.
+    return under(2) == 0 ? settings() : with_clients(settings(), busy_clients(drawn_.duration));
   }
 
   std::vector<std::string> changing_leaders(bool withholds) {
     const Value* loss = drawn_.tree.at_pointer("/swarm/loss");
     if (!known_.kinds.partitions || drawn_.nodes.servers().size() < 2) return {};
-    rules_.push_back(rule(known_.has_leader ? kIsolatedLeaders : kIsolatedServers));
+    add_rule(known_.has_leader ? kIsolatedLeaders : kIsolatedServers, "partition",
+             Value::object().with("isolate", Value::string(known_.has_leader ? "leader" : "any")));
     if (withholds && known_.kinds.loss) add_withheld_types();
-    if (rules_.size() == 1 && loss != nullptr && loss->items.size() == 2)
-      swarm_.set("loss", Value::array({loss->items[1], loss->items[1]}));
     std::vector<std::string> out = settings();
+    if (rules_.size() == 1 && loss != nullptr && !loss->items.empty())
+      out.push_back("/network/loss=" + write_value_inline(loss->items.back()));
     // Each later write can repair a log or replace a lost value.
-    const auto operations = static_cast<uint32_t>(4 + under(5));
-    const auto clients = static_cast<uint32_t>(1 + under(3));
-    if (const auto few = few_operations(scenario_, drawn_, registry_, operations, clients))
-      out.push_back("/clients=" + write_value_inline(*few));
-    return out;
+    Value few = Value::object();
+    few.set("operations", Value::number(static_cast<int64_t>(4 + under(5))));
+    few.set("count", Value::number(static_cast<int64_t>(1 + under(3))));
+    few.set("keys", Value::number(1));
+    few.set("think", Value::strings({"0ms", format_duration(drawn_.duration / 5)}));
+    return with_clients(std::move(out), few);
   }
 
  private:
+  std::vector<std::string> with_clients(std::vector<std::string> out, const Value& changes) const {
+    if (out.empty()) return out;
+    if (const std::optional<Value> clients = changed_clients(scenario_, drawn_, registry_, changes))
+      out.push_back("/clients=" + write_value_inline(*clients));
+    return out;
+  }
+
   uint64_t under(uint64_t bound) { return below(draw(key_, draws_++), bound); }
-  Value rule(const char* text) const { return scale_.of(read_json(text, "the default swarm")); }
+
+  Value times(Duration low, Duration high) const {
+    return Value::strings({format_duration(scale_.of(low)), format_duration(scale_.of(high))});
+  }
+
+  void add_rule(const Rhythm& rhythm, std::string_view action, Value argument) {
+    const auto periods = static_cast<uint64_t>(rhythm.period.high - rhythm.period.low + 1);
+    const Duration period = milliseconds(rhythm.period.low + static_cast<int64_t>(under(periods)));
+    rules_.push_back(
+        Value::object()
+            .with("every", times(period / 2, period + period / 2))
+            .with(action, std::move(argument))
+            .with("for", times(milliseconds(rhythm.lasts.low), milliseconds(rhythm.lasts.high))));
+  }
 
   // Unlike the network's own delay, a rule ends at healing.
   void add_spread_delays() {
@@ -90,7 +111,8 @@ class VariantBuilder {
                        .with("from", Value::string(from))
                        .with("to", Value::string(to))
                        .with("delay", Value::object().with("table", table));
-      rules_.push_back(rule(R"({"every": "1ms", "times": 1})").with("link", std::move(link)));
+      rules_.push_back(
+          Value::object().with("at", Value::string("0s")).with("link", std::move(link)));
       if (drawn_.nodes.clients().empty()) return;
     }
   }
@@ -106,21 +128,18 @@ class VariantBuilder {
       if (under(2) == 0) continue;
       Value drop =
           Value::object().with("message", Value::string(type)).with("to", Value::string("any"));
-      rules_.push_back(rule(kWithheldType).with("drop", std::move(drop)));
+      add_rule(kWithheldType, "drop", std::move(drop));
     }
   }
 
-  // The Byzantine servers stay, since their protocols have few bugs without them.
-  std::vector<std::string> settings() {
+  // The swarm stays, because it tells the shrinker what the protocol tolerates. Without a chance it
+  // adds only its Byzantine servers, whose protocols have few bugs without them.
+  std::vector<std::string> settings() const {
     if (rules_.empty()) return {};
-    const std::vector<Value>& usual = drawn_.tree.at_pointer("/swarm/faults")->items;
-    for (size_t i = 0; i < usual.size() && usual.size() == drawn_.swarm.rules.size(); ++i) {
-      const FaultRule& each = drawn_.swarm.rules[i];
-      if (row_of(each.action).is_permanent && each.trigger.kind == TriggerKind::at)
-        rules_.push_back(usual[i]);
-    }
-    swarm_.set("faults", Value::array(std::move(rules_)));
-    return {"/swarm=" + write_value_inline(swarm_)};
+    const Value* own = drawn_.tree.find("faults");
+    Value faults = own != nullptr ? *own : Value::array();
+    faults.items.insert(faults.items.end(), rules_.begin(), rules_.end());
+    return {std::string(kSwarmOff), "/faults=" + write_value_inline(faults)};
   }
 
   const Scenario& scenario_;
@@ -129,7 +148,6 @@ class VariantBuilder {
   const detail::SwarmVariants& known_;
   TimeScale scale_;
   uint64_t key_, draws_ = 0;
-  Value swarm_ = Value::object().with("chance", Value::string("100%"));
   std::vector<Value> rules_;
 };
 

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/scenario/swarm/time_scales.h"
@@ -38,6 +39,9 @@ enum class Variant : uint8_t {
   withheld_messages,  // the same without loss, while servers miss single types of message
   safety_only,        // the usual swarm with the faults of Protocol::stays_safe_under
 };
+
+// Each variant with intense faults has this option.
+inline constexpr std::string_view kSwarmOff = "/swarm/chance=0%";
 
 // Returns the variant's options, or nothing if the scenario does not allow it. `drawn` is a sample
 // of `scenario`, and `key` samples the variant's own values.

@@ -5,21 +5,16 @@
 #include <span>
 #include <tuple>
 
-#include "protocols/builtin.h"
-#include "sim/explore/campaign/guided_run.h"
-#include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/strategy/late_copies.h"
+#include "tests/unit/explore/default_runs.h"
 
 namespace ordain {
 namespace {
 
-constexpr uint64_t kFirstRunWithAdditions = 16;
+using default_runs::DefaultRuns;
+using default_runs::raft_under;
 
-Scenario raft_under(const std::string& swarm, std::vector<std::string> settings = {}) {
-  settings.insert(settings.begin(), "/swarm=" + swarm);
-  return load_scenario(R"({"name": "t", "protocol": "raft", "nodes": 3, "duration": "1s"})",
-                       "t.json", builtin_registry(), settings);
-}
+constexpr uint64_t kFirstRunWithAdditions = 16;
 
 // Its links duplicate, and delay a message by at most 400 ms.
 Scenario raft_with_tail(std::vector<std::string> settings = {}) {
@@ -30,60 +25,6 @@ Scenario raft_with_tail(std::vector<std::string> settings = {}) {
       {"every": ["200ms", "500ms"], "hold": {"from": "any", "to": "all"}, "for": "50ms"}]})",
                     settings);
 }
-
-class DefaultRuns {
- public:
-  explicit DefaultRuns(Scenario scenario, EngineRules rules = {})
-      : scenario_(std::move(scenario)), rules_(rules) {}
-
-  RunOrder order(uint64_t index) const {
-    RunOrder out{scenario_, builtin_registry(), *strategy_, index, index + 1};
-    out.entry = strategies().data();
-    out.campaign_rules = rules_;
-    return out;
-  }
-  // These two return the indexes among the first 100 runs.
-  std::vector<uint64_t> with_echoes() const {
-    return select([](const GuidedRun& run) { return run.is_trial(); });
-  }
-  std::vector<uint64_t> with_readers() const {
-    return select([](const GuidedRun& run) {
-      return run.scenario().tree.at_pointer("/clients/attempts") != nullptr &&
-             run.scenario().tree.at_pointer("/clients/attempts")->text == "1";
-    });
-  }
-
-  // Returns the run's trace, after checking that its token and its repro give the same run.
-  std::vector<TraceEvent> replayed(uint64_t index) const {
-    RunOrder verified = order(index);
-    verified.always_verifies = true;
-    const RunSummary counted = run_one(verified);
-    EXPECT_TRUE(counted.verified) << counted.divergence;
-    const TokenRun token(scenario_, builtin_registry(),
-                         read_seed_token(token_of_run(order(index), {})));
-    const Scenario saved =
-        load_scenario(write_scenario(token.scenario().tree), "saved.json", builtin_registry());
-    RunOptions traced;
-    traced.record_trace = true;
-    RunResult result = prepare_run(saved, builtin_registry()).run(traced);
-    EXPECT_EQ(result.digest, counted.digest) << "run " << index;
-    return std::move(result.trace);
-  }
-
- private:
-  std::vector<uint64_t> select(const std::function<bool(const GuidedRun&)>& has) const {
-    std::vector<uint64_t> out;
-    for (uint64_t index = 0; index < 100; ++index) {
-      const RunOrder ordered = order(index);
-      if (has(GuidedRun(ordered))) out.push_back(index);
-    }
-    return out;
-  }
-
-  Scenario scenario_;
-  EngineRules rules_;
-  std::unique_ptr<SearchStrategy> strategy_ = strategies().front().make();
-};
 
 TEST(Echoes, AreOldMessagesThatFollowAFactOrARequestWithinTheLimitsOfTheirLink) {
   const DefaultRuns runs(raft_with_tail());
