@@ -33,9 +33,9 @@ void send_reports_to(intptr_t descriptor) {
     if (options != nullptr && std::strstr(options, "log_path") != nullptr) return;
   }
   void* const setter = ::dlsym(RTLD_DEFAULT, "__sanitizer_set_report_fd");
+  if (setter == nullptr) return;
   // NOLINTNEXTLINE(performance-no-int-to-ptr): that is the sanitizers' interface
-  if (setter != nullptr)
-    reinterpret_cast<void (*)(void*)>(setter)(reinterpret_cast<void*>(descriptor));
+  reinterpret_cast<void (*)(void*)>(setter)(reinterpret_cast<void*>(descriptor));
 }
 
 void keep_sanitizer_reports() {

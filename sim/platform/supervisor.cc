@@ -33,7 +33,7 @@ struct SharedState {
 struct Supervision {
   SharedState* shared = nullptr;
   uint64_t writes = 0, runs = 0;
-  bool may_repeat = true;
+  std::string crash_in_repetition;
   bool has_dead_child = false;
   bool has_ended = false;  // an earlier command's parents still wait for this process
 };
@@ -149,10 +149,12 @@ void leave_supervision() {
 
 bool may_repeat_failure() {
   if (is_supervised()) supervision.shared->has_found_failure = true;
-  return supervision.may_repeat;
+  return crash_in_repetition().empty();
 }
 
-void forbid_repetitions() { supervision.may_repeat = false; }
+void forbid_repetitions(std::string crash) { supervision.crash_in_repetition = std::move(crash); }
+
+const std::string& crash_in_repetition() { return supervision.crash_in_repetition; }
 
 void note_repeated_crash() {
   if (is_supervised()) supervision.shared->has_repeated_crash = true;

@@ -34,7 +34,8 @@ void leave_supervision();
 
 // Ask this before a failure is repeated or shrunk. It is false after forbid_repetitions().
 bool may_repeat_failure();
-void forbid_repetitions();
+void forbid_repetitions(std::string crash);
+const std::string& crash_in_repetition();  // empty unless repetitions are forbidden
 
 // A child that runs ahead has crashed in a handler, which explains an earlier death.
 void note_repeated_crash();

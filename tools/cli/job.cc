@@ -42,9 +42,8 @@ void Job::checkpoint() {
     if (death->user_code.empty() && !platform::expects_handler_crashes()) {
       first_death_ = death;
       platform::expect_handler_crashes();
-    } else if (death->has_found_failure && crash_in_repetition_.empty()) {
-      crash_in_repetition_ = crash_reason(*death);
-      platform::forbid_repetitions();
+    } else if (death->has_found_failure && may_repeat_failure()) {
+      platform::forbid_repetitions(crash_reason(*death));
     } else {
       throw platform::Death(*death);
     }
@@ -65,9 +64,9 @@ int Job::finish() {
   try {
     if (!sets_own_checkpoint_) checkpoint();
     report = execute();
-    if (!crash_in_repetition_.empty())
+    if (!may_repeat_failure())
       report.add({{"the failure is shown as it was found; when it was repeated or shrunk, " +
-                   crash_in_repetition_}});
+                   platform::crash_in_repetition()}});
     else if (first_death_ && !platform::has_repeated_crash())
       report = with_unrepeated_crash(std::move(report), *first_death_);
   } catch (const platform::Death& death) {

@@ -50,7 +50,7 @@ class Job {
 
   // A Procfile may name one too.
   bool is_lone_command() const { return cluster && cluster->is_lone_command(); }
-  bool may_repeat_failure() const { return crash_in_repetition_.empty(); }
+  static bool may_repeat_failure() { return platform::crash_in_repetition().empty(); }
   bool runs_earlier_build() const { return cluster && cluster->has_earlier_build; }
 
   Printer& printer;
@@ -75,7 +75,6 @@ class Job {
   int print(const Report& report);
 
   std::optional<platform::Death> first_death_;  // after which handlers run ahead
-  std::string crash_in_repetition_;             // the reason why a failure is not repeated
 };
 
 template <class OwnCommand>

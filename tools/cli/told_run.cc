@@ -74,8 +74,8 @@ api::RunOptions RunPrinter::run_options() {
     out.outline =
         std::make_shared<Outline>(Outline{needs_all ? kAllKinds : summaries_.frequent_kinds()});
   }
-  out.explain = options_.why && job_.may_repeat_failure();
-  out.number_steps = options_.counterexample && job_.may_repeat_failure();
+  out.explain = options_.why && Job::may_repeat_failure();
+  out.number_steps = options_.counterexample && Job::may_repeat_failure();
   out.find_mutant_steps = !options_.output.quiet;
   out.control = display_.control();
   out.on_start = [this](const Names& names) {
