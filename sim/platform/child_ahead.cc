@@ -39,9 +39,8 @@ void use_own_position(int file, int flags) {
 // The parent repeats the child's calls, so a handler's log would get each line twice, and its
 // input would be gone.
 void divert_open_files() {
-  constexpr int kDescriptors = 64;
   const int scratch = make_anonymous_file();
-  for (int file = STDERR_FILENO + 1; file < kDescriptors; ++file) {
+  for (int file = STDERR_FILENO + 1; file < kDivertedDescriptors; ++file) {
     const int flags = ::fcntl(file, F_GETFL);
     if (flags < 0 || file == scratch) continue;
     if ((flags & O_ACCMODE) == O_WRONLY || (flags & O_APPEND) != 0) {

@@ -16,6 +16,9 @@
 
 namespace ordain::platform {
 
+// The child's calls have no effect on the open files below this number.
+inline constexpr int kDivertedDescriptors = 64;
+
 class ChildAhead {
  public:
   // Returns in both processes. Throws std::system_error.

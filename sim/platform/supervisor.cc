@@ -1,7 +1,9 @@
 #include "sim/platform/supervisor.h"
 
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -13,6 +15,7 @@
 #include <fstream>
 #include <utility>
 
+#include "sim/platform/child_ahead.h"
 #include "sim/platform/platform.h"
 #include "sim/platform/sanitizer_error.h"
 
@@ -32,6 +35,7 @@ struct SharedState {
 // A child inherits this.
 struct Supervision {
   SharedState* shared = nullptr;
+  pid_t launcher = 0;  // the parent of the program's first process
   uint64_t writes = 0, runs = 0;
   std::string crash_in_repetition;
   bool has_dead_child = false;
@@ -43,6 +47,29 @@ bool has_other_threads() {
   std::error_code none;
   const std::filesystem::directory_iterator threads("/proc/self/task", none);
   return std::distance(begin(threads), end(threads)) > 1;
+}
+
+bool has_subprocesses() {
+  siginfo_t any{};
+  return ::waitid(P_ALL, 0, &any, WEXITED | WNOHANG | WNOWAIT) == 0;
+}
+
+bool can_fork() {
+  return !supervision.has_ended && !is_under_debugger() && !has_other_threads() &&
+         !has_subprocesses();
+}
+
+// Launchers such as ctest and flock leak their descriptors. One that a shell opens for the program,
+// as in `3>log`, is not open in the shell itself.
+bool is_own_file(int file) {
+  struct stat own {
+  }, launchers{};
+  if (::fstat(file, &own) != 0) return false;
+  if (!S_ISREG(own.st_mode) && (::fcntl(file, F_GETFL) & O_ACCMODE) != O_WRONLY) return false;
+  const std::string path =
+      "/proc/" + std::to_string(supervision.launcher) + "/fd/" + std::to_string(file);
+  return ::stat(path.c_str(), &launchers) != 0 || launchers.st_dev != own.st_dev ||
+         launchers.st_ino != own.st_ino;
 }
 
 [[noreturn]] void end_like(int status, const SharedState& shared) {
@@ -90,13 +117,14 @@ bool is_new(uint64_t& own, uint64_t& shown) {
 }  // namespace
 
 std::optional<Death> fork_supervised() {
-  if (supervision.has_ended || is_under_debugger() || has_other_threads()) return std::nullopt;
+  if (!can_fork()) return std::nullopt;
   SharedState* shared = supervision.shared;
   if (shared == nullptr) {
     void* memory = ::mmap(nullptr, sizeof(SharedState), PROT_READ | PROT_WRITE,
                           MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) return std::nullopt;
     shared = new (memory) SharedState;
+    supervision.launcher = ::getppid();
   }
   sigset_t signals, earlier;
   sigfillset(&signals);
@@ -129,6 +157,13 @@ std::optional<Death> fork_supervised() {
 }
 
 bool is_supervised() { return supervision.shared != nullptr; }
+
+bool can_execute_again() {
+  for (int file = STDERR_FILENO + 1; file < kDivertedDescriptors; ++file) {
+    if (is_own_file(file)) return false;
+  }
+  return can_fork();
+}
 
 void finish_supervision() {
   if (!is_supervised()) return;

@@ -22,10 +22,14 @@ struct Death {
 };
 
 // Returns nothing in the child. It also returns nothing, without a fork, under a debugger, which
-// must stop at the fault; if the process has threads, which a child would lack; and after a first
-// command, since each further one would add to the chain of waiting parents.
+// must stop at the fault; if the process has threads or subprocesses, which a child would lack; and
+// after a first command, since each further one would add to the chain of waiting parents.
 std::optional<Death> fork_supervised();
 bool is_supervised();
+// Whether a handler's crash may be left to a further execution of the supervised command. That
+// needs a fork, and a file that the user's code has open would get its lines twice or lose its
+// position.
+bool can_execute_again();
 // Call this when the command has finished. The parent then passes on the status that main()
 // returns.
 void finish_supervision();

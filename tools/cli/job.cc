@@ -37,6 +37,7 @@ int Job::print(const Report& report) {
 // Each death leads to a more careful execution, so there are at most three.
 void Job::checkpoint() {
   if (!platform::is_supervised()) return;
+  if (!platform::can_execute_again()) platform::expect_handler_crashes();
   while (const std::optional<platform::Death> death = platform::fork_supervised()) {
     if (death->has_reported) throw platform::Death(*death);
     if (death->user_code.empty() && !platform::expects_handler_crashes()) {

@@ -33,6 +33,7 @@ struct Heard {
 BOOST_DESCRIBE_STRUCT(Heard, (), (number, does, servers))
 
 pid_t program_process = 0;
+int open_log = -1, open_input = -1;
 void crash() { std::raise(SIGSEGV); }
 
 // n1 sends three beats to n2, which prints a line and writes one to the file `calls` for each.
@@ -58,6 +59,8 @@ struct Drummer {
     const Does does = ctx.config().does;
     std::printf("BEAT\n");
     std::ofstream("calls", std::ios::app) << "x";
+    if (char letter = '?'; open_log >= 0 && read(open_input, &letter, 1) >= 0)
+      dprintf(open_log, "%c", letter);
     ctx.fact(Heard{beat.number, does, ctx.servers()});
     if (beat.number < 3) return;
     breaks_invariant = does == Does::crash_in_invariant;
@@ -103,6 +106,11 @@ void register_drums(Registry& registry) {
   registry.add(drums);
 }
 
+void open_files() {
+  open_input = open("input", O_RDONLY);
+  open_log = open("log", O_WRONLY | O_APPEND);
+}
+
 }  // namespace supervised
 
 namespace {
@@ -134,6 +142,45 @@ TEST_F(Supervision, EachHandlerIsCalledOnceUntilOneCrashes) {
   drums("nothing");
   output("run s.json", 0);
   EXPECT_EQ(test::read_text(path("calls")), "xxx");
+}
+
+TEST_F(Supervision, ACrashRepeatsNoLineOfALogAndSkipsNoInput) {
+  drums("crash");
+  write_file("input", "abcdefghi");
+  const auto log_of_run = [&] {
+    write_file("log", "earlier ");
+    expect_says("run s.json --no-counterexample", 1,
+                "n2 crashed with SIGSEGV in Drummer::on(Beat)");
+    return test::read_text(path("log"));
+  };
+  before_each_command(supervised::open_files);
+  EXPECT_EQ(log_of_run(), "earlier ab");
+  before_each_command([] {});
+  use_protocol([](Registry& registry) {
+    supervised::open_files();
+    supervised::register_drums(registry);
+  });
+  EXPECT_EQ(log_of_run(), "earlier ab");
+}
+
+TEST_F(Supervision, NeitherALeakedFileNorOrdainsOwnDoublesTheCalls) {
+  drums("nothing");
+  const std::ofstream leaked(path("leaked"));
+  output("run s.json --junit r.xml --trace t.jsonl", 0);
+  EXPECT_EQ(test::read_text(path("calls")), "xxx");
+}
+
+TEST_F(Supervision, MainCanWaitForItsEarlierSubprocess) {
+  before_each_command([] {
+    if (fork() == 0) _exit(7);
+    std::atexit([] {
+      int status = 0;
+      _exit(wait(&status) > 0 ? WEXITSTATUS(status) : 8);
+    });
+  });
+  exit_as_main_does();
+  drums("crash");
+  expect_says("run s.json", 7, "n2 crashed with SIGSEGV in Drummer::on(Beat)");
 }
 
 TEST_F(Supervision, AHandlersOutputAndTheReportAppearOnce) {
