@@ -50,11 +50,16 @@ bool is_in_guarded_handler() {
 
 void publish_user_code() {
   const detail::UserCode* code = detail::running_user_code;
-  if (child_crash == nullptr || code == nullptr || handler_exit.is_set) return;
-  // The name comes last, because the user's name() may crash too.
-  child_crash->user_code.assign({code->what()});
-  if (const std::string_view name = code->name(); !name.empty())
-    child_crash->user_code.assign({code->what(), " ", name});
+  if (code == nullptr || handler_exit.is_set) return;
+  const auto write = [code](auto& to) {
+    // The name comes last, because the user's name() may crash too.
+    to.assign({code->what()});
+    if (const std::string_view name = code->name(); !name.empty())
+      to.assign({code->what(), " ", name});
+  };
+  if (child_crash != nullptr) return write(child_crash->user_code);
+  handler_record().node = {};  // a worker shares only this record
+  write(handler_record().handler);
 }
 
 // The first cause counts, because another signal handler may go on to abort or exit.
@@ -91,6 +96,7 @@ void on_fatal_signal(int number, siginfo_t* info, void* /*context*/) {
   }
   // A faulting instruction runs again after the return, but a signal that was sent does not.
   sigaction(number, &earlier_fatal_actions.at(i), nullptr);
+  if (child_crash == nullptr) publish_user_code();
   if (number == SIGABRT || info->si_code <= 0) raise(number);
 }
 

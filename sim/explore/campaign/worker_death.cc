@@ -38,9 +38,12 @@ WorkResult crashed_work(int status, int errors) {
 void add_place(WorkResult& death, const platform::HandlerRecord& record,
                const RunPosition& position) {
   if (record.handler.empty() || death.was_advancing) return;
-  const std::string call = record.handler.str() + " of " + record.node.str();
-  death.answer += " (at event " + std::to_string(position.events) +
-                  (record.is_running ? ", in " : ", outside a handler; the last was ") + call + ")";
+  const bool is_handler = !record.node.empty();  // otherwise it is a property or the like
+  const std::string call = record.handler.str() + (is_handler ? " of " + record.node.str() : "");
+  death.answer +=
+      " (at event " + std::to_string(position.events) +
+      (record.is_running || !is_handler ? ", in " : ", outside a handler; the last was ") + call +
+      ")";
 }
 
 }  // namespace ordain

@@ -149,8 +149,7 @@ TEST_F(Supervision, ACrashRepeatsNoLineOfALogAndSkipsNoInput) {
   write_file("input", "abcdefghi");
   const auto log_of_run = [&] {
     write_file("log", "earlier ");
-    expect_says("run s.json --no-counterexample", 1,
-                "n2 crashed with SIGSEGV in Drummer::on(Beat)");
+    expect_says("run s.json", 1, "n2 crashed with SIGSEGV in Drummer::on(Beat)");
     return test::read_text(path("log"));
   };
   before_each_command(supervised::open_files);
@@ -236,6 +235,11 @@ TEST_F(Supervision, ACrashInAnyOfTheUsersCodeHasAReport) {
     EXPECT_EQ(json_reason("explore s.json", 1), reason);
     expect_says("run s.json", 1, std::string("no_crash: ") + reason);
   }
+}
+
+TEST_F(Supervision, ACampaignNamesThePropertyThatCrashed) {
+  drums("crash_in_property");
+  expect_says("fuzz s.json --runs 1", 1, ", in the property few_beats)");
 }
 
 TEST_F(Supervision, ARunThatCrashesInAPropertyIsSavedAndReplays) {
