@@ -10,8 +10,13 @@ uint64_t Clock::of(Writer writer) const {
 }
 
 bool Clock::within(const Clock& other) const {
-  return std::all_of(counts.begin(), counts.end(),
-                     [&](const auto& entry) { return entry.second <= other.of(entry.first); });
+  auto theirs = other.counts.begin();  // both maps are sorted
+  const auto end = other.counts.end();
+  for (const auto& [writer, count] : counts) {
+    while (theirs != end && theirs->first < writer) ++theirs;
+    if (count > (theirs != end && theirs->first == writer ? theirs->second : 0)) return false;
+  }
+  return true;
 }
 
 void Clock::merge(const Clock& other) {
@@ -25,14 +30,18 @@ bool Siblings::add(const Version& version) {
   const auto replaces = [](const Version& later, const Version& earlier) {
     return earlier.clock.within(later.clock);
   };
+  const auto place = [&] {
+    return std::lower_bound(
+        versions.begin(), versions.end(), version,
+        [](const Version& one, const Version& other) { return one.value < other.value; });
+  };
+  // Most versions are known already, and then need no comparison with their siblings.
+  if (const auto same = place(); same != versions.end() && replaces(*same, version)) return false;
   for (const Version& known : versions) {
     if (replaces(known, version)) return false;
   }
   std::erase_if(versions, [&](const Version& known) { return replaces(version, known); });
-  const auto place = std::lower_bound(
-      versions.begin(), versions.end(), version,
-      [](const Version& one, const Version& other) { return one.value < other.value; });
-  versions.insert(place, version);
+  versions.insert(place(), version);
   return true;
 }
 
