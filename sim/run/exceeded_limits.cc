@@ -73,6 +73,16 @@ std::optional<Undecided> exceeded_limit(const RunLimits& limits, const World& wo
                        " messages in flight (/limits/messages): " + frequent_messages(world)};
 }
 
+Undecided livelock_storm(const RunLimits& limits, const World& world) {
+  const std::string messages = frequent_messages(world);
+  return {UndecidedKind::message_limit,
+          "the run was given up: a livelock took more than " +
+              std::to_string(most_idle_steps(limits)) + " steps while the time stayed at " +
+              format_seconds(world.now().ns) + " (/limits/messages)" +
+              (messages.empty() ? "" : "; in flight: " + messages),
+          "", "livelock"};
+}
+
 Undecided exceeded_memory(const std::bad_alloc& error) {
   const bool has_limit = dynamic_cast<const OverBudget*>(&error) != nullptr;
   const bool of_harness = dynamic_cast<const HarnessFailure::EndOfRun*>(&error) != nullptr;

@@ -29,6 +29,15 @@ inline bool may_exceed_limit(const RunLimits& limits, const World& world, uint64
 
 std::optional<Undecided> exceeded_limit(const RunLimits& limits, const World& world,
                                         uint64_t steps);
+
+// A run has a livelock if it takes more steps at one instant, without an operation's event or a
+// fact of progress. All messages in flight may arrive at once, so their limit raises the number.
+inline uint64_t most_idle_steps(const RunLimits& limits) {
+  constexpr uint64_t kLeastIdleSteps = 1'000'000;
+  return std::max(kLeastIdleSteps, limits.messages);
+}
+Undecided livelock_storm(const RunLimits& limits, const World& world);
+
 Undecided exceeded_memory(const std::bad_alloc& error);
 
 }  // namespace ordain

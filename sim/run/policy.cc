@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/campaigns.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/run/program_policy.h"
 #include "sim/story/story_progress.h"
@@ -26,13 +27,15 @@ std::unique_ptr<RunPolicy> default_policy(const RunSpec& spec) {
   for (const GroupSpec& group : spec.groups) {
     if (group.runs_programs()) return std::make_unique<ProgramPolicy>();
   }
-  return std::make_unique<RunPolicy>();
+  return std::make_unique<RunPolicy>(RunPolicy::Livelocks::named_at_event_limit);
 }
 
 }  // namespace
 
 void RunPolicy::begin(const RunSpec& spec) {
   traits_.grace_follows_timers = !spec.rules().has(quirk::fixed_time_scale);
+  if (spec.rules().has(quirk::unrecognised_livelocks))
+    traits_.livelocks = Livelocks::continue_unnamed;
 }
 
 void RunPolicy::last_check(const PolicyContext& run) {

@@ -20,6 +20,10 @@ struct PolicyContext {
 
 class RunPolicy {
  public:
+  // A very long computation at one instant looks like a livelock, so only a protocol that has opted
+  // in loses its run to the suspicion.
+  enum class Livelocks : uint8_t { continue_unnamed, named_at_event_limit, given_up };
+
   struct Traits {
     bool follows_steps = false;
     bool awaits_first_response = true;  // which may be in flight when all goals are reached
@@ -28,8 +32,11 @@ class RunPolicy {
     bool tries_grace_on_copy = true;
     uint32_t most_grace_periods = 10;           // while all pending properties show progress
     bool response_replaces_operations = false;  // see Report::has_response()
+    Livelocks livelocks = Livelocks::continue_unnamed;
   };
 
+  RunPolicy() = default;
+  explicit RunPolicy(Livelocks livelocks) { traits_.livelocks = livelocks; }
   virtual ~RunPolicy() = default;
   virtual std::unique_ptr<RunPolicy> clone() const { return std::make_unique<RunPolicy>(*this); }
   // Gets the spec with which the run begins. It may have been edited since the policy was set.

@@ -137,8 +137,12 @@ inline void Run::observe() {
   for (const NodeFailure& failure : seen.failures) {
     monitor_.broken(failure);
   }
+  for (const FactEvent& event : seen.facts) {
+    if (event.fact.is_progress()) last_advance_ = steps_;
+  }
   for (OpRecord& record : seen.operations) {
     result_.count(record.op);
+    last_advance_ = steps_;
     if (record.op.phase == OpPhase::indeterminate && phase() == Phase::safety) {
       is_disturbed_ = is_disturbed_ || faults_so_far(world_).any();
       record.is_lost_without_fault = !is_disturbed_;
@@ -167,9 +171,19 @@ detail::PolicyContext Run::context() { return {world_, monitor_, result_, phases
 [[gnu::noinline]] void Run::check_limits() {
   if (phases_.is(State::ended)) return;
   std::optional<Undecided> cause = exceeded_limit(limits_, world_, steps_);
+  if (is_livelock()) cause = livelock_storm(limits_, world_);
   if (!cause) return;
   result_.set_undecided(std::move(*cause));
   end_early();
+}
+
+bool Run::is_livelock() {
+  using Livelocks = detail::RunPolicy::Livelocks;
+  if (std::exchange(last_check_, world_.now()) != world_.now()) last_advance_ = steps_;
+  if (steps_ - last_advance_ <= most_idle_steps(limits_)) return false;
+  const Livelocks rule = policy_->traits().livelocks;
+  return rule == Livelocks::given_up ||
+         (rule == Livelocks::named_at_event_limit && is_at_event_limit(limits_, world_, steps_));
 }
 
 // A violation or a limit ends a continuation too.

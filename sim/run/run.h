@@ -169,6 +169,7 @@ class Run {
   void abandon(const std::bad_alloc& error);
   void end_early();
 
+  bool is_livelock();
   Duration next_grace() const;
   bool ends_alike_after_grace(const Report& at_bound, Duration grace) const;
   bool is_unanswered() const;
@@ -188,6 +189,8 @@ class Run {
   std::vector<SettingTime> long_settings_;
   RunResult result_;
   uint64_t steps_ = 0;
+  uint64_t last_advance_ = 0;  // the latest step that is known to have brought progress, or time
+  Time last_check_;            // of the limits
   std::string no_progress_, damaged_quorum_;  // see Healer::Outcome
   bool needs_response_;                       // false once a request has been answered
   bool is_disturbed_;       // by a swarm, or by a fault before the latest indeterminate operation

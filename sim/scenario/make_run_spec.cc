@@ -5,6 +5,7 @@
 #include "sim/base/quirks/protocols.h"
 #include "sim/base/strings.h"
 #include "sim/check/healing_adviser.h"
+#include "sim/run/policy.h"
 #include "sim/run/run_bound.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/faults/byzantine_properties.h"
@@ -141,6 +142,18 @@ class StoryTimeouts final : public PropertyOf<StoryTimeouts> {
   bool is_workload_;
 };
 
+// Returns null for the default policy.
+std::shared_ptr<const detail::RunPolicy> policy_of(const Scenario& scenario,
+                                                   const Registry& registry) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    const Protocol* protocol = registry.find(group.protocol);
+    SIM_ASSERT(protocol != nullptr);
+    if (protocol->run_policy && &group == &scenario.groups.front()) return protocol->run_policy;
+    if (!protocol->strict_campaigns || protocol->subject() != TestSubject::protocol) return nullptr;
+  }
+  return std::make_shared<detail::RunPolicy>(detail::RunPolicy::Livelocks::given_up);
+}
+
 }  // namespace
 
 std::string why_nothing_is_checked(const Scenario& scenario, const Registry& registry,
@@ -189,11 +202,11 @@ bool selects_liveness_property(const Scenario& scenario, const Registry& registr
 RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   RunSpec out;
   out.scenario = scenario.name;
+  out.policy = policy_of(scenario, registry);
   out.groups.clear();
   for (const ScenarioGroup& group : scenario.groups) {
     const Protocol* protocol = registry.find(group.protocol);
     SIM_ASSERT(protocol != nullptr);
-    if (out.groups.empty()) out.policy = protocol->run_policy;
     out.groups.push_back(spec_of(group, *protocol));
   }
   add_healing_advisers(scenario, registry, out);

@@ -13,6 +13,8 @@ inline constexpr Quirk unpaced_clients = ended_by("0.12");
 inline constexpr Quirk slow_runs_hang = ended_by("0.12");
 // --until-failure stops at the first undecided run, so a shard's report has no later runs.
 inline constexpr Quirk undecided_run_ends_search = ended_by("0.12");
+// A livelock is no storm, and a run that exceeds its CPU time ends only its own swarm.
+inline constexpr Quirk unrecognised_livelocks = ended_by("0.14");
 // No run has echoes or reading clients. A seed token says itself whether its run has them.
 inline constexpr Quirk no_echoes_or_readers = ended_by("0.13");
 // No run is a variant of the default swarm. A seed token says itself whether its run is one.

@@ -281,7 +281,7 @@ bool Campaign::is_done(const Track& track) const {
   }
   if (track.done || !stops_early(track)) return track.done;
   for (size_t i = track.system.first; i < track.system.end; ++i) {
-    if (has_violation(tracks_[i].tally.outcome())) return true;
+    if (ends_system(tracks_[i].tally.outcome(), options_)) return true;
   }
   return ends_search(track.tally.outcome());
 }

@@ -152,13 +152,13 @@ CampaignScenario Shards::load_scenario_at(size_t index, const ReportedScenarioLo
 // With only a time limit, any block may be missing.
 void Shards::add_all(const MergedCampaign& merged, SystemRange system,
                      std::vector<Tally>& tallies) const {
-  bool is_violated = false;
+  bool has_ended = false;
   for (const auto& [place, outcome] : blocks_) {
     const uint64_t i = place.first;
     if (i < system.first || i >= system.end) continue;
-    if (is_violated && merged.scenarios[i].role == ScenarioRole::mutant_scenario) return;
+    if (has_ended && merged.scenarios[i].role == ScenarioRole::mutant_scenario) return;
     tallies[i].add(outcome);
-    is_violated |= has_violation(outcome);
+    has_ended |= ends_system(outcome, merged.options);
   }
 }
 
@@ -171,13 +171,13 @@ void Shards::add_in_order(const MergedCampaign& merged, SystemRange system,
   StormCount storms;
   for (size_t i = 0; i < system.end; ++i)
     storms.add_scenario(system_range(merged.scenarios, i), merged.scenarios[i].role);
-  bool is_violated = false;
+  bool has_ended = false;
   while (!open.empty()) {
     const auto [is_last, run, i] = open.extract(open.begin()).value();
     const ScenarioRole role = merged.scenarios[i].role;
     if (run >= runs_of_role(role, merged.options.runs)) continue;
     if (stops_at_violation(role, merged.options) &&
-        (is_violated || ends_search(tallies[i].outcome())))
+        (has_ended || ends_search(tallies[i].outcome())))
       continue;
     const Block block = block_of(run, merged.outcome.block_size);
     if (storms.excludes(i, block.number)) continue;
@@ -186,7 +186,7 @@ void Shards::add_in_order(const MergedCampaign& merged, SystemRange system,
       missing({static_cast<uint32_t>((block.number + i) % of_), of_}, "has not finished");
     tallies[i].add(found->second);
     storms.add(i, block.number, found->second);
-    is_violated |= has_violation(found->second);
+    has_ended |= ends_system(found->second, merged.options);
     open.emplace(is_last, block.end, i);
   }
 }

@@ -4,6 +4,7 @@
 #include <set>
 #include <span>
 
+#include "sim/base/quirks/campaigns.h"
 #include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/run/export/event_text.h"
@@ -58,6 +59,16 @@ std::vector<SystemRange> system_ranges(const std::vector<CampaignScenario>& scen
 // Three tenths of the default 1,000 runs are enough to require the probes of "reach".
 uint64_t runs_of_role(ScenarioRole role, uint64_t main_runs) {
   return role == ScenarioRole::further_swarm ? (main_runs * 3 + 9) / 10 : main_runs;
+}
+
+bool ends_system(const ScenarioOutcome& outcome, const CampaignOptions& options) {
+  const auto is_too_slow = [](const DistinctFailure& failure) {
+    return is_unfinished(failure.first) &&
+           !EngineRules::of_engine(failure.first.engine).has(quirk::unrecognised_livelocks);
+  };
+  return has_violation(outcome) ||
+         (options.until_failure &&
+          std::any_of(outcome.failures.begin(), outcome.failures.end(), is_too_slow));
 }
 
 void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {

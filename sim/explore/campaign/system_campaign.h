@@ -1,8 +1,8 @@
 // The rules for a system's scenarios, which a campaign searches and reports as one.
 //
-// The swarms take turns by blocks, and with `until_failure` a violation ends all of them. A
-// mutant's own scenario runs last, and only until the system has a violation. Shards and `merge`
-// keep this order, so they reach the same result as one machine.
+// The swarms take turns by blocks, and with `until_failure` a violation or a run that is too slow
+// ends all of them. A mutant's own scenario runs last, and only until the system has a violation.
+// Shards and `merge` keep this order, so they reach the same result as one machine.
 #pragma once
 
 #include <vector>
@@ -25,6 +25,9 @@ uint64_t runs_of_role(ScenarioRole role, uint64_t main_runs);
 inline bool stops_at_violation(ScenarioRole role, const CampaignOptions& options) {
   return options.until_failure || role == ScenarioRole::mutant_scenario;
 }
+
+// Whether the outcome ends those scenarios of its system that stop at a violation.
+bool ends_system(const ScenarioOutcome& outcome, const CampaignOptions& options);
 
 // Marks the failures that an earlier scenario of the system has too, and drops the objections that
 // only follow from a search that ended early.

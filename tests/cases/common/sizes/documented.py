@@ -50,6 +50,7 @@ ROWS = [
     ("events, by default", "events", "sim/run/run_spec.h"),
     ("events that wait", "waiting", "sim/run/run_spec.h"),
     ("messages in flight", "kLeastMessageLimit", "sim/run"),
+    ("steps in a", "kLeastIdleSteps", "sim/run"),
     ("injected faults", "faults", "sim/run/run_spec.h"),
     ("events kept", "kMostKeptEvents", "sim/explore/campaign"),
     ("servers and clients", "kMaxExploredNodes", "sim/scenario"),

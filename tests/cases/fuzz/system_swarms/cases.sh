@@ -196,6 +196,19 @@ case_storms_end_the_campaign() { # slow
   ran "$whole"
 }
 
+# With --until-failure, a run that exceeds --run-time ends all swarms, also in merged shards.
+case_slow_run_ends_the_system() {
+  . ./setup.sh
+  swarm swarm_all '"nodes": 5, "duration": "1h", "config": {"heartbeat": "1ms"}'
+  swarm swarm_joint '"nodes": 2, "duration": "430ms"'
+  options=(--until-failure --run-time 200ms --jobs 1)
+  fuzz 4 "${options[@]}"
+  ran 'raft=128 raft_all=1'
+  for k in 0 1; do fuzz 0 "${options[@]}" --shard $k/2 --report reports/; done
+  exits 4 "$ORDAIN" merge reports --no-shrink --format json
+  ran 'raft=128 raft_all=1'
+}
+
 # A campaign that release 0.12.0 began, here with one run, keeps its rules and continues past storms.
 case_storms_do_not_end_an_old_campaign() {
   exits 4 "$ORDAIN" fuzz storm.json --runs 8 -j 1 --no-shrink --format json
