@@ -146,26 +146,32 @@ TEST_F(Supervision, EachHandlerIsCalledOnceUntilOneCrashes) {
 
 TEST_F(Supervision, ACrashRepeatsNoLineOfALogAndSkipsNoInput) {
   drums("crash");
-  write_file("input", "abcdefghi");
+  write_file("input", "abcdefghijklmnopqrstuvwxyz");
   const auto log_of_run = [&] {
     write_file("log", "earlier ");
     expect_says("run s.json", 1, "n2 crashed with SIGSEGV in Drummer::on(Beat)");
     return test::read_text(path("log"));
   };
+  before_each_command([] {
+    std::thread(pause).detach();  // such a program is never executed again
+    supervised::open_files();
+  });
+  const std::string once = log_of_run();
+  EXPECT_TRUE(once.starts_with("earlier ab")) << once;
   before_each_command(supervised::open_files);
-  EXPECT_EQ(log_of_run(), "earlier ab");
+  EXPECT_EQ(log_of_run(), once);
   before_each_command([] {});
   use_protocol([](Registry& registry) {
     supervised::open_files();
     supervised::register_drums(registry);
   });
-  EXPECT_EQ(log_of_run(), "earlier ab");
+  EXPECT_EQ(log_of_run(), once);
 }
 
 TEST_F(Supervision, NeitherALeakedFileNorOrdainsOwnDoublesTheCalls) {
   drums("nothing");
   const std::ofstream leaked(path("leaked"));
-  output("run s.json --junit r.xml --trace t.jsonl", 0);
+  output("run s.json --junit r.xml --trace t.ndjson", 0);
   EXPECT_EQ(test::read_text(path("calls")), "xxx");
 }
 
