@@ -35,7 +35,8 @@ const std::vector<VersionSpelling> kVersionSpellings{
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
-      "sim/explore/campaign/run_one.cc", "sim/explore/campaign/tally.cc", "tools/api/with_seed.cc",
+      "sim/explore/campaign/run_one.cc", "sim/explore/campaign/tally.cc",
+      "sim/explore/campaign/system_campaign.cc", "tools/api/with_seed.cc",
       "tools/files/saved_program.cc", "tools/programs/grader/lab/lab.cc",
       "tools/programs/grader/lab/check_lab_tests.cc"}},
     {".are_old()",
