@@ -20,9 +20,11 @@ bool Clock::within(const Clock& other) const {
 }
 
 void Clock::merge(const Clock& other) {
+  auto own = counts.begin();
   for (const auto& [writer, count] : other.counts) {
-    uint64_t& own = counts[writer];
-    own = std::max(own, count);
+    while (own != counts.end() && own->first < writer) ++own;
+    if (own == counts.end() || own->first != writer) own = counts.insert_at(own, {writer, 0});
+    own->second = std::max(own->second, count);
   }
 }
 
