@@ -149,7 +149,7 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
     return read_nodes(at, out.nodes, reading);
   }
   const std::string& text = at.value.text;
-  const std::vector<std::string> words = target_words();
+  static const std::vector<std::string> words = target_words();
   if (at.value.is(Value::Kind::string)) {
     if (const std::optional<NodeId> node = reading.nodes().find(text)) {
       out = {TargetKind::nodes, {*node}};
@@ -167,7 +167,7 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
     const size_t of = text.find(kOf);
     const auto group =
         of == text.npos ? std::nullopt : reading.nodes().find_group(text.substr(of + kOf.size()));
-    const std::vector<std::string> kinds = codec::enumerators<TargetKind>();
+    static const std::vector<std::string> kinds = codec::enumerators<TargetKind>();
     const auto kind = std::find(kinds.begin() + 1, kinds.end(), text.substr(0, of));
     if (group && kind != kinds.end()) {
       out = {static_cast<TargetKind>(kind - kinds.begin()), {}, *group};

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <functional>
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
@@ -22,6 +23,25 @@
 
 namespace ordain {
 namespace {
+
+// The entries of all_properties(), without the cost of copying the protocol's for each run.
+class PropertyEntries {
+ public:
+  PropertyEntries(const Protocol& protocol, const ClusterPlan& plan)
+      : added_(additions_to(protocol, plan).properties),
+        all_(protocol.properties.begin(), protocol.properties.end()) {
+    all_.insert(all_.end(), added_.begin(), added_.end());
+  }
+  PropertyEntries(const PropertyEntries&) = delete;
+  PropertyEntries& operator=(const PropertyEntries&) = delete;
+
+  auto begin() const { return all_.begin(); }
+  auto end() const { return all_.end(); }
+
+ private:
+  std::vector<PropertyEntry> added_;
+  std::vector<std::reference_wrapper<const PropertyEntry>> all_;
+};
 
 // Of the planted bugs, those that need no line of the protocol's.
 std::vector<Slip> slips_of(const ScenarioGroup& group, const Protocol& protocol) {
@@ -87,7 +107,7 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
     };
   }
   const auto plan = std::make_shared<const ClusterPlan>(group.plan);
-  for (const PropertyEntry& property : all_properties(protocol, group.plan)) {
+  for (const PropertyEntry& property : PropertyEntries(protocol, group.plan)) {
     // A probe that this configuration rules out is not there, rather than never hit.
     if (property.kind == PropertyKind::sometimes && !property.make(group.plan)) continue;
     for (const std::string& name : group.properties) {
@@ -162,7 +182,7 @@ std::string why_nothing_is_checked(const Scenario& scenario, const Registry& reg
   bool registered = false;
   for (const ScenarioGroup& group : scenario.groups) {
     for (const PropertyEntry& property :
-         all_properties(*registry.find(group.protocol), group.plan)) {
+         PropertyEntries(*registry.find(group.protocol), group.plan)) {
       if (property.kind == PropertyKind::sometimes) continue;
       if (is_bound(property.name, scenario.nodes)) continue;  // wrong results can keep it
       registered = true;
@@ -191,7 +211,7 @@ void refuse_story(const Scenario& scenario, const std::string& what) {
 
 bool selects_liveness_property(const Scenario& scenario, const Registry& registry) {
   for (const ScenarioGroup& group : scenario.groups) {
-    for (const PropertyEntry& entry : all_properties(*registry.find(group.protocol), group.plan)) {
+    for (const PropertyEntry& entry : PropertyEntries(*registry.find(group.protocol), group.plan)) {
       if (entry.kind == PropertyKind::eventually && is_listed(entry.name, group.properties))
         return true;
     }

@@ -103,7 +103,7 @@ Duration longest_time_under(const Value* tree, std::string_view suffix) {
 
 Duration longest_time_in(const Value* tree) {
   if (tree == nullptr) return {};
-  Duration out = parse_duration(tree->text).value_or(Duration{});
+  Duration out = tree->text.empty() ? Duration{} : parse_duration(tree->text).value_or(Duration{});
   for (const Value& item : tree->items) out = std::max(out, longest_time_in(&item));
   return out;
 }
