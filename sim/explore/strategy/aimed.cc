@@ -322,9 +322,10 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   if (plan.sources.empty()) return nullptr;
   const std::vector<FaultSource> all_sources = plan.sources;
   // Aims take the place of a limited rule's own faults, which would mostly leave fewer faults.
+  // A variant needs all of them.
   std::erase_if(plan.sources, [&](const FaultSource& source) {
     if (!source.is_limited() || !is_enabled(source, scenario)) return false;
-    return !dice.percent(source.of_swarm ? 25 : 50);
+    return variant_.has_value() || !dice.percent(source.of_swarm ? 25 : 50);
   });
   AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, *tape_, plan);
   if (may_heal_early(scenario, registry)) {
