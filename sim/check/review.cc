@@ -25,6 +25,10 @@ void Findings::add(const Findings& more) {
   for (const auto& [text, runs] : more.inputs) inputs[text] += runs;
   runs_without_liveness_property += more.runs_without_liveness_property;
   runs_ending_in_recovery += more.runs_ending_in_recovery;
+  by_type.runs += more.by_type.runs;
+  for (const auto member : kTypeCounts) {
+    for (const auto& [name, times] : more.by_type.*member) (by_type.*member)[name] += times;
+  }
 }
 
 Reviewer::Reviewer(const Registration& registration, Findings& out)

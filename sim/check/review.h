@@ -2,6 +2,7 @@
 // author meant. They become remarks on a pass, and change no status and no digest.
 #pragma once
 
+#include <array>
 #include <map>
 #include <memory>
 #include <set>
@@ -39,12 +40,24 @@ struct Registration {
   void note_own_property(std::string_view name);
 };
 
+// How often the nodes reported each type of fact, handled each message and timer, and wrote each
+// type of record.
+struct TypeCounts {
+  uint64_t runs = 0;  // that it covers: programs, lost runs and files before engine 0.14 have none
+  std::map<std::string, uint64_t> facts{}, messages{}, timers{}, writes{};
+};
+
+// In the order of saved files.
+inline constexpr std::array kTypeCounts{&TypeCounts::facts, &TypeCounts::messages,
+                                        &TypeCounts::timers, &TypeCounts::writes};
+
 struct Findings {
   // Both maps count runs, by the text of a remark.
   std::map<std::string, uint64_t> mistakes{};
   std::map<std::string, uint64_t> inputs{};  // of a property; the remark applies if it had none
   // These count the runs with the like-named flags of RunNotes.
   uint64_t runs_without_liveness_property = 0, runs_ending_in_recovery = 0;
+  TypeCounts by_type{};
 
   void add(const Findings& more);
 };

@@ -30,6 +30,8 @@ class StepObserver {
   virtual ~StepObserver() = default;
   // A rule that it adds with World::add_step_rule() can already match this step.
   virtual void on_step(World& world, const HandlerStep& step) = 0;
+  // The calls for a story's action and for the liveness phase are no steps.
+  virtual void on_other_call(const EffectList& /*effects*/) {}
 };
 
 // A copy of a world has another future, which the observer must not see.

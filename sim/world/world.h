@@ -275,6 +275,7 @@ class World {
   bool note_delivery(uint32_t slot);
   void note_step(NodeId node, HandlerStep::Cause cause, const Payload* message = nullptr,
                  uint8_t timer = 0);
+  void note_other_call();
 
   // world_injection.cc
   bool await_crash_point(const FaultRule& rule, StrikeId id, const std::vector<NodeId>& targets);

@@ -320,7 +320,10 @@ void World::heal(const std::vector<NodeId>& core) {
     NodeTable& table = population_.table(node);
     CtxSource source = window(node, group(node));
     source.healthy_servers = &healthy[group(node)];
-    handle(node, [&] { HandlerCall{table, slot(node), source}.begin_liveness_phase(); });
+    handle(node, [&] {
+      HandlerCall{table, slot(node), source}.begin_liveness_phase();
+      note_other_call();
+    });
   }
 }
 

@@ -191,7 +191,10 @@ void World::act(NodeId node, const ActionCall* call) {
   SIM_ASSERT(is_up(node));
   const CtxSource source = window(node, group(node));
   if (observer_) observer().on_handler();
-  handle(node, [&] { HandlerCall{population_.table(node), slot(node), source}.act(call); });
+  handle(node, [&] {
+    HandlerCall{population_.table(node), slot(node), source}.act(call);
+    note_other_call();
+  });
 }
 
 Digest128 World::final_digest() const {

@@ -201,6 +201,10 @@ void World::match_message(const detail::MessageEvent& message) {
   if (event) observer().on_event(*this, *event);
 }
 
+void World::note_other_call() {
+  if (StepObserver* watcher = step_triggers_.observer()) watcher->on_other_call(effects_);
+}
+
 [[gnu::noinline]] void World::note_step(NodeId node, HandlerStep::Cause cause,
                                         const Payload* message, uint8_t timer) {
   const HandlerStep step{cause, timer, node, message, &table(node), &effects_};

@@ -140,6 +140,8 @@ void detail::write_remark_evidence(WireWriter& out, const Evidence& evidence) {
   out.number(evidence.detail.runs_ending_in_recovery);
   out.counts(evidence.detail.mistakes);
   out.counts(evidence.detail.inputs);
+  out.number(evidence.detail.by_type.runs);
+  for (const auto member : kTypeCounts) out.counts(evidence.detail.by_type.*member);
 }
 
 void detail::read_remark_evidence(WireReader& in, Evidence& out) {
@@ -148,6 +150,9 @@ void detail::read_remark_evidence(WireReader& in, Evidence& out) {
   out.detail.runs_ending_in_recovery = in.number();
   out.detail.mistakes = in.counts();
   out.detail.inputs = in.counts();
+  if (in.at_end()) return;
+  out.detail.by_type.runs = in.number();
+  for (const auto member : kTypeCounts) out.detail.by_type.*member = in.counts();
 }
 
 void write_story_evidence(WireWriter& out, const StoryEvidence& story) {

@@ -1,6 +1,7 @@
 #include "sim/explore/strategy/step_kinds.h"
 
 #include "sim/base/strings.h"
+#include "sim/core/causal_step.h"
 #include "sim/scenario/story/message_pattern.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/world.h"
@@ -39,8 +40,28 @@ uint64_t write_tag(const Effect& write) {
          static_cast<uint8_t>(write.kind);
 }
 
+void StepKinds::count_effects(const EffectList& effects) {
+  const auto count = [](std::vector<CountedType>& types, uint64_t tag, const auto& name) {
+    for (CountedType& known : types) {
+      if (known.tag != tag) continue;
+      ++known.count;
+      return;
+    }
+    types.push_back({tag, 1, std::string(name())});
+  };
+  for (const Fact& fact : effects.facts) {
+    if (!fact.is<CausalStep>()) count(facts_, fact.type->tag, [&] { return fact.type->name; });
+  }
+  for (const Effect& effect : effects.effects) {
+    if (!is_write(effect.kind) || effect.kind == EffectKind::flush) continue;
+    const Payload& record = effect.payload;
+    count(writes_, payload_tag(record), [&] { return record ? record.name() : "(truncation)"; });
+  }
+}
+
 void StepKinds::on_step(World& world, const HandlerStep& step) {
   if (!world.is_up(step.node)) return;  // a killed node's kernel has answered
+  count_effects(*step.effects);
   while (node_tags_.size() <= step.node.value) {
     // Two types of node may have one name, so the first node of a table stands for its type.
     const auto node = static_cast<uint32_t>(node_tags_.size());
@@ -110,10 +131,16 @@ Evidence StepKinds::evidence(World& world,
         out.timers.emplace(std::move(name), 0);
     }
   }
+  detail::TypeCounts& by_type = out.detail.by_type;
+  by_type.runs = 1;
   for (const CountedKind& kind : kinds_) {
-    if (kind.cause == HandlerStep::Cause::message) out.messages[kind.name] = 1;
-    if (kind.cause == HandlerStep::Cause::timer) out.timers[kind.name] = 1;
+    if (kind.cause == HandlerStep::Cause::message) by_type.messages[kind.name] += kind.count;
+    if (kind.cause == HandlerStep::Cause::timer) by_type.timers[kind.name] += kind.count;
   }
+  for (const auto& [name, times] : by_type.messages) out.messages[name] = 1;
+  for (const auto& [name, times] : by_type.timers) out.timers[name] = 1;
+  for (const CountedType& type : facts_) by_type.facts[type.name] += type.count;
+  for (const CountedType& type : writes_) by_type.writes[type.name] += type.count;
   return out;
 }
 

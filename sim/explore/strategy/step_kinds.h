@@ -31,20 +31,30 @@ class StepKinds final : public StepObserver {
 
   explicit StepKinds(Listener listener) : listener_(std::move(listener)) {}
   void on_step(World& world, const HandlerStep& step) override;
+  void on_other_call(const EffectList& effects) override { count_effects(effects); }
 
   uint64_t steps() const { return steps_; }
   // Counts the steps so far that match a trigger.
   uint32_t matches(const std::string& name, std::optional<uint32_t> after_writes) const;
-  // Returns which of the world's messages, timers and picks have occurred. The clients'
-  // `disabled_timers` are left out unless they have.
+  // Returns which of the world's messages, timers and picks have occurred, and the counts by type.
+  // The clients' `disabled_timers` are left out unless they have occurred.
   Evidence evidence(World& world, const std::vector<std::string_view>& disabled_timers) const;
 
  private:
+  struct CountedType {
+    uint64_t tag = 0;
+    uint64_t count = 0;
+    std::string name;
+  };
+
+  void count_effects(const EffectList& effects);
+
   Listener listener_;
   NumberMap places_;  // in `kinds_`, by hash
   std::vector<CountedKind> kinds_;
   std::vector<uint64_t> node_tags_;  // by node: of its type
   uint64_t steps_ = 0;
+  std::vector<CountedType> facts_, writes_;  // so few that a linear search is the fastest
 };
 
 // Is equal for two messages or records of the same type.

@@ -17,6 +17,10 @@ bool has_step_counts(const Evidence& evidence) {
   return evidence.runs > 0 && evidence.runs_with_step_counts == evidence.runs;
 }
 
+bool has_type_counts(const Evidence& evidence) {
+  return evidence.runs > 0 && evidence.detail.by_type.runs == evidence.runs;
+}
+
 // Faults have had few chances to hit these handlers.
 std::string rare_steps_text(const Evidence& evidence) {
   constexpr uint64_t kFewestRuns = 200, kRunsPerRareStep = 50;
@@ -42,6 +46,7 @@ std::string coverage_lines(const Evidence& evidence, const std::string& missed,
   };
   add("messages never received: ", evidence.messages);
   add("timers never fired: ", evidence.timers);
+  if (has_type_counts(evidence)) add("facts never reported: ", evidence.detail.by_type.facts);
   add("BUGGIFY points and picks never used: ", evidence.picks);
   if (const std::string rare = rare_steps_text(evidence); !rare.empty())
     out += labelled(palette, out.empty() ? "coverage" : "", rare);
@@ -169,6 +174,7 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
     out.field("messages", never_counted(evidence.messages));
     out.field("timers", never_counted(evidence.timers));
     out.field("buggify_points_and_picks", never_counted(evidence.picks));
+    if (has_type_counts(evidence)) out.field("facts", never_counted(evidence.detail.by_type.facts));
     out.end_object();
   }
   out.key("liveness");
@@ -178,6 +184,22 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   out.field("longest_recovery_ns", evidence.longest_recovery.ns);
   if (evidence.detail.runs_ending_in_recovery > 0)
     out.field("runs_still_recovering", evidence.detail.runs_ending_in_recovery);
+  out.end_object();
+}
+
+void write_type_counts(JsonWriter& out, const Evidence& evidence) {
+  if (!has_type_counts(evidence)) return;
+  const ordain::detail::TypeCounts& by_type = evidence.detail.by_type;
+  const auto write = [&](const char* key, std::map<std::string, uint64_t> counts) {
+    std::erase_if(counts, [](const auto& entry) { return entry.second == 0; });
+    out.field(key, counts);
+  };
+  out.key("counts_by_type");
+  out.begin_object();
+  write("facts", by_type.facts);
+  write("messages", by_type.messages);
+  write("timers", by_type.timers);
+  write("writes", by_type.writes);
   out.end_object();
 }
 

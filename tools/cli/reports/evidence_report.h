@@ -16,6 +16,7 @@ void write_unfinished(JsonWriter& out, const std::vector<std::string>& seeds);
 
 // Writes the members "operations" and "liveness".
 void write_evidence_members(JsonWriter& out, const Evidence& evidence);
+void write_type_counts(JsonWriter& out, const Evidence& evidence);
 void write_probes(JsonWriter& out, const std::map<std::string, uint64_t>& probes,
                   const Evidence& evidence);
 
