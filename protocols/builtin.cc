@@ -52,6 +52,33 @@ constexpr std::string_view kKeptWithByzantineServers[] = {
     "reads_see_writes", "siblings_concurrent", "output_equals_reference", "result_equals_serial",
     "job_ends",         "program_ends"};
 
+// The store's replica groups run Raft without its options, which Raft's own swarms cover.
+CoverageExceptions unused_in_replica_groups() {
+  return {
+      .messages = {"AdminRequest", "InstallSnapshot", "InstallSnapshotReply", "PreVote",
+                   "PreVoteReply", "ReadIndexReply", "ReadIndexRequest", "TimeoutNow"},
+      .timers = {"batch", "disk", "transfer"},
+      .facts = {"admin_asked",     "admin_ended",      "admin_resumed",    "asked_for_pre_votes",
+                "caught_up",       "config_appended",  "config_committed", "configured",
+                "forwarded",       "halted",           "handed_over",      "leader_yielded",
+                "lease_held",      "pre_vote_granted", "read_served",      "snapshot_installed",
+                "snapshot_loaded", "snapshot_taken",   "transfer_began",   "transfer_given_up"},
+      .probes = {"command_repeated", "server_halted"}};
+}
+
+// A default campaign must pass with any first seed, so this names whatever occurs in fewer than
+// about 15 of its runs.
+CoverageExceptions coverage_exceptions_of(std::string_view protocol) {
+  // Only a story's proposal to a named server is resent, and only after a timeout.
+  if (protocol == "paxos" || protocol == "fast_paxos") return {.timers = {"resend"}};
+  // A site halts if its log is corrupt. The timer belongs to the other commit protocols.
+  if (protocol == "two_phase_commit") return {.facts = {"halted"}};
+  if (protocol == "three_phase_commit") return {.timers = {"repeat"}, .facts = {"halted"}};
+  if (protocol == "rdd") return {.facts = {"data_limit_exceeded"}};  // the swarms' data is small
+  if (protocol == "sharded_store") return unused_in_replica_groups();
+  return {};
+}
+
 Registry with_trust_declared(const Registry& registry) {
   Registry out;
   std::set<std::string> kept;
@@ -61,6 +88,8 @@ Registry with_trust_declared(const Registry& registry) {
       entry.needs_honest_servers = !is_listed(entry.name, kKeptWithByzantineServers);
       if (!entry.needs_honest_servers && !protocol.runs_programs) kept.insert(entry.name);
     }
+    protocol.strict_campaigns = !protocol.runs_programs;
+    protocol.coverage_exceptions = coverage_exceptions_of(protocol.name);
     out.add(std::move(protocol));
   }
   // Each name must belong to a property, unless this build leaves out a system.

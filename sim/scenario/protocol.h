@@ -148,6 +148,14 @@ enum class ReportedBy : uint8_t { servers, first_server, other_servers, clients 
 // What an unsigned field holds: a story's key or value, or a hash.
 enum class FieldMeaning : uint8_t { key, value, hash };
 
+// The names of what need not occur in a protocol's whole campaign.
+struct CoverageExceptions {
+  std::vector<std::string> messages{};
+  std::vector<std::string> timers{};
+  std::vector<std::string> facts{};
+  std::vector<std::string> probes{};
+};
+
 struct Protocol {
   std::string name;
   std::string about;
@@ -271,6 +279,11 @@ struct Protocol {
   // The faults that may stop its progress, but under which it stays safe: {&Tolerance::bit_rot}.
   // Some runs of the default swarm have them, and check only safety.
   std::vector<bool Tolerance::*> stays_safe_under{};
+  // With `strict_campaigns`, each other message, timer, fact and probe must occur in some run.
+  CoverageExceptions coverage_exceptions{};
+  // Its name stands for its files in the project's folder `scenarios`: swarm.json is the main
+  // swarm, and a campaign also has the other swarms, and runs each remaining scenario once.
+  bool uses_project_scenarios = false;
 
   // Declares who reports these facts, so that a story cannot wait for them at another node. A later
   // declaration replaces an earlier one.

@@ -42,6 +42,7 @@ SIMULATOR: list[Command] = [
     ("fuzz", "fuzz paxos/short_story --runs 3 --jobs 1 --resume progress", {}),
     ("fuzz", "fuzz mutants/paxos/promise_lost --runs 1 --jobs 1 --shrink-replays 3", {}),
     ("fuzz", f"fuzz raft/rolling_crashes {ONE_SEED} --set /max_down/recovering_until=halted", {}),
+    ("fuzz", "fuzz ping --seed random --runs 1 --jobs 1", {}),
     ("fuzz-shard", f"fuzz ping/happy {ONE_SEED} --shard 0/1 --report shard", {}),
     ("merge", f"merge {OLD}/shards --no-shrink --jobs 1", {}),
     ("explore", "explore paxos --depth 3", {}),
@@ -72,7 +73,7 @@ PROGRAMS: list[Command] = [
 
 # The keys of these objects are names of probes, clients, files and the like.
 NAMED = re.compile(r"\.(probes|faults|outputs|files|cluster_sizes|nemesis_for|by_client"
-                   r"|by_function)$")
+                   r"|by_function|counts_by_type\.\w+)$")
 # A protocol chooses these keys, and the scenario's schema has those of the rest of a repro.
 FOREIGN = re.compile(r".*\.(payload|fields)\.|run-state\.(before|state)\.|repro\.(?!repro)")
 

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/campaign_header.h"
+#include "sim/explore/campaign/required_coverage.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/explore/campaign/system_campaign.h"
@@ -13,6 +14,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/prepare_groups.h"
+#include "sim/scenario/swarm/cluster_size.h"
 #include "tools/api/loading/given_inputs.h"
 #include "tools/api/loading/replaced_scenarios.h"
 #include "tools/api/requests.h"
@@ -21,6 +23,7 @@
 #include "tools/api/series_warnings.h"
 #include "tools/api/system_scenarios.h"
 #include "tools/api/tested_program.h"
+#include "tools/api/whole_system.h"
 #include "tools/api/with_seed.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/path_claims.h"
@@ -38,7 +41,7 @@ using ScenarioFilter = std::function<bool(const CampaignScenario&)>;
 // Throws one InputError with every error of every file.
 Scenarios read_scenarios(const Registry& registry, const std::vector<std::string>& paths,
                          const ScenarioRequest& request, const std::vector<std::string>& inputs,
-                         Decoding decoding, const ScenarioFilter& is_wanted) {
+                         Decoding decoding, const ScenarioFilter& is_wanted, bool wants_all) {
   GivenInputs given(registry, inputs, decoding);
   Scenarios out;
   std::vector<Problem> problems;
@@ -55,12 +58,16 @@ Scenarios read_scenarios(const Registry& registry, const std::vector<std::string
       out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
       const size_t main = out.size() - 1;
-      if (is_wanted && inputs.empty()) {
-        for (CampaignScenario& each :
-             further_scenarios(registry, path, request, out[main].scenario)) {
-          each.arguments = out[main].arguments;
-          if (is_wanted(each)) out.push_back(std::move(each));
-        }
+      out[main].detail.size_advice = size_advice(out[main].scenario, registry);
+      if ((!is_wanted && !wants_all) || !inputs.empty()) continue;
+      Scenarios further = further_scenarios(registry, path, request, out[main].scenario);
+      const size_t left_out =
+          std::erase_if(further, [&](const auto& each) { return !is_wanted || !is_wanted(each); });
+      out[main].detail.is_whole_system = left_out == 0 && (wants_all || !further.empty()) &&
+                                         names_whole_system(registry, path, request);
+      for (CampaignScenario& each : further) {
+        each.arguments = out[main].arguments;
+        out.push_back(std::move(each));
       }
     } catch (const InputError& error) {
       if (guide.empty()) guide = guide_of(error);
@@ -160,6 +167,7 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
   repros.workers = out.options.workers;
   if (out.options.report.empty()) {
     warn_of_unused_swarms(out);
+    check_coverage(out.scenarios, registry, out.campaign, out.options.strategy);
     drop_unused_scenarios(out.scenarios, out.campaign);
     control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control,
@@ -205,7 +213,7 @@ LoadedCampaign load_campaign(const Registry& registry, const std::vector<std::st
   request.saved_rules = saved.rules();
   const auto read = [=, &registry](Decoding decoding) {
     return read_scenarios(registry, paths, request, inputs, decoding,
-                          scenario_filter(saved, paths.size(), scope));
+                          scenario_filter(saved, paths.size(), scope), scope.further_swarms);
   };
   LoadedCampaign out{read(Decoding::text)};
   out.warnings = omitted_swarm_warnings(registry, out.scenarios, request, !inputs.empty(),
@@ -227,7 +235,14 @@ FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOpt
   ReproOptions repros = options.repros;
   repros.workers = campaign.workers;
   EarlyRepros early(registry, std::move(repros));
+  std::vector<ordain::detail::SingleRun> single_runs;
+  if (campaign.report.empty())
+    single_runs = run_single_scenarios(registry, out.scenarios, campaign.workers, options.control);
+  for (const ordain::detail::SingleRun& run : single_runs) {
+    if (loaded.on_unexpected && !run.conclusion.passed()) loaded.on_unexpected(run);
+  }
   out.campaign = run_or_continue(registry, out.scenarios, options, early, loaded.load_raw);
+  out.campaign.detail.single_runs = std::move(single_runs);
   early.remove_uncited(out.campaign);
   out.options.strategy = out.campaign.strategy;
   out.options.first_run = nullptr;
@@ -256,6 +271,8 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   const ReproFolder folder(options.repros.folder);
   FuzzOutcome out{
       {}, std::move(merged.scenarios), std::move(merged.options), std::move(merged.outcome), {}};
+  out.campaign.detail.single_runs =
+      run_single_scenarios(registry, out.scenarios, out.options.workers, options.control);
   conclude_campaign(registry, options.repros, options.control, {}, out);
   return out;
 }

@@ -31,6 +31,8 @@ struct LoadedCampaign {
   // Loads the scenarios again, with the raw bytes of their inputs. It may be null.
   std::function<std::vector<CampaignScenario>()> load_raw{};
   std::function<void()> after_search{};  // before the failures are repeated; it may be null
+  // Called before the swarms begin, for each scenario of a system that has not passed.
+  std::function<void(const ordain::detail::SingleRun&)> on_unexpected{};
 };
 
 // The result refers to the registry.

@@ -54,7 +54,7 @@ bool may_have_timing_demands(const Scenario& swarm, const Registry& registry) {
 // Reads the files without loading them, which would take longer than a short campaign.
 std::vector<std::string> omitted_swarms(const Registry& registry, const CampaignScenario& main,
                                         const std::vector<CampaignScenario>& campaign) {
-  if (system_called(registry, main.path) == nullptr) return {};
+  if (protocol_called(registry, main.path).empty()) return {};
   std::vector<std::string> out;
   for (const std::string& file : find_named_scenario(registry, main.path).files) {
     const auto has_it = [&](const CampaignScenario& each) { return each.scenario.source == file; };

@@ -19,6 +19,7 @@
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/reports/story_report.h"
+#include "tools/cli/reports/system_report.h"
 #include "tools/cli/run_report.h"
 #include "tools/report/pages/failure_page.h"
 
@@ -181,6 +182,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
     if (!failure.expected && !failure.is_undecided()) return out;
   }
   out += unchecked_row(switched_off_properties(scenario, report.registry), palette);
+  out += one_size_row(report.scenarios[i], outcome, palette);
   out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
@@ -220,6 +222,7 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
   std::erase_if(all.probes, [](const auto& probe) { return probe.second > 0; });
   const Scenario& first = report.scenarios[system.first].scenario;
   out += unchecked_row(switched_off_properties(first, report.registry), palette);
+  out += one_size_row(report.scenarios[system.first], all, palette);
   return out + evidence_text(all.evidence, all.runs, all.probes, palette);
 }
 
@@ -228,7 +231,8 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
   const int64_t ms = report.outcome.wall_ms;
   const uint64_t resumed = report.outcome.resumed_runs;
   const uint64_t rate = per_second(totals.runs - resumed, ms);
-  std::string out = labelled(palette, "ran",
+  std::string out = single_runs_row(report.outcome, palette) +
+                    labelled(palette, "ran",
                              count(totals.runs, "run") + " and " + count(totals.events, "event") +
                                  " in " + approximate_duration(milliseconds(ms)) +
                                  (rate > 0 ? " (" + std::to_string(rate) + " runs/s)" : "") +
@@ -298,10 +302,8 @@ void write_scenario_member(JsonWriter& out, const FuzzReport& report, size_t i) 
   out.field("as_expected", outcome.as_expected);
   if (outcome.span > outcome.runs) out.field("skipped_seeds", outcome.span - outcome.runs);
   write_unfinished(out, outcome.unfinished_seeds);
-  if (!scenario.scenario.reach.empty()) {
-    out.field("unreached", outcome.unreached);
-    out.field("reach_missed", outcome.reach_missed);
-  }
+  out.field("unreached", outcome.unreached);
+  out.field("reach_missed", outcome.reach_missed);
   const auto unchecked = switched_off_properties(scenario.scenario, report.registry);
   if (!unchecked.empty()) out.field("unchecked", unchecked);
   write_evidence_members(out, outcome.evidence);
@@ -356,7 +358,7 @@ std::vector<const SavedFailure*> primary_failures(const FuzzReport& report) {
 
 std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
   const std::string headline = result_line(report.conclusion, palette);
-  std::string out = headline;
+  std::string out = headline + unexpected_scenario_rows(report.outcome, palette);
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   for (const SavedFailure* saved : failures) {
     out += (out == headline ? "" : "\n") + saved_failure_text(report, *saved, palette);
@@ -373,6 +375,7 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
     const size_t i = system.first;
     out += "\n" + (system.size() > 1 ? system_text(report, system, palette)
                                      : scenario_text(report, i, palette));
+    out += coverage_hint_row(report.outcome.scenarios[i], palette);
     for (const VerdictReason& reason : report.outcome.scenarios[i].objections) {
       if (reason.rule != VerdictRule::expectation) continue;
       out += labelled(palette, "hint", "Try more runs, or add the faults that the bug needs.") +
@@ -386,7 +389,8 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
 
 std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
   std::string out =
-      unwrapped_result(report.conclusion.status(), report.conclusion.summary, palette);
+      unwrapped_result(report.conclusion.status(), report.conclusion.summary, palette) +
+      unexpected_scenario_rows(report.outcome, palette);
   for (const SavedFailure& saved : report.failures) {
     const DistinctFailure& failure = saved.failure;
     if (primary_of(report, saved) != nullptr) {
@@ -446,6 +450,8 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.end_array();
   report.conclusion.write_members(out);
   write_evidence_members(out, report.conclusion.evidence);
+  write_type_counts(out, report.conclusion.evidence);
+  write_single_runs(out, outcome);
   out.field("verified", totals.verified);
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);

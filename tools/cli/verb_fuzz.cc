@@ -141,6 +141,9 @@ api::FuzzOutcome FuzzJob::run() {
       text += notices.while_searching(saved);
     if (!text.empty() && !output.quiet) display.note(text);
   };
+  loaded_.on_unexpected = [&](const ordain::detail::SingleRun& run) {
+    if (!output.quiet) display.note("found: the scenario " + run.name + " does not pass\n");
+  };
   return api::fuzz_loaded(registry, std::move(loaded_), options);
 }
 

@@ -41,6 +41,8 @@ std::string bundled_folder() {
   return scenarios_folder_with(kMarker);
 }
 
+std::string project_scenarios_folder() { return scenarios_folder_with("swarm.json"); }
+
 std::string shipped_file(const std::string& path) {
   std::error_code error;
   const std::string folder = scenarios_folder();

@@ -12,6 +12,9 @@ std::string scenarios_folder();  // empty where there is none
 // Returns the folder of the bundled scenarios, even in a project that has its own; "" if none.
 std::string bundled_folder();
 
+// Returns the folder of a user's project, which has the file swarm.json; "" if there is none.
+std::string project_scenarios_folder();
+
 // "scenarios/raft/happy_path.json", as all documents have it, is the shipped file wherever one is.
 std::string shipped_file(const std::string& path);
 

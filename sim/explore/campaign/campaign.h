@@ -104,6 +104,19 @@ struct ScenarioOutcome {
 // A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.
 inline constexpr uint64_t kRunsToReach = 200;
 
+namespace detail {
+// The one run of a system's scenario that is no swarm.
+struct SingleRun {
+  std::string name;     // as `run` takes it
+  std::string command;  // that repeats it
+  Conclusion conclusion;
+};
+
+struct SystemOutcome {
+  std::vector<SingleRun> single_runs{};
+};
+}  // namespace detail
+
 struct CampaignOutcome {
   std::vector<ScenarioOutcome> scenarios;  // one for each that was given
   bool interrupted = false;
@@ -112,6 +125,7 @@ struct CampaignOutcome {
   std::string strategy{};     // that it ran with; empty in a merged campaign
   uint64_t resumed_runs = 0;  // read from the resume file or report
   BlockSize block_size = BlockSize::many_runs;
+  detail::SystemOutcome detail{};
 };
 
 // If an earlier engine began the campaign's resume file or reports, gives each scenario the default

@@ -45,8 +45,13 @@ std::string with_mistakes(const Conclusion& conclusion, std::string summary) {
   return summary;
 }
 
-Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrupted) {
+Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrupted,
+                        std::span<const detail::SingleRun> single_runs = {}) {
   Conclusion out;
+  for (const detail::SingleRun& run : single_runs) {
+    const Conclusion& own = run.conclusion;
+    if (!own.passed()) out.add({own.reasons.front().rule, "in " + run.name + ", " + own.summary});
+  }
   uint64_t runs = 0, failures = 0, expected = 0, undecided = 0, differed = 0;
   for (const ScenarioOutcome& each : outcomes) {
     const std::string which = outcomes.size() == 1 ? "" : "in " + each.name + ", ";
@@ -110,7 +115,7 @@ Conclusion conclude(const ScenarioOutcome& outcome, bool interrupted) {
 }
 
 Conclusion conclude(const CampaignOutcome& outcome) {
-  return conclude_all(outcome.scenarios, outcome.interrupted);
+  return conclude_all(outcome.scenarios, outcome.interrupted, outcome.detail.single_runs);
 }
 
 Conclusion conclude(const Scenario& scenario, const RunResult& result, const Evidence& activity) {

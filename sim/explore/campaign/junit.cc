@@ -93,6 +93,17 @@ Conclusion with_seed_commands(Conclusion conclusion, const ScenarioOutcome& outc
   return conclusion;
 }
 
+JunitSuite suite_of_single_runs(const std::vector<detail::SingleRun>& runs) {
+  JunitSuite out{"scenarios", "", {}};
+  out.cases.reserve(runs.size());
+  for (const auto& [name, command, conclusion] : runs) {
+    const bool is_undecided = conclusion.status() == api::Status::undecided;
+    const std::string failure = (is_undecided ? "undecided: " : "") + conclusion.summary;
+    out.cases.push_back({name, conclusion.passed() ? "" : failure, "reproduce: " + command, ""});
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
@@ -160,11 +171,14 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
     suites.back().file = path;
     skip_switched_off_cases(suites.back(), scenario, registry);
     add_unfinished_case(suites.back(), one.unfinished_seeds);
-    if (scenario.reach.empty() || one.reach_missed) continue;
+    const auto is_reach = [](const auto& reason) { return reason.rule == VerdictRule::reach; };
+    if (scenario.reach.empty() || std::ranges::any_of(one.objections, is_reach)) continue;
     const std::string missed =
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");
     suites.back().cases.push_back({"reach", "", "", one.unreached.empty() ? "" : missed});
   }
+  if (!outcome.detail.single_runs.empty())
+    suites.push_back(suite_of_single_runs(outcome.detail.single_runs));
   return junit_xml("ordain fuzz", suites);
 }
 

@@ -12,12 +12,21 @@ namespace ordain {
 // The last two belong to the main scenario before them (system_campaign.h).
 enum class ScenarioRole : uint8_t { main, further_swarm, mutant_scenario };
 
+namespace detail {
+// What the command has shown about a main scenario. A shard's report keeps it for `merge`.
+struct CampaignScope {
+  bool is_whole_system = false;  // the campaign has all of its system's swarms, unchanged
+  std::string size_advice{};     // see sim/scenario/swarm/cluster_size.h
+};
+}  // namespace detail
+
 struct CampaignScenario {
   Scenario scenario;
   std::string path;
   std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
   bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
   ScenarioRole role = ScenarioRole::main;
+  detail::CampaignScope detail{};
 };
 
 // Keeps `auto& [scenario, path] = ...` valid, whatever further members the struct has.

@@ -62,11 +62,15 @@ struct ReportedCampaign {
         throw std::out_of_range("no such role");
       roles[i] = static_cast<ScenarioRole>(role);
     }
+    scopes.resize(texts.size());
+    for (size_t i = 0; i < scopes.size() && !in.at_end(); ++i)  // since engine 0.14
+      scopes[i] = {in.number() != 0, in.text()};
   }
 
   CampaignOptions options;
   std::vector<std::string> paths, texts;  // of its scenarios
   std::vector<ScenarioRole> roles;
+  std::vector<detail::CampaignScope> scopes;
 };
 
 // All blocks of all files, in the order of their runs.
@@ -204,6 +208,7 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
   for (uint64_t i = 0; i < campaign.texts.size(); ++i) {
     out.scenarios.push_back(load_scenario_at(i, load));
     out.scenarios.back().role = campaign.roles[i];
+    out.scenarios.back().detail = campaign.scopes[i];
     tallies.emplace_back(out.scenarios.back().scenario);
   }
   for (const SystemRange& system : system_ranges(out.scenarios))
@@ -302,6 +307,10 @@ std::string shard_head(const std::vector<CampaignScenario>& scenarios,
   });
   for (size_t i = 1; i < scenarios.size(); ++i)
     campaign.number(static_cast<uint64_t>(scenarios[i].role));
+  for (const CampaignScenario& each : scenarios) {
+    campaign.number(each.detail.is_whole_system ? 1 : 0);
+    campaign.text(each.detail.size_advice);
+  }
   WireWriter out;
   out.text(size == BlockSize::one_run ? kMarkOfSingleRuns : kMark);
   out.number(options.shard.number);

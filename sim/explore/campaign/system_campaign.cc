@@ -55,7 +55,7 @@ std::vector<SystemRange> system_ranges(const std::vector<CampaignScenario>& scen
   return out;
 }
 
-// Three tenths of the default 1,000 runs are enough to require the probes of "reach".
+// Three tenths of the default 1,000 runs are enough to require a swarm's probes.
 uint64_t runs_of_role(ScenarioRole role, uint64_t main_runs) {
   return role == ScenarioRole::further_swarm ? (main_runs * 3 + 9) / 10 : main_runs;
 }

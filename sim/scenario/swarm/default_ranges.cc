@@ -6,6 +6,7 @@
 #include "sim/scenario/loader.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/swarm/cluster_size.h"
 #include "sim/scenario/swarm/varied_settings.h"
 #include "sim/scenario/swarm_ranges.h"
 
@@ -18,12 +19,6 @@ constexpr Ratio kOtherWorkloads{3, 5};
 constexpr Ratio kOtherSettings{1, 4};  // for each setting
 constexpr Ratio kLongRuns{1, 200};
 constexpr int64_t kLongRunFactor = 10;
-
-bool has_only_times_and_switches(const Value& value) {
-  if (value.is(Value::Kind::number)) return false;
-  if (value.is(Value::Kind::string)) return parse_duration(value.text).has_value();
-  return std::all_of(value.items.begin(), value.items.end(), has_only_times_and_switches);
-}
 
 class RangeBuilder {
  public:
@@ -173,19 +168,7 @@ class RangeBuilder {
   bool may_grow() const {
     const Value* nodes = written_.find("nodes");
     if (nodes == nullptr || is_by_option(*nodes) || plan_.servers == 1) return false;
-    for (const char* pointer : {"/faults", "/servers", "/regions", "/network/links"}) {
-      if (is_set(pointer)) return false;
-    }
-    if (const Value* ranges = written_.at_pointer("/swarm/config")) {
-      for (size_t i = 0; i < ranges->keys.size(); ++i) {
-        for (const std::string& pointer : range_pointers(ranges->keys[i].name, ranges->items[i])) {
-          if (pointer == "/nodes" || pointer.starts_with("/config")) return false;
-        }
-      }
-    }
-    // A setting may be the size of a quorum, which only check_config can tell.
-    const Value* config = written_.find("config");
-    return protocol_.check_config || config == nullptr || has_only_times_and_switches(*config);
+    return key_that_fixes_size(written_, protocol_).empty();
   }
 
   const Field* option(const std::string& key) const {

@@ -111,9 +111,10 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
     if (pins) settings.push_back({"/reach", "[]"});  // its probes may need the other values
     if (!has_mutants) break;
     if (out.size() == 1) continue;
+    const std::string name = system_swarm_name(file);
     out.back().warning = "the main swarm of " + word +
                          " does not fit the mutant or the settings; the first one that does is " +
-                         system_swarm_name(file);
+                         (name.empty() ? file : name);
   }
   if (system == nullptr) return out;
   if (const auto own = mutant_candidate(registry, word, request, system->name)) out.push_back(*own);

@@ -8,6 +8,7 @@
 #include "sim/scenario/systems.h"
 #include "tools/api/loading/replaced_scenarios.h"
 #include "tools/api/loading/starter_scenario.h"
+#include "tools/api/loading/system_folder.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain {
@@ -50,6 +51,9 @@ NamedScenario scenario_of_system(const Registry& registry, const std::string& wo
   }
   const Protocol* protocol = registry.find(name);
   if (protocol == nullptr || protocol->role_only) return {};
+  if (use == NamedFor::fuzzing) {
+    if (NamedScenario own{project_swarms(*protocol)}; own.found()) return own;
+  }
   Value tree = starter_scenario(*protocol);
   if (use == NamedFor::model_checking) {
     tree.erase("swarm");

@@ -1,6 +1,7 @@
 // Names that stand for scenarios wherever a scenario file is expected:
 //
 //   raft, 2pc          the system's swarms; for a protocol without one, its starter scenario
+//   my_kv              the same; with `uses_project_scenarios`, the swarms of the user's project
 //   explore/2pc        a cluster that is small enough for model checking
 //   2pc/deadlocks      a bundled file, without "scenarios/" and ".json"
 //

@@ -94,7 +94,7 @@ ServeTarget serve_target(const Registry& registry, const std::string& word) {
     return {keep_piped_scenario(playground), "#/play?system=" + protocol->name};
   }
   const NamedScenario named = find_named_scenario(registry, word);
-  if (named.files.empty())
+  if (named.files.empty() || bundled.empty() || !named.files.front().starts_with(bundled + "/"))
     return single_file_target(registry, keep_piped_scenario(api::load(registry, word)));
   return {bundled, run_fragment(named.files.front().substr(bundled.size() + 1))};
 }

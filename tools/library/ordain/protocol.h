@@ -113,6 +113,9 @@
 //   cluster_settings             The keys that single servers may not override: {"key"}.
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
+//   uses_project_scenarios       `fuzz NAME` runs all its swarms and scenarios in scenarios/.
+//   coverage_exceptions          With `strict_campaigns`, `fuzz NAME` is undecided if a message,
+//                                timer, fact or probe never occurs, except these: {.facts = {"x"}}.
 //
 // A fact's own struct declares its sentence, kind, subject and peer (sim/core/fact_meaning.h).
 //

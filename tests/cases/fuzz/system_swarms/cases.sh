@@ -12,6 +12,19 @@ case_all_unless_pinned() { # slow
   ran raft=1000
 }
 
+# A system's name also runs its other scenarios once, unless a mutant may be meant to break them.
+case_single_scenarios() {
+  . ./setup.sh
+  for name in "$SCENARIOS"/raft/swarm*.json; do
+    swarm "$(basename "$name" .json)" '"nodes": 2, "duration": "400ms", "swarm": {"loss": [0, 0]}'
+  done
+  rm scenarios/raft/swarm_undeclared.json
+  swarm wrong '"nodes": 2, "duration": "400ms", "expect": {"verdict": "violation"}'
+  exits 1 "$ORDAIN" fuzz raft --seed random --runs 1
+  grep -q '^reproduce  ordain run raft/wrong$' stdout
+  exits 0 "$ORDAIN" fuzz raft --seed random --runs 1 --mutant no_uptodate
+}
+
 # A further swarm that misses a required probe is undecided, and is named.
 case_required_probes() { # slow
   . ./setup.sh

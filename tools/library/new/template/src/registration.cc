@@ -62,6 +62,11 @@ void register_protocol(ordain::Registry& registry) {
   protocol.tolerates.clock_skew = true;
   protocol.tolerates.max_down = ordain::MaxDown::kUnlimited;
 
+  // `fuzz my_protocol` runs the swarms and the other scenarios in scenarios/.
+  protocol.uses_project_scenarios = true;
+  // It is undecided if a message, timer, fact or probe never occurs (see coverage_exceptions).
+  protocol.strict_campaigns = true;
+
   registry.add(std::move(protocol));
 }
 

@@ -31,7 +31,7 @@ jobs:
       - name: Test
         run: ctest --test-dir build --output-on-failure
       - name: Fuzz
-        run: build/my_protocol fuzz scenarios/swarm.json --seed random --time 2m
+        run: build/my_protocol fuzz my_protocol --seed random --time 2m
       - name: Keep the repros
         if: failure()
         uses: actions/upload-artifact@v7

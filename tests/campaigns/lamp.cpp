@@ -1,0 +1,86 @@
+// A user's program for whole_test.py. n1 sends a Flash every second, and the others save it. The
+// words in the variable LAMP break its features, and choose its declarations.
+#include <ordain/main.h>
+#include <ordain/protocol.h>
+
+#include <cstdlib>
+
+namespace lamp {
+
+bool has(const char* word) {
+  const char* words = std::getenv("LAMP");
+  return words != nullptr && std::string_view(words).find(word) != std::string_view::npos;
+}
+
+BOOST_DEFINE_ENUM_CLASS(Timer, tick, dim)
+BOOST_DEFINE_ENUM_CLASS(Area, latest)
+
+struct Config {
+  uint32_t watts = 40;
+};
+struct Flash {};
+struct Seen {};
+struct Dimmed {};
+struct Healed {};
+BOOST_DESCRIBE_STRUCT(Flash, (), ())
+BOOST_DESCRIBE_STRUCT(Seen, (), ())
+BOOST_DESCRIBE_STRUCT(Dimmed, (), ())
+BOOST_DESCRIBE_STRUCT(Healed, (), ())
+
+struct Server {
+  using Ctx = ordain::Context<Server>;
+  using Config = lamp::Config;
+  using Messages = std::variant<Flash, Seen>;
+  using Timer = lamp::Timer;
+  using Area = lamp::Area;
+  using Records = std::variant<Flash>;
+
+  Server(const Config& /*config*/, ordain::NodeId /*self*/) {}
+  static Server recover(const Config& config, ordain::NodeId self,
+                        const ordain::Durable& /*disk*/) {
+    return {config, self};
+  }
+  static void on_start(Ctx& ctx) {
+    if (ctx.self() == ordain::NodeId(0)) ctx.set_timer(Timer::tick, ordain::seconds(1));
+  }
+  static void on_timer(Timer timer, Ctx& ctx) {
+    if (timer == Timer::dim) return ctx.fact(Dimmed{});
+    ctx.broadcast(Flash{});
+    ctx.set_timer(Timer::tick, ordain::seconds(1));
+  }
+  static void on(const Flash& flash, ordain::NodeId from, Ctx& ctx) {
+    if (ctx.config().watts == 0 && has("crashes")) std::abort();
+    ctx.put(Area::latest, flash);
+    if (!has("mute")) ctx.send(from, Seen{});
+    if (ctx.config().watts > 100 && !has("bright"))
+      ctx.set_timer(Timer::dim, ordain::milliseconds(10));
+  }
+  static void on(const Seen& /*seen*/, ordain::NodeId /*from*/, Ctx& /*ctx*/) {}
+  static void on_liveness_phase(Ctx& ctx) { ctx.fact(Healed{}); }
+
+  BOOST_DESCRIBE_CLASS(Server, (), (), (), ())
+};
+
+void register_protocol(ordain::Registry& registry) {
+  ordain::Protocol protocol = ordain::make_protocol<Server>(
+      "lamp", "It flashes.",
+      ordain::Table<Config>("lamp").field("watts", &Config::watts, "above 100, it must dim"));
+  ordain::add_fact<Dimmed>(protocol);
+  ordain::add_fact<Healed>(protocol);
+  ordain::add_probe<Dimmed>(protocol, "cooled", "a lamp was dimmed");
+  ordain::add_eventual_invariant(protocol, {"shines", "it always holds"},
+                                 [](const ordain::NodeStates& /*nodes*/) { return true; });
+  protocol.uses_project_scenarios = !has("no_folder");
+  protocol.strict_campaigns = !has("lenient");
+  if (has("excepts"))
+    protocol.coverage_exceptions = {.timers = {"dim"}, .facts = {"dimmed"}, .probes = {"cooled"}};
+  if (has("checks_config"))
+    protocol.check_config = [](const ordain::ClusterPlan&) {
+      return std::vector<ordain::Problem>();
+    };
+  registry.add(std::move(protocol));
+}
+
+}  // namespace lamp
+
+int main(int argc, char** argv) { return ordain::program(argc, argv, lamp::register_protocol); }

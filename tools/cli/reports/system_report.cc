@@ -1,0 +1,66 @@
+#include "tools/cli/reports/system_report.h"
+
+#include <algorithm>
+
+#include "sim/base/json_writer.h"
+#include "sim/run/export/event_text.h"
+#include "tools/cli/paragraph.h"
+#include "tools/cli/reports/json_report.h"
+#include "tools/cli/reports/result_line.h"
+
+namespace ordain::cli {
+
+using ordain::detail::SingleRun;
+
+std::string unexpected_scenario_rows(const CampaignOutcome& outcome, const Palette& palette) {
+  std::string out;
+  for (const auto& [name, command, conclusion] : outcome.detail.single_runs) {
+    if (conclusion.passed()) continue;
+    const char* label = conclusion.status() == api::Status::undecided ? "undecided" : "failed";
+    out += labelled(palette, label, name + ": " + conclusion.summary);
+    const VerdictReason* first = conclusion.first_of_a_run();
+    if (first != nullptr && !first->property.empty()) out += labelled(palette, "", first->text);
+    out += labelled_command(palette, "reproduce", command);
+  }
+  return out;
+}
+
+std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palette) {
+  const std::vector<SingleRun>& runs = outcome.detail.single_runs;
+  if (runs.empty()) return "";
+  const auto passed =
+      std::ranges::count_if(runs, [](const SingleRun& run) { return run.conclusion.passed(); });
+  return labelled(
+      palette, "scenarios",
+      std::to_string(passed) + " of " + std::to_string(runs.size()) + " passed, in one run each");
+}
+
+void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome) {
+  if (outcome.detail.single_runs.empty()) return;
+  write_objects(out, "single_runs", outcome.detail.single_runs, [&](const SingleRun& run) {
+    out.field("scenario", run.name);
+    out.field("status", run.conclusion.status());
+    out.field("reproduce", run.command);
+  });
+}
+
+std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palette) {
+  const auto is_gap = [](const VerdictReason& reason) { return reason.rule == VerdictRule::reach; };
+  if (main.reach_missed || std::ranges::none_of(main.objections, is_gap)) return "";
+  return labelled(palette, "hint",
+                  "The code that causes it may have stopped working. If it has not, add a swarm "
+                  "in which it occurs, or list it in the protocol's coverage_exceptions.");
+}
+
+std::string one_size_row(const CampaignScenario& main, const ScenarioOutcome& sum,
+                         const Palette& palette) {
+  const auto& sizes = sum.evidence.cluster_sizes;
+  if (main.detail.size_advice.empty() || sizes.size() != 1 || sum.runs < kRunsToReach ||
+      !sum.failures.empty())
+    return "";
+  return labelled(
+      palette, "sizes",
+      "every run had " + count(sizes.begin()->first, "server") + main.detail.size_advice);
+}
+
+}  // namespace ordain::cli

@@ -1,0 +1,23 @@
+// The rows and members of a campaign's report that concern a system as a whole.
+#pragma once
+
+#include <string>
+
+#include "sim/explore/campaign/campaign.h"
+#include "tools/cli/terminal.h"
+
+namespace ordain::cli {
+
+// Names each scenario whose single run has not passed, with its command.
+std::string unexpected_scenario_rows(const CampaignOutcome& outcome, const Palette& palette);
+std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palette);
+void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome);
+
+// Says what to do if the system of this main scenario has missed its required coverage.
+std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palette);
+
+// Says so if a long campaign had only one number of servers. `sum` has all swarms of `main`.
+std::string one_size_row(const CampaignScenario& main, const ScenarioOutcome& sum,
+                         const Palette& palette);
+
+}  // namespace ordain::cli
