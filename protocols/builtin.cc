@@ -61,6 +61,7 @@ Registry with_trust_declared(const Registry& registry) {
       entry.needs_honest_servers = !is_listed(entry.name, kKeptWithByzantineServers);
       if (!entry.needs_honest_servers && !protocol.runs_programs) kept.insert(entry.name);
     }
+    protocol.strict_campaigns = !protocol.runs_programs;
     out.add(std::move(protocol));
   }
   // Each name must belong to a property, unless this build leaves out a system.

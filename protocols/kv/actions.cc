@@ -148,7 +148,9 @@ ActionList transaction_actions() {
        .read = read_transaction_entry,
        .returns = ActionReturns::named,
        .statuses = {"committed", "aborted"},
-       .interrupts = true});
+       .interrupts = true,
+       .more_examples = {R"({"transaction": {"read": ["x", "y", "z"]}})",
+                         R"({"transaction": {"compare": {"x": 1}, "write": {"y": 2}}})"}});
   return out;
 }
 

@@ -23,11 +23,14 @@ MemberRequest read_member_request(MemberChange change, ActionReader& in) {
 ActionSpec member_action(MemberChange change, std::string about) {
   constexpr std::array kNames{"join", "leave", "learner", "transfer"};
   const std::string name = kNames.at(static_cast<size_t>(change));
-  return {.name = name,
-          .about = std::move(about),
-          .example = "{\"" + name + R"(": "n3"})",
-          .read = [change](ActionReader& in) { return read_member_request(change, in); },
-          .performer = Performer::last_node};
+  ActionSpec out{.name = name,
+                 .about = std::move(about),
+                 .example = "{\"" + name + R"(": "n3"})",
+                 .read = [change](ActionReader& in) { return read_member_request(change, in); },
+                 .performer = Performer::last_node};
+  if (change == MemberChange::leave) out.more_examples = {R"({"leave": ["n2", "n3"]})"};
+  if (change == MemberChange::join) out.more_examples = {R"({"join": ["n2", "n3"]})"};
+  return out;
 }
 
 MemberRequest member_request(const ActionCall& call) {
@@ -63,6 +66,30 @@ std::vector<NodeId> initial_members(const ClusterPlan& plan) {
   std::vector<NodeId> out;
   for (NodeId server(0); !spares.empty() && server.value < plan.servers; ++server.value) {
     if (!is_listed(server, spares)) out.push_back(server);
+  }
+  return out;
+}
+
+std::string why_refused(const ClusterPlan& plan, size_t call, const std::vector<NodeId>& voters,
+                        uint32_t fewest) {
+  std::set<NodeId> now(voters.begin(), voters.end());
+  for (NodeId server(0); voters.empty() && server.value < plan.servers; ++server.value)
+    now.insert(server);
+  const std::vector<ActionCall> calls = entry_calls(plan);
+  std::string out;
+  for (size_t i = 0; i <= call; ++i) {
+    if (std::any_cast<MemberRequest>(&calls[i].argument) == nullptr) continue;
+    const auto [change, servers] = member_request(calls[i]);
+    if (servers.empty()) return "";  // only the run tells whom a role stands for
+    if (change == MemberChange::transfer) {
+      out = now.contains(servers.front()) ? "" : "its server has no vote at that point";
+      continue;
+    }
+    std::set<NodeId> next = now;
+    for (const NodeId server : servers) next.erase(server);
+    if (change == MemberChange::join) next.insert(servers.begin(), servers.end());
+    out = next.size() >= fewest || next == now ? "" : "it would leave too few voters";
+    if (out.empty()) now = std::move(next);
   }
   return out;
 }

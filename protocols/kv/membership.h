@@ -28,6 +28,11 @@ std::vector<NodeId> spare_servers(const ClusterPlan& plan);
 // Returns the other servers, or nothing if there are no spares.
 std::vector<NodeId> initial_members(const ClusterPlan& plan);
 
+// For ActionSpec::why_unanswered, where the operator repeats a refused request for ever. `voters`
+// are those at the start, or empty for all servers. A change must leave at least `fewest`.
+std::string why_refused(const ClusterPlan& plan, size_t call, const std::vector<NodeId>& voters,
+                        uint32_t fewest);
+
 // Returns the error for a schedule in the configuration that would compete with the story.
 Problem competing_schedule(const std::string& key);
 

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "protocols/mapreduce/config.h"
+#include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 
 namespace ordain::mapreduce {
@@ -41,6 +42,10 @@ void add_submit_action(Protocol& protocol, const std::vector<std::string>& jobs)
     }
     return out;
   };
+  std::vector<std::string> examples;
+  examples.reserve(jobs.size());
+  for (const std::string& job : jobs)
+    examples.push_back(R"({"submit": )" + to_json(job) + R"(, "text": ["a b", "b c", "c a"]})");
   add_action(protocol.actions,
              {.name = "submit",
               .about = "runs the story's one job, and returns each output key's number, or how "
@@ -54,7 +59,8 @@ void add_submit_action(Protocol& protocol, const std::vector<std::string>& jobs)
               .timeout = kSubmitTimeout,
               .is_prepared = true,
               .defaults = short_text_defaults,
-              .input = "text"});
+              .input = "text",
+              .more_examples = std::move(examples)});
   protocol.config_for_story = config_with_submission;
 }
 

@@ -17,7 +17,12 @@ std::shared_ptr<const void> config_for_story(const ClusterPlan& plan) {
 
 void add_operator_actions(Protocol& protocol) {
   const auto add = [&](kv::MemberChange change, const char* about) {
-    add_action(protocol.actions, kv::member_action(change, about));
+    ActionSpec action = kv::member_action(change, about);
+    action.why_unanswered = [](const ClusterPlan& plan, size_t call) {
+      const MembershipConfig& membership = plan.config_as<Config>().membership;
+      return kv::why_refused(plan, call, membership.voters, membership.fewest);
+    };
+    add_action(protocol.actions, std::move(action));
   };
   add(kv::MemberChange::join, "makes a server, or a list of servers, voters");
   add(kv::MemberChange::leave, "removes a server, or a list of servers, from the cluster");

@@ -59,7 +59,10 @@ void add_submit_action(Protocol& protocol) {
        .timeout = mapreduce::kSubmitTimeout,
        .is_prepared = true,
        .defaults = short_text_defaults,
-       .input = "text"});
+       .input = "text",
+       .more_examples = {
+           R"({"submit": "word_count", "text": ["a", "b"]})",
+           R"j({"submit": "text().flat_map(words).persist().collect()", "text": ["a", "b"]})j"}});
   protocol.config_for_story = config_with_statements;
 }
 

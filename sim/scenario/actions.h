@@ -66,6 +66,12 @@ struct ActionSpec {
   bool needs_new_value = false;  // in a continuation, because the checkers identify a write by it
   std::string
       input{};  // the option with a prepared action's text, which a playground's user may edit
+  // A campaign draws stories from the examples, with other keys, values and servers. These further
+  // ones show what it cannot draw, such as the names of jobs.
+  std::vector<std::string> more_examples{};
+  // Returns why correct code never responds to this one of entry_calls(), even without faults, or
+  // "". Drawn stories leave such a call out. Null: every call gets a response.
+  std::string (*why_unanswered)(const ClusterPlan&, size_t call) = nullptr;
 };
 
 // The list is a protocol's, or a workload's if the action needs that workload.

@@ -112,6 +112,7 @@ void GroupReader::check_size(const At& at, uint32_t servers, const char* what) {
 const WorkloadEntry& GroupReader::default_workload() const {
   const Value* playground = text_.playground.value;
   const Value* entries = playground != nullptr ? playground->find("actions") : text_.events.value;
+  if (entries == nullptr) entries = at_.value.at_pointer("/swarm/actions");
   const bool has_own_actions = at_.value.at_pointer("/config/driver/actions") != nullptr;
   if (entries == nullptr || has_own_actions) return protocol_->workloads.front();
   const auto matches = [&](const WorkloadEntry& workload) {

@@ -24,6 +24,7 @@
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/story/story_reader.h"
+#include "sim/scenario/swarm/drawn_story.h"
 #include "sim/scenario/swarm/sampled_overrides.h"
 #include "sim/scenario/swarm/setting_times.h"
 #include "sim/scenario/swarm/story_swarm.h"
@@ -63,6 +64,7 @@ class Loader {
       read_expect();
       read_choices();
       read_explore();
+      if (reading_.clean()) check_drawn_actions(out_, registry_, reading_);
     }
     if (!reading_.clean()) throw ScenarioError(out_.source, reading_);
     if (top_.disturbed) make_workload(out_, registry_);

@@ -15,6 +15,7 @@
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/story/continuation.h"
+#include "sim/scenario/swarm/drawn_story.h"
 #include "sim/scenario/swarm/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/story/story.h"
@@ -232,6 +233,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
 PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint64_t seed) {
   std::optional<Scenario> drawn = draw_ranges(scenario, registry, seed);
   if (drawn) withhold_as_in(scenario, *drawn, registry);
+  if (auto story = draw_story(drawn ? *drawn : scenario, registry, seed)) drawn = std::move(story);
   PreparedRun out{drawn ? std::move(*drawn) : Scenario(scenario), {}};
   out.scenario.seed = seed;
   decide_disturbance(out.scenario, scenario, registry);

@@ -34,7 +34,7 @@ struct SwarmText {
   Raw faults;
   Raw config;
   Raw base;
-  Raw without, stops;
+  Raw without, stops, actions;
   std::vector<std::string> only;
 };
 
@@ -88,6 +88,10 @@ std::shared_ptr<const Table<SwarmText>> text_table() {
                  "`\"/config/x\": {\"any\": [...], \"chance\": \"10%\"}`; under a key that is no "
                  "pointer, each of `any` is an object of pointers and values")
           .with_schema(ranges_schema(), "object of ranges")
+          .field("actions", &SwarmText::actions,
+                 "example entries; each run is a short story of these actions, with other keys, "
+                 "values and servers, in which each must get a response")
+          .with_schema(Value::object().with("type", Value::string("array")), "list of actions")
           .share();
   return table;
 }

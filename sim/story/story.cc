@@ -41,6 +41,7 @@ std::vector<std::string> member_names(const ActionResult& result) {
 }
 
 bool is_result(const StoryEntry& entry, const ActionResult& expected, const ActionResult& result) {
+  if (expected.status == kAnyResponse) return result.status != kNoResponse;
   if (expected.status != result.status) return false;
   if (!entry.expects_data) return true;
   const auto is_met = [&](const std::string& name) {
@@ -130,6 +131,7 @@ std::string result_text(const StorySpec& story, const StoryEntry& entry,
 }
 
 std::string premises_of(const StorySpec& story, uint32_t index) {
+  if (story.entries[index].expects_any_response()) return story.entries[index].call.name + "\n";
   const std::set<uint64_t>& keys = story.entries[index].keys;
   const auto is_used = [&](uint64_t key) { return keys.contains(key); };
   std::string out;

@@ -16,6 +16,7 @@
 namespace ordain {
 
 inline constexpr const char* kStoryProperty = "story";
+inline constexpr const char* kAnyResponse = "any response";  // only as an expected status
 
 // Where an `expect` or `never` begins to count events. Without "since", that is no later than its
 // own beginning.
@@ -88,6 +89,7 @@ struct StoryEntry {
   bool has_pattern() const { return kind == Kind::expect || kind == Kind::never; }
   bool has_state() const { return pattern.example && pattern.example->state; }
   bool is_check() const { return has_pattern() || expected.has_value(); }
+  bool expects_any_response() const { return expected && expected->status == kAnyResponse; }
   std::string label() const { return place + " (" + text + ")"; }
 };
 
@@ -123,6 +125,8 @@ struct StorySpec {
   std::optional<uint32_t> first_added{};  // none without a continuation
   std::optional<Time> until{};            // none: the run ends as the scenario would
 
+  bool is_drawn = false;  // for one run of a swarm, whose other runs have other entries
+
   bool may_grow() const { return is_playground || first_added.has_value(); }
   size_t written() const { return first_added.value_or(entries.size()); }
   // Returns "/events/2" or "/continuation/events/0".
@@ -156,7 +160,8 @@ std::string result_text(const StorySpec& story, const StoryEntry& entry,
 
 // Returns the texts of an entry and of the earlier ones that may justify its expectation. They are
 // part of a violation's fingerprint, so the shrinker cannot remove the put that a get expects.
-// Those of a required expectation include the later entries that may begin before it ends.
+// Those of a required expectation include the later entries that may begin before it ends. An entry
+// that expects any response has only its action's name.
 std::string premises_of(const StorySpec& story, uint32_t index);
 
 }  // namespace ordain

@@ -16,6 +16,7 @@
 #include "tools/api/loading/given_inputs.h"
 #include "tools/api/loading/scenario_candidates.h"
 #include "tools/api/loading/scenario_names.h"
+#include "tools/api/loading/starter_scenario.h"
 #include "tools/api/requests.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
@@ -101,8 +102,10 @@ Warnings omitted_swarm_warnings(const Registry& registry,
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
                                                 const Scenario& main) {
-  const std::vector<std::string> files = find_named_scenario(registry, word).files;
-  if (!is_listed(main.source, files) || main.expect.verdict != Verdict::pass) return {};
+  const auto [files, text] = find_named_scenario(registry, word);
+  const bool names_system = protocol_called(registry, word) == main.protocol;
+  const bool is_main = text.empty() ? is_listed(main.source, files) : names_system;
+  if (!is_main || main.expect.verdict != Verdict::pass) return {};
   const RequestedChange change = requested_change(request, main, registry);
   if (change == RequestedChange::scenario) return {};
   ScenarioRequest adapted = request;
@@ -124,6 +127,12 @@ std::vector<CampaignScenario> further_scenarios(const Registry& registry, const 
   };
   for (const std::string& file : files) {
     if (file != main.source) add(swarm_candidate(file), ScenarioRole::further_swarm);
+  }
+  // With other settings, such as a slow network, a correct protocol may not respond in time.
+  if (names_system && change == RequestedChange::none) {
+    if (const std::string swarm = action_swarm(*registry.find(main.protocol), registry);
+        !swarm.empty())
+      add({word, swarm}, ScenarioRole::further_swarm);
   }
   if (const auto own = mutant_candidate(registry, word, request, main.protocol))
     add(*own, ScenarioRole::mutant_scenario);

@@ -11,8 +11,9 @@
 namespace ordain::api {
 
 // `main` was loaded from `word` with `request`. Returns the system's other swarms that fit the
-// request, and then the requested mutant's own scenario. All have the protocol of `main`, expect a
-// pass, and differ in their tokens. Returns nothing unless the word names a bundled system.
+// request, the swarm of its actions, and then the requested mutant's own scenario. All have the
+// protocol of `main`, expect a pass, and differ in their tokens. Returns nothing unless the word
+// names a system.
 std::vector<CampaignScenario> further_scenarios(const Registry& registry, const std::string& word,
                                                 const ScenarioRequest& request,
                                                 const Scenario& main);

@@ -153,7 +153,11 @@ std::shared_ptr<const void> config_for_story(const ClusterPlan& plan) {
 
 void add_operator_actions(Protocol& protocol) {
   const auto add = [&](kv::MemberChange change, const char* about) {
-    add_action(protocol.actions, kv::member_action(change, about));
+    ActionSpec action = kv::member_action(change, about);
+    action.why_unanswered = [](const ClusterPlan& plan, size_t call) {
+      return kv::why_refused(plan, call, config_of(plan).members, 1);
+    };
+    add_action(protocol.actions, std::move(action));
   };
   add(kv::MemberChange::join, "adds a server, or a list of servers, to the configuration");
   add(kv::MemberChange::leave, "removes a server, or a list of servers, from the configuration");

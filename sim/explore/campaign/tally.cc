@@ -11,6 +11,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/story/continuation.h"
+#include "sim/scenario/swarm/drawn_story.h"
 #include "sim/scenario/swarm/setting_times.h"
 #include "sim/story/story.h"
 #include "sim/world/driver_node.h"
@@ -106,7 +107,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
   if (input_.subject == TestSubject::cluster) cluster_clients_ = scenario.nodes.clients();
   outcome_.name = scenario.name;
-  input_.is_search = kind == Kind::search;
+  input_.is_search = kind == Kind::search && !draws_story(scenario.tree);  // which needs no fault
   input_.is_single_run = kind == Kind::single || kind == Kind::shrunk;
   for (const ScenarioGroup& group : scenario.groups) {
     input_.group_work.push_back(work_of_group(group.name, true));
@@ -118,7 +119,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
   const bool only_driver = driver_node(scenario.nodes).valid() && scenario.nodes[0].clients == 0;
   input_.may_be_blocked = only_driver || (blocked != nullptr && blocked->flag);
-  input_.story_has_checks = scenario.story && scenario.story->has_checks();
+  input_.story_has_checks =
+      scenario.story ? scenario.story->has_checks() : draws_story(scenario.tree);
   input_.has_continuation = has_continuation(scenario.tree);
   input_.story_only_waits = scenario.story && scenario.story->only_waits();
   input_.may_be_blocked |= input_.story_has_checks;

@@ -267,7 +267,7 @@ class StoryActionReader final : public ActionReader {
   ActionResult expectation(const At& at) {
     const Value& given = at.value;
     std::vector<std::string> statuses = action_.statuses;
-    statuses.emplace_back(kNoResponse);
+    statuses.insert(statuses.end(), {kNoResponse, kAnyResponse});
     const bool takes_values = action_.returns == ActionReturns::values;
     if (is_listed(given.text, statuses) && !(takes_values && words_.find_value(given.text))) {
       return {given.text};

@@ -367,8 +367,8 @@ std::shared_ptr<const AnyTable> story_table() {
   static const auto table =
       Table<Keys>("event")
           .field("expect", &Keys::expect,
-                 "an action's result, or \"no response\"; alone, it waits for a fact, message or "
-                 "state")
+                 "an action's result, \"no response\" or \"any response\"; alone, it waits for a "
+                 "fact, message or state")
           .with_schema(Value::object(), "a result, or an object like `when` or with `state`")
           .field("never", &Keys::never,
                  "a fact, message or state that must not occur until `for` is over")

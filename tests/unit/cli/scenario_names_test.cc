@@ -8,6 +8,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/scenario/actions.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/requests.h"
 #include "tools/api/system_scenarios.h"
@@ -70,6 +71,8 @@ TEST(ScenarioNames, ACampaignHasEachPassingSwarmOfItsProtocol) {
           swarm.expect.verdict == Verdict::pass)
         wanted.insert(swarm.name);
     }
+    const Protocol& protocol = *builtin_registry().find(system.protocol);
+    if (!all_actions(protocol).empty()) wanted.insert(usual_name(protocol) + "_actions");
     EXPECT_EQ(further_names(system.protocol), wanted);
   }
 }
@@ -77,6 +80,7 @@ TEST(ScenarioNames, ACampaignHasEachPassingSwarmOfItsProtocol) {
 TEST(ScenarioNames, ACampaignLeavesOutTheSwarmsThatDoNotFitItsOptions) {
   const auto small = further_names("raft", {parse_settings({"nodes=3"})});
   EXPECT_TRUE(small.contains("raft_snapshots"));
+  EXPECT_FALSE(small.contains("raft_actions"));
   EXPECT_FALSE(small.contains("raft_joint"));         // it refuses three servers
   EXPECT_FALSE(small.contains("raft_availability"));  // it would accuse the correct protocol
   EXPECT_TRUE(further_names("raft", {.mutants = {"no_uptodate"}}).contains("no_uptodate"));
@@ -108,7 +112,8 @@ TEST(ScenarioNames, ACustomProtocolReplacesPbft) {
     const Scenario scenario = api::load_request(registry, "pbft", request);
     EXPECT_EQ(scenario.protocol, name);
     EXPECT_EQ(scenario.group().plan.servers, 3U);
-    EXPECT_TRUE(api::further_scenarios(registry, "pbft", request, scenario).empty());
+    for (const auto& each : api::further_scenarios(registry, "pbft", request, scenario))
+      EXPECT_EQ(each.scenario.name, std::string(name) + "_actions");
   }
 }
 

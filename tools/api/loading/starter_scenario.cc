@@ -4,6 +4,8 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/actions.h"
+#include "sim/scenario/swarm/drawn_story.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -42,6 +44,20 @@ Value starter_scenario(const Protocol& protocol) {
   }
   out.set("swarm", Value::string("default"));
   return out;
+}
+
+// With one server more than the starter's, a cluster keeps its usual size when one leaves.
+std::string action_swarm(const Protocol& protocol, const Registry& registry) {
+  if (protocol.runs_programs) return "";
+  for (const uint32_t servers : {starter_servers(protocol) + 1, starter_servers(protocol)}) {
+    Value cluster = Value::object()
+                        .with("name", Value::string(usual_name(protocol) + "_actions"))
+                        .with("protocol", Value::string(protocol.name))
+                        .with("nodes", Value::number(servers));
+    if (const auto swarm = swarm_of_actions(std::move(cluster), protocol, registry))
+      return write_value(*swarm);
+  }
+  return "";
 }
 
 // Each entry gets its own line, because reports identify an entry by its line.

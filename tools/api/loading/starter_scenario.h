@@ -10,6 +10,9 @@ namespace ordain {
 // the protocol has a workload.
 Value starter_scenario(const Protocol& protocol);
 
+// Returns the text of the swarm that draws stories of the protocol's actions, or "" if it has none.
+std::string action_swarm(const Protocol& protocol, const Registry& registry);
+
 // Returns the text of a story with a crash, made from the examples of the protocol's actions.
 // Returns "" if the protocol has no action.
 std::string starter_story(const Protocol& protocol);

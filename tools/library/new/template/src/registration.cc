@@ -62,6 +62,9 @@ void register_protocol(ordain::Registry& registry) {
   protocol.tolerates.clock_skew = true;
   protocol.tolerates.max_down = ordain::MaxDown::kUnlimited;
 
+  // `fuzz my_protocol` fails if an action gets no response although there is no fault.
+  protocol.strict_campaigns = true;
+
   registry.add(std::move(protocol));
 }
 
