@@ -27,10 +27,22 @@ NodeBits next_batch(NodeBits sites) {
 
 }  // namespace
 
+void LivenessCheck::encode(Encoder& out) const {
+  for_each_field(*this, [&](std::string_view name, const auto& field) {
+    if (name != "unread" || !unread.empty()) ordain::encode(out, field);
+  });
+}
+
 void LivenessCheck::begin(const kv::Client& client, const kv::ClientConfig& config,
                           NodeBits data_sites, Ctx& ctx) {
   if (client.self.value != config.servers) return;
   sites = data_sites;
+  // Neighbouring keys often share a shard, so a sample is spread evenly.
+  unread.resize(std::min(config.liveness_keys, config.keys));
+  const bool is_sample = !unread.empty() && unread.size() < config.keys;
+  const uint64_t first = is_sample ? ctx.pick(kv::ClientPick::key, config.keys) : 0;
+  for (size_t i = 0; i < unread.size(); ++i)
+    unread[i] = (first + i * config.keys / unread.size()) % config.keys;
   poll_sequence = last_try =
       client.incarnation * kv::kPerIncarnation + std::max(config.share(0), client.issued) + 1;
   ctx.fact_urgent(LivenessCheckBegan{sites});  // a restarted client may still wait for its disk
@@ -59,7 +71,7 @@ void LivenessCheck::on(const kv::Reply& reply, NodeId from, Ctx& ctx) {
     session = std::max(session, static_cast<uint64_t>(reply.result.value));
     if (sessions.size() == sites.count() && chosen != sites) return choose_sites(ctx);
   }
-  if (remaining.empty() || reply.sequence < first_try) return;
+  if (!has_transaction() || reply.sequence < first_try) return;
   if (reply.result.status == kv::Status::ok) return committed(ctx);
   if (reply.sequence == last_try) polls_left = 0;
 }
@@ -68,7 +80,7 @@ void LivenessCheck::on_timer(Ctx& ctx) {
   poll(ctx);
   if (sessions.size() > chosen.count()) return choose_sites(ctx);
   if (polls_left > 0) --polls_left;
-  if (polls_left == 0 && !remaining.empty()) try_transaction(ctx);
+  if (polls_left == 0 && has_transaction()) try_transaction(ctx);
 }
 
 // Starts over with all sites that have replied so far.
@@ -81,8 +93,9 @@ void LivenessCheck::choose_sites(Ctx& ctx) {
 }
 
 void LivenessCheck::committed(Ctx& ctx) {
+  if (reads_workload()) unread.pop_back();
   next_batch(remaining).for_each([this](NodeId site) { remaining.remove(site); });
-  if (remaining.empty()) {
+  if (writes ? remaining.empty() : !has_transaction()) {
     ctx.fact(FreshCommitted{chosen, writes});
     if (!writes) return;
     remaining = chosen;
@@ -100,6 +113,7 @@ void LivenessCheck::try_transaction(Ctx& ctx) {
     const uint64_t key = pinned_key(number, site, ctx.servers());
     parts.add({writes ? PartKind::write : PartKind::read, writes, key, 0});
   });
+  if (reads_workload()) parts.add({PartKind::read, false, unread.back(), 0});
   const auto coordinator =
       std::next(sessions.begin(), static_cast<std::ptrdiff_t>(number % sessions.size()));
   kv::Command command;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <vector>
 
 #include "protocols/kv/client.h"
 #include "sim/base/node_bits.h"
@@ -15,6 +16,9 @@ namespace ordain::commit {
 //
 // The transactions are not part of the history. They use pinned keys (placement.h), so they reach
 // every site wherever the shards are, and the workload can neither see nor starve them.
+//
+// With ClientConfig::liveness_keys, the check then reads some of the workload's keys, one at a
+// time, before it reports the second transaction. It does so only if every site has replied.
 struct LivenessCheck {
   static constexpr uint64_t kTimerKey = ~uint64_t{0};  // of ClientTimer::retry; above every lane
 
@@ -26,11 +30,15 @@ struct LivenessCheck {
   uint64_t poll_sequence = 0;           // the sequence numbers of transactions follow it
   uint64_t first_try = 0;               // of the current transaction
   uint64_t last_try = 0;
-  uint32_t polls_left = 0;  // before the next try
+  uint32_t polls_left = 0;       // before the next try
+  std::vector<uint64_t> unread;  // keys of the workload
   BOOST_DESCRIBE_CLASS(LivenessCheck, (),
                        (sites, sessions, chosen, remaining, writes, poll_sequence, first_try,
-                        last_try, polls_left),
+                        last_try, polls_left, unread),
                        (), ())
+
+  // Adds `unread` only if it has a key, so that it changes no other digest.
+  void encode(Encoder& out) const;
 
   // Starts the check, if `client` is the first one.
   void begin(const kv::Client& client, const kv::ClientConfig& config, NodeBits data_sites,
@@ -44,6 +52,8 @@ struct LivenessCheck {
   void on_timer(Ctx& ctx);
 
  private:
+  bool reads_workload() const { return remaining.empty() && chosen == sites && !unread.empty(); }
+  bool has_transaction() const { return !remaining.empty() || reads_workload(); }
   void poll(Ctx& ctx) const;
   void choose_sites(Ctx& ctx);
   void committed(Ctx& ctx);

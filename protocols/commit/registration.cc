@@ -35,11 +35,12 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
                  all_sites, out);
   for (PropertyEntry& entry : kv::transaction_properties()) out.push_back(std::move(entry));
   for (const auto& row : property_rows<ClusterSize, FreshTransactionCommits, LockTablesEmpty>()) {
-    out.push_back({std::string(row.text.name), std::string(row.text.about), row.text.kind,
-                   [make = row.make, core](const ClusterPlan& plan) {
-                     return make({plan.servers, core(plan)});
-                   },
-                   row.text.since});
+    out.push_back(
+        {std::string(row.text.name), std::string(row.text.about), row.text.kind,
+         [make = row.make, core](const ClusterPlan& plan) {
+           return make({plan.servers, core(plan), kv::client_config(plan).liveness_keys > 0});
+         },
+         row.text.since});
   }
   add_probes(
       {{"distributed", "a transaction spanned several sites", &kFactType<VotesRequested>,

@@ -61,6 +61,7 @@ struct ClientConfig {
   bool searches_bank_briefly = true;
   bool sticky = true;          // an operation begins at the server that answered last
   uint32_t story_clients = 0;  // the last ones, which get no share
+  uint32_t liveness_keys = 0;  // that a commit protocol's check reads (protocols/commit/client.h)
 
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {

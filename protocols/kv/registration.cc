@@ -63,7 +63,12 @@ ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
                  ? "time after which a client retries an operation on another server"
                  : "time after which an operation is recorded as indeterminate")
       .at_least(microseconds(1));
-  if (retries == Retries::no) return table;
+  if (retries == Retries::no) {
+    return table
+        .field("liveness_keys", &ClientConfig::liveness_keys,
+               "number of the workload's keys that must be readable after healing")
+        .at_most(100);
+  }
   return table
       .field("attempts", &ClientConfig::attempts,
              "number of attempts before an operation is recorded as indeterminate")

@@ -35,6 +35,10 @@ void FreshTransactionCommits::on(const Decided& decided, const FactEvent&, Repor
 
 std::string FreshTransactionCommits::pending() const {
   if (reached()) return "";
+  if (reads_workload_ && covers(written_)) {
+    return "since healing, not all reads of the workload's keys and of new keys at " +
+           names_of(sites_.required()) + " have committed";
+  }
   return std::string("no new transaction that ") + (covers(written_) ? "only reads" : "writes") +
          " at " + names_of(sites_.required()) + " has committed since healing";
 }

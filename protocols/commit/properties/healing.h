@@ -12,7 +12,8 @@ namespace ordain::commit {
 
 struct ClusterSize {
   uint32_t servers = 0;
-  uint32_t needed = 0;  // for the protocol to make progress
+  uint32_t needed = 0;          // for the protocol to make progress
+  bool reads_workload = false;  // the check's reads include keys of the workload
 };
 
 // Tracks which sites the checks must reach.
@@ -53,7 +54,8 @@ class FreshTransactionCommits : public Hears<FreshTransactionCommits, LivenessCh
                                       "after healing, a new write transaction and a new read-only "
                                       "transaction over all running sites commit",
                                       PropertyKind::eventually, /*since=*/4};
-  explicit FreshTransactionCommits(const ClusterSize& size) : sites_(size) {}
+  explicit FreshTransactionCommits(const ClusterSize& size)
+      : sites_(size), reads_workload_(size.reads_workload) {}
   void on(const auto& fact, const FactEvent& at, Report&) { sites_.on(fact, at); }
   void on(const FreshCommitted& committed, const FactEvent& at, Report&);
   void on(const VotesRequested& request, const FactEvent& at, Report&);
@@ -68,6 +70,7 @@ class FreshTransactionCommits : public Hears<FreshTransactionCommits, LivenessCh
   bool covers(NodeBits sites) const { return (sites & sites_.required()) == sites_.required(); }
 
   CheckedSites sites_;
+  bool reads_workload_;
   NodeBits written_;
   NodeBits read_;
   Time written_at_;

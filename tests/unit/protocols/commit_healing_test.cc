@@ -4,8 +4,11 @@
 
 #include "protocols/builtin.h"
 #include "protocols/commit/properties/healing.h"
+#include "sim/core/liveness_keys.h"
 #include "sim/scenario/in_vain.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/swarm/served_keys.h"
 #include "tests/support/commit_steps.h"
 
 namespace ordain::commit {
@@ -182,6 +185,51 @@ TEST(CommitAfterHealing, ReadsWithoutLocksMustCommitToo) {
   const Scenario scenario = scenario_with(R"("protocol": "sharded_store", "nodes": 3,
       "config": {"clock_error": "250ms"}, "clients": {"count": 1, "operations": 1})");
   EXPECT_EQ(outcome_of(scenario, 1), "fresh_transaction_commits");
+}
+
+// Returns the workload's keys that the check has asked for when it reports its reads.
+std::set<uint64_t> checked_keys(const std::string& protocol, const std::string& clients) {
+  const PreparedRun prepared =
+      prepare_run(scenario_with(R"("protocol": ")" + protocol + R"(", "nodes": 3,
+          "clients": {"count": 1, "operations": 1, "workload": "kv", )" +
+                                clients + "}"),
+                  builtin_registry());
+  Run run(prepared.spec, 1, {true});
+  while (run.step()) {
+  }
+  std::set<uint64_t> out;
+  for (const TraceEvent& event : run.world().trace().events()) {
+    if (event.fact.is<FreshCommitted>() && !event.fact.as<FreshCommitted>().writes) return out;
+    if (!event.payload.is<kv::Request>()) continue;
+    const kv::Command& command = event.payload.as<kv::Request>().command;
+    if (command.sequence == 1 || !command.body.is<Transaction>()) continue;
+    for (const TransactionPart& part : command.body.as<Transaction>()) {
+      if (part.key < kFirstLivenessKey) out.insert(part.key);
+    }
+  }
+  ADD_FAILURE() << "the check did not end";
+  return out;
+}
+
+TEST(CommitAfterHealing, ReadsTheWorkloadsKeysOnRequest) {
+  for (const char* protocol : {"two_phase_commit", "sharded_store"}) {
+    EXPECT_TRUE(checked_keys(protocol, R"("keys": 3)").empty());
+    EXPECT_EQ(checked_keys(protocol, R"("keys": 3, "liveness_keys": 8)"),
+              (std::set<uint64_t>{0, 1, 2}));
+    EXPECT_EQ(checked_keys(protocol, R"("keys": 1000, "liveness_keys": 8)").size(), 8U);
+  }
+}
+
+TEST(CommitAfterHealing, OnlyClientsWithPinnedKeysNeedASetting) {
+  const auto settings = [](const std::string& protocol, const std::string& more = "") {
+    return default_swarm::served_keys(
+        scenario_with(R"("protocol": ")" + protocol + R"(", "nodes": 3, "clients": {"count": 1})" +
+                      more),
+        builtin_registry());
+  };
+  EXPECT_EQ(settings("sharded_store"), std::vector<std::string>{"/clients/liveness_keys=8"});
+  EXPECT_TRUE(settings("sharded_store", R"(, "liveness": false)").empty());
+  EXPECT_TRUE(settings("raft").empty());
 }
 
 TEST(CommitAfterHealing, ALivenessPhaseThatIsTooShortIsUndecided) {
