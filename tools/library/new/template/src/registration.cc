@@ -64,7 +64,8 @@ void register_protocol(ordain::Registry& registry) {
 
   // `fuzz my_protocol` runs the swarms and the other scenarios in scenarios/.
   protocol.uses_project_scenarios = true;
-  // It is undecided if a message, timer, fact or probe never occurs (see coverage_exceptions).
+  // Without faults, each action must then get a response. Each message, timer, fact and probe must
+  // occur in some run, unless coverage_exceptions names it.
   protocol.strict_campaigns = true;
 
   registry.add(std::move(protocol));
