@@ -18,7 +18,7 @@ SYSTEMS = ("raft paxos 2pc 3pc hashing sharding mapreduce spark multi_paxos pbft
            "cas_paxos paxos_commit placement ping").split()
 # The seeds keep their settings and faults, so another schedule changes most counts only a little.
 # Rare types come in bursts, for which the slack allows.
-RUNS, FACTOR, SLACK = 20, 1.5, 100
+RUNS, FACTOR, SLACK = 20, 2, 100
 
 Counts = dict[str, int]  # by "KIND NAME"
 

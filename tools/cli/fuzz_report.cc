@@ -182,7 +182,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
     if (!failure.expected && !failure.is_undecided()) return out;
   }
   out += unchecked_row(switched_off_properties(scenario, report.registry), palette);
-  out += one_size_row(report.scenarios[i], outcome, palette);
+  out += one_size_row(report.scenarios, report.outcome, i, palette);
   out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
@@ -222,7 +222,7 @@ std::string system_text(const FuzzReport& report, SystemRange system, const Pale
   std::erase_if(all.probes, [](const auto& probe) { return probe.second > 0; });
   const Scenario& first = report.scenarios[system.first].scenario;
   out += unchecked_row(switched_off_properties(first, report.registry), palette);
-  out += one_size_row(report.scenarios[system.first], all, palette);
+  out += one_size_row(report.scenarios, report.outcome, system.first, palette);
   return out + evidence_text(all.evidence, all.runs, all.probes, palette);
 }
 

@@ -1,9 +1,12 @@
 #include "tools/cli/reports/system_report.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/json_writer.h"
+#include "sim/explore/campaign/system_campaign.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/swarm/drawn_story.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
@@ -52,15 +55,23 @@ std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palett
                   "in which it occurs, or list it in the protocol's coverage_exceptions.");
 }
 
-std::string one_size_row(const CampaignScenario& main, const ScenarioOutcome& sum,
-                         const Palette& palette) {
-  const auto& sizes = sum.evidence.cluster_sizes;
-  if (main.detail.size_advice.empty() || sizes.size() != 1 || sum.runs < kRunsToReach ||
-      !sum.failures.empty())
-    return "";
-  return labelled(
-      palette, "sizes",
-      "every run had " + count(sizes.begin()->first, "server") + main.detail.size_advice);
+std::string one_size_row(const std::vector<CampaignScenario>& scenarios,
+                         const CampaignOutcome& outcome, size_t main, const Palette& palette) {
+  const std::string& advice = scenarios[main].detail.size_advice;
+  std::set<uint64_t> sizes, with_stories;  // drawn stories have no faults, and their own cluster
+  uint64_t runs = 0;
+  for (size_t i = main; i < system_range(scenarios, main).end; ++i) {
+    const ScenarioOutcome& each = outcome.scenarios[i];
+    if (!each.failures.empty()) return "";
+    runs += each.runs;
+    for (const auto& [servers, times] : each.evidence.cluster_sizes) {
+      with_stories.insert(servers);
+      if (!draws_story(scenarios[i].scenario.tree)) sizes.insert(servers);
+    }
+  }
+  if (advice.empty() || sizes.size() != 1 || runs < kRunsToReach) return "";
+  const std::string which = sizes == with_stories ? "every run" : "every run but the drawn stories";
+  return labelled(palette, "sizes", which + " had " + count(*sizes.begin(), "server") + advice);
 }
 
 }  // namespace ordain::cli

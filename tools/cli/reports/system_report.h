@@ -16,8 +16,8 @@ void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome);
 // Says what to do if the system of this main scenario has missed its required coverage.
 std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palette);
 
-// Says so if a long campaign had only one number of servers. `sum` has all swarms of `main`.
-std::string one_size_row(const CampaignScenario& main, const ScenarioOutcome& sum,
-                         const Palette& palette);
+// Says so if the system's swarms passed many runs with only one number of servers.
+std::string one_size_row(const std::vector<CampaignScenario>& scenarios,
+                         const CampaignOutcome& outcome, size_t main, const Palette& palette);
 
 }  // namespace ordain::cli
