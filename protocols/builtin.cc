@@ -74,7 +74,8 @@ CoverageExceptions coverage_exceptions_of(std::string_view protocol) {
   // A site halts if its log is corrupt. The timer belongs to the other commit protocols.
   if (protocol == "two_phase_commit") return {.facts = {"halted"}};
   if (protocol == "three_phase_commit") return {.timers = {"repeat"}, .facts = {"halted"}};
-  if (protocol == "rdd") return {.facts = {"data_limit_exceeded"}};  // the swarms' data is small
+  // Only a story's client retries, and the swarms' data is small.
+  if (protocol == "rdd") return {.timers = {"retry"}, .facts = {"data_limit_exceeded"}};
   if (protocol == "sharded_store") return unused_in_replica_groups();
   return {};
 }
