@@ -5,8 +5,10 @@
 #include "sim/base/rng.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/actions.h"
+#include "sim/scenario/settings.h"
 #include "sim/scenario/story/playground.h"
 #include "sim/scenario/story/story_reader.h"
+#include "sim/scenario/swarm/served_keys.h"
 #include "sim/story/story.h"
 
 namespace ordain {
@@ -231,7 +233,16 @@ std::optional<Value> swarm_of_actions(Value cluster, const Protocol& protocol,
     if (!accepts("events", std::move(alone)) || !accepts("swarm", swarm)) examples.pop_back();
   }
   if (examples.empty()) return std::nullopt;
-  return std::move(cluster).with("swarm", std::move(swarm));
+  cluster.set("swarm", std::move(swarm));
+  if (!protocol.strict_campaigns) return cluster;
+  // A refusal is a response too, so only the liveness check shows that the cluster still works.
+  cluster.set("liveness", Value::boolean(true));
+  Value with_clients = Value(cluster).with("clients", Value::object());
+  const auto scenario = drawn_story::if_valid(with_clients, protocol.name, registry);
+  if (!scenario) return cluster;
+  const std::vector<std::string> settings = default_swarm::served_keys(*scenario, registry);
+  apply_settings(with_clients, settings);
+  return settings.empty() ? cluster : with_clients;
 }
 
 }  // namespace ordain

@@ -67,6 +67,8 @@ TEST(DrawnStory, ItsTreeIsAnOrdinaryStoryWithTheSameRun) {
     EXPECT_EQ(text, write_value(prepare_run(swarm, builtin_registry(), seed).scenario.tree));
     const Scenario story = load_scenario(text, "story", builtin_registry());
     EXPECT_EQ(story.tree.find("swarm"), nullptr);
+    EXPECT_TRUE(story.liveness.on);
+    EXPECT_NE(story.tree.at_pointer("/clients/liveness_keys"), nullptr);
     EXPECT_EQ(prepare_run(story, builtin_registry(), seed).run().digest, drawn.run().digest);
     stories.insert(text);
   }

@@ -55,3 +55,16 @@ case_varied_setting_finds_mutant() {
 case_shipped_swarm_reach() {
   exits 0 "$ORDAIN" fuzz "$SCENARIOS/raft/swarm_stability.json" --seed 5550001 --runs 200 --jobs 1
 }
+
+# A drawn story's failure recurs with its seed, and shrinks to an ordinary story of one entry.
+case_drawn_story() {
+  echo '{"protocol": "two_phase_commit", "nodes": 3,
+    "swarm": {"actions": [{"put": {"x": 1}}, {"get": "x", "timeout": "1us"}]}}' >drawn.json
+  exits 1 "$ORDAIN" fuzz drawn.json --runs 10 --jobs 1 --out found --format json
+  holds "len(r['failures']) == 1"
+  repro=$(value "r['failures'][0]['repro']")
+  exits 1 "$ORDAIN" run drawn.json --seed "$(value "r['failures'][0]['seed']")"
+  grep -q 'expected any response' stdout
+  cp "$repro" stdout
+  holds "'swarm' not in r and len(r['events']) == 1 and 'get' in r['events'][0]"
+}

@@ -5,7 +5,7 @@
 case_all_unless_pinned() { # slow
   . ./setup.sh
   fuzz 0
-  ran 'raft=1000 raft_all=300'
+  ran 'raft=1000 raft_all=300 raft_actions=300'
   fuzz 0 --runs 3
   ran raft=3
   fuzz 0 --seed 1
@@ -45,7 +45,7 @@ case_saved_once() { # slow
   . ./setup.sh
   add_crashes
   fuzz 1 --mutant no_uptodate
-  holds "[s['as_expected'] for s in r['scenarios']] == [True, True, False, False]"
+  holds "[s['as_expected'] for s in r['scenarios']] == [True, True, False, False, True]"
   holds "len({f['fingerprint'] for f in r['failures']}) == len(r['failures'])
     < sum(s['failures'] for s in r['scenarios'])"
   holds "len(r['failures']) == $(ls ordain-failures/*.json | wc -l)"
@@ -60,7 +60,7 @@ case_saved_campaigns() { # slow
   fuzz 0 --resume all
   add_crashes
   fuzz 0 --runs 1010 --resume all
-  ran 'raft=1010 raft_all=303'
+  ran 'raft=1010 raft_all=303 raft_actions=303'
 }
 
 # A mutant that no swarm exposes is found in its own scenario, and the report says so.
@@ -144,15 +144,15 @@ case_random_seed() {
   . ./setup.sh
   for saved in '' --resume=saved; do
     fuzz 0 --seed random --runs 10 ${saved:+"$saved"}
-    ran 'raft=10 raft_all=3'
+    ran 'raft=10 raft_all=3 raft_actions=3'
     [[ ! -s stderr ]]
     holds "r['first_seed'] != '${first-1}'"
     first=$(value 'r["first_seed"]')
   done
   fuzz 0 --seed random --runs 20 --resume saved
-  holds "(r['first_seed'], r['resumed_runs']) == ('$first', 13)"
+  holds "(r['first_seed'], r['resumed_runs']) == ('$first', 16)"
   for _ in 1 2; do fuzz 0 --seed random --runs 10 --shard 0/1 --report only; done
-  holds "r['resumed_runs'] == 13"
+  holds "r['resumed_runs'] == 16"
   fuzz 2 --seed random --runs 10 --shard 0/2 --report reports/
   grep -q 'same first seed' stderr
 }
