@@ -92,7 +92,7 @@ class SingleScenarios(Project):
         self.assertIn("scenarios/calm.json:1", self.lamp(2, f"fuzz lamp {FEW_RUNS}").stderr)
         self.lamp(0, "run lamp")
         (self.folder / "scenarios/swarm.json").unlink()
-        self.assertIn("no scenarios/swarm.json", self.lamp(0, f"fuzz lamp {FEW_RUNS}").stderr)
+        self.assertIn("a swarm.json for lamp", self.lamp(0, f"fuzz lamp {FEW_RUNS}").stderr)
 
 
 class Coverage(Project):

@@ -26,6 +26,10 @@ RunSummary unanswered_run(const Scenario& scenario, const WorkResult& result) {
   return out;
 }
 
+std::string missing_folder_text(const Protocol& protocol) {
+  return "no folder \"scenarios\" has a swarm.json for " + protocol.name;
+}
+
 std::vector<std::string> single_scenarios_of(const Registry& registry,
                                              const std::vector<CampaignScenario>& campaign) {
   std::vector<std::string> out;
@@ -33,7 +37,7 @@ std::vector<std::string> single_scenarios_of(const Registry& registry,
     if (!main.detail.is_whole_system) continue;
     const Protocol& protocol = *registry.find(main.scenario.protocol);
     if (protocol.uses_project_scenarios && project_swarms(protocol).empty())  // only in `merge`
-      report_warning("scenarios/swarm.json was not found, so the project's scenarios did not run");
+      report_warning(missing_folder_text(protocol) + ", so the project's scenarios do not run");
     const std::vector<std::string> names = single_scenarios(protocol);
     out.insert(out.end(), names.begin(), names.end());
   }
@@ -52,8 +56,7 @@ bool names_whole_system(const Registry& registry, const std::string& word,
   if (const BundledSystem* system = bundled_system(*protocol))
     return files == declared_swarms(*system).size();
   if (files > 0 || !protocol->uses_project_scenarios) return true;
-  report_warning("no scenarios/swarm.json for " + protocol->name +
-                 " was found, so the campaign has only the default swarm");
+  report_warning(missing_folder_text(*protocol) + ", so the campaign uses the default swarm");
   return false;
 }
 

@@ -172,7 +172,9 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
     skip_switched_off_cases(suites.back(), scenario, registry);
     add_unfinished_case(suites.back(), one.unfinished_seeds);
     const auto is_reach = [](const auto& reason) { return reason.rule == VerdictRule::reach; };
-    if (scenario.reach.empty() || std::ranges::any_of(one.objections, is_reach)) continue;
+    if (scenario.reach.empty() ||
+        std::any_of(one.objections.begin(), one.objections.end(), is_reach))
+      continue;
     const std::string missed =
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");
     suites.back().cases.push_back({"reach", "", "", one.unreached.empty() ? "" : missed});

@@ -31,8 +31,8 @@ std::string unexpected_scenario_rows(const CampaignOutcome& outcome, const Palet
 std::string single_runs_row(const CampaignOutcome& outcome, const Palette& palette) {
   const std::vector<SingleRun>& runs = outcome.detail.single_runs;
   if (runs.empty()) return "";
-  const auto passed =
-      std::ranges::count_if(runs, [](const SingleRun& run) { return run.conclusion.passed(); });
+  const auto passed = std::count_if(runs.begin(), runs.end(),
+                                    [](const SingleRun& run) { return run.conclusion.passed(); });
   return labelled(
       palette, "scenarios",
       std::to_string(passed) + " of " + std::to_string(runs.size()) + " passed, in one run each");
@@ -49,7 +49,8 @@ void write_single_runs(JsonWriter& out, const CampaignOutcome& outcome) {
 
 std::string coverage_hint_row(const ScenarioOutcome& main, const Palette& palette) {
   const auto is_gap = [](const VerdictReason& reason) { return reason.rule == VerdictRule::reach; };
-  if (main.reach_missed || std::ranges::none_of(main.objections, is_gap)) return "";
+  if (main.reach_missed || std::none_of(main.objections.begin(), main.objections.end(), is_gap))
+    return "";
   return labelled(palette, "hint",
                   "The code that causes it may have stopped working. If it has not, add a swarm "
                   "in which it occurs, or list it in the protocol's coverage_exceptions.");
