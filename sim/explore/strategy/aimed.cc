@@ -11,6 +11,7 @@
 #include "sim/scenario/additions.h"
 #include "sim/scenario/swarm/default_ranges.h"
 #include "sim/scenario/swarm/drawn_nodes.h"
+#include "sim/scenario/swarm/served_keys.h"
 #include "sim/scenario/swarm/time_scales.h"
 
 namespace ordain {
@@ -31,16 +32,22 @@ constexpr uint64_t kFirstRunWithEchoesOrReaders = 16;
 constexpr uint64_t kFirstVariant = 100;
 // The percentages of the later runs, by default_swarm::Variant. Half keep the usual swarm.
 constexpr std::array<uint64_t, 4> kVariantShares{24, 11, 11, 4};
+constexpr uint64_t kNoVariant = 0;
+// Such a run reads its scenario twice, and a key that is never served shows in most of them.
+constexpr uint64_t kServedKeys = 30;
 // Among the kinds that draw_swarm() enables:
 constexpr std::array<uint32_t, 4> kLossyKinds{1, 3, 4, 7};
 constexpr uint32_t kDriftKind = 23;
 
-// Returns the number of a variant, or their count for a run that is none.
-size_t draw_variant(uint64_t key) {
-  uint64_t roll = AimDice(derive_key(key, 11)).under(100);
-  size_t out = 0;
-  while (out < kVariantShares.size() && roll >= kVariantShares[out]) roll -= kVariantShares[out++];
-  return out;
+// Returns the number of a variant, or kNoVariant.
+uint64_t draw_variant(uint64_t key) {
+  uint64_t roll = AimDice(derive_key(key, 11)).under(100), number = kNoVariant;
+  for (const uint64_t share : kVariantShares) {
+    ++number;
+    if (roll < share) return number;
+    roll -= share;
+  }
+  return kNoVariant;
 }
 
 Duration usual_delay(const Scenario& scenario) {
@@ -235,9 +242,9 @@ class AimDrawer {
 
 }  // namespace
 
-// The tape has 0 for a usual run, 10 for a plain one, and otherwise 11 and the two additions. A run
-// with neither is a variant, whose number follows. A token of an engine without additions ends
-// before the second 1.
+// The tape has 0 for a usual run, 10 for a plain one, and otherwise 11 and the flags of echoes and
+// readers. A token of an engine without them ends before the second 1. Since 00 never followed, it
+// introduces the later additions: a variant's number, the served keys, and the two flags again.
 void Aimed::choose_kind_of_run(const RunStart& start) {
   const bool is_plain = plain_every_ != 0 && start.index % plain_every_ == 0;
   const Scenario* scenario = start.scenario;
@@ -246,23 +253,31 @@ void Aimed::choose_kind_of_run(const RunStart& start) {
            scenario->overrides.empty() && !scenario->rules().has(lack) &&
            !start.campaign_rules.has(lack);
   };
-  const bool may_vary =
-      may_have(kFirstVariant, quirk::no_swarm_variants) && scenario->detail_variants;
-  const size_t variant = may_vary ? draw_variant(key_) : kVariantShares.size();
-  const bool varies = variant < kVariantShares.size();
+  const bool may_vary = may_have(kFirstVariant, quirk::no_swarm_variants);
+  const uint64_t variant = may_vary && scenario->detail_variants ? draw_variant(key_) : kNoVariant;
+  const bool serves = may_vary && AimDice(derive_key(key_, 13)).percent(kServedKeys);
+  const bool is_later = variant != kNoVariant || serves;
   const bool may_add =
-      !varies && may_have(kFirstRunWithEchoesOrReaders, quirk::no_echoes_or_readers);
+      variant == kNoVariant && may_have(kFirstRunWithEchoesOrReaders, quirk::no_echoes_or_readers);
   AimDice dice(derive_key(key_, 9));
   const bool echoes = may_add && dice.percent(kEchoesAmongLateCopies);
   const bool readers = may_add && dice.percent(kReadingClients);
-  const bool is_unusual = tape_->flag(is_plain || echoes || readers || varies);
+  const bool is_unusual = tape_->flag(is_plain || echoes || readers || is_later);
   const bool adds = is_unusual && tape_->flag(!is_plain);
   plain_ = is_unusual && !adds;
-  wants_echoes_ = adds && tape_->flag(echoes);
-  wants_readers_ = adds && tape_->flag(readers);
+  wants_echoes_ = adds && tape_->flag(echoes && !is_later);
+  wants_readers_ = adds && tape_->flag(readers && !is_later);
+  serves_keys_ = false;
   variant_.reset();
-  if (adds && !wants_echoes_ && !wants_readers_)
-    variant_ = static_cast<default_swarm::Variant>(tape_->number(variant) % kVariantShares.size());
+  if (!adds || wants_echoes_ || wants_readers_) return;
+  const uint64_t number = tape_->number(variant);
+  serves_keys_ = tape_->flag(serves);
+  if (number != kNoVariant && number <= kVariantShares.size()) {
+    variant_ = static_cast<default_swarm::Variant>(number);
+    return;
+  }
+  wants_echoes_ = tape_->flag(echoes);
+  wants_readers_ = tape_->flag(readers);
 }
 
 void Aimed::begin(RunStart& start) {
@@ -284,12 +299,17 @@ void Aimed::begin(RunStart& start) {
 
 std::vector<std::string> Aimed::workload(const Scenario& scenario, const Registry& registry) const {
   if (undrawn_ == nullptr) return {};
+  std::vector<std::string> out;
   if (variant_) {
-    return default_swarm::variant_settings(*variant_, *undrawn_, scenario, registry,
-                                           derive_key(key_, 12));
+    out = default_swarm::variant_settings(*variant_, *undrawn_, scenario, registry,
+                                          derive_key(key_, 12));
+  } else if (wants_readers_) {
+    out = default_swarm::reading_clients(*undrawn_, scenario, registry);
   }
-  if (!wants_readers_) return {};
-  return default_swarm::reading_clients(*undrawn_, scenario, registry);
+  if (!serves_keys_) return out;
+  for (std::string& setting : default_swarm::served_keys(scenario, registry))
+    out.push_back(std::move(setting));
+  return out;
 }
 
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {

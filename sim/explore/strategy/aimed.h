@@ -11,7 +11,7 @@
 // fault they enable and how harshly, and in late copies of messages (late_copies.h). These
 // variations need no facts. Some runs aim their late copies at facts (echoes.h), and some have
 // clients that keep reading during an outage (default_ranges.h). Others replace the default swarm
-// by one of its variants (variants.h).
+// by one of its variants (variants.h), or read the workload's keys after healing (served_keys.h).
 #pragma once
 
 #include <optional>
@@ -51,7 +51,7 @@ class Aimed final : public SearchStrategy {
   uint64_t key_ = 0;
   std::shared_ptr<StrategyTape> tape_ = std::make_shared<StrategyTape>();
   bool plain_ = false;
-  bool wants_echoes_ = false, wants_readers_ = false;
+  bool wants_echoes_ = false, wants_readers_ = false, serves_keys_ = false;
   std::optional<default_swarm::Variant> variant_;
   int64_t divisor_ = 1;            // of its duration
   bool harshest_ = false;          // the swarm's settings are at the ends of their ranges

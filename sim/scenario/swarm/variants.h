@@ -34,7 +34,7 @@ namespace ordain::default_swarm {
 
 // A seed token has the number.
 enum class Variant : uint8_t {
-  spread_delays,      // delays on a logarithmic scale, and quick restarts
+  spread_delays = 1,  // delays on a logarithmic scale, and quick restarts
   changing_leaders,   // few operations, frequent isolations, and loss
   withheld_messages,  // the same without loss, while servers miss single types of message
   safety_only,        // the usual swarm with the faults of Protocol::stays_safe_under

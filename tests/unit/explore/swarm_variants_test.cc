@@ -140,5 +140,21 @@ TEST(SwarmVariants, CheckOnlySafetyUnderAFaultThatStopsProgress) {
                   .empty());
 }
 
+TEST(ServedKeys, AreReadInSomeLaterRunsOfAnySwarm) {
+  const Scenario scenario = load_scenario(
+      R"({"protocol": "two_phase_commit", "nodes": 3, "duration": "1s", "clients": {"count": 2},
+          "swarm": {"loss": ["1%", "5%"]}})",
+      "t.json", builtin_registry());
+  const auto serves = [](const GuidedRun& run) {
+    return run.scenario().tree.at_pointer("/clients/liveness_keys") != nullptr;
+  };
+  const DefaultRuns runs(scenario);
+  const std::vector<uint64_t> indexes = runs.select(serves, kRuns);
+  ASSERT_GE(indexes.size(), 20U);
+  EXPECT_GE(indexes.front(), kFirstVariant);
+  EXPECT_FALSE(runs.replayed(indexes.front()).empty());
+  EXPECT_TRUE(DefaultRuns(scenario, EngineRules::of_engine("0.13")).select(serves, kRuns).empty());
+}
+
 }  // namespace
 }  // namespace ordain

@@ -105,6 +105,8 @@
 //                                FaultyServers::under_one_in(3) or at_most(1). `core` is then all
 //                                but f by default. tolerated_byzantine(plan) returns f.
 //   adjust_tolerance             Changes a copy of `tolerates` for one configuration.
+//   stays_safe_under             Faults that may stop progress, such as {&Tolerance::bit_rot}. Some
+//                                runs of a campaign have them, and check only safety.
 //   min_servers, max_servers     Scenarios with other sizes are refused.
 //   check_config                 Returns a std::vector<Problem> of invalid combinations, each as
 //                                {"/key", "message", "what is allowed", "suggestion"}.
@@ -114,6 +116,8 @@
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
 //   uses_project_scenarios       `fuzz NAME` runs all its swarms and scenarios in scenarios/.
+//   strict_campaigns             `fuzz NAME` fails if an action gets no response without any fault,
+//                                and gives up a run that has a livelock.
 //   coverage_exceptions          With `strict_campaigns`, `fuzz NAME` is undecided if a message,
 //                                timer, fact or probe never occurs, except these: {.facts = {"x"}}.
 //
