@@ -17,7 +17,6 @@ import running
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 FAULTS = {"faults": [{"every": ["500ms", "2s"], "crash": "any", "for": "100ms"}]}
-FEW_RUNS = "--seed random --runs 2"
 
 
 class Project(unittest.TestCase):
@@ -57,19 +56,19 @@ class SingleScenarios(Project):
         self.scenario("of_another", protocol="ping")
         self.scenario("with_a_bug", swarm=FAULTS, expect={"verdict": "violation"})
         self.scenario("short", limits={"events": 2}, expect={"verdict": "undecided"})
-        report = self.report(0, f"fuzz lamp {FEW_RUNS}")
+        report = self.report(0, "fuzz lamp")
         self.assertEqual([each["scenario"] for each in report["single_runs"]],
                          ["scenarios/calm.json", "scenarios/short.json"])
         self.assertEqual([(each["name"], each["runs"]) for each in report["scenarios"]],
-                         [("swarm", 2), ("swarm_hot", 1)])
-        self.assertEqual(report["runs"], 3)
+                         [("swarm", 1000), ("swarm_hot", 300)])
+        self.assertEqual(report["runs"], 1300)
 
     def test_an_unexpected_result_has_the_status_of_run(self) -> None:
         for status, keys in [(1, {"expect": {"verdict": "violation"}}),
                              (1, {"config": {"watts": 0}}), (4, {"limits": {"events": 2}})]:
             self.scenario("calm", **keys)
             self.lamp(status, "run scenarios/calm.json", "crashes")
-            text = self.text(status, f"fuzz lamp {FEW_RUNS} --junit junit.xml", "crashes")
+            text = self.text(status, "fuzz lamp --junit junit.xml", "crashes")
             self.assertRegex(text, r"reproduce \S+ run scenarios/calm.json")
             self.assertEqual(self.failed_cases(), ["scenarios/calm.json"])
 
@@ -77,22 +76,21 @@ class SingleScenarios(Project):
         self.scenario("calm", expect={"verdict": "violation"})
         self.assertEqual(self.merged(1, "fuzz lamp")["single_runs"][0]["status"], 1)
         for _ in range(2):
-            self.lamp(1, f"fuzz lamp {FEW_RUNS} --resume saved")
+            self.lamp(1, "fuzz lamp --resume saved")
 
     def test_a_changed_or_restricted_campaign_leaves_them_out(self) -> None:
         self.scenario("calm", expect={"verdict": "violation"})
-        for options in ["--runs 2", f"{FEW_RUNS} --nodes 4", f"{FEW_RUNS} --set watts=50",
-                        f"{FEW_RUNS} --faults crash"]:
+        for options in ["--runs 2", "--nodes 4", "--set watts=50", "--faults crash"]:
             self.assertNotIn("single_runs", self.report(0, f"fuzz lamp {options}"))
-        self.lamp(0, f"fuzz scenarios/swarm.json {FEW_RUNS}")
-        self.lamp(0, f"fuzz lamp {FEW_RUNS}", "no_folder")
+        self.lamp(0, "fuzz scenarios/swarm.json")
+        self.lamp(0, "fuzz lamp", "no_folder excepts")
 
     def test_a_broken_file_is_an_error_and_a_missing_folder_a_warning(self) -> None:
         (self.folder / "scenarios/calm.json").write_text("{")
-        self.assertIn("scenarios/calm.json:1", self.lamp(2, f"fuzz lamp {FEW_RUNS}").stderr)
+        self.assertIn("scenarios/calm.json:1", self.lamp(2, "fuzz lamp").stderr)
         self.lamp(0, "run lamp")
         (self.folder / "scenarios/swarm.json").unlink()
-        self.assertIn("a swarm.json for lamp", self.lamp(0, f"fuzz lamp {FEW_RUNS}").stderr)
+        self.assertIn("a swarm.json for lamp", self.lamp(0, "fuzz lamp").stderr)
 
 
 class Coverage(Project):

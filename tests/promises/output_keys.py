@@ -42,7 +42,7 @@ SIMULATOR: list[Command] = [
     ("fuzz", "fuzz paxos/short_story --runs 3 --jobs 1 --resume progress", {}),
     ("fuzz", "fuzz mutants/paxos/promise_lost --runs 1 --jobs 1 --shrink-replays 3", {}),
     ("fuzz", f"fuzz raft/rolling_crashes {ONE_SEED} --set /max_down/recovering_until=halted", {}),
-    ("fuzz", "fuzz ping --seed random --runs 1 --jobs 1", {}),
+    ("fuzz", "fuzz ping --jobs 1", {}),
     ("fuzz-shard", f"fuzz ping/happy {ONE_SEED} --shard 0/1 --report shard", {}),
     ("merge", f"merge {OLD}/shards --no-shrink --jobs 1", {}),
     ("explore", "explore paxos --depth 3", {}),

@@ -13,16 +13,14 @@ case_all_unless_pinned() { # slow
 }
 
 # A system's name also runs its other scenarios once, unless a mutant may be meant to break them.
-case_single_scenarios() {
+case_single_scenarios() { # slow
+  exits 1 "$ORDAIN" fuzz raft --mutant no_uptodate --until-failure --no-shrink --format json
+  holds "'single_runs' not in r"
   . ./setup.sh
-  for name in "$SCENARIOS"/raft/swarm*.json; do
-    swarm "$(basename "$name" .json)" '"nodes": 2, "duration": "400ms", "swarm": {"loss": [0, 0]}'
-  done
-  rm scenarios/raft/swarm_undeclared.json
-  swarm wrong '"nodes": 2, "duration": "400ms", "expect": {"verdict": "violation"}'
-  exits 1 "$ORDAIN" fuzz raft --seed random --runs 1
-  grep -q '^reproduce  ordain run raft/wrong$' stdout
-  exits 0 "$ORDAIN" fuzz raft --seed random --runs 1 --mutant no_uptodate
+  mkdir scenarios/ping
+  echo '{"protocol": "ping", "nodes": 2, "expect": {"verdict": "violation"}}' >scenarios/ping/wrong.json
+  exits 1 "$ORDAIN" fuzz ping
+  grep -q '^reproduce  ordain run ping/wrong$' stdout
 }
 
 # A further swarm that misses a required probe is undecided, and is named.
