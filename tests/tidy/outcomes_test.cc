@@ -19,7 +19,7 @@ const std::vector<std::string> kAllowedPhrases{
     // The syntax of users' files and commands.
     "repeat ", ":key \\\"", " of ", "grand total", "```json ", "```json lesson", "```json run",
     "\\n```json lesson", "ordain-fact ", "ordain ", "./dev ", "--set ", "bearer ", " -p", " as ",
-    "ordain-state ", "export ", "cd ", "{:index ", ", :client \\\"",
+    "ordain-state ", "export ", "cd ", "{:index ", ", :client \\\"", "any response",
     // The output of other programs and libraries.
     "No such file", "Cannot find module", "Chart.js v3.", "Chart.js v4.", " (deleted)", " in ",
     "  0x", "Thread ", "Assertion output will be sent to: ", "  what():", " const", "operator ",
