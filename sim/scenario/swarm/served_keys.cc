@@ -10,6 +10,7 @@ std::vector<std::string> served_keys(const Scenario& drawn, const Registry& regi
   if (clients == nullptr || clients->find(kSetting) != nullptr) return {};
   const ScenarioGroup& group = drawn.groups.back();
   if (!drawn.liveness.on || drawn.story || group.plan.clients == 0) return {};
+  if (drawn.liveness.grace.ns == 0) return {};  // a deadline was not chosen for further requests
   const Protocol& protocol = *registry.find(group.protocol);
   const WorkloadEntry* workload = find_entry(protocol.workloads, group.plan.workload);
   if (!protocol.strict_campaigns || workload == nullptr || !workload->options ||

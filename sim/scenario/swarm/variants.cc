@@ -52,14 +52,14 @@ class VariantBuilder {
   }
 
   std::vector<std::string> changing_leaders(bool withholds) {
-    const Value* loss = drawn_.tree.at_pointer("/swarm/loss");
+    // The swarm has no range of loss if the scenario fixes the loss or leaves it out.
+    const Ratio loss = drawn_.swarm.loss ? drawn_.swarm.loss->high : Ratio{};
     if (!known_.kinds.partitions || drawn_.nodes.servers().size() < 2) return {};
     add_rule(known_.has_leader ? kIsolatedLeaders : kIsolatedServers, "partition",
              Value::object().with("isolate", Value::string(known_.has_leader ? "leader" : "any")));
-    if (withholds && known_.kinds.loss) add_withheld_types();
+    if (withholds && known_.kinds.loss && !loss.zero()) add_withheld_types();
     std::vector<std::string> out = settings();
-    if (rules_.size() == 1 && loss != nullptr && !loss->items.empty())
-      out.push_back("/network/loss=" + write_value_inline(loss->items.back()));
+    if (rules_.size() == 1 && !loss.zero()) out.push_back("/network/loss=" + format_ratio(loss));
     // Each later write can repair a log or replace a lost value.
     Value few = Value::object();
     few.set("operations", Value::number(static_cast<int64_t>(4 + under(5))));
@@ -157,7 +157,7 @@ std::vector<std::string> variant_settings(Variant variant, const Scenario& scena
                                           const Scenario& drawn, const Registry& registry,
                                           uint64_t key) {
   const Value* rules = drawn.tree.at_pointer("/swarm/faults");
-  if (!scenario.detail_variants || rules == nullptr) return {};
+  if (!scenario.detail_variants || rules == nullptr || drawn.swarm.chance.zero()) return {};
   const auto& scales = scenario.detail_variants->scales;
   const std::string text = write_value_inline(*rules);
   const auto at = std::find_if(scales.begin(), scales.end(),

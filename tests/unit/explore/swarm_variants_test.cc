@@ -89,6 +89,7 @@ TEST(SwarmVariants, LeaveOutWhatTheScenarioDoes) {
     EXPECT_FALSE(with_swarm(without).empty()) << kind;
     EXPECT_TRUE(with_swarm(without, text).empty()) << text;
   }
+  EXPECT_TRUE(with_swarm(DefaultRuns(raft_under("default", {"/network/loss=0%"})), "drop").empty());
   const DefaultRuns kills(raft_under(R"({"base": "default", "stops": "kill"})"));
   EXPECT_TRUE(with_swarm(kills, "crash").empty());
   const DefaultRuns chosen(raft_under("default", {R"(/clients={"count": 4, "operations": 50})"}));
@@ -122,6 +123,7 @@ TEST(SwarmVariants, AreLeftOutOfOldCampaignsAndOtherSwarms) {
   EXPECT_TRUE(has_none(DefaultRuns(raft_under("default"), EngineRules::of_engine("0.13"))));
   EXPECT_TRUE(has_none(DefaultRuns(raft_under("default", {R"(/fault_semantics="0.13")"}))));
   EXPECT_TRUE(has_none(DefaultRuns(raft_under(R"({"base": "default", "only": ["crash"]})"))));
+  EXPECT_TRUE(has_none(DefaultRuns(raft_under(R"({"base": "default", "chance": "0%"})"))));
   EXPECT_TRUE(has_none(DefaultRuns(raft_under(R"({"loss": ["1%", "20%"]})"))));
 }
 
@@ -154,6 +156,9 @@ TEST(ServedKeys, AreReadInSomeLaterRunsOfAnySwarm) {
   EXPECT_GE(indexes.front(), kFirstVariant);
   EXPECT_FALSE(runs.replayed(indexes.front()).empty());
   EXPECT_TRUE(DefaultRuns(scenario, EngineRules::of_engine("0.13")).select(serves, kRuns).empty());
+  const Scenario with_deadline =
+      read_scenario(scenario.tree, "t.json", builtin_registry(), {R"(/liveness={"bound": "3s"})"});
+  EXPECT_TRUE(DefaultRuns(with_deadline).select(serves, kRuns).empty());
 }
 
 }  // namespace

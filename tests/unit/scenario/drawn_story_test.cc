@@ -105,6 +105,15 @@ TEST(DrawnStory, AStoryCannotAwaitAResponseThatIsNotDue) {
             "by design, this leave gets no response: it would leave too few voters");
 }
 
+TEST(DrawnStory, HasAFurtherServerOnlyIfTheProtocolToleratesOtherSizes) {
+  Protocol fixed = *builtin_registry().find("raft");
+  fixed.tolerates.cluster_sizes = false;
+  Registry registry;
+  registry.add(std::move(fixed));
+  EXPECT_EQ(swarm_of("raft", registry).group().plan.servers + 1,
+            swarm_of("raft", builtin_registry()).group().plan.servers);
+}
+
 TEST(DrawnStory, RefusesBadExamples) {
   EXPECT_EQ(error_of(R"("swarm": {"actions": [{"get": "x"}]})"), "");
   for (const char* list :

@@ -50,6 +50,7 @@ Value starter_scenario(const Protocol& protocol) {
 std::string action_swarm(const Protocol& protocol, const Registry& registry) {
   if (protocol.runs_programs) return "";
   for (const uint32_t servers : {starter_servers(protocol) + 1, starter_servers(protocol)}) {
+    if (servers != starter_servers(protocol) && !protocol.tolerates.cluster_sizes) continue;
     Value cluster = Value::object()
                         .with("name", Value::string(usual_name(protocol) + "_actions"))
                         .with("protocol", Value::string(protocol.name))

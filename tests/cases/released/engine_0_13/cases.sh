@@ -53,3 +53,12 @@ case_system_campaign() {
   exits 0 "$ORDAIN" fuzz paxos --time 100ms --jobs 1 --resume system.resume --format json
   holds "r['resumed_runs'] == 11 and len(r['scenarios']) == 4"
 }
+
+# An older campaign continues without the variants of the default swarm.
+case_campaign_without_variants() { # slow
+  local total='sum(s["operations"]["ok"] for s in r["scenarios"] if "variants" in s["name"])'
+  exits 0 "$ORDAIN" fuzz paxos --resume quirks/no_swarm_variants.resume --format json
+  holds "r['resumed_runs'] == 11 and $total == 13853"
+  exits 0 "$ORDAIN" fuzz paxos --format json
+  holds "$total != 13853"
+}
