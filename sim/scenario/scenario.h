@@ -16,10 +16,6 @@
 
 namespace ordain {
 
-namespace detail {
-struct SwarmVariants;  // swarm/variants.h
-}
-
 // What a run of the scenario is to end with.
 struct Expectation {
   Verdict verdict = Verdict::pass;
@@ -44,6 +40,13 @@ namespace detail {
 struct SampledRange {
   std::string path;  // the range's pointer without its first slash, or its name
   std::optional<Value> value{};
+};
+
+struct SwarmVariants;  // swarm/variants.h
+
+struct ScenarioSwarm {
+  std::vector<SampledRange> sampled{};
+  std::shared_ptr<const SwarmVariants> variants{};  // null unless it is the default swarm
 };
 }  // namespace detail
 
@@ -100,8 +103,7 @@ struct Scenario {
   std::vector<SettingTime> long_settings{};  // see setting_times.h
   bool leaves_out_swarm = false;             // see story_swarm.h
 
-  std::vector<ordain::detail::SampledRange> detail{};                      // internal
-  std::shared_ptr<const ordain::detail::SwarmVariants> detail_variants{};  // internal
+  ordain::detail::ScenarioSwarm detail{};  // internal
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

@@ -25,13 +25,20 @@ struct HandlerStep {
   uint32_t writes() const;
 };
 
-class StepObserver {
+namespace detail {
+// The calls for a story's action and for the liveness phase are no steps.
+class OtherCallObserver {
  public:
-  virtual ~StepObserver() = default;
+  virtual ~OtherCallObserver() = default;
+  virtual void on_other_call(const EffectList& /*effects*/) {}
+};
+}  // namespace detail
+
+class StepObserver : public detail::OtherCallObserver {
+ public:
+  ~StepObserver() override = default;
   // A rule that it adds with World::add_step_rule() can already match this step.
   virtual void on_step(World& world, const HandlerStep& step) = 0;
-  // The calls for a story's action and for the liveness phase are no steps.
-  virtual void on_other_call(const EffectList& /*effects*/) {}
 };
 
 // A copy of a world has another future, which the observer must not see.

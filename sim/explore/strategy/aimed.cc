@@ -254,7 +254,7 @@ void Aimed::choose_kind_of_run(const RunStart& start) {
            !start.campaign_rules.has(lack);
   };
   const bool may_vary = may_have(kFirstVariant, quirk::no_swarm_variants);
-  const uint64_t variant = may_vary && scenario->detail_variants ? draw_variant(key_) : kNoVariant;
+  const uint64_t variant = may_vary && scenario->detail.variants ? draw_variant(key_) : kNoVariant;
   const bool serves = may_vary && AimDice(derive_key(key_, 13)).percent(kServedKeys);
   const bool is_later = variant != kNoVariant || serves;
   const bool may_add =

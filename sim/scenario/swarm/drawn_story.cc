@@ -197,7 +197,7 @@ std::optional<Scenario> draw_story(const Scenario& scenario, const Registry& reg
   story->is_drawn = true;
   out->story = std::move(story);
   out->drawn = scenario.drawn;
-  out->detail = scenario.detail;
+  out->detail.sampled = scenario.detail.sampled;
   return out;
 }
 
