@@ -38,7 +38,7 @@ std::vector<std::string> single_scenarios_of(const Registry& registry,
     const Protocol& protocol = *registry.find(main.scenario.protocol);
     if (protocol.uses_project_scenarios && project_swarms(protocol).empty())  // only in `merge`
       report_warning(missing_folder_text(protocol) + ", so the project's scenarios do not run");
-    const std::vector<std::string> names = single_scenarios(protocol);
+    const std::vector<std::string> names = single_scenarios(protocol, registry);
     out.insert(out.end(), names.begin(), names.end());
   }
   return out;
@@ -80,13 +80,19 @@ std::vector<ordain::detail::SingleRun> run_single_scenarios(
     return SeriesRun{execute(prepared.scenario, prepared.spec).summary};
   };
   std::vector<ordain::detail::SingleRun> out;
+  // The progress line names the scenario, because a handler may loop until the limit.
+  const auto report_progress = [&] {
+    control.report({"scenarios", out.size(), names.size(),
+                    out.size() < names.size() ? names[out.size()] : ""});
+  };
   series.on_run = [&](uint64_t i, const SeriesRun& made) {
     out.push_back({names[i], suggested_command(registry, "run", names[i]).text(),
                    conclude(scenarios[i], made.summary)});
-    control.report({"scenarios", out.size(), names.size(), ""});
+    report_progress();
   };
   series.stop = [&] { return control.stopped(); };
   Tally all{Scenario{}};
+  report_progress();
   repeat(series, all);
   return out;
 }

@@ -12,8 +12,8 @@ namespace ordain {
 // first. Returns nothing for another protocol, or if that file is missing or belongs to another.
 std::vector<std::string> project_swarms(const Protocol& protocol);
 
-// Returns the protocol's scenarios that are neither swarms nor repros, as `run` takes them. Throws
-// InputError for a file that is not JSON.
-std::vector<std::string> single_scenarios(const Protocol& protocol);
+// Returns the protocol's scenarios that are neither swarms nor repros, as `run` takes them, and
+// the files that name none of the registry's protocols. Throws InputError for one that is not JSON.
+std::vector<std::string> single_scenarios(const Protocol& protocol, const Registry& registry);
 
 }  // namespace ordain
