@@ -4,6 +4,7 @@
 #include <ordain/protocol.h>
 
 #include <cstdlib>
+#include <utility>
 
 namespace lamp {
 
@@ -11,6 +12,9 @@ bool has(const char* word) {
   const char* words = std::getenv("LAMP");
   return words != nullptr && std::string_view(words).find(word) != std::string_view::npos;
 }
+
+// A slow lamp takes longer than an action waits by default.
+ordain::Duration period() { return ordain::seconds(has("slow") ? 20 : 1); }
 
 BOOST_DEFINE_ENUM_CLASS(Timer, tick, dim)
 BOOST_DEFINE_ENUM_CLASS(Area, latest)
@@ -41,14 +45,20 @@ struct Server {
     return {config, self};
   }
   static void on_start(Ctx& ctx) {
-    if (ctx.self() == ordain::NodeId(0)) ctx.set_timer(Timer::tick, ordain::seconds(1));
+    if (ctx.self() == ordain::NodeId(0)) ctx.set_timer(Timer::tick, period());
   }
-  static void on_timer(Timer timer, Ctx& ctx) {
+  void on_timer(Timer timer, Ctx& ctx) {
     if (timer == Timer::dim) return ctx.fact(Dimmed{});
     ctx.broadcast(Flash{});
-    ctx.set_timer(Timer::tick, ordain::seconds(1));
+    ctx.set_timer(Timer::tick, period());
+    finish_waiting(ctx);
   }
-  static void on(const Flash& flash, ordain::NodeId from, Ctx& ctx) {
+  void on_action(const ordain::ActionCall& /*call*/, Ctx& /*ctx*/) { is_waiting = !has("forgets"); }
+  void finish_waiting(Ctx& ctx) {
+    if (std::exchange(is_waiting, false)) ordain::finish_action(ctx);
+  }
+  void on(const Flash& flash, ordain::NodeId from, Ctx& ctx) {
+    finish_waiting(ctx);
     if (ctx.config().watts == 0 && has("crashes")) std::abort();
     ctx.put(Area::latest, flash);
     if (!has("mute")) ctx.send(from, Seen{});
@@ -58,7 +68,8 @@ struct Server {
   static void on(const Seen& /*seen*/, ordain::NodeId /*from*/, Ctx& /*ctx*/) {}
   static void on_liveness_phase(Ctx& ctx) { ctx.fact(Healed{}); }
 
-  BOOST_DESCRIBE_CLASS(Server, (), (), (), ())
+  bool is_waiting = false;  // for the next flash
+  BOOST_DESCRIBE_CLASS(Server, (), (is_waiting), (), ())
 };
 
 void register_protocol(ordain::Registry& registry) {
@@ -74,6 +85,17 @@ void register_protocol(ordain::Registry& registry) {
   protocol.strict_campaigns = !has("lenient");
   if (has("excepts"))
     protocol.coverage_exceptions = {.timers = {"dim"}, .facts = {"dimmed"}, .probes = {"cooled"}};
+  if (has("waits")) {
+    const auto read = [](ordain::ActionReader& in) {
+      in.subject(in.argument());
+      return std::any();
+    };
+    ordain::add_action(protocol.actions, {.name = "watch",
+                                          .about = "waits for a flash",
+                                          .example = R"({"watch": "n2"})",
+                                          .read = read,
+                                          .performer = ordain::Performer::subject});
+  }
   if (has("checks_config"))
     protocol.check_config = [](const ordain::ClusterPlan&) {
       return std::vector<ordain::Problem>();

@@ -85,6 +85,13 @@ class SingleScenarios(Project):
         self.lamp(0, "fuzz scenarios/swarm.json")
         self.lamp(0, "fuzz lamp", "no_folder excepts")
 
+    def test_a_file_without_a_known_protocol_is_an_error(self) -> None:
+        for keys in {}, {"swarm": FAULTS}:
+            self.scenario("typo", protocol="lamb", **keys)
+            self.assertIn('unknown protocol "lamb"', self.lamp(2, "fuzz lamp").stderr)
+        (self.folder / "scenarios/typo.json").write_text('{"nodes": 3}')
+        self.assertIn("scenarios/typo.json", self.lamp(2, "fuzz lamp").stderr)
+
     def test_a_broken_file_is_an_error_and_a_missing_folder_a_warning(self) -> None:
         (self.folder / "scenarios/calm.json").write_text("{")
         self.assertIn("scenarios/calm.json:1", self.lamp(2, "fuzz lamp").stderr)
@@ -101,7 +108,7 @@ class Coverage(Project):
 
     def test_a_dead_feature_is_undecided_also_after_merging_or_resuming(self) -> None:
         reasons = [{"rule": "reach", "text": "in swarm, no run of the whole campaign had the "
-                    "message Seen, the timer dim, the fact dimmed, the probe cooled"}]
+                    "message Seen, the timer dim, the fact dimmed or the probe cooled"}]
         for _ in range(2):
             report = self.report(4, "fuzz lamp --resume saved --junit junit.xml", "mute bright")
             self.assertEqual(report["reasons"], reasons)
@@ -118,6 +125,16 @@ class Coverage(Project):
                                ("lamp --strategy random", ""), ("scenarios/swarm.json", "")]:
             text = self.text(0, f"fuzz {command}", f"mute {words}")
             self.assertIn("messages never received: Seen", text)
+
+
+class DrawnStories(Project):
+    def test_an_action_waits_on_the_time_scale_of_its_protocol(self) -> None:
+        self.scenario("swarm", swarm=FAULTS, duration="30s")
+        self.scenario("swarm_hot", swarm=FAULTS, duration="30s", config={"watts": 200})
+        command = "fuzz lamp --seed random --runs 20"
+        names = [each["name"] for each in self.report(0, command, "waits slow")["scenarios"]]
+        self.assertIn("lamp_actions", names)
+        self.assertIn("no response", self.text(1, command, "waits slow forgets"))
 
 
 class Counts(Project):

@@ -67,11 +67,13 @@ void check_coverage(const std::vector<CampaignScenario>& scenarios, const Regist
     }
     const Protocol& protocol = *registry.find(main.scenario.protocol);
     if (!is_whole || !requires_coverage(protocol)) continue;
-    const std::vector<std::string> gaps = coverage_gaps(protocol, sum.outcome());
+    std::vector<std::string> gaps = coverage_gaps(protocol, sum.outcome());
     if (gaps.empty()) continue;
+    std::string missing = gaps.back();
+    gaps.pop_back();
+    if (!gaps.empty()) missing = join(gaps, ", ") + " or " + missing;
     ScenarioOutcome& first = outcome.scenarios[system.first];
-    first.objections.push_back(
-        {VerdictRule::reach, "no run of the whole campaign had " + join(gaps, ", ")});
+    first.objections.push_back({VerdictRule::reach, "no run of the whole campaign had " + missing});
     first.as_expected = false;
   }
 }

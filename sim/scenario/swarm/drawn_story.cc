@@ -1,9 +1,11 @@
 #include "sim/scenario/swarm/drawn_story.h"
 
+#include <algorithm>
 #include <map>
 
 #include "sim/base/rng.h"
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/story/playground.h"
@@ -119,6 +121,24 @@ std::optional<Scenario> if_valid(Value tree, const std::string& source, const Re
   }
 }
 
+// The default swarm measures the protocol's timing, and gives a slow one longer to recover.
+struct Patience {
+  Value liveness = Value::boolean(true);
+  int64_t factor = 1;  // of each action's timeout
+};
+
+Patience measure_patience(Value cluster, const Protocol& protocol, const Registry& registry) {
+  if (!protocol.workloads.empty()) cluster.set("clients", Value::object());
+  cluster.set("swarm", Value::string("default"));
+  const std::optional<Scenario> scenario = if_valid(std::move(cluster), protocol.name, registry);
+  const Value* liveness = scenario ? scenario->tree.find("liveness") : nullptr;
+  if (liveness == nullptr) return {};
+  const auto times = [](Duration time, Duration usual) { return (time.ns - 1) / usual.ns + 1; };
+  const int64_t factor = std::max(times(scenario->liveness.bound, LivenessSpec{}.bound),
+                                  times(scenario->liveness.grace, kDefaultGrace));
+  return factor > 1 ? Patience{*liveness, factor} : Patience{};
+}
+
 void check_examples(const Scenario& scenario, const Protocol& protocol, Reading& reading) {
   const At list{*scenario.tree.at_pointer(kExamples), nullptr, kExamples};
   for (const char* key : {"events", "playground", "continuation", "groups"}) {
@@ -227,7 +247,13 @@ std::optional<Value> swarm_of_actions(Value cluster, const Protocol& protocol,
   }
   Value swarm = Value::object().with("actions", Value::array());
   std::vector<Value>& examples = swarm.find("actions")->items;
-  for (const Value& example : example_entries(variants)) {
+  const drawn_story::Patience patience = drawn_story::measure_patience(cluster, protocol, registry);
+  for (Value example : example_entries(variants)) {
+    if (patience.factor > 1 && example.find("timeout") == nullptr) {
+      const Duration usual = action_in(example, variants)->timeout;
+      example.set("timeout",
+                  Value::string(format_duration(std::min(usual * patience.factor, kMaxDuration))));
+    }
     Value alone = Value::array({Value(example).with("expect", Value::string(kAnyResponse))});
     examples.push_back(example);
     if (!accepts("events", std::move(alone)) || !accepts("swarm", swarm)) examples.pop_back();
@@ -236,7 +262,7 @@ std::optional<Value> swarm_of_actions(Value cluster, const Protocol& protocol,
   cluster.set("swarm", std::move(swarm));
   if (!protocol.strict_campaigns) return cluster;
   // A refusal is a response too, so only the liveness check shows that the cluster still works.
-  cluster.set("liveness", Value::boolean(true));
+  cluster.set("liveness", patience.liveness);
   Value with_clients = Value(cluster).with("clients", Value::object());
   const auto scenario = drawn_story::if_valid(with_clients, protocol.name, registry);
   if (!scenario) return cluster;
