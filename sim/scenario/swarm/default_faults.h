@@ -31,6 +31,10 @@ inline constexpr RangeRow kRanges[] = {
     {&Tolerance::clock_drift, Needs::nothing, "drift_ppm", "/clocks/drift_ppm", "[100, 300000]"},
 };
 
+// The usual range is low so that the cluster survives. Few runs check only safety, so most of them
+// must damage a record, even in a short log.
+inline constexpr const char* kRotWithoutProgress = R"(["1/200", "1/5"])";
+
 // Times are in milliseconds, at the usual time scale, for a run of kFullDuration or longer.
 struct RuleRow {
   bool Tolerance::*kind;

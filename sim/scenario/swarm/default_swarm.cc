@@ -215,6 +215,8 @@ class Expansion {
     Expansion wider = *this;
     for (const auto kind : only_safe_) wider.common_.kinds.*kind = true;
     Value swarm = wider.with_faults(Value::object()), limits = Value::object();
+    if (!common_.kinds.bit_rot && swarm.find("bit_rot") != nullptr)
+      swarm.set("bit_rot", read_json(kRotWithoutProgress, "the default swarm"));
     overlay(request, swarm);
     swarm.erase("config");  // its ranges are sampled by then
     std::vector<std::string> out{"/swarm=" + write_value_inline(swarm), "/liveness=false"};
