@@ -82,11 +82,13 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   const Finished run = ordain({"fuzz", kCorrupted, kHappy, "--runs", "20", "--format", "json",
                                "--out", folder.path("out")});
   const ordered_json report = ordered_json::parse(run.out);
-  EXPECT_EQ(keys_of(report), (std::vector<std::string>{
-                                 "runs", "first_seed", "last_seed", "failures", "runs_per_second",
-                                 "events", "probes", "nondeterministic", "strategy", "scenarios",
-                                 "status", "reasons", "operations", "never_occurred", "liveness",
-                                 "verified", "interrupted", "wall_ms", "engine"}));
+  EXPECT_EQ(
+      keys_of(report),
+      (std::vector<std::string>{
+          "runs",           "first_seed", "last_seed",        "failures",       "runs_per_second",
+          "events",         "probes",     "nondeterministic", "strategy",       "scenarios",
+          "status",         "reasons",    "operations",       "never_occurred", "liveness",
+          "counts_by_type", "verified",   "interrupted",      "wall_ms",        "engine"}));
   EXPECT_EQ(report["runs"], 40);
   EXPECT_EQ(report["first_seed"], "1");
   EXPECT_EQ(report["last_seed"], "20");
