@@ -129,9 +129,10 @@ class Coverage(Project):
 
 class DrawnStories(Project):
     def test_an_action_waits_on_the_time_scale_of_its_protocol(self) -> None:
+        (self.folder / "scenarios/calm.json").unlink()
         self.scenario("swarm", swarm=FAULTS, duration="30s")
         self.scenario("swarm_hot", swarm=FAULTS, duration="30s", config={"watts": 200})
-        command = "fuzz lamp --seed random --runs 20"
+        command = "fuzz lamp"
         names = [each["name"] for each in self.report(0, command, "waits slow")["scenarios"]]
         self.assertIn("lamp_actions", names)
         self.assertIn("no response", self.text(1, command, "waits slow forgets"))

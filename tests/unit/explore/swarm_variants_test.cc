@@ -73,7 +73,12 @@ TEST(SwarmVariants, ChangeLeadersUnderFewOperationsAndWithholdTypesOfMessage) {
     EXPECT_LE(scenario.group().plan.operations, 8U);
     const std::vector<TraceEvent> trace = runs.replayed(index);
     const auto is_crash = [](const TraceEvent& event) { return event.kind == EventKind::crash; };
-    EXPECT_TRUE(std::none_of(trace.begin(), trace.end(), is_crash)) << fault;
+    const auto is_healing = [](const TraceEvent& event) {
+      return event.kind == EventKind::phase && event.a > 0;
+    };
+    // The liveness check shuts down a minority.
+    const auto healing = std::find_if(trace.begin(), trace.end(), is_healing);
+    EXPECT_TRUE(std::none_of(trace.begin(), healing, is_crash)) << fault;
   }
 }
 
