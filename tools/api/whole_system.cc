@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/campaigns.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -50,7 +51,8 @@ bool names_whole_system(const Registry& registry, const std::string& word,
                         const ScenarioRequest& request) {
   const Protocol* protocol = registry.find(protocol_called(registry, word));
   if (protocol == nullptr || !may_be_scenario_name(word) || !request.settings.empty() ||
-      !request.mutants.empty() || !request.faults.empty() || request.saved_rules.are_old())
+      !request.mutants.empty() || !request.faults.empty() ||
+      request.saved_rules.has(quirk::no_swarm_variants))
     return false;
   const size_t files = find_named_scenario(registry, word).files.size();
   if (const BundledSystem* system = bundled_system(*protocol))
