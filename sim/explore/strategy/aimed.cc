@@ -30,8 +30,9 @@ constexpr uint64_t kEchoesAmongLateCopies = 30, kReadingClients = 10;
 constexpr uint64_t kFirstRunWithEchoesOrReaders = 16;
 // Nearly all simple bugs show before this run, and variants find some of them less often.
 constexpr uint64_t kFirstVariant = 100;
-// The percentages of the later runs, by default_swarm::Variant. Half keep the usual swarm.
-constexpr std::array<uint64_t, 4> kVariantShares{24, 11, 11, 4};
+// The percentages of the later runs, by default_swarm::Variant. Over half keep the usual swarm,
+// to which the last variant only adds a fault.
+constexpr std::array<uint64_t, 4> kVariantShares{24, 11, 11, 16};
 constexpr uint64_t kNoVariant = 0;
 // Such a run reads its scenario twice, and a key that is never served shows in most of them.
 constexpr uint64_t kServedKeys = 30;
@@ -40,11 +41,13 @@ constexpr std::array<uint32_t, 4> kLossyKinds{1, 3, 4, 7};
 constexpr uint32_t kDriftKind = 23;
 
 // Returns the number of a variant, or kNoVariant.
-uint64_t draw_variant(uint64_t key) {
+uint64_t draw_variant(uint64_t key, const detail::SwarmVariants& known) {
+  constexpr auto kSafetyOnly = static_cast<uint64_t>(default_swarm::Variant::safety_only);
   uint64_t roll = AimDice(derive_key(key, 11)).under(100), number = kNoVariant;
   for (const uint64_t share : kVariantShares) {
     ++number;
-    if (roll < share) return number;
+    if (roll < share)
+      return number == kSafetyOnly && known.safety_only.empty() ? kNoVariant : number;
     roll -= share;
   }
   return kNoVariant;
@@ -254,7 +257,9 @@ void Aimed::choose_kind_of_run(const RunStart& start) {
   };
   const bool may_vary = may_have(
       kFirstVariant, [](const EngineRules& rules) { return rules.has(quirk::no_swarm_variants); });
-  const uint64_t variant = may_vary && scenario->detail.variants ? draw_variant(key_) : kNoVariant;
+  const uint64_t variant = may_vary && scenario->detail.variants
+                               ? draw_variant(key_, *scenario->detail.variants)
+                               : kNoVariant;
   const bool serves = may_vary && AimDice(derive_key(key_, 13)).percent(kServedKeys);
   const bool is_later = variant != kNoVariant || serves;
   const bool may_add =

@@ -33,7 +33,7 @@ inline constexpr RangeRow kRanges[] = {
 
 // The usual range is low so that the cluster survives. Few runs check only safety, so most of them
 // must damage a record, even in a short log.
-inline constexpr const char* kRotWithoutProgress = R"(["1/200", "1/5"])";
+inline constexpr const char* kRotWithoutProgress = "1/20";
 
 // Times are in milliseconds, at the usual time scale, for a run of kFullDuration or longer.
 struct RuleRow {

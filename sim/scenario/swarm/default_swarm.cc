@@ -215,11 +215,12 @@ class Expansion {
     Expansion wider = *this;
     for (const auto kind : only_safe_) wider.common_.kinds.*kind = true;
     Value swarm = wider.with_faults(Value::object()), limits = Value::object();
-    if (!common_.kinds.bit_rot && swarm.find("bit_rot") != nullptr)
-      swarm.set("bit_rot", read_json(kRotWithoutProgress, "the default swarm"));
+    const bool adds_rot = !common_.kinds.bit_rot && swarm.find("bit_rot") != nullptr;
+    if (adds_rot) swarm.erase("bit_rot");
     overlay(request, swarm);
     swarm.erase("config");  // its ranges are sampled by then
     std::vector<std::string> out{"/swarm=" + write_value_inline(swarm), "/liveness=false"};
+    if (adds_rot) out.push_back(std::string("/disk/bit_rot=") + kRotWithoutProgress);
     wider.add_settings(limits);
     if (const Value* down = limits.find("max_down"))
       out.push_back("/max_down=" + write_value_inline(*down));

@@ -24,10 +24,10 @@ std::vector<uint64_t> with_swarm(const DefaultRuns& runs, const std::string& tex
         const Scenario& scenario = run.scenario();
         const bool is_intense = is_listed("a few intense faults", scenario.drawn);
         if (!is_intense && !is_listed("safety only", scenario.drawn)) return false;
-        const Value* network = scenario.tree.find("network");
-        const std::string faults =
-            write_value_inline(*scenario.tree.find(is_intense ? "faults" : "swarm")) +
-            (network != nullptr ? write_value_inline(*network) : "");
+        std::string faults;
+        for (const char* key : {is_intense ? "faults" : "swarm", "network", "disk"}) {
+          if (const Value* part = scenario.tree.find(key)) faults += write_value_inline(*part);
+        }
         return faults.find(text) != std::string::npos;
       },
       kRuns);
