@@ -28,6 +28,7 @@ struct ScenarioConfig {
   std::shared_ptr<const hosting::Declarations> declarations{};  // null: there are none
   Ratio leader_share{};
   std::optional<Duration> aim_from{};
+  Duration date_offset{};  // see start_date.h
 
   bool shares_boot() const { return seeds_per_boot > 1; }
 };

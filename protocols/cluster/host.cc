@@ -37,7 +37,7 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
   ProgramStart how = hosting::Host::prepare(
       {config.name(ctx.self()), config.layout->launcher, kStartSeeds, config.shuffle_threads,
        config.verify, megabytes, kBytesPerStep, "log",
-       hosting::SteppedProgram::RestartSeeds::by_time, std::move(given)},
+       hosting::SteppedProgram::RestartSeeds::by_time, std::move(given), config.date_offset},
       ctx);
   how.rules = config.host.rules;
   ProgramNetwork network{config.hosts[ctx.self().value], config.hosts, layout_->has_procfile_rules,

@@ -9,6 +9,7 @@
 #include "protocols/cluster/recovery/recovery_policy.h"
 #include "protocols/cluster/server.h"
 #include "protocols/cluster/setup.h"
+#include "protocols/cluster/start_date.h"
 #include "sim/base/quirks/runner.h"
 #include "sim/core/shared_boot.h"
 #include "sim/program/bound_properties.h"
@@ -27,6 +28,20 @@ Field declaration_field(const char* key, const char* about) {
   out.read = [](const At& at, void* config, const Limits&, Reading& reading) {
     auto& known = static_cast<ScenarioConfig*>(config)->declarations;
     if (!known) known = hosting::read_declarations(*at.parent, reading, hosting::Messages::unknown);
+  };
+  return out;
+}
+
+Field date_field() {
+  Field out;
+  out.key = "date";
+  out.about = "the date at which a run begins, as in `2030-01-31T23:59:00Z`; by default 2025-06-15";
+  out.words = "text";
+  out.schema = [](const Limits&) { return Value::object().with("type", Value::string("string")); };
+  out.read = [](const At& at, void* config, const Limits&, Reading& reading) {
+    const std::optional<Duration> offset = offset_of_date(at.value.text);
+    if (!offset) return reading.expected(at, kDateForm);
+    static_cast<ScenarioConfig*>(config)->date_offset = *offset;
   };
   return out;
 }
@@ -52,6 +67,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("aim_from", &ScenarioConfig::aim_from,
              "the time from which the aimed search may add faults, whatever the rules' intervals")
       .at_least(0)
+      .field(date_field())
       .inlined(&ScenarioConfig::host, hosting::host_settings_table())
       .share();
 }
@@ -85,6 +101,10 @@ std::vector<Problem> check_plan(const ClusterPlan& plan, const Layout& layout) {
   }
   if (layout.has_job && plan.clients > 0)
     return {{"", "a job has no clients", "", "omit --concurrency, or use another cluster file"}};
+  if (layout.job_reference && plan.config_as<ScenarioConfig>().date_offset != Duration{}) {
+    return {{"", "a batch job cannot have a date, because its usual result has the default one", "",
+             "omit --date"}};
+  }
   if (plan.clients <= kMostHosts) return check_log_facts(plan, layout);
   return {{"", "there are too many clients", "at most " + std::to_string(kMostHosts), ""}};
 }
@@ -181,7 +201,8 @@ Protocol protocol(Layout layout) {
   out.tell = [shared](const FactEvent& event) { return describe_fact(event, *shared); };
   out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
                           "stalls",     "availability", "seeds_per_boot", "facts",
-                          "invariants", "leader_share", "aim_from",       "tear_unit"};
+                          "invariants", "leader_share", "aim_from",       "tear_unit",
+                          "date"};
   out.shrinkable = {{"/faults_end", true}};
   out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
     if (shared->launcher) return {};

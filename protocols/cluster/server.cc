@@ -65,6 +65,7 @@ void Server::start(Ctx& ctx) {
   if (!host_.has_restarted() && own_layout(ctx).has_first_args) how.variant = kFirstStartVariant;
   if (ctx.config().layout->shares_machine) how.variant = kWithGuestsVariant;
   if (has_more_free_work_) how.variant = kMoreFreeWorkVariant;
+  how.delays = delays_;
   carry_out(host_.start(std::move(how), ctx), ctx);
   if (!host_.is_running()) return;
   // The run waits for this timer, so that a server that always exits reaches its restart limit.
@@ -276,6 +277,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   read_log(output, ctx);
   note_busy_time(output, ctx);
+  if (ctx.config().layout->is_lone_command) interference_.take(output, ctx.monotonic());
   pass_to_guests(output, ctx);
   if (ctx.config().layout->has_job) job_.note_changes(output, ctx);
   if (is_job(ctx) && !ctx.config().layout->is_lone_command) job_.take_output(output);

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "protocols/cluster/host.h"
+#include "protocols/cluster/jobs/interference.h"
 #include "protocols/cluster/jobs/job.h"
 #include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/log_facts.h"
@@ -16,8 +17,9 @@ class Server {
  public:
   using Config = HostConfig;
   using Ctx = Context<Server>;
-  using Messages = std::variant<Frame, CheckReady, Overdue, StopProgram, GetEvidence, StartClient,
-                                GetOutputs, NodeOutputs, GuestOrder, AllowMoreFreeWork>;
+  using Messages =
+      std::variant<Frame, CheckReady, Overdue, StopProgram, GetEvidence, StartClient, GetOutputs,
+                   NodeOutputs, GuestOrder, AllowMoreFreeWork, ChangeDelays>;
   using Timer = HostTimer;
   using Pick = HostPick;
   using Area = HostArea;
@@ -36,6 +38,7 @@ class Server {
   void on(const NodeOutputs& outputs, NodeId from, Ctx& ctx);
   void on(const GuestOrder& order, NodeId from, Ctx& ctx);
   void on(const AllowMoreFreeWork& allow, NodeId from, Ctx& ctx);
+  void on(const ChangeDelays& change, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
   void on_kill(Ctx& ctx);
@@ -44,6 +47,8 @@ class Server {
   std::shared_ptr<const SocketUse> sockets_used() const { return host_.sockets_used(); }
   void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
   std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
+  const Interference& interference() const { return interference_; }
+  bool has_usual_delays() const { return delays_ == ThreadDelays::usual; }
 
  private:
   void start(Ctx& ctx);
@@ -69,6 +74,8 @@ class Server {
   LogReader log_;
   JobWatch job_;
   CommandOutput command_output_;  // only of a lone command
+  Interference interference_;     // likewise
+  ThreadDelays delays_ = ThreadDelays::usual;
   bool has_more_free_work_ = false;
   bool awaits_job_start_ = false;
   bool has_served_ = false;  // it has received data since it was ready

@@ -34,9 +34,11 @@ struct KernelState {
 };
 BOOST_DESCRIBE_STRUCT(KernelState, (), (modified, lingering))
 
+inline constexpr int64_t kDefaultDate = 1'750'000'000'000'000'000;  // 2025-06-15T15:06:40Z
+
 struct ProgramInput {
   int64_t now = 0;          // on the monotonic clock, since the program started; never decreases
-  int64_t wall_offset = 0;  // the wall clock shows a fixed date plus `now` plus this
+  int64_t wall_offset = 0;  // the wall clock shows kDefaultDate plus `now` plus this
   std::string text{};       // for standard input
   uint64_t schedule = 0;    // seeds the order and preemptions of threads; 0: they take turns
   std::vector<Packet> packets{};
@@ -111,7 +113,9 @@ struct ProgramOutput {
   std::shared_ptr<const SocketUse> sockets{};  // since its start; null without a network
   std::vector<GuestReport> guests{};
   std::vector<SanitizerReport> sanitizer_reports{};
-  int64_t busy_time = 0;  // that this step has charged a lone command for its work
+  int64_t busy_time = 0;   // that this step has charged a lone command for its work
+  int64_t delay_time = 0;  // that the random delays of this step add; those that overlap count once
+  bool skips_leak_check = false;  // the runner has turned off the leak checker of some process
 };
 
 class Program {
@@ -122,6 +126,9 @@ class Program {
   // Returns another program in the same state, or null if the state cannot be copied.
   virtual std::unique_ptr<Program> copy() = 0;
 };
+
+// The length of the scheduler's random delays. Only the reruns of a failed command change it.
+enum class ThreadDelays : uint8_t { usual, doubled, shortened };
 
 struct ProgramStart {
   uint64_t seed = 0;        // of all random bytes and process ids
@@ -144,6 +151,7 @@ struct ProgramStart {
   bool stalls = false;  // threads can stall, and the machine reports several processors
   StalePages stale_pages{};
   ProgramLimits limits{};  // a cluster's launcher uses those of the node's role instead
+  ThreadDelays delays = ThreadDelays::usual;
 };
 
 // What another user needs to run the same programs. It holds no value that may be a secret.
@@ -172,6 +180,9 @@ class ProgramLauncher {
   // outside their folders, by path.
   virtual std::map<std::string, std::string> files_read() = 0;
   virtual ProgramSelection selection() { return {}; }
+  // Makes these files and folders of the host look absent to later programs, in place of those of
+  // the last call. Requires that the launcher is a lone command's, and that no run is in progress.
+  virtual void hide_files(const std::vector<std::string>& /*paths*/) {}
 
   // The options with which a command line has named the program. Suggested commands repeat them.
   std::vector<std::pair<std::string, std::string>> named_by;

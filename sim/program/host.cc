@@ -68,7 +68,8 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
     options_.restart_seeds = SteppedProgram::RestartSeeds::by_time;
   how.seed = program_.pick_seed(options_.start_seeds, options_.restart_seeds,
                                 options_.shuffle_threads, ctx);
-  how.wall_offset = ctx.now().ns;
+  wall_offset_ = options_.date_offset.ns;
+  how.wall_offset = wall_offset_ + ctx.now().ns;
   how.node = options_.name;
   earlier_stuck_writes_ = ctx.program_machine().stuck_writes;
   if (!has_disk_) return how;
@@ -83,7 +84,7 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   if (settings_.offsets_clocks) {
     // Maelstrom's nodes share one machine's clocks, so the offsets stay far below any latency.
     how.uptime = uptime_ = static_cast<int64_t>((how.seed >> 16) % microseconds(10).ns);
-    wall_offset_ = static_cast<int64_t>((how.seed >> 40) % microseconds(10).ns);
+    wall_offset_ += static_cast<int64_t>((how.seed >> 40) % microseconds(10).ns);
   }
   if (predecessor_) inherit_kernel(how, ctx);
   if (how.kernel) note_blocked_ports(*how.kernel, ctx);

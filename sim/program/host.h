@@ -44,6 +44,7 @@ struct HostOptions {
   const char* log_name = "log";
   SteppedProgram::RestartSeeds restart_seeds = SteppedProgram::RestartSeeds::by_number;
   ProgramFiles given_files{};  // for NodeFiles::start()
+  Duration date_offset{};      // from kDefaultDate to the date at which the run begins
 };
 
 class Host {

@@ -187,9 +187,9 @@ class Verdicts(Project):
 
     def test_the_other_faults_of_a_file_are_dropped(self):
         self.write("Procfile", "job: true\n")
-        self.write("cluster.json", '{"procfile": "Procfile", "nemesis": ["kill", "stall"]}')
+        self.write("cluster.json", '{"procfile": "Procfile", "nemesis": ["pause", "stall"]}')
         self.ordain("test --cluster .")
-        self.assertEqual(flat(self.errors).count('the fault "kill" is ignored'), 1)
+        self.assertEqual(flat(self.errors).count('the fault "pause" is ignored'), 1)
         self.assertIn('"stall"', (self.folder / "store/latest/scenario.json").read_text())
 
     def test_a_repro_of_0_12_keeps_the_schedule_of_a_batch_job(self):

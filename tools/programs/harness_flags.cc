@@ -286,13 +286,14 @@ void add_job_faults(Value& tree, const ClusterDefaults& file, Nemesis nemesis) {
 
 // A lone command has no other node, and nothing would restart it, so only stalls can test it. They
 // go on until its time limit, which the nodes get as "recovery".
-void add_command_faults(Value& tree, Nemesis nemesis) {
+void add_command_faults(Value& tree, Nemesis nemesis, const std::string& source) {
   for (const SelectedFault& fault : nemesis.faults.all()) {
     const NemesisKind kind = fault.row->kind;
     if (kind == NemesisKind::stall || kind == NemesisKind::automatic || kind == NemesisKind::none)
       continue;
-    refuse_flag(nemesis.faults.flag(), fault.word, "stall, auto or none for a lone command",
-                "for other faults, give each server its own line in a Procfile");
+    refuse_flag(source, fault.word, "stall, auto or none for a lone command",
+                "to crash the job, declare its result with \"output\" in a cluster file; to test "
+                "servers, give each its own line in a Procfile");
   }
   tree.find("config")->set("recovery", duration_value(nemesis.time_limit));
   tree.find("liveness")
@@ -328,6 +329,7 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   if (file.file_system != FileSystem::ext4_or_xfs)
     tree.find("config")->set("file_system",
                              Value::string(std::string(enum_name(file.file_system))));
+  if (!flags.date.empty()) tree.find("config")->set("date", Value::string(flags.date));
   add_log_facts(*tree.find("config"), file.declarations, start);
   const uint64_t clients =
       has_job && given.concurrency.empty() ? 0 : count_of_clients(flags.concurrency, file.servers);
@@ -343,7 +345,9 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   nemesis.rules = given.rules;
   nemesis.start = start;
   if (file.is_lone_command()) {
-    add_command_faults(tree, nemesis);
+    add_command_faults(
+        tree, nemesis,
+        given.nemesis.empty() ? "the cluster file's \"nemesis\"" : nemesis.faults.flag());
   } else {
     has_job ? add_job_faults(tree, file, nemesis) : add_nemesis(tree, nemesis);
   }

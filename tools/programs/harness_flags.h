@@ -30,6 +30,7 @@ struct TestFlags {
   std::string max_txn_length;
   std::string max_writes_per_key;
   std::string faults_from = "ready";
+  std::string date{};
   Duration ready{};     // not a flag: the result of measure_startup()
   EngineRules rules{};  // not a flag: an old lab keeps the faults of its engine
   FaultOption fault_option = FaultOption::nemesis;  // which has given the words of `nemesis`

@@ -34,7 +34,7 @@ bool is_same_input(const ProgramInput& a, const ProgramInput& b) {
 bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
   const auto& [seed, wall_offset, files, cold, network, disk, node, environment, rules, sync_blocks,
                crash_points, uptime, kernel, disk_errors, has_unwritten_pages, variant, stalls,
-               stale_pages, limits] = a;
+               stale_pages, limits, delays] = a;
   const auto hosts = [](const std::shared_ptr<const ProgramNetwork>& place) {
     std::vector<std::pair<std::string, uint32_t>> out;
     if (!place) return out;
@@ -47,7 +47,7 @@ bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
          uptime == b.uptime && environment == b.environment && files == b.files &&
          variant == b.variant && stale_pages == b.stale_pages && stalls == b.stalls &&
          disk_errors == b.disk_errors && has_unwritten_pages == b.has_unwritten_pages &&
-         limits == b.limits && hosts(network) == hosts(b.network) &&
+         limits == b.limits && delays == b.delays && hosts(network) == hosts(b.network) &&
          (!network || network->loopback_ports == b.network->loopback_ports) &&
          (kernel && b.kernel ? hash_of(*kernel) == hash_of(*b.kernel) : kernel == b.kernel) &&
          (disk && b.disk ? *disk == *b.disk : disk == b.disk);
@@ -299,6 +299,7 @@ class CachingLauncher final : public ProgramLauncher, public hosting::BootLaunch
   std::string likely_nondeterminism() override { return launcher_->likely_nondeterminism(); }
   std::map<std::string, std::string> files_read() override { return launcher_->files_read(); }
   ProgramSelection selection() override { return launcher_->selection(); }
+  void hide_files(const std::vector<std::string>& paths) override { launcher_->hide_files(paths); }
 
  private:
   Started start_cold_in(const std::shared_ptr<StepCache>& cache, ProgramStart how) {

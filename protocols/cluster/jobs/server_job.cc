@@ -69,6 +69,10 @@ void Server::on(const AllowMoreFreeWork& /*allow*/, NodeId /*from*/, Ctx& /*ctx*
   has_more_free_work_ = true;
 }
 
+void Server::on(const ChangeDelays& change, NodeId /*from*/, Ctx& /*ctx*/) {
+  delays_ = change.are_doubled ? ThreadDelays::doubled : ThreadDelays::shortened;
+}
+
 void Server::handle_deadline_of_job(Ctx& ctx) {
   if (!ctx.config().layout->is_lone_command) return job_.on_deadline(host_, ctx.config(), ctx);
   if (!host_.is_running()) return;

@@ -7,7 +7,10 @@
 #include "protocols/cluster/jobs/job_judge.h"
 #include "protocols/cluster/jobs/lone_command.h"
 #include "protocols/cluster/recovery/recovery_property.h"
+#include "protocols/cluster/server.h"
 #include "sim/base/quirks/program_tests.h"
+#include "sim/base/quirks/runner.h"
+#include "sim/base/text.h"
 #include "sim/check/sanitizer_violation.h"
 #include "sim/run/faults_so_far.h"
 #include "sim/run/program_policy.h"
@@ -211,11 +214,25 @@ void excuse_varying_job(const World& world, Reruns& reruns, uint64_t seed, Repor
                        ", " + reason.substr(0, reason.find('\n')));
 }
 
+constexpr NodeId kCommandNode{0};
+
+// Returns the node of a lone command, or else the first server, or null.
+const Server* command_node(const World& world) {
+  const auto* servers = dynamic_cast<const TypedNodes<Server>*>(&world.table(kCommandNode));
+  return servers != nullptr ? &servers->node(world.slot(kCommandNode)) : nullptr;
+}
+
+bool has_only_failed_exit(const Report& report) {
+  return report.violations().size() == 1 && report.violations()[0].property == kExitsWith0;
+}
+
 // Returns nothing if the rerun uses up its free work too, as an endless loop does.
-std::optional<RunResult> rerun_without_charge(NodeId command, const Reruns& reruns, uint64_t seed) {
+std::optional<RunResult> rerun_without_slowdown(const Reruns& reruns, uint64_t seed) {
   const RunSpec spec = spec_of_rerun(reruns);
   Run rerun(spec, seed);
-  rerun.world().notify(command, Payload::make(AllowMoreFreeWork{}));
+  rerun.world().notify(kCommandNode, Payload::make(AllowMoreFreeWork{}));
+  if (!spec.rules().has(quirk::delays_excuse_nothing))
+    rerun.world().notify(kCommandNode, Payload::make(ChangeDelays{}));
   while (rerun.step()) {
     if (rerun.report().probes().contains(kChargedForWork)) return std::nullopt;
   }
@@ -224,9 +241,8 @@ std::optional<RunResult> rerun_without_charge(NodeId command, const Reruns& reru
 
 // The rerun has another schedule from the first charge on. It may thus miss a real but rare
 // failure, so its pass only leaves the run undecided.
-void excuse_busy_command(NodeId command, const Reruns& reruns, Report& report, RunResult& result) {
-  if (report.violations().size() != 1 || report.violations()[0].property != kExitsWith0) return;
-  const std::optional<RunResult> rerun = rerun_without_charge(command, reruns, result.seed);
+void excuse_busy_command(const Reruns& reruns, Report& report, RunResult& result) {
+  const std::optional<RunResult> rerun = rerun_without_slowdown(reruns, result.seed);
   if (!rerun) return;
   Violation failure = std::exchange(report, {}).violations().front();
   report.probe(kChargedForWork);
@@ -245,6 +261,34 @@ void excuse_busy_command(NodeId command, const Reruns& reruns, Report& report, R
                         "", kChargedForWork});
 }
 
+bool passes_with_doubled_delays(const Reruns& reruns, uint64_t seed) {
+  const RunSpec spec = spec_of_rerun(reruns);
+  Run rerun(spec, seed);
+  rerun.world().notify(kCommandNode, Payload::make(ChangeDelays{.are_doubled = true}));
+  while (rerun.step()) {
+  }
+  return rerun.finish().verdict == Verdict::pass;
+}
+
+// Any rerun may miss a rare race, so a pass with shorter delays alone would excuse most races. A
+// timeout that the delays have used up must also expire if they are longer.
+void excuse_delayed_command(Duration added, const Reruns& reruns, Report& report,
+                            RunResult& result) {
+  if (passes_with_doubled_delays(reruns, result.seed)) return;
+  const std::optional<RunResult> rerun = rerun_without_slowdown(reruns, result.seed);
+  if (!rerun || rerun->verdict != Verdict::pass) return;
+  const Violation failure = std::exchange(report, {}).violations().front();
+  result.liveness = {};
+  result.set_undecided({UndecidedKind::unchecked,
+                        "the command failed, but passed when Ordain reran it with shorter delays "
+                        "of its threads. Those random delays had added " +
+                            format_seconds(added.ns) +
+                            ", which may have used up a timeout; raise it to rule that out.\nIn "
+                            "the first attempt, " +
+                            failure.reason,
+                        "", kChargedForWork});
+}
+
 class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
  public:
   std::unique_ptr<RunPolicy> clone() const override {
@@ -259,7 +303,7 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
     ProgramPolicy::on_observations(run);
     for (const FactEvent& event : run.world.observations().facts) {
       if (!event.fact.is<CommandStaysBusy>()) continue;
-      busy_command_ = event.node;
+      is_busy_command_ = true;
       run.monitor.report().probe(kChargedForWork);
     }
   }
@@ -273,10 +317,11 @@ class RecoveryPolicy final : public ordain::detail::ProgramPolicy {
 
  private:
   void judge_recovery(const PolicyContext& run);
+  void judge_interference(const PolicyContext& run) const;
 
   bool is_on_ = false;
   Reruns reruns_;
-  std::optional<NodeId> busy_command_;
+  bool is_busy_command_ = false;
   Undecided stuck_excuse_;  // why a cluster that does not recover is not at fault, if it is not
 };
 
@@ -332,13 +377,26 @@ std::optional<Duration> RecoveryPolicy::grant_grace(const PolicyContext& run) {
   return periods == 0 ? std::optional(cluster_grace(*reruns_.spec)) : std::nullopt;
 }
 
+// What Ordain itself has done to a lone command must not count as the command's failure.
+void RecoveryPolicy::judge_interference(const PolicyContext& run) const {
+  const Server* command = command_node(run.world);
+  if (command == nullptr || !command->has_usual_delays()) return;  // a rerun needs no rerun
+  const Interference& changes = command->interference();
+  Report& report = run.monitor.report();
+  if (changes.skips_leak_check()) report.probe(kLeaksUnchecked);
+  if (!has_only_failed_exit(report)) return;
+  if (is_busy_command_) return excuse_busy_command(reruns_, report, run.result);
+  if (changes.has_long_delays() && !reruns_.spec->rules().has(quirk::delays_excuse_nothing))
+    excuse_delayed_command(changes.delay_time(), reruns_, report, run.result);
+}
+
 // Follows the other properties' last checks, because a wrong result is the better evidence.
 void RecoveryPolicy::judge_recovery(const PolicyContext& run) {
   Report& report = run.monitor.report();
   if (const auto judges = judges_of_job(run.monitor); !judges.empty()) {
     if (report.violations().size() == 1 && judges.contains(report.violations()[0].property))
       excuse_varying_job(run.world, reruns_, run.result.seed, report);
-    if (busy_command_) excuse_busy_command(*busy_command_, reruns_, report, run.result);
+    judge_interference(run);
     if (!report.undecided().empty()) run.result.liveness = {};
     return report.note_response();
   }

@@ -91,6 +91,10 @@ inline constexpr Quirk no_name_server = ended_by("0.11");
 inline constexpr Quirk needless_stops = ended_by("0.10");
 // A sanitizer's report fails no run, UBSan prints no stacks, and threads stall within a runtime.
 inline constexpr Quirk sanitizers_ignored = ended_by("0.13");
+// LeakSanitizer stays on, and fails its process at the exit.
+inline constexpr Quirk leak_checker_fails = ended_by("0.14");
+// A lone command fails even if the random delays of its threads have used up its timeout.
+inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

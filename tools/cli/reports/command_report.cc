@@ -31,6 +31,8 @@ std::string command_search_row(const Registry& registry, const Scenario& scenari
   const Value* limit = scenario.tree.at_pointer("/config/recovery");
   if (limit != nullptr && parse_duration(limit->text) != programs::kTimeLimitOfCommand)
     out = out.with("--time-limit", limit->text);
+  if (const Value* date = scenario.tree.at_pointer("/config/date"))
+    out = out.with("--date", date->text);
   return labelled_command(palette, "search", command_last(out));
 }
 

@@ -38,11 +38,14 @@ void make_lone_command(ClusterFile& file, bool has_time_limit) {
 void keep_only_stalls(ClusterFile& file) {
   std::erase_if(file.defaults.nemesis, [&](const std::string& word) {
     if (is_listed(word, {"stall", "auto", "none"})) return false;
+    // A pass would suggest that the job survives these, so a test that keeps them is refused.
+    const bool stays = is_listed(word, {"kill", "process-kill", "power-loss"});
     if (!file.is_of_engine_0_11) {
       report_warning(file.path + ": the fault " + to_json(shortened(word, 60)) +
-                     " is ignored, because stalls are the only faults of a lone command");
+                     (stays ? " cannot be injected" : " is ignored") +
+                     R"(, because a job without "output" gets only stalls)");
     }
-    return true;
+    return !stays;
   });
 }
 

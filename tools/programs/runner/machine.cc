@@ -52,6 +52,7 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   if (network && !has(quirk::whole_tcp_segments)) network->stack.vary_segments();
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   may_stall = start.stalls;
+  delays = start.delays;
   is_lone_command = command.is_lone_command;
   // With one processor, a runtime such as Go's runs nothing else while a thread is stalled.
   if (may_stall || is_lone_command) processors = 4;

@@ -4,6 +4,7 @@
 // at its entry, and `Wait` records why. All ids are virtual unless they are called real.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -37,7 +38,7 @@ struct Deadline {
 
 struct MachineClock {
   static constexpr int64_t kUptime = 1'000 * kSecond;
-  static constexpr int64_t kDate = 1'750'000'000 * kSecond;
+  static constexpr int64_t kDate = kDefaultDate;
 
   int64_t monotonic() const { return kUptime + uptime + now; }
   int64_t wall() const { return kDate + wall_offset + now; }
@@ -113,6 +114,17 @@ struct EndOfStreamLoop {
   bool is_nap_due = false;
 };
 
+// The time in which the runner holds threads back. Periods that overlap count once.
+struct AddedTime {
+  void add(int64_t now, int64_t length) {
+    const int64_t begin = std::max(now, until);
+    until = std::max(begin, now + length);
+    unreported += until - begin;
+  }
+
+  int64_t until = 0, unreported = 0;
+};
+
 // These two are explained in busy_time.h.
 struct BusyThread {
   int64_t count = 0;  // since it was last idle
@@ -121,7 +133,7 @@ struct BusyThread {
 
 struct BusyMachine {
   int64_t count = 0;  // since all threads were last idle
-  int64_t delayed_until = 0, unreported_time = 0;
+  AddedTime charges{};
 };
 
 struct Thread {
@@ -331,6 +343,8 @@ struct Machine {
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   bool has_new_result = false;                 // see note_progress()
   BusyMachine busy;
+  ThreadDelays delays = ThreadDelays::usual;
+  AddedTime delay_time;
   std::set<uint64_t> opened_host_files;  // the hashes of their paths
   std::map<ino_t, ino_t> socket_peers;
   LocalNames local_names;
@@ -349,6 +363,7 @@ struct Machine {
   std::vector<std::string> new_refusals;
   std::vector<std::string> real_randomness;        // for ProgramOutput
   std::vector<SanitizerReport> sanitizer_reports;  // likewise
+  bool skips_leak_check = false;                   // likewise
   Gaps gaps;
   bool has_missed_path = false;  // the last call named a missing file outside the working folder
   const char* reached_host_limit = nullptr;  // its name

@@ -174,6 +174,13 @@ std::string SanitizerOutput::variable_for_stacks() const {
   return kUbsanOptions + ('=' + options_in(kUbsanOptions)) + ":print_stacktrace=1" + '\0';
 }
 
+// AddressSanitizer reads this variable after its own, and after the program's defaults.
+std::string SanitizerOutput::variable_against_leak_check() const {
+  constexpr char kLsanOptions[] = "LSAN_OPTIONS", kFlag[] = "detect_leaks";
+  if (!flag(kLsanOptions, kFlag).value_or(flag("ASAN_OPTIONS", kFlag).value_or(true))) return "";
+  return kLsanOptions + ('=' + options_in(kLsanOptions)) + ':' + kFlag + "=0" + '\0';
+}
+
 // A runtime also writes to its symbolizer, and tests addresses by writing from them to a pipe.
 std::vector<SanitizerReport> SanitizerOutput::take(int descriptor, const std::string& text) {
   if (descriptor != descriptor_ && is_in_report()) return {};

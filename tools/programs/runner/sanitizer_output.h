@@ -21,6 +21,8 @@ class SanitizerOutput {
   // Returns a variable, with its zero byte, that must precede the others for UBSan to print stacks.
   // Returns "" if the user has decided that.
   std::string variable_for_stacks() const;
+  // Likewise returns one that turns off the leak checker, or "" if the user has done that.
+  std::string variable_against_leak_check() const;
 
   // Returns the reports that this write completes.
   std::vector<SanitizerReport> take(int descriptor, const std::string& text);

@@ -16,6 +16,9 @@ namespace ordain::runner {
 void find_sanitizer(Machine& machine, const Thread& thread, const std::string& link,
                     const MemoryRegion& region);
 
+// Returns the options that the process's runtimes must read before its own variables.
+std::string sanitizer_variables(const Machine& machine, const Process& process);
+
 // Returns whether a runtime, or a process that one has started, makes the thread's current call.
 bool is_call_of_sanitizer(const Process& process, const Tracee& tracee);
 

@@ -39,6 +39,17 @@ bool yields_lock(const Machine& machine, Thread& thread) {
   return true;
 }
 
+// Shortened delays still let the other threads go first, and add about 1.5 us for each call, so an
+// endless loop reaches its timeout.
+void delay_thread(Machine& machine, Thread& thread, uint64_t random) {
+  constexpr int64_t kShortening = 32;
+  auto delay = static_cast<int64_t>(random % kLongestPreemption);
+  if (machine.delays == ThreadDelays::doubled) delay *= 2;
+  if (machine.delays == ThreadDelays::shortened) delay /= kShortening;
+  machine.delay_time.add(machine.clock.now, delay);
+  thread.wait.deadline.at = machine.clock.now + delay;
+}
+
 }  // namespace
 
 Scheduler::Scheduler(Machine& machine, Stalls& stalls, uint64_t seed, int cpu)
@@ -192,9 +203,7 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   // The length of a search through the host's PATH must not change the schedule.
   if (machine_.has_missed_path && !machine_.has(quirk::startup_is_visible)) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
-  if (order_->next() % 4 == 0) {
-    thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestPreemption);
-  }
+  if (order_->next() % 4 == 0) delay_thread(machine_, thread, order_->next());
   return true;
 }
 

@@ -215,7 +215,9 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   output.crash_point = std::exchange(machine_.pacing.unreported, std::nullopt);
   output.stalls = stalls_.take_begun();
   output.is_busy = has_paced_thread(machine_);
-  output.busy_time = std::exchange(machine_.busy.unreported_time, 0);
+  output.busy_time = std::exchange(machine_.busy.charges.unreported, 0);
+  output.delay_time = std::exchange(machine_.delay_time.unreported, 0);
+  output.skips_leak_check = machine_.skips_leak_check;
   note_progress(machine_, output);
   // How far a program gets before it hits a limit depends on real time. The start of its log does
   // not, and helps to find the cause.

@@ -73,6 +73,9 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
         "scales the length and spacing of faults; capped at half of the time limit");
   value("--faults-from", flags.faults_from, "WHEN",
         "when a cluster's faults and time limit begin: ready or boot");
+  value("--date", flags.date, "DATE",
+        "when a command or a cluster starts: now, 2030-01-31 or 2030-01-31T23:59:00Z; default: "
+        "2025-06-15");
   value("--topology", flags.topology, "KIND",
         "for broadcast: grid (default), line, total, tree, tree2, tree3 or tree4");
   value("--availability", flags.availability, "SHARE",
@@ -132,7 +135,7 @@ void settle_flags_without_bin(TestCommand& options) {
   };
   if (options.program.names_command()) {
     for (const std::string& name : options.scenario_flags) {
-      if (is_listed(name, {"--time-limit", "--faults", "--nemesis", "--set"})) continue;
+      if (is_listed(name, {"--time-limit", "--faults", "--nemesis", "--set", "--date"})) continue;
       refuse({name.c_str()}, "remove it, or name a Maelstrom node with --bin FILE");
     }
   }
@@ -187,6 +190,9 @@ void settle_test_flags(TestCommand& options, Printer& printer) {
     settle_flags_without_bin(options);
   } else if (options.has("--faults-from")) {
     throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
+  } else if (options.has("--date")) {
+    throw InputError("--date", Problem{"", "this flag applies only to a command and to --cluster",
+                                       "", "remove it"});
   }
   for (const char* names : {kIgnoredFlags, kIgnoredOptions})
     printer.warn(ignored_options(options, names, "in a simulated cluster"));

@@ -2,6 +2,7 @@
 
 #include <ordain/load.h>
 
+#include <ctime>
 #include <utility>
 
 #include "sim/base/error.h"
@@ -26,10 +27,23 @@
 namespace ordain::cli {
 namespace {
 
+// Printed commands get the date itself, so that they repeat the run. It is rounded up, because the
+// build may have just issued a certificate.
+void resolve_date(TestCommand& command) {
+  if (command.flags.date != "now") return;
+  const std::time_t next_second = std::time(nullptr) + 1;
+  std::tm parts{};
+  char text[sizeof "2030-01-31T23:59:00Z"] = "";
+  std::strftime(text, sizeof text, "%FT%TZ", gmtime_r(&next_second, &parts));
+  command.flags.date = text;
+  command.given["--date"] = {text};
+}
+
 programs::TestPlan bind_test(JobOf<TestCommand>& job) {
   TestCommand& command = job.command;
   settle_test_flags(command, job.printer);
   job.bind();
+  resolve_date(command);
   programs::TestPlan out{command.flags, command.settings, job.cluster};
   if (is_seed_token(command.seed.text) && !command.is_campaign()) {
     out.seed = read_seed_token(command.seed.text).seed;

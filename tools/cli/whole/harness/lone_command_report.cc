@@ -14,6 +14,7 @@
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/whole/harness/difference_rows.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
 
@@ -132,6 +133,7 @@ ArgumentList LoneCommandReport::campaign_flags(uint64_t runs, bool has_stalls) c
   if (has_stalls) out.push_back({"--faults", "stall"});
   if (!job_.command.flags.time_limit.empty())
     out.push_back({"--time-limit", job_.command.flags.time_limit});
+  if (!job_.command.flags.date.empty()) out.push_back({"--date", job_.command.flags.date});
   for (const std::string& setting : job_.command.settings) out.push_back({"--set", setting});
   return out;
 }
@@ -202,11 +204,13 @@ std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
   if (result.verdict == Verdict::pass) {
     return labelled(palette_, "seed " + std::to_string(result.seed),
                     "took " + format_seconds(result.virtual_time.ns) + " of virtual time") +
-           log_row(results_);
+           leak_check_row(result.probes, palette_) + log_row(results_);
   }
   std::string out = stack_paragraphs(test, {}, palette_);
   for (const std::string& remark : test.remarks) out += remark_row(remark, palette_);
   if (shows_refusals) out += refused_host_rows(test.run, palette_);
+  if (shows_refusals && result.verdict == Verdict::violation)
+    out += silent_difference_rows(test.run.scenario, palette_);
   return result.verdict == Verdict::undecided ? out + log_row(results_) : out;
 }
 

@@ -34,6 +34,7 @@ std::shared_ptr<const SanitizerRuntime> SanitizerRuntime::find(int descriptor) {
   const ElfFile file(descriptor, ElfFile::Processor::any);
   if (!file.has_constant(kRuntimeConstant)) return nullptr;
   const auto out = std::make_shared<SanitizerRuntime>();
+  out->has_leak_checker_ = file.has_constant("LSAN_OPTIONS");
   const auto add = [&](const Functions& functions) {
     for (const Function& each : functions) {
       const std::optional<uint64_t> offset = file.offset_at(each.begin);

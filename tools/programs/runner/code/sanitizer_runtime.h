@@ -22,11 +22,13 @@ class SanitizerRuntime {
   // Takes the offset of a system call's instruction. Other code calls the C library or Go's runtime
   // instead, so an instruction in a function without a name is the sanitizer's.
   bool has_call_at(uint64_t offset) const;
+  bool has_leak_checker() const { return has_leak_checker_; }
 
  private:
   using Ranges = std::vector<std::pair<uint64_t, uint64_t>>;  // of offsets, sorted
 
   Ranges own_, foreign_;
+  bool has_leak_checker_ = false;
 };
 
 }  // namespace ordain::runner::code

@@ -8,6 +8,7 @@
 
 #include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/network/socket_call.h"
+#include "tools/programs/runner/sanitizers.h"
 
 namespace ordain::runner {
 namespace {
@@ -177,8 +178,7 @@ std::optional<HostFile> process_file(const Machine& machine, const ProcessPath& 
   if (name == "/cmdline" || name == "/environ") {
     if (process.status) return HostFile{};
     // Sanitizers read their options here, so the program's own variables need no change.
-    const bool has_options = name == "/environ" && !process.sanitizers.empty();
-    return HostFile{(has_options ? process.sanitizer_output.variable_for_stacks() : "") +
+    return HostFile{(name == "/environ" ? sanitizer_variables(machine, process) : "") +
                     contents_of(proc_entry(process.real, name.substr(1)))};
   }
   if (name == "/net/tcp" || name == "/net/tcp6" || name == "/net/udp" || name == "/net/udp6") {

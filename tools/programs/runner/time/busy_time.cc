@@ -29,13 +29,6 @@ int64_t cost_of_count(const Machine& machine, const Thread& thread) {
   return kFirstCost + excess / kCountsPerNanosecond;
 }
 
-// Delays of several threads that overlap count once.
-void note_charge(Machine& machine, int64_t time) {
-  const int64_t begin = std::max(machine.clock.now, machine.busy.delayed_until);
-  machine.busy.delayed_until = std::max(begin, machine.clock.now + time);
-  machine.busy.unreported_time += machine.busy.delayed_until - begin;
-}
-
 void add_busy_count(Machine& machine, Thread& thread, int64_t count) {
   machine.busy.count += count;
   thread.busy.count += count;
@@ -79,7 +72,7 @@ bool delay_busy_call(Machine& machine, Thread& thread) {
   if (thread.busy.pending_cost < kShortestBusyDelay) return false;
   const int64_t delay = std::exchange(thread.busy.pending_cost, 0);
   if (!has_pending_timer(machine)) return false;
-  note_charge(machine, delay);
+  machine.busy.charges.add(machine.clock.now, delay);
   charge_cpu_time(machine, thread, delay);
   thread.wait.deadline = {machine.clock.now + delay};
   return true;
@@ -93,7 +86,7 @@ int64_t charge_clock_readings(Machine& machine, Thread& thread) {
   const int64_t count = span / vdso::kTick * kCountOfReading;
   const int64_t time = count * cost_of_count(machine, thread);
   add_busy_count(machine, thread, count);
-  note_charge(machine, time);
+  machine.busy.charges.add(machine.clock.now, time);
   return time;
 }
 
