@@ -16,6 +16,7 @@
 #include "tools/cli/node_state.h"
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
+#include "tools/cli/replay_files.h"
 #include "tools/cli/replay_fix.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/crash_report.h"
@@ -74,6 +75,12 @@ class ReplayJob : public JobOf<ReplayCommand> {
   Report replay_recording() const;
   Report replay_file();
   Report replay_each();
+  api::ReplayOptions replay_options() const;
+  // Returns whether the run's output cannot be taken back, so that files must be hidden before it.
+  bool shows_run_at_once() const {
+    return command.told.verbose || command.told.files.any() || !command.state.node.empty() ||
+           !command.debug.node.empty();
+  }
   Replayed replay(const ToldRunOptions& printing);
   std::string summary_of(const api::ReplayOutcome& outcome) const;
   Report report_on(const Replayed& replayed);
@@ -89,6 +96,7 @@ class ReplayJob : public JobOf<ReplayCommand> {
   std::vector<std::string> repros_;      // none for a live recording
   std::optional<PreparedRun> prepared_;  // if there is one repro
   Conclusion conclusion_;
+  bool has_hidden_files_ = false;
 };
 
 void ReplayJob::warn_of_unwritten(const std::string& reason) const {
@@ -160,38 +168,19 @@ std::string lenient_outcome(const api::ReplayOutcome& outcome) {
   return what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) + " in this one";
 }
 
-// Warns of the program's files that differ from those of the saved run, and returns them.
-std::vector<std::string> report_changed_files(const Job& job, const api::ReplayOutcome& outcome,
-                                              bool expected) {
-  const Scenario& repro = outcome.run.scenario;
-  ProgramLauncher* launcher = launcher_of(job.registry, repro.protocol);
-  if (launcher == nullptr || outcome.in_worker) return {};
-  ChangedFiles files = changed_program_files(repro, *launcher);
-  std::vector<std::string> unexpected = files.changed;
-  // A fix or another processor changes files. The other entries are settings, such as arguments.
-  expected = expected || !other_processor(job.registry, repro).empty();
-  if (expected)
-    std::erase_if(unexpected, [](const std::string& name) { return name.starts_with('/'); });
-  if (!unexpected.empty()) {
-    job.printer.warn({{"changed since the run was saved: " + some_of(unexpected), {}, true}});
-  }
-  // A repro may also list files that other runs of its campaign have read.
-  if (!expected && !files.unread.empty() && outcome.repro.digest != outcome.run.digest()) {
-    job.printer.warn(
-        {{"read when the run was saved, but not now: " + some_of(files.unread), {}, true}});
-    files.changed.insert(files.changed.end(), files.unread.begin(), files.unread.end());
-  }
-  return files.changed;
+api::ReplayOptions ReplayJob::replay_options() const {
+  api::ReplayOptions out;
+  if (command.lenient) out.mode = api::ReplayMode::lenient;
+  if (command.strict) out.mode = api::ReplayMode::strict;
+  if (command.expect_pass) out.mode = api::ReplayMode::expect_pass;
+  out.run.control.stop = interrupted;
+  return out;
 }
 
 ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
   const Scenario& loaded = prepared_->scenario;
-  api::ReplayOptions options;
-  if (command.lenient) options.mode = api::ReplayMode::lenient;
-  if (command.strict) options.mode = api::ReplayMode::strict;
-  if (command.expect_pass) options.mode = api::ReplayMode::expect_pass;
+  api::ReplayOptions options = replay_options();
   if (command.expect_pass) options.original = load_original(*this, command.scenario, loaded);
-  options.run.control.stop = interrupted;
   if (api::needs_worker(loaded)) return {api::replay(registry, loaded, options)};
 
   RunPrinter events(*this, loaded, printing);
@@ -237,7 +226,8 @@ std::string ReplayJob::summary_of(const api::ReplayOutcome& outcome) const {
     if (!program.names_programs()) out += ", which --expect-pass accepts";
   }
   return out + version_text(outcome, processor, command.lenient) +
-         (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "");
+         (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "") +
+         (has_hidden_files_ ? "; newer files had to be hidden" : "");
 }
 
 void ReplayJob::write_replay_members(JsonWriter& out, const Replayed& replayed,
@@ -409,6 +399,8 @@ ReplayJob::ReplayJob(ReplayCommand& parsed, Printer& to) : JobOf(parsed, to) {
 
 Report ReplayJob::execute() {
   if (!prepared_) return repros_.empty() ? replay_recording() : replay_each();
+  if (shows_run_at_once())
+    has_hidden_files_ = hide_newer_files(*this, prepared_->scenario, replay_options(), nullptr);
   if (command.debug.node.empty()) return replay_file();
   open_debugger();
   return {};
@@ -442,7 +434,10 @@ Report ReplayJob::replay_file() {
       printing.is_brief(loaded) && !loaded.story &&
       (loaded.nodes.subject() == TestSubject::protocol || has_bounds(loaded)) && !output.json();
   printing.counterexample = shows_steps && (is_shrunk(loaded) || selects_steps);
-  return report_on(replay(printing));
+  const Replayed first = replay(printing);
+  if (shows_run_at_once()) return report_on(first);
+  has_hidden_files_ = hide_newer_files(*this, loaded, replay_options(), &first.outcome);
+  return has_hidden_files_ ? report_on(replay(printing)) : report_on(first);
 }
 
 void add_debug_options(CLI::App& verb, DebugOptions& options) {

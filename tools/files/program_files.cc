@@ -1,6 +1,7 @@
 #include "tools/files/program_files.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include "sim/base/error.h"
@@ -66,6 +67,24 @@ bool has_moved_system_file(const Scenario& repro, const TextsByName& now) {
     }
   }
   return false;
+}
+
+// A recorded file may have moved with its project, and then keeps its name and contents.
+std::vector<std::string> added_files(const Value& saved, const TextsByName& now,
+                                     const std::vector<std::string>& changed) {
+  std::set<std::string> paths(changed.begin(), changed.end());
+  std::set<std::pair<std::string_view, std::string_view>> contents;
+  for (size_t i = 0; i < saved.keys.size(); ++i) {
+    paths.insert(saved.keys[i].name);
+    contents.emplace(last_component(saved.keys[i].name), saved.items[i].text);
+  }
+  std::vector<std::string> out;
+  for (const auto& [path, hash] : now) {
+    if (path.starts_with('/') && !paths.contains(path) && !is_system_file(path) &&
+        !contents.contains({last_component(path), hash}))
+      out.push_back(path);
+  }
+  return out;
 }
 
 }  // namespace
@@ -142,7 +161,29 @@ ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launc
       out.changed.push_back(same->first);
     }
   }
+  out.added = added_files(*saved, now, out.changed);
   return out;
+}
+
+std::vector<std::string> added_folders(const Scenario& repro, ProgramLauncher& launcher) {
+  namespace fs = std::filesystem;
+  const std::vector<std::string> added = changed_program_files(repro, launcher).added;
+  TextsByName recorded = launcher.files_read();
+  for (const std::string& path : added) recorded.erase(path);
+  std::set<fs::path> old_folders{"/"};
+  const auto add_folders = [&](fs::path folder) {
+    while (old_folders.insert(folder).second) folder = folder.parent_path();
+  };
+  std::error_code ignored;
+  add_folders(fs::current_path(ignored));
+  for (const auto& [path, hash] : recorded) add_folders(fs::path(path).parent_path());
+  std::set<std::string> out;
+  for (const std::string& path : added) {
+    fs::path top = path;
+    while (!old_folders.contains(top.parent_path())) top = top.parent_path();
+    out.insert(top.parent_path() == "/" ? path : top.string());
+  }
+  return {out.begin(), out.end()};
 }
 
 bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher) {
@@ -154,7 +195,7 @@ bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher)
         lies_in_any(path, now.package_folders) || path.find("/ordain/packages/") != path.npos;
     return is_system_file(path) || (same_versions && is_fetched);
   };
-  const auto [changed, unread] = changed_program_files(repro, launcher);
+  const auto [changed, unread, added] = changed_program_files(repro, launcher);
   return (!changed.empty() || has_moved_system_file(repro, launcher.files_read())) &&
          std::all_of(changed.begin(), changed.end(), is_provided) &&
          std::all_of(unread.begin(), unread.end(), is_provided);

@@ -33,10 +33,15 @@ void record_program_files(Value& tree, ProgramLauncher& launcher);
 struct ChangedFiles {
   std::vector<std::string> changed;  // read with other contents, by their present paths
   std::vector<std::string> unread;   // recorded, but not read now
+  std::vector<std::string> added;    // read now, but neither recorded nor part of the system
 };
 
 // Compares a repro with what its replay has read. A file that has only moved is unchanged.
 ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher);
+
+// Returns the outermost folder around each added file that the saved run may have lacked too, or
+// else that file. Such a folder holds neither a recorded file nor the working directory.
+std::vector<std::string> added_folders(const Scenario& repro, ProgramLauncher& launcher);
 
 // Returns whether files have changed, and all belong to the system or to fetched packages of the
 // saved versions.

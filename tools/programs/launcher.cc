@@ -207,6 +207,10 @@ class ProcessLauncher final : public ProgramLauncher {
 
   ProgramSelection selection() override { return selection_; }
 
+  void hide_files(const std::vector<std::string>& paths) override {
+    command_.isolation.hidden = paths.empty() ? nullptr : runner::hide_paths(paths, {});
+  }
+
  private:
   bool is_followed(const ProgramStart& how) const {
     if (how.variant == cluster::kWithGuestsVariant) {
