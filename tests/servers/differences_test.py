@@ -1,0 +1,191 @@
+#!/usr/bin/env python3
+"""Tests the differences from a real machine. Usage: differences_test.py ORDAIN"""
+import json
+import re
+import shutil
+import subprocess
+import time
+import unittest
+from pathlib import Path
+
+from command_test import Project, flat, row
+
+QUIRKS = Path(__file__).resolve().parents[1] / "released/0.13/quirks"
+# Like pytest, it does other work if its cache or the cache's folder exists.
+CACHED = """#!/bin/sh
+if [ -e "$1" ]; then head -c 1 /dev/urandom >/dev/null; fi
+if [ -e .cache/v/last ]; then cat .cache/v/last; fi
+[ "$(od -An -N1 -tu1 /dev/urandom)" -gt 40 ]
+"""
+
+
+class Compiled(Project):
+    def build(self, quirk, *flags):
+        """Compiles the program of a quirk's saved run."""
+        shutil.copytree(QUIRKS / quirk, self.folder, dirs_exist_ok=True)
+        subprocess.check_call(["gcc", "-g", *flags, "main.c", "-o", "main"], cwd=self.folder)
+
+    def assert_only_old_rules_fail(self, words):
+        replay = "replay repro.json --lenient {} -- ./main " + words
+        self.assertIn("REPRODUCED", self.ordain(replay.format("")))
+        self.assertIn("did not reproduce",
+                      self.ordain(replay.format("--set fault_semantics=0.14"), 1))
+
+
+class LeakChecker(Compiled):
+    def test_it_is_turned_off_and_the_report_says_so(self):
+        for sanitizer in "leak", "address":
+            self.build("leak_checker_fails", f"-fsanitize={sanitizer}")
+            self.assertIn("not checked", row(self.ordain("test --runs 2 -j 1 -- ./main"), "leaks"))
+        for name in "ASAN_OPTIONS", "LSAN_OPTIONS":
+            self.assertIn("\nleaks", self.ordain(f"test -- {name}=detect_leaks=1 ./main"))
+            self.assertNotIn("\nleaks", self.ordain(f"test -- {name}=detect_leaks=0 ./main"))
+        self.assertIn("heap-use-after-free", self.ordain("test -- ./main freed", 1))
+        self.assert_only_old_rules_fail("")
+
+    def test_another_sanitizer_has_none(self):
+        self.build("leak_checker_fails", "-fsanitize=thread")
+        self.assertNotIn("\nleaks", self.ordain("test -- ./main"))
+
+
+class Delays(Compiled):
+    """The arguments are the milliseconds of a sleep, the rounds, their timeout, and a bug."""
+
+    def setUp(self):
+        super().setUp()
+        self.build("delays_excuse_nothing", "-pthread")
+
+    def test_their_sum_leaves_a_run_undecided(self):
+        self.ordain("test -- ./main 0 100 100")
+        for sleep in 0, 60_000:
+            report = flat(self.ordain(f"test -- ./main {sleep} 1000 100", 4))
+            self.assertRegex(report, r"passed when .* delays had added 0\.[01]\d\ds.* SIGALRM")
+            self.assertNotIn("busy_seconds", report)
+        self.assert_only_old_rules_fail("0 1000 100")
+
+    def test_the_rerun_of_a_busy_command_has_short_delays_too(self):
+        self.write("Procfile", "job: ./main 0 5000 500\n")
+        self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
+        self.assertRegex(flat(self.ordain("test --cluster .", 4)), "but passed .* stayed busy")
+
+    def test_a_hang_stays_a_failure(self):
+        self.ordain("test -- ./main 0 400 300 deadlock", 1)
+        self.ordain("test -- ./main 0 999999999 50", 1)
+
+    def test_a_deadline_that_one_delay_misses_stays_a_failure(self):
+        self.assertRegex(self.ordain("test --runs 12 -j 1 -- ./main 0 20 2", 1),
+                         r"FAILED: \d+ of 12 runs failed \([\d.]+%\)\n")
+
+    def test_a_rare_failure_after_many_delays_stays_a_failure(self):
+        report = self.ordain("test --runs 60 -j 1 -- ./main 0 400 9000 race", 1)
+        failed, undecided = re.match(r"FAILED: (\d+) .*\)(?:; (\d+) undecided)?", report).groups(0)
+        self.assertGreater(int(failed), int(undecided))
+
+
+class Date(Project):
+    def test_the_user_chooses_it(self):
+        for date, shown in (("1971-01-01", "1971-01-01T00:00"),
+                            ("2028-02-29T23:58:10", "2028-02-29T23:58"),
+                            ("2100-03-01T01:02:03Z", "2100-03-01T01:02"),
+                            ("2199-12-31", "2199-12-31T00:00")):
+            script = "sh -c 'date +%FT%R; sleep 1; touch new; date -r new +%FT%R'"
+            self.assertEqual(self.output(f"test --date {date} -- {script}"), [shown] * 2)
+
+    def test_the_repro_and_the_printed_commands_keep_it(self):
+        before = int(time.time())
+        report = self.ordain("test --date now -- sh -c 'date +%s; false'", 1)
+        printed = re.search(r"\n  (\d+)\n", report)
+        self.assertGreater(int(printed[1]), before)
+        self.assertIn(f"--date {row(report, 'date')} ", row(report, "next"))
+        self.assertIn(printed[0], self.ordain(row(report, "reproduce")))
+        replay = self.ordain("replay store/latest -- true", 1)
+        self.assertIn(f"--date {row(report, 'date')} ", row(replay, "search"))
+        result = self.ordain("test --date now --runs 2 -j 1 --format json -- false", 1)
+        self.assertRegex(json.loads(result)["failures"][0]["seed_command"], r"--date \d")
+
+    def test_a_command_that_always_fails_gets_the_silent_differences(self):
+        report = self.ordain("test --runs 2 -j 1 -- sh -c 'date +%F; false'", 1)
+        self.assertIn("\n  " + row(report, "date").split(";")[0] + "\n", report)
+        self.assertIn("permissions never refuse", report)
+        self.assertNotIn("permissions", self.ordain("test --runs 10 -j 1 -- ./flaky 100", 1))
+
+    def test_a_server_has_it_after_a_restart(self):
+        self.write("Procfile", "db: date +year=%Y; exec sleep 999\nclient: sleep 9\n")
+        self.ordain("""test --cluster . --date 2040-05-05 --time-limit 5 """
+                    """--set '/faults=[{"at": "2s", "kill": "db", "for": "1s"}]'""", 4)
+        log = (self.folder / "store/latest/node-logs/db.log").read_text()
+        self.assertEqual(re.findall(r"year=(\d+)", log), ["2040"] * 2)
+
+    def test_bad_input(self):
+        for date in ("today", "2030-1-31", "2100-02-29", "2030-13-01", "2030-00-01", "1970-12-31",
+                     "2200-01-01", "2030-01-31T24:00:00", "2030-01-31T12:00:00+01:00"):
+            self.assertRegex(flat(self.ordain(f"test --date {date} -- true", 2)),
+                             "--date.*such as 2030-01-31")
+        self.assertIn("only to a command", self.ordain("test --date now --bin flaky", 2))
+        self.write("Procfile", "job: echo 1\n")
+        self.write("cluster.json", '{"procfile": "Procfile", "output": ["-"]}')
+        self.assertIn("omit --date", flat(self.ordain("test --cluster . --date now", 2)))
+
+
+class AddedFiles(Project):
+    def save(self, probed):
+        """Saves a failure, adds the cache, and returns the command that takes further flags."""
+        self.write("cached", CACHED)
+        self.ordain(f"test --runs 99 --until-failure -j 1 -- ./cached {probed}", 1)
+        self.write(".cache/v/last", "old result\n")
+        return f"replay store/latest {{}} -- ./cached {probed}"
+
+    def test_a_replay_hides_a_new_folder_and_says_so(self):
+        replay = self.save(".cache")
+        for flags in "", "--verbose":
+            report = flat(self.ordain(replay.format(flags)))
+            self.assertIn("the digest is the same; newer files had to be hidden", report)
+            self.assertNotIn("old result", report)
+            self.assertTrue(flat(self.errors).endswith(f"hides {self.folder}/.cache"), self.errors)
+        self.ordain(replay.format("--debugger true --debug job"))
+        self.assertIn("hides", self.errors)
+
+    def test_a_folder_that_existed_stays(self):
+        self.write(".cache/other", "")
+        self.ordain(self.save(".cache").format(""))
+        self.assertTrue(flat(self.errors).endswith("/.cache/v/last"), self.errors)
+
+    def test_a_project_may_have_moved(self):
+        replay = self.save(".cache")
+        self.folder = self.folder.rename(self.folder.with_name("moved"))
+        self.ordain(replay.format(""))
+        self.assertTrue(flat(self.errors).endswith(f"hides {self.folder}/.cache"), self.errors)
+
+    def test_the_check_of_a_fix_hides_nothing(self):
+        self.write("fixed", "#!/bin/sh\ncat fix\n")
+        self.ordain("test -- ./fixed", 1)
+        self.write("fix", "1\n")
+        self.ordain("replay store/latest --expect-pass -- ./fixed")
+        self.assertRegex(flat(self.errors), "not when the run was saved: [^:]*/fix$")
+
+    def test_a_file_is_named_if_hiding_it_does_not_help(self):
+        replay = self.save(".cache")
+        self.write("cached", CACHED + "true\n")
+        result = json.loads(self.ordain(replay.format("--format json"), 1))
+        self.assertEqual(result["changed_files"],
+                         [f"{self.folder}/cached", f"{self.folder}/.cache/v/last"])
+        self.assertNotIn("hides", self.errors)
+
+
+class Kills(Project):
+    def test_a_job_without_a_result_cannot_get_them(self):
+        self.write("Procfile", "job: true\n")
+        self.assertIn('"output"', self.ordain("test --cluster . --nemesis kill", 2))
+        for word in "kill", "process-kill", "power-loss":
+            self.write("cluster.json", json.dumps({"procfile": "Procfile", "nemesis": [word]}))
+            self.assertRegex(flat(self.ordain("test --cluster .", 2)),
+                             f'"nemesis": "{word}" is not allowed.*"output"')
+        self.ordain("validate cluster.json")
+        self.assertIn("cannot be injected", flat(self.errors))
+        self.write("Procfile", "job: false\n")
+        self.ordain("test --cluster . --faults none", 1)
+        self.ordain("replay store/latest --cluster .")
+
+
+if __name__ == "__main__":
+    unittest.main()
