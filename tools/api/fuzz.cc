@@ -13,6 +13,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
+#include "sim/scenario/lone_command.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/swarm/cluster_size.h"
 #include "tools/api/loading/given_inputs.h"
@@ -109,6 +110,20 @@ ScenarioFilter scenario_filter(const SavedCampaign& saved, size_t paths, SystemS
   };
 }
 
+std::string slow_run_text(const ordain::detail::SlowRun& slow, const std::string& verb) {
+  return "seed " + slow.seed + " " + verb + " run for " +
+         std::to_string(slow.time.ns / seconds(1).ns) + " s";
+}
+
+void warn_of_slow_run(const ordain::detail::SlowRun& slow, const Scenario& scenario) {
+  report_warning(slow_run_text(slow, "had") + " when it was interrupted, and the others took " +
+                 format_seconds(slow.usual_time.ns) + " on average. It may hang; repeat it with " +
+                 "--seed " + slow.seed +
+                 (is_lone_command(scenario)
+                      ? ", and give the test a short timeout, as in `go test -timeout 20s`"
+                      : ""));
+}
+
 // A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs, which
 // `load_raw` reads.
 CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
@@ -119,8 +134,12 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   campaign.saved_text = [&](const Value& tree) { return portable_text(tree, saved_in); };
   campaign.peer_report = peer_report_of(campaign.report);
   campaign.stop = [&] { return options.control.stopped(); };
+  ordain::detail::SlowRun slow;
   campaign.progress = [&](const CampaignProgress& at) {
-    options.control.report({"runs", at.runs, at.of, count(at.failures, "distinct failure")});
+    slow = at.detail;
+    const std::string note =  // one line has no room for both
+        slow.seed.empty() ? count(at.failures, "distinct failure") : slow_run_text(slow, "has");
+    options.control.report({"runs", at.runs, at.of, note});
   };
   campaign.on_failure = [&](size_t scenario, const DistinctFailure& failure) {
     if (campaign.report.empty()) early.save(scenarios, scenario, failure);
@@ -139,7 +158,9 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
     };
   }
   try {
-    return run_campaign(scenarios, registry, campaign);
+    CampaignOutcome out = run_campaign(scenarios, registry, campaign);
+    if (out.interrupted && !slow.seed.empty()) warn_of_slow_run(slow, scenarios.front().scenario);
+    return out;
   } catch (const OtherInputError& other) {
     if (!load_raw) throw;
     try {

@@ -16,6 +16,7 @@
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/scenario_track.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/slow_runs.h"
 #include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
@@ -156,7 +157,7 @@ class Campaign {
   void end_block(Track& track);
   void remember(std::unique_ptr<RecordFile>& file, const std::string& record);
   RunSummary lost(const Track& track, uint64_t index, const WorkResult& result) const;
-  void tell(uint64_t of_batch) const;
+  void tell(const Track& current, uint64_t of_batch) const;
 
   const Registry& registry_;
   const CampaignOptions& options_;
@@ -167,6 +168,7 @@ class Campaign {
   int64_t batch_began_ms_ = 0;
   std::vector<Track> tracks_;
   StormCount storms_;
+  SlowRuns slow_runs_;
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
   std::string trouble_;
   uint64_t resumed_runs_ = 0;
@@ -224,7 +226,7 @@ void Campaign::open_report(const std::string& head) {
   report_ = std::make_unique<RecordFile>("--report", options_.report, head, take, accepts);
 }
 
-void Campaign::tell(uint64_t of_batch) const {
+void Campaign::tell(const Track& current, uint64_t of_batch) const {
   if (!options_.progress) return;
   CampaignProgress progress{of_batch, 0, 0};
   std::set<std::pair<size_t, uint64_t>> failures;
@@ -237,6 +239,10 @@ void Campaign::tell(uint64_t of_batch) const {
   }
   progress.of = (progress.of + options_.shard.of - 1) / options_.shard.of;
   progress.failures = failures.size();
+  if (const auto slow = slow_runs_.slowest(elapsed_ms())) {
+    progress.detail = {seed_of_unfinished(current, slow->run), milliseconds(slow->ms),
+                       milliseconds(slow->usual_ms)};
+  }
   options_.progress(progress);
 }
 
@@ -342,10 +348,12 @@ RunPlace Campaign::workers_for(Track& track, const std::vector<uint64_t>& runs) 
     return summary;
   };
   how.ends_at_lost_run = stops_early(track);
-  how.progress = [this](uint64_t uncounted) { tell(uncounted); };
+  how.progress = [&](uint64_t uncounted) { tell(track, uncounted); };
   how.allows_gaps = [this] { return stopped(); };  // the next turn repeats a cancelled one
   if (protocol(track).runs_programs) {  // a batch takes minutes, so each run is recorded at once
+    slow_runs_.begin_batch(runs, options_.workers.jobs, elapsed_ms());
     how.on_arrival = [&](const RunSummary& summary) {
+      slow_runs_.end_run(summary.index(), elapsed_ms());
       remember(resume_, "");
       announce(track, summary);
     };
@@ -385,7 +393,8 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
   announce(track, track.tally);
   remember(resume_, "");
   track.block_ms += elapsed_ms() - batch_began_ms_;
-  tell(0);
+  if (!is_aborted()) slow_runs_.end_batch();  // otherwise the last progress names the slow run
+  tell(track, 0);
 }
 
 // A full disk ends the campaign, with all that it has found.

@@ -16,10 +16,19 @@
 
 namespace ordain {
 
+namespace detail {
+// A program's run that lasts far longer than the others.
+struct SlowRun {
+  std::string seed{};             // the value for --seed; empty if there is no such run
+  Duration time{}, usual_time{};  // of the wall clock
+};
+}  // namespace detail
+
 struct CampaignProgress {
   uint64_t runs = 0;
   uint64_t of = 0;        // 0: not known
   uint64_t failures = 0;  // distinct ones
+  detail::SlowRun detail{};
 };
 
 struct DistinctFailure;
@@ -74,7 +83,8 @@ struct DistinctFailure {
     uint64_t count = 0;
   };
   std::vector<Variant> variants{};
-  // An earlier scenario of the same system has this failure too, and only that one is saved.
+  // An earlier scenario of the same system has this failure too, and only that one is saved. So it
+  // is with a lone command's failure if others have all its failing tests.
   bool is_duplicate = false;
 
   // If so, `violation` only labels these runs in reports and file names.

@@ -1,0 +1,27 @@
+// The facts about a lone command that campaigns and reports need: which scenarios run one, and
+// which of its tests a violation stands for.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/check/property.h"
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+bool is_lone_command(const Scenario& scenario);
+
+struct FailingTest {
+  std::string label;    // "TestRestart at raft_test.go:24"; it is the same in every run
+  std::string message;  // one line, or empty
+};
+
+// Returns the lines that must follow the first line of the violation's reason.
+std::string failing_test_lines(const std::vector<FailingTest>& tests);
+std::string signature_of_tests(const std::vector<FailingTest>& tests);
+
+// Returns the labels, or nothing if the violation has another signature than that of its tests.
+std::vector<std::string> failing_tests_of(const Violation& violation);
+
+}  // namespace ordain
