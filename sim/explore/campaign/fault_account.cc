@@ -7,6 +7,7 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/fault_table.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/lone_command.h"
 #include "sim/story/story.h"
 
 namespace ordain {
@@ -17,6 +18,7 @@ namespace {
 constexpr const char *kObserved = "/observed", *kUndisturbed = "/undisturbed";
 constexpr const char *kSingleServer = "/single server", *kLimited = "/max_down";
 constexpr const char* kViolated = "/violated";
+constexpr const char* kCommand = "/command";
 
 bool took_effect(const StruckFault& fault, const FaultRow& row) {
   const bool found_no_node =
@@ -40,6 +42,7 @@ std::string reason_for_lack(NemesisKind kind, const Evidence& runs) {
     return count_of_effect(runs.fault_kinds, circumstance) == runs.fault_kinds.at(kObserved);
   };
   const auto is = [&](std::initializer_list<NemesisKind> kinds) { return is_listed(kind, kinds); };
+  if (runs.fault_kinds.contains(kCommand)) return "the command ended too soon";
   if (is({partition, hold, NemesisKind::link}) && in_all(kSingleServer))
     return "there is only one server";
   if (is({power_loss, process_kill, terminate}) && runs.fault_kinds.contains(kLimited))
@@ -57,7 +60,9 @@ std::string reason_for_lack(NemesisKind kind, const Evidence& runs) {
 std::string unmet_reason(const FaultSelection& named, NemesisKind kind, const Evidence& runs) {
   const bool is_certain = named.is_exact() && !named.has(NemesisKind::automatic);
   return (is_certain ? "" : "the seed did not sample it, or ") + reason_for_lack(kind, runs) +
-         (runs.fault_kinds.contains(kViolated) ? ", or a violation ended the run first" : "");
+         (runs.fault_kinds.contains(kViolated) && !runs.fault_kinds.contains(kCommand)
+              ? ", or a violation ended the run first"
+              : "");
 }
 
 // Returns the word under which a kind is observed. A C++ protocol's `--nemesis delay` has two
@@ -137,6 +142,7 @@ std::map<std::string, uint64_t> observe_fault_kinds(const Scenario& sampled,
                        std::count_if(result.core.begin(), result.core.end(), is_server) < servers);
   note(kSingleServer, servers == 1);
   note(kLimited, !result.limited_rules.empty());
+  note(kCommand, is_lone_command(sampled));
   note(kViolated, !result.violations.empty());
   return out;
 }
@@ -150,6 +156,8 @@ std::vector<std::string> unmet_fault_warnings(const FaultSelection& named, const
   for (const SelectedFault& fault : named.all()) {
     const uint64_t lacking = all - count_of_effect(runs.fault_kinds, observed_as(*fault.row));
     if (lacking == 0 || fault.row->action.empty()) continue;
+    // A short command often ends before its first fault, and there is nothing to correct.
+    if (runs.fault_kinds.contains(kCommand) && lacking * 2 <= all) continue;
     out.push_back(
         named.flag() + " " + fault.word + " had no effect in " +
         (runs.runs == 1 ? "this run" : std::to_string(lacking) + " of " + count(all, "run")) +

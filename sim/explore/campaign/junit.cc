@@ -9,6 +9,7 @@
 #include "sim/run/engine_version.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/faults/byzantine_properties.h"
+#include "sim/scenario/lone_command.h"
 
 namespace ordain {
 namespace {
@@ -54,6 +55,13 @@ std::vector<std::string> properties_of(const Scenario& scenario) {
       if (std::find(out.begin(), out.end(), name) == out.end()) out.push_back(name);
     }
   }
+  // These concern a cluster, or need settings that few commands have. A violation still gets a
+  // case.
+  const auto is_of_cluster = [](const std::string& name) {
+    return is_listed(name, {"consistent", "recovers", "becomes_ready", "no_forbidden_log",
+                            "assertions", "maintenance_finishes"});
+  };
+  if (is_lone_command(scenario)) std::erase_if(out, is_of_cluster);
   return out;
 }
 
