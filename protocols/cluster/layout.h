@@ -81,6 +81,8 @@ struct Layout {
   std::shared_ptr<const JobReference> job_reference{};  // null in the runs that determine it
   bool shares_machine = false;                          // the other servers are guests of the job
   bool is_lone_command = false;  // the job's exit status decides, and it has no reference
+  // The default time limit of `go test`, if Go's own timeout allows more.
+  std::optional<Duration> limit_before_go_timeout{};
 };
 
 }  // namespace ordain::cluster

@@ -15,12 +15,21 @@ import running
 ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 PATH = "/usr/bin:/bin"
 OLD_JOB = Path(__file__).resolve().parents[1] / "released/0.12/quirks/lone_job_is_batch_job"
+QUIRKS_OF_0_13 = Path(__file__).resolve().parents[1] / "released/0.13/quirks"
 # Takes two seconds, prints a random byte, and fails if that is below its argument.
 FLAKY = """#!/bin/sh
 sleep 2
 byte=$(($(od -An -N1 -tu1 /dev/urandom)))
 echo "the byte is $byte"
 [ $byte -ge "$1" ] || exit 3
+"""
+# Prints TAP. One test always fails, and two others depend on a random byte each.
+SUITE = """#!/bin/sh
+echo "not ok 1 - always"
+for test in left right; do
+  [ $(od -An -N1 -tu1 /dev/urandom) -ge 128 ] || echo "not ok 2 - $test"
+done
+exit 1
 """
 # Draws a byte, and makes that many system calls within the timeout. Fails if the byte is too small.
 BUSY = """#!/usr/bin/python3 -IS
@@ -249,6 +258,50 @@ class Verdicts(Project):
             self.ordain(search, 1)
 
 
+class Output(Project):
+    def test_each_failing_test_has_its_count_and_a_seed(self):
+        self.write("suite", SUITE)
+        singles = {seed: self.ordain(f"test --seed {seed} -- ./suite", 1) for seed in range(1, 13)}
+        self.assertTrue(any("- left" in text and "- right" in text for text in singles.values()))
+        report = self.ordain("test --runs 12 -j 1 -- ./suite", 1)
+        self.assertIn("12 of 12 runs failed", report)
+        self.assertNotIn("no flaky test", report)
+        for test in "always", "left", "right":
+            seeds = [seed for seed, text in singles.items() if f"- {test}" in text]
+            runs, seed = re.search(rf" {test}: (\d+) runs, seed (\d+)\n", report).groups()
+            self.assertEqual(int(runs), len(seeds))
+            self.assertIn(int(seed), seeds)
+        replays = re.findall("(?m)^reproduce +(.*)", report)
+        self.assertEqual(len(replays), 3)  # all three tests together show nothing new
+        self.assertEqual(len(list(self.folder.glob("store/latest/*exits_with_0*.json"))), 3)
+        for line in replays:
+            self.assertIn("the digest is the same", flat(self.ordain(line)))
+
+    def test_a_repro_of_0_13_keeps_its_fingerprint(self):
+        shutil.copytree(QUIRKS_OF_0_13 / "failing_tests_unread", self.folder, dirs_exist_ok=True)
+        repro = (self.folder / "repro.json").read_text()
+        saved = json.loads(repro)["repro"]["fingerprint"]
+        line = "replay repro.json --lenient --format json -- sh tap.sh"
+        self.assertEqual(json.loads(self.ordain(line))["violations"][0]["fingerprint"], saved)
+        self.write("repro.json", repro.replace('"0.13"', '"0.14"'))
+        self.ordain(line, 1)
+
+    def test_junit_has_no_case_about_servers(self):
+        for flags, command, status in ("", "true", 0), ("--runs 2 -j 1", "false", 1):
+            self.ordain(f"test {flags} --junit ../report.xml -- {command}", status)
+            xml = (self.folder / "../report.xml").read_text()
+            self.assertEqual(re.findall('<testcase [^>]* name="(.*?)"', xml), ["exits_with_0"])
+
+    def test_only_a_lack_of_stalls_in_most_runs_gets_a_warning(self):
+        lacking = 0
+        for seed in range(1, 21):
+            self.ordain(f"test --seed {seed} --faults stall -- true")
+            lacking += "the command ended too soon" in flat(self.errors)
+        self.assertTrue(0 < lacking <= 10, lacking)
+        self.ordain("test --runs 20 -j 1 --faults stall -- true")
+        self.assertEqual(self.errors, "")
+
+
 class BusyTime(Project):
     """8,000 calls are free, and 160,000 in a rerun. A further 2,000 take 0.12 s."""
 
@@ -387,6 +440,41 @@ class GoTests(Project):
         self.assertIn("timed out after 3s", self.ordain("test -- go test -timeout 3s", 1))
         self.assertEqual(sorted(path.name for path in self.folder.iterdir()),
                          ["flaky", "raft_test.go", "store"])
+
+    def test_goflags_has_test_flags_too(self):
+        flags = "GOFLAGS='-mod=readonly --test.run=Election -v -count=2 -buildvcs=false'"
+        lines = self.output(f"test -- {flags} go test")
+        self.assertEqual(lines.count("=== RUN   TestElection"), 2)
+        lines = self.output("test -- 'GOFLAGS=-run=Slow -count=2' go test -v -run Elect -count 1")
+        self.assertEqual(lines.count("=== RUN   TestElection"), 1)
+        self.write("../go.env", "GOFLAGS=-run=Nothing -json\n")
+        errors = flat(self.ordain(f"test -- 'GOENV={self.folder.parent}/go.env' go test", 2))
+        self.assertRegex(errors, 'ignores -json in GOFLAGS.*"Nothing" of -run selects no test')
+
+    def test_the_timeout_of_go_decides_unless_a_limit_comes_first(self):
+        self.write("raft_test.go", GO_TESTS.replace("time.Hour", "20 * time.Minute"))
+        self.ordain("test -- go test -timeout 21m")
+        report = self.ordain("test -- go test -timeout 19m", 1)
+        self.assertRegex(report, r"TestSlow \(stuck\) at raft_test.go:14\n(.*\n)*"
+                         r".*timed out after 19m0s\n(.*\n)* +time.Sleep at")
+        self.assertIn("Go's own timeout had not expired",
+                      flat(self.ordain("test -- go test -timeout 0", 4)))
+        self.ordain("test -- go test -timeout 2h -count 4", 4)
+        self.ordain("test --time-limit 60 -- go test -timeout 0", 1)
+
+    def test_a_hang_outside_the_timeout_of_go_fails(self):
+        self.write("main_test.go", 'package raft\nimport ("testing"; "time")\n'
+                   "func TestMain(m *testing.M) { m.Run(); time.Sleep(time.Hour) }\n")
+        self.assertIn("had not exited", self.ordain("test -- go test -run Election", 1))
+
+    def test_a_repro_of_0_13_ignores_goflags_and_the_timeout(self):
+        (self.folder / "raft_test.go").unlink()
+        shutil.copytree(QUIRKS_OF_0_13 / "go_settings_unread", self.folder, dirs_exist_ok=True)
+        line = "replay repro.json --lenient -- GOFLAGS=-short go test -timeout 0"
+        self.assertIn("REPRODUCED", self.ordain(line))
+        repro = (self.folder / "repro.json").read_text()
+        self.write("repro.json", repro.replace('"0.13"', '"0.14"'))
+        self.ordain(line, 1)
 
     def test_each_package_runs_in_its_folder(self):
         self.write("../kv/kv_test.go", 'package kv\nimport "testing"\n'

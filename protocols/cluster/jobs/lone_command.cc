@@ -1,16 +1,32 @@
 #include "protocols/cluster/jobs/lone_command.h"
 
+#include "sim/base/quirks/projects.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/program/stderr_tail.h"
 
 namespace ordain::cluster {
+namespace {
+
+std::string had_not_exited(Duration limit) {
+  return "the command had not exited after " + format_duration(limit) + " of virtual time";
+}
+
+std::string signature_of_command(const std::vector<FailingTest>& tests, const std::string& end,
+                                 EngineRules rules) {
+  return tests.empty() || rules.has(quirk::failing_tests_unread) ? end : signature_of_tests(tests);
+}
+
+}  // namespace
 
 void CommandOutput::take(const std::string& line) {
-  constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300;
+  constexpr size_t kQuotedLines = 25, kQuotedLineBytes = 300, kReadLineBytes = 1000;
   if (line.empty()) return;
+  const std::string plain = shortened(without_colours(line), kReadLineBytes);
+  if (goroutines_.take(plain)) return;
+  tests_.take(plain);
   if (lines_.size() == kQuotedLines) lines_.pop_front();
-  lines_.push_back(shortened(without_colours(line), kQuotedLineBytes));
+  lines_.push_back(shortened(plain, kQuotedLineBytes));
   ++count_;
   if (!hosting::names_an_error(line)) return;
   last_error_ = lines_.back();
@@ -23,32 +39,56 @@ bool CommandOutput::add_busy_time(Duration time) {
   return is_first;
 }
 
-std::string CommandOutput::text() const {
+std::vector<FailingTest> CommandOutput::finish() {
+  goroutines_.finish();
+  for (const auto& [name, line] : goroutines_.stuck_tests())
+    tests_.add(name + " (stuck)", line, "");
+  return tests_.failing_tests();
+}
+
+std::string CommandOutput::text(std::vector<FailingTest> tests) const {
   const uint64_t omitted = count_ - lines_.size();
   std::string out;
   if (busy_time_.ns > 0)
     out = " It stayed busy, so Ordain slowed it down by " + format_seconds(busy_time_.ns) + ".";
   if (lines_.empty()) return out + "\nIt printed nothing.";
+  for (FailingTest& test : tests) {
+    if (omitted == 0) test.message.clear();  // the output has it
+  }
+  out += failing_test_lines(tests);
   out += omitted == 0 ? "\nIts output:" : "\nIts output ends with:";
   if (!last_error_.empty() && last_error_number_ <= omitted)
     out += "\n  " + last_error_ + "\n  ...";
   for (const std::string& line : lines_) out += "\n  " + line;
-  return out;
+  return out + goroutines_.text();
 }
 
-NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime) const {
+NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime,
+                                     EngineRules rules) {
+  std::vector<FailingTest> tests = finish();
+  if (!tests.empty() && end.end != ProgramEnd::exited)
+    tests.push_back({"(the command " + end.why_ended + ")", ""});
   std::string reason = "the command " + end.why_ended + " after " + format_seconds(runtime.ns) +
-                       " of virtual time." + text();
+                       " of virtual time." + text(tests);
   if (!end.gaps.empty())
     reason += "\nThe cause may be that Ordain refused " + join(end.gaps, ", ") + ".";
-  return {kExitsWith0, reason, end.why_ended};
+  return {kExitsWith0, reason, signature_of_command(tests, end.why_ended, rules)};
 }
 
-NodeError CommandOutput::overdue(Duration limit) const {
+NodeError CommandOutput::overdue(Duration limit, EngineRules rules) {
+  std::vector<FailingTest> tests = finish();
+  if (!tests.empty()) tests.push_back({"(the command did not exit)", ""});
   return {kExitsWith0,
-          "the command had not exited after " + format_duration(limit) +
-              " of virtual time. If it is only slow, raise --time-limit." + text(),
-          "hang"};
+          had_not_exited(limit) + ". If it is only slow, raise --time-limit." + text(tests),
+          signature_of_command(tests, "hang", rules)};
+}
+
+NodeUndecided CommandOutput::overdue_before_go(Duration limit) {
+  return NodeUndecided(had_not_exited(limit) +
+                       ", and Go's own timeout had not expired. To let Go decide, give it a "
+                       "shorter -timeout or fewer packages. To fail the run here, set a shorter "
+                       "--time-limit." +
+                       text(finish()));
 }
 
 }  // namespace ordain::cluster

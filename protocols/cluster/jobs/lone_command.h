@@ -7,9 +7,13 @@
 #include <string>
 #include <string_view>
 
+#include "protocols/cluster/jobs/goroutine_dump.h"
+#include "protocols/cluster/jobs/test_output.h"
+#include "sim/base/rule_versions.h"
 #include "sim/base/time.h"
 #include "sim/core/fact.h"
 #include "sim/core/node_error.h"
+#include "sim/core/node_undecided.h"
 #include "sim/core/program.h"
 
 namespace ordain::cluster {
@@ -31,20 +35,24 @@ BOOST_DESCRIBE_STRUCT(CommandStaysBusy, (), ())
 struct AllowMoreFreeWork {};
 BOOST_DESCRIBE_STRUCT(AllowMoreFreeWork, (), ())
 
-// The end of the command's output, from which its failure is described.
+// The parts of the command's output from which its failure is described.
 class CommandOutput {
  public:
   void take(const std::string& line);
   // Returns whether it is the first charge.
   bool add_busy_time(Duration time);
 
-  // Both return the violation of kExitsWith0.
-  NodeError failed_exit(const ProgramOutput& end, Duration runtime) const;
-  NodeError overdue(Duration limit) const;
+  // Each of these ends the output. The first two return the violation of kExitsWith0.
+  NodeError failed_exit(const ProgramOutput& end, Duration runtime, EngineRules rules);
+  NodeError overdue(Duration limit, EngineRules rules);
+  NodeUndecided overdue_before_go(Duration limit);
 
  private:
-  std::string text() const;
+  std::vector<FailingTest> finish();
+  std::string text(std::vector<FailingTest> tests) const;
 
+  TestOutput tests_;
+  GoroutineDump goroutines_;
   std::deque<std::string> lines_;
   uint64_t count_ = 0;
   // A stack trace of many threads pushes the error that it explains out of `lines_`.

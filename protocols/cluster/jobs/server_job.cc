@@ -73,14 +73,18 @@ void Server::handle_deadline_of_job(Ctx& ctx) {
   if (!ctx.config().layout->is_lone_command) return job_.on_deadline(host_, ctx.config(), ctx);
   if (!host_.is_running()) return;
   command_output_.take(host_.tail().unfinished_line());
-  throw command_output_.overdue(ctx.config().recovery);
+  const Duration limit = ctx.config().recovery;
+  if (limit == ctx.config().layout->limit_before_go_timeout)
+    throw command_output_.overdue_before_go(limit);
+  throw command_output_.overdue(limit, ctx.config().host.rules);
 }
 
 // A job must tolerate the failures of its workers, so only its own end and result count.
 void Server::handle_exit_with_job(const ProgramOutput& output, Ctx& ctx) {
   if (ctx.config().layout->is_lone_command) {
+    const Duration runtime = ctx.monotonic() - started_at_;
     if (output.exit_status != 0)
-      throw command_output_.failed_exit(output, ctx.monotonic() - started_at_);
+      throw command_output_.failed_exit(output, runtime, ctx.config().host.rules);
     host_.stay_idle();
     ctx.fact_urgent(JobEnded{});
     return ctx.fact_urgent(JobChecked{});

@@ -7,6 +7,7 @@
 #include "sim/base/quirks/campaigns.h"
 #include "sim/explore/campaign/storms.h"
 #include "sim/explore/campaign/tally.h"
+#include "sim/explore/campaign/test_groups.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain {
@@ -77,6 +78,7 @@ void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutc
     if (range.size() > 1) settle_system(outcomes);
     note_storms(outcomes);
   }
+  for (ScenarioOutcome& each : outcome.scenarios) mark_repeated_tests(each);
 }
 
 void drop_unused_scenarios(std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {

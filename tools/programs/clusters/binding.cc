@@ -335,17 +335,23 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
                                  const SavedProgram& saved) {
   check_placeholders(*file);
   fetch_packages(*file, saved);
-  const std::optional<GoTest> go_test = GoTest::of(*file);
+  std::optional<GoTest> go_test = GoTest::of(*file);
   if (go_test) go_test->add_build(*file);
   if (!file->build_command.empty()) build_natively(*file, saved);
   if (file->has_procfile_rules && !file->build_folder.empty()) file->folder = file->build_folder;
   if (!file->cache_leases.empty()) prune_cache();
+  std::optional<Duration> limit_before_go_timeout;
+  if (go_test && !saved.rules.has(quirk::go_settings_unread)) {
+    go_test->read_goflags(*file);
+    limit_before_go_timeout = go_test->fit_time_limit(*file);
+  }
   if (go_test) go_test->replace_command(*file, output_of_job);
   check_programs(*file);
   identify_software(*file);
   const auto launcher =
       programs::make_cluster_launcher(commands_of(*file), file->hashes, selection_of(*file), {});
   cluster::Layout layout = layout_for_all_engines(file, launcher);
+  layout.limit_before_go_timeout = limit_before_go_timeout;
   if (layout.has_job) {
     layout.for_older_engine = nullptr;  // none of them had jobs
     if (!layout.is_lone_command) observe_job(*file, layout);

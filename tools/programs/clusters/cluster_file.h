@@ -128,8 +128,9 @@ struct ClusterFile {
     Place place{};  // of that name, which all values from the Procfile have
     Value tree{};   // with their places in the Procfile
   } procfile{};
-  bool may_be_lone_command = true;  // see quirk::lone_job_is_batch_job
-  bool is_typed_command = false;    // there is no file, but only the words after "--"
+  bool may_be_lone_command = true;      // see quirk::lone_job_is_batch_job
+  bool has_default_time_limit = false;  // of a lone command
+  bool is_typed_command = false;        // there is no file, but only the words after "--"
   // Of a lone command: `folder` as it was before the build, and where it starts, relative to that.
   std::string project{}, start_folder{};
 

@@ -31,6 +31,7 @@ void set_free_work(ProgramLimits& limits, bool is_rerun) {
 
 void make_lone_command(ClusterFile& file, bool has_time_limit) {
   file.defaults.job = programs::ClusterDefaults::Job::lone_command;
+  file.has_default_time_limit = !has_time_limit;
   if (!has_time_limit) file.defaults.time_limit = programs::kTimeLimitOfCommand;
   if (file.has_procfile_rules) file.project = file.folder;
 }

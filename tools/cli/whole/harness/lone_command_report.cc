@@ -9,6 +9,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/socket_use.h"
+#include "sim/explore/campaign/test_groups.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/reports/command_report.h"
 #include "tools/cli/reports/failure_report.h"
@@ -88,6 +89,16 @@ std::string needed_stall_rows(const NumberedSteps& steps, const Palette& palette
   if (first > 0) out = labelled(palette, "stalls", "the last of " + std::to_string(stalls.size()));
   for (size_t i = first; i < stalls.size(); ++i)
     out += labelled(palette, out.empty() ? "stalls" : "", stalls[i]);
+  return out;
+}
+
+// A run counts for each test that has failed in it.
+std::string test_group_rows(const std::vector<TestGroup>& groups, const Palette& palette) {
+  std::string out;
+  for (const auto& [label, runs, seed] : groups) {
+    out += labelled(palette, out.empty() ? "tests" : "",
+                    label + ": " + count(runs, "run") + ", seed " + std::to_string(seed));
+  }
   return out;
 }
 
@@ -245,7 +256,8 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
   const bool has_stalls = has_stall_faults(report.scenarios.front().scenario);
   std::string out = result_line(report.conclusion, palette_);
-  if (fails_always(outcome)) {
+  const std::vector<TestGroup> groups = test_groups(outcome);
+  if (fails_always(outcome) && (groups.empty() || groups.back().runs == outcome.runs)) {
     out += wrapped(palette_,
                    std::string("Every run failed, so this is no flaky test. Check that the command "
                                "passes ") +
@@ -259,6 +271,7 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
                     count(saved->failure.count, "run") + " in this way");
   }
   if (!failures.empty()) out += "\n";
+  if (outcome.failures.size() > 1) out += test_group_rows(groups, palette_);
   for (const auto& [seed, what] : outcome.nondeterministic)
     out += labelled(palette_, "differs", "seed " + std::to_string(seed) + ", " + what);
   if (!outcome.nondeterministic.empty() && !job_.command.repros.folder.empty()) {

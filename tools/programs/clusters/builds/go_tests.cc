@@ -1,12 +1,16 @@
 #include "tools/programs/clusters/builds/go_tests.h"
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/placeholders.h"
 
@@ -16,8 +20,13 @@ namespace {
 namespace fs = std::filesystem;
 
 // In the build's folder. Its file "folders" lists the folder in which Go has run, and then that of
-// each package, after "+" if it has test files, and otherwise after "-".
+// each package, after "+" if it has test files, and otherwise after "-". Its file
+// "flags" has GOFLAGS, which may come from the command, the environment or `go env -w`.
 constexpr const char* kGoTestFolder = ".ordain-go-test";
+
+// As the go command passes them. Later flags override them.
+constexpr std::array<const char*, 2> kDefaultGoArguments{"-test.paniconexit0",
+                                                         "-test.timeout=10m0s"};
 
 enum class GoFlagUse : uint8_t { list_and_build, build, binary, refused };
 
@@ -49,6 +58,25 @@ std::optional<GoFlag> find_go_flag(const std::string& name) {
     if (row.names.find(' ' + name + ' ') != std::string_view::npos) return row.flag;
   }
   return std::nullopt;
+}
+
+NameAndValue parts_of_go_flag(const std::string& word) {
+  NameAndValue out(word.substr(word.starts_with("--") ? 2 : 1));
+  if (out.name.starts_with("test.")) out.name.erase(0, sizeof "test");
+  return out;
+}
+
+// Quotes count only around a whole word, and there are no escapes.
+std::vector<std::string> words_of_goflags(std::string_view text) {
+  std::vector<std::string> out;
+  while (!(text = without_blanks(text)).empty()) {
+    const size_t start = text.starts_with('"') || text.starts_with('\'') ? 1 : 0;
+    const size_t end = std::min(
+        start == 1 ? text.find(text.front(), 1) : text.find_first_of(" \t\r\n"), text.size());
+    out.emplace_back(text.substr(start, end - start));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return out;
 }
 
 // The command's other variables may be secrets, which must stay out of the build's command line.
@@ -99,7 +127,7 @@ std::optional<GoTest> GoTest::of(const ClusterFile& file) {
     return std::nullopt;
   GoTest out;
   out.go_ = words[0];
-  out.arguments_ = {"-test.paniconexit0", "-test.timeout=10m0s"};  // as the go command passes them
+  out.arguments_ = {kDefaultGoArguments.begin(), kDefaultGoArguments.end()};
   for (size_t at = 2; at < words.size();) {
     const bool is_flag = words[at].size() > 1 && words[at].front() == '-';
     if (is_listed(words[at], {"-args", "--args", "--"}) || (!is_flag && out.has_ended_packages_)) {
@@ -133,8 +161,7 @@ void GoTest::require_packages_in_copy(const ClusterFile& file) const {
 // Returns the index of the next word.
 size_t GoTest::read_flag(const Words& words, size_t at, const ClusterFile& file) {
   const std::string& word = words[at++];
-  auto [name, value] = NameAndValue(word.substr(word.starts_with("--") ? 2 : 1));
-  if (name.starts_with("test.")) name.erase(0, sizeof "test");
+  auto [name, value] = parts_of_go_flag(word);
   const std::optional<GoFlag> flag = find_go_flag(name);
   has_ended_packages_ = has_ended_packages_ || !packages_.empty() || !flag;
   if (!flag) {
@@ -183,8 +210,8 @@ std::string GoTest::build_script(const ClusterFile& file) const {
   if (file.build_command.empty()) out += "cd " + shell_quoted(file.folder) + '\n';
   out += "flags=$(" + go + " env GOFLAGS)\n" +
          R"(case $flags in *-mod=mod*) export GOFLAGS="$flags -mod=readonly"; esac)" + '\n';
-  return out + R"(mkdir -p "$out"; pwd >"$out/folders")" + '\n' + go +
-         " list -f '{{if or .TestGoFiles .XTestGoFiles}}+{{else}}-{{end}}{{.Dir}}'" +
+  return out + R"(mkdir -p "$out"; printf '%s\n' "$flags" >"$out/flags"; pwd >"$out/folders")" +
+         '\n' + go + " list -f '{{if or .TestGoFiles .XTestGoFiles}}+{{else}}-{{end}}{{.Dir}}'" +
          words_for_shell(list_flags_) + words_for_shell(packages_) + R"( >>"$out/folders")" + '\n' +
          R"(tail -n +2 "$out/folders" | while IFS= read -r line; do number=$((number + 1)))" +
          '\n' + R"(cd "${line#?}"; )" + go + R"( test -c -o "$out/$number-${line##*/}.test")" +
@@ -197,6 +224,48 @@ void GoTest::add_build(ClusterFile& file) const {
   CommandTemplate build = literal_templates({"sh", "-c", earlier + build_script(file), "sh"}, file);
   build.insert(build.end(), file.build_command.begin(), file.build_command.end());
   file.build_command = std::move(build);
+}
+
+// Go itself has applied the build flags, and has refused malformed words. The other flags may be
+// meant for its other subcommands.
+void GoTest::read_goflags(const ClusterFile& file) {
+  std::string text;
+  std::getline(std::ifstream(fs::path(file.folder) / kGoTestFolder / "flags"), text, '\0');
+  GoTest inherited;
+  for (const std::string& word : words_of_goflags(text)) {
+    if (!word.starts_with('-')) continue;
+    const std::string name = parts_of_go_flag(word).name;
+    const std::optional<GoFlag> flag = find_go_flag(name);
+    if (flag && flag->use == GoFlagUse::binary) inherited.read_flag({word}, 0, file);
+    if (flag && flag->use == GoFlagUse::refused) {
+      report_warning("Ordain starts the tests itself, so it ignores -" + name + " in GOFLAGS");
+    }
+  }
+  const bool has_pattern = std::ranges::any_of(
+      arguments_, [](const std::string& word) { return word.starts_with("-test.run="); });
+  if (!has_pattern) pattern_ = inherited.pattern_;
+  needs_tests_ = needs_tests_ && inherited.needs_tests_;
+  arguments_.insert(arguments_.begin() + kDefaultGoArguments.size(), inherited.arguments_.begin(),
+                    inherited.arguments_.end());
+}
+
+// Each package has its own timeout, which does not cover its TestMain. The go command kills a
+// binary one minute after that timeout, unless it runs benchmarks.
+std::optional<Duration> GoTest::fit_time_limit(ClusterFile& file) const {
+  if (!file.has_default_time_limit) return std::nullopt;
+  Duration& limit = file.defaults.time_limit;
+  std::string timeout;
+  for (const std::string& word : arguments_) {
+    const auto [name, value] = NameAndValue(word);
+    if (name == "-test.timeout" && value) timeout = *value;
+    if (name == "-test.bench") return limit;
+  }
+  const std::optional<Duration> of_package = parse_duration(timeout);
+  if (!of_package || of_package->ns <= 0) return limit;  // "0" has no unit
+  const Duration needed =
+      (std::min(*of_package, kMaxDuration) + seconds(60)) * std::ssize(built_binaries(file));
+  limit = std::clamp(needed, limit, kMaxDuration);
+  return needed > limit ? std::optional(limit) : std::nullopt;
 }
 
 std::vector<GoTest::Binary> GoTest::built_binaries(const ClusterFile& file) {

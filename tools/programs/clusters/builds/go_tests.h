@@ -21,6 +21,11 @@ class GoTest {
 
   // Appends the compilation to the file's build. Throws InputError if Go is missing.
   void add_build(ClusterFile& file) const;
+  // After the build, adds the test flags of GOFLAGS. The command's own take precedence.
+  void read_goflags(const ClusterFile& file);
+  // After the build, raises the default time limit so that Go's own timeout expires first. Returns
+  // that limit if this is impossible.
+  std::optional<Duration> fit_time_limit(ClusterFile& file) const;
   // After the build, makes the job run the test binaries. Throws InputError if it is certain
   // that they would run no test.
   void replace_command(ClusterFile& file, const JobRunner& run) const;

@@ -1,0 +1,2 @@
+echo "not ok 1 - elects a leader"
+exit 1
