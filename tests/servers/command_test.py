@@ -447,9 +447,9 @@ class GoTests(Project):
         self.assertEqual(lines.count("=== RUN   TestElection"), 2)
         lines = self.output("test -- 'GOFLAGS=-run=Slow -count=2' go test -v -run Elect -count 1")
         self.assertEqual(lines.count("=== RUN   TestElection"), 1)
-        self.write("../go.env", "GOFLAGS=-run=Nothing -json\n")
+        self.write("../go.env", "GOFLAGS=-run=Nothing -exec=true\n")
         errors = flat(self.ordain(f"test -- 'GOENV={self.folder.parent}/go.env' go test", 2))
-        self.assertRegex(errors, 'ignores -json in GOFLAGS.*"Nothing" of -run selects no test')
+        self.assertRegex(errors, 'ignores -exec in GOFLAGS.*"Nothing" of -run selects no test')
 
     def test_the_timeout_of_go_decides_unless_a_limit_comes_first(self):
         self.write("raft_test.go", GO_TESTS.replace("time.Hour", "20 * time.Minute"))
