@@ -344,6 +344,14 @@ class BusyTime(Project):
                          "the command exited with status 1 after .* It printed nothing")
         self.assertIn("the digest is the same", flat(self.ordain(row(report, "reproduce"))))
 
+    def test_failures_that_stand_are_told_apart_by_their_tests(self):
+        self.write("busy", BUSY.replace(
+            "sys.exit(byte < least)", 'sys.exit("not ok 1 - " + ("low", "high")[byte >= least])'))
+        report = flat(self.run_busy("10000 99 128", "--runs 6", 1))
+        self.assertIn("In a rerun without the slowdown", report)
+        for test in "low", "high":
+            self.assertRegex(report, test + r": \d runs?, seed")
+
     def test_a_failure_stands_if_the_rerun_is_charged_too(self):
         report = self.run_busy("1e18 0.05 0", "", 1)
         self.assertNotIn("rerun", report)

@@ -15,6 +15,7 @@
 #include "sim/run/faults_so_far.h"
 #include "sim/run/program_policy.h"
 #include "sim/run/run_bound.h"
+#include "sim/scenario/lone_command.h"
 
 namespace ordain::cluster {
 namespace {
@@ -247,8 +248,11 @@ void excuse_busy_command(const Reruns& reruns, Report& report, RunResult& result
   Violation failure = std::exchange(report, {}).violations().front();
   report.probe(kChargedForWork);
   if (!rerun->violations.empty()) {
+    std::vector<FailingTest> tests;  // they still tell this failure from others
+    for (std::string& label : failing_tests_of(failure)) tests.push_back({std::move(label), ""});
     failure.reason += "\nIn a rerun without the slowdown, " + rerun->violations.front().reason;
-    return report.add(std::move(failure), kChargedForWork);
+    return report.add(std::move(failure),
+                      tests.empty() ? kChargedForWork : signature_of_tests(tests));
   }
   const std::string outcome =
       rerun->verdict == Verdict::pass ? "passed" : "reached a limit of the runner";
