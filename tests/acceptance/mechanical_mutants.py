@@ -151,7 +151,7 @@ def main():
     parser.add_argument("build", type=lambda path: Path(path).resolve())
     parser.add_argument("--systems", nargs="+", choices=SYSTEMS, default=list(SYSTEMS))
     parser.add_argument("--mutants", type=int, default=20, help="for each system")
-    parser.add_argument("--seed", default="1")
+    parser.add_argument("--seed", default="2027")
     parser.add_argument("--seconds", default="120", help="for each mutant, on one core")
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--syntax-only", action="store_true", help="compile every site; run none")
