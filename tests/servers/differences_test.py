@@ -17,6 +17,26 @@ if [ -e "$1" ]; then head -c 1 /dev/urandom >/dev/null; fi
 if [ -e .cache/v/last ]; then cat .cache/v/last; fi
 [ "$(od -An -N1 -tu1 /dev/urandom)" -gt 40 ]
 """
+# After many delays, it sleeps instead of joining a thread. With an argument, that bug is a hang.
+RACE = """#include <pthread.h>
+#include <unistd.h>
+static volatile int ready;
+static void* work(void* calls) {
+  for (long i = 0; i < (long)calls; ++i) access("/", R_OK);
+  ready = (long)calls == 4;
+  return 0;
+}
+int main(int count, char** words) {
+  pthread_t thread;
+  pthread_create(&thread, 0, work, (void*)4000);
+  pthread_join(thread, 0);
+  sleep(1);
+  pthread_create(&thread, 0, work, (void*)4);
+  usleep(1000);
+  if (!ready && count > 1) pause();
+  return !ready;
+}
+"""
 
 
 class Compiled(Project):
@@ -75,6 +95,15 @@ class Delays(Compiled):
     def test_a_deadline_that_one_delay_misses_stays_a_failure(self):
         self.assertRegex(self.ordain("test --runs 12 -j 1 -- ./main 0 20 2", 1),
                          r"FAILED: \d+ of 12 runs failed \([\d.]+%\)\n")
+
+    def test_a_race_or_a_hang_after_many_delays_stays_a_failure(self):
+        self.write("race.c", RACE)
+        subprocess.check_call(["gcc", "-pthread", "race.c", "-o", "race"], cwd=self.folder)
+        for words in "", "hang":
+            report = self.ordain(f"test --runs 40 -j 1 -- ./race {words}", 1)
+            failed, undecided = re.match(r"FAILED: (\d+) .*\)(?:; (\d+) undec)?", report).groups(0)
+            self.assertGreater(int(failed), int(undecided))
+        self.assertEqual(undecided, 0)
 
     def test_a_rare_failure_after_many_delays_stays_a_failure(self):
         report = self.ordain("test --runs 60 -j 1 -- ./main 0 400 9000 race", 1)

@@ -15,6 +15,11 @@ void Interference::take(const ProgramOutput& output, LocalTime now) {
   skips_leak_check_ = skips_leak_check_ || output.skips_leak_check;
 }
 
+// A command that is still running has hung, unless the delays have filled much of its whole time.
+void Interference::reach_time_limit(Duration limit) {
+  if (delay_time_ * 2 < limit) largest_excess_ = {};
+}
+
 bool Interference::has_long_delays() const {
   constexpr Duration kTenLongestDelays = milliseconds(30);
   return largest_excess_ >= kTenLongestDelays;

@@ -19,6 +19,7 @@ BOOST_DESCRIBE_STRUCT(ChangeDelays, (), (are_doubled))
 class Interference {
  public:
   void take(const ProgramOutput& output, LocalTime now);
+  void reach_time_limit(Duration limit);
 
   // Returns whether random delays have filled so much of some period that their sum, and not a
   // single one, may have used up a timeout.

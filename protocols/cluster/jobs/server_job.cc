@@ -78,6 +78,7 @@ void Server::handle_deadline_of_job(Ctx& ctx) {
   if (!host_.is_running()) return;
   command_output_.take(host_.tail().unfinished_line());
   const Duration limit = ctx.config().recovery;
+  interference_.reach_time_limit(limit);
   if (limit == ctx.config().layout->limit_before_go_timeout)
     throw command_output_.overdue_before_go(limit);
   throw command_output_.overdue(limit, ctx.config().host.rules);

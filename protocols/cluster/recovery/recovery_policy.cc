@@ -275,10 +275,11 @@ bool passes_with_doubled_delays(const Reruns& reruns, uint64_t seed) {
 }
 
 // Any rerun may miss a rare race, so a pass with shorter delays alone would excuse most races. A
-// timeout that the delays have used up must also expire if they are longer.
+// timeout that the delays have used up must also expire if they are longer, and with another seed;
+// the same seed would repeat the one delay that a race needs.
 void excuse_delayed_command(Duration added, const Reruns& reruns, Report& report,
                             RunResult& result) {
-  if (passes_with_doubled_delays(reruns, result.seed)) return;
+  if (passes_with_doubled_delays(reruns, result.seed + 1)) return;
   const std::optional<RunResult> rerun = rerun_without_slowdown(reruns, result.seed);
   if (!rerun || rerun->verdict != Verdict::pass) return;
   const Violation failure = std::exchange(report, {}).violations().front();
