@@ -215,7 +215,8 @@ class Expansion {
     Expansion wider = *this;
     for (const auto kind : only_safe_) wider.common_.kinds.*kind = true;
     Value swarm = wider.with_faults(Value::object()), limits = Value::object();
-    const bool adds_rot = !common_.kinds.bit_rot && swarm.find("bit_rot") != nullptr;
+    const bool adds_rot = !common_.kinds.bit_rot && swarm.find("bit_rot") != nullptr &&
+                          request.find("bit_rot") == nullptr;
     if (adds_rot) swarm.erase("bit_rot");
     overlay(request, swarm);
     swarm.erase("config");  // its ranges are sampled by then
