@@ -276,6 +276,8 @@ class Output(Project):
         self.assertEqual(len(list(self.folder.glob("store/latest/*exits_with_0*.json"))), 3)
         for line in replays:
             self.assertIn("the digest is the same", flat(self.ordain(line)))
+        result = json.loads(self.ordain("test --runs 12 -j 1 --format json -- ./suite", 1))
+        self.assertEqual(sum(each["count"] for each in result["failures"]), 12)
 
     def test_a_repro_of_0_13_keeps_its_fingerprint(self):
         shutil.copytree(QUIRKS_OF_0_13 / "failing_tests_unread", self.folder, dirs_exist_ok=True)
@@ -459,9 +461,23 @@ class GoTests(Project):
         errors = flat(self.ordain(f"test -- 'GOENV={self.folder.parent}/go.env' go test", 2))
         self.assertRegex(errors, 'ignores -exec in GOFLAGS.*"Nothing" of -run selects no test')
 
+    def test_a_replay_names_changed_test_flags(self):
+        self.write("../go.env", "GOFLAGS=-timeout=30s\n")
+        command = f"-- 'GOENV={self.folder.parent}/go.env' go test -run Slow"
+        self.ordain(f"test --save-repro ../saved.json {command}", 1)
+        self.write("../go.env", "GOFLAGS=-timeout=20s\n")
+        self.ordain(f"replay ../saved.json --expect-pass {command}", 1)
+        self.assertIn("was saved: the test flags of GOFLAGS", flat(self.errors))
+
+    def test_a_deadlock_outside_a_test_shows_its_stack(self):
+        self.write("main_test.go", 'package raft\nimport "testing"\n'
+                   "func TestMain(m *testing.M) { <-make(chan int) }\n")
+        self.assertIn("TestMain at main_test.go:3", self.ordain("test -- go test", 1))
+
     def test_the_timeout_of_go_decides_unless_a_limit_comes_first(self):
         self.write("raft_test.go", GO_TESTS.replace("time.Hour", "20 * time.Minute"))
         self.ordain("test -- go test -timeout 21m")
+        self.ordain("test -- go test -args -test.timeout 21m")
         report = self.ordain("test -- go test -timeout 19m", 1)
         self.assertRegex(report, r"TestSlow \(stuck\) at raft_test.go:14\n(.*\n)*"
                          r".*timed out after 19m0s\n(.*\n)* +time.Sleep at")

@@ -7,6 +7,7 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/system_campaign.h"
 #include "sim/explore/campaign/tally.h"
+#include "sim/explore/campaign/test_groups.h"
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/shrink/budget.h"
 #include "sim/scenario/faults/byzantine_properties.h"
@@ -258,7 +259,8 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("fingerprint", hex64(failure.violation.fingerprint));
   out.field("seed", std::to_string(failure.first.seed()));
   write_text_or_null(out, "seed_token", failure.first.token);
-  out.field("count", failure.count);
+  out.field("count", failure.count +
+                         runs_of_repeated_tests(report.outcome.scenarios[saved.scenario], failure));
   if (const DistinctFailure* primary = primary_of(report, saved)) {
     out.field("part_of", hex64(primary->violation.fingerprint));
   }

@@ -30,7 +30,8 @@ class MergeJob : public JobOf<MergeCommand> {
  public:
   MergeJob(MergeCommand& parsed, Printer& to) : JobOf(parsed, to) {
     SavedRuns saved;
-    if (!program.cluster.empty()) saved.campaigns = find_shard_reports(command.reports);
+    if (!program.cluster.empty() || program.names_command())
+      saved.campaigns = find_shard_reports(command.reports);
     bind(saved);
     for (const std::string& path : command.reports) {  // they are read only after --junit is opened
       for (const std::string& file : {command.junit, command.page}) {

@@ -90,7 +90,8 @@ void GoroutineDump::finish() {
   }
   const std::string& innermost = frames.front().function;
   if (innermost.starts_with("sync.(*Mutex).") || innermost.starts_with("sync.(*RWMutex)."))
-    keep(std::move(goroutine), lock_waiters_);
+    return keep(std::move(goroutine), lock_waiters_);
+  if (first_others_.size() < kMostStacksOfKind) first_others_.push_back(std::move(goroutine));
 }
 
 void GoroutineDump::keep(Goroutine goroutine, std::vector<Goroutine>& among) {
@@ -110,7 +111,9 @@ void GoroutineDump::keep(Goroutine goroutine, std::vector<Goroutine>& among) {
 std::string GoroutineDump::text() const {
   if (count_ == 0) return "";
   std::string out;
-  for (const std::vector<Goroutine>* kind : {&of_tests_, &lock_waiters_}) {
+  const bool has_suspects = !of_tests_.empty() || !lock_waiters_.empty();
+  for (const std::vector<Goroutine>* kind : {&of_tests_, &lock_waiters_, &first_others_}) {
+    if (kind == &first_others_ && has_suspects) break;
     for (const auto& [header, frames, others] : *kind) {
       out += "\n  " + header;
       if (others > 0) out += " (and " + std::to_string(others) + " more with this stack)";
@@ -121,9 +124,10 @@ std::string GoroutineDump::text() const {
     }
   }
   if (omitted_ > 0) out += "\n  and " + std::to_string(omitted_) + " more";
-  return "\nOf its " + std::to_string(count_) + " goroutines, " +
-         (out.empty() ? "none runs a test or waits for a lock."
-                      : "these run a test or wait for a lock:" + out);
+  const std::string start = "\nOf its " + std::to_string(count_) + " goroutines, ";
+  if (has_suspects) return start + "these run a test or wait for a lock:" + out;
+  return start + "none runs a test or waits for a lock." +
+         (out.empty() ? "" : " The first ones are:" + out);
 }
 
 }  // namespace ordain::cluster

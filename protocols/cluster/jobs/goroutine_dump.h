@@ -41,6 +41,7 @@ class GoroutineDump {
   bool skips_frame_ = false;
   uint64_t count_ = 0, omitted_ = 0;
   std::vector<Goroutine> of_tests_, lock_waiters_;
+  std::vector<Goroutine> first_others_;  // shown only if there are none of those
   std::vector<StuckTest> stuck_tests_;
 };
 

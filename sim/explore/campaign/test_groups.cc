@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/lone_command.h"
 
 namespace ordain {
@@ -38,6 +39,25 @@ void mark_repeated_tests(ScenarioOutcome& outcome) {
     shown.insert(tests.begin(), tests.end());
     if (shown.size() == known) outcome.failures[failure].is_duplicate = true;
   }
+}
+
+uint64_t runs_of_repeated_tests(const ScenarioOutcome& outcome, const DistinctFailure& failure) {
+  const std::vector<TestsOfFailure> all = failures_by_fewest_tests(outcome);
+  uint64_t out = 0;
+  for (const TestsOfFailure& repeated : all) {
+    if (!outcome.failures[repeated.failure].is_duplicate) continue;
+    const auto common = [&](const TestsOfFailure& other) -> ptrdiff_t {
+      if (outcome.failures[other.failure].is_duplicate) return 0;
+      return std::count_if(other.tests.begin(), other.tests.end(),
+                           [&](const auto& test) { return is_listed(test, repeated.tests); });
+    };
+    const auto closest =
+        std::max_element(all.begin(), all.end(),
+                         [&](const auto& a, const auto& b) { return common(a) < common(b); });
+    if (outcome.failures[closest->failure].first.index() == failure.first.index())
+      out += outcome.failures[repeated.failure].count;
+  }
+  return out;
 }
 
 std::vector<TestGroup> test_groups(const ScenarioOutcome& outcome) {

@@ -15,6 +15,10 @@ namespace ordain {
 // Marks a failure as a duplicate if those with fewer tests, or earlier ones, have all its tests.
 void mark_repeated_tests(ScenarioOutcome& outcome);
 
+// Returns the runs of the duplicates for which this failure stands: of those that are saved, it is
+// the first with the most tests in common.
+uint64_t runs_of_repeated_tests(const ScenarioOutcome& outcome, const DistinctFailure& failure);
+
 struct TestGroup {
   std::string label;
   uint64_t runs = 0;

@@ -40,7 +40,8 @@ void keep_only_stalls(ClusterFile& file) {
   std::erase_if(file.defaults.nemesis, [&](const std::string& word) {
     if (is_listed(word, {"stall", "auto", "none"})) return false;
     // A pass would suggest that the job survives these, so a test that keeps them is refused.
-    const bool stays = is_listed(word, {"kill", "process-kill", "power-loss"});
+    const bool stays =
+        is_listed(word, {"kill", "process-kill", "power-loss", "terminate", "rolling-restart"});
     if (!file.is_of_engine_0_11) {
       report_warning(file.path + ": the fault " + to_json(shortened(word, 60)) +
                      (stays ? " cannot be injected" : " is ignored") +

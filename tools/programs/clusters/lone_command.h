@@ -8,8 +8,8 @@ namespace ordain::clusters {
 
 void make_lone_command(ClusterFile& file, bool has_time_limit);
 
-// Drops the file's other faults with a warning, because earlier releases accepted them. Kills and
-// power losses stay, and the test refuses them.
+// Drops the file's other faults with a warning, because earlier releases accepted them. Those that
+// end a process stay, and the test refuses them.
 void keep_only_stalls(ClusterFile& file);
 
 void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,

@@ -228,7 +228,7 @@ void GoTest::add_build(ClusterFile& file) const {
 
 // Go itself has applied the build flags, and has refused malformed words. The other flags may be
 // meant for its other subcommands.
-void GoTest::read_goflags(const ClusterFile& file) {
+std::string GoTest::read_goflags(const ClusterFile& file) {
   std::string text;
   std::getline(std::ifstream(fs::path(file.folder) / kGoTestFolder / "flags"), text, '\0');
   GoTest inherited;
@@ -247,6 +247,7 @@ void GoTest::read_goflags(const ClusterFile& file) {
   needs_tests_ = needs_tests_ && inherited.needs_tests_;
   arguments_.insert(arguments_.begin() + kDefaultGoArguments.size(), inherited.arguments_.begin(),
                     inherited.arguments_.end());
+  return join(inherited.arguments_, " ");
 }
 
 // Each package has its own timeout, which does not cover its TestMain. The go command kills a
@@ -255,9 +256,10 @@ std::optional<Duration> GoTest::fit_time_limit(ClusterFile& file) const {
   if (!file.has_default_time_limit) return std::nullopt;
   Duration& limit = file.defaults.time_limit;
   std::string timeout;
-  for (const std::string& word : arguments_) {
-    const auto [name, value] = NameAndValue(word);
-    if (name == "-test.timeout" && value) timeout = *value;
+  for (size_t i = 0; i < arguments_.size(); ++i) {
+    const auto [name, value] = NameAndValue(arguments_[i]);
+    if (name == "-test.timeout" && (value || i + 1 < arguments_.size()))
+      timeout = value ? *value : arguments_[i + 1];
     if (name == "-test.bench") return limit;
   }
   const std::optional<Duration> of_package = parse_duration(timeout);

@@ -21,8 +21,8 @@ class GoTest {
 
   // Appends the compilation to the file's build. Throws InputError if Go is missing.
   void add_build(ClusterFile& file) const;
-  // After the build, adds the test flags of GOFLAGS. The command's own take precedence.
-  void read_goflags(const ClusterFile& file);
+  // After the build, adds and returns the test flags of GOFLAGS. The command's own take precedence.
+  std::string read_goflags(const ClusterFile& file);
   // After the build, raises the default time limit so that Go's own timeout expires first. Returns
   // that limit if this is impossible.
   std::optional<Duration> fit_time_limit(ClusterFile& file) const;
