@@ -38,6 +38,7 @@ VALUES = {
     "sharded_store changes": [[{"after": ["20ms", "500ms"], "times": 0}]],
     "outstanding": [3], "start": ["2s"], "attempts": [1], "backoff": [2], "timeout": ["3s"],
     "transactions": ["50%"], "session_expiry": ["1s"], "max_sessions": [2], "keep_alive": ["200ms"],
+    "liveness_keys": [8],
 }
 LEFT_OUT = {
     "teaching": "it only permits unsafe quorums",

@@ -85,7 +85,7 @@ NodeError CommandOutput::overdue(Duration limit, EngineRules rules) {
 
 NodeUndecided CommandOutput::overdue_before_go(Duration limit) {
   return NodeUndecided(had_not_exited(limit) +
-                       ", and Go's own timeout had not expired. To let Go decide, give it a "
+                       ", and Go's own timeout had not expired. For Go to decide, give it a "
                        "shorter -timeout or fewer packages. To fail the run here, set a shorter "
                        "--time-limit." +
                        text(finish()));
