@@ -73,6 +73,7 @@ class Project(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.home)
         self.folder = self.home / "lab/src/raft"
         self.errors = ""  # of the last command
+        self.variables = {}  # of Ordain's own environment
         self.write("flaky", FLAKY)
 
     def write(self, name, text):
@@ -87,7 +88,7 @@ class Project(unittest.TestCase):
         variables = {"PATH": PATH, "HOME": self.home, "COLUMNS": "80", "OWN": "mine",
                      "GOCACHE": os.environ.get("GOCACHE", f"{Path.home()}/.cache/go-build")}
         done = running.ordain(ORDAIN, *words, statuses=[status], skip=self.skipTest,
-                              cwd=self.folder, env=variables)
+                              cwd=self.folder, env=variables | self.variables)
         self.errors = done.stderr
         return done.stderr if status == 2 else done.stdout
 
@@ -524,6 +525,43 @@ class GoTests(Project):
         for words in "GOOGLE_KEY=1 ../bin/go test -mod=mod", "GOFLAGS=-mod=mod go test":
             self.ordain(f"test -- {words} -run Election")
             self.assertEqual((self.folder / "../go.mod").read_text(), "module lab\n")
+
+    def test_only_a_changed_build_is_traced(self):
+        log = self.home / "tracers"
+        counters = self.home / "go/telemetry/local/counters"  # which newer versions of Go update
+        self.write(counters, "")
+        self.write("../bin/go", f'#!/bin/sh\ngrep TracerPid /proc/$$/status >>"{log}"\n'
+                   f'echo $$ 1<>"{counters}"\nexec go "$@"\n')
+
+        def is_traced(status=0):
+            log.write_text("")
+            self.ordain("test -- ../bin/go test -run Election", status)
+            return set(log.read_text().split()) != {"TracerPid:", "0"}
+
+        self.assertTrue(is_traced())
+        self.assertFalse(is_traced())
+        self.write("new_test.go", 'package raft\nimport ("os"; "testing")\n'
+                   'func TestElectionFile(t *testing.T) {\n'
+                   'if _, err := os.Stat("data"); err != nil { t.Fatal(err) } }\n')
+        self.assertTrue(is_traced(1))
+        self.write("data", "")
+        self.assertFalse(is_traced())
+        self.write("../bin/go", (self.folder / "../bin/go").read_text() + "# the same binary\n")
+        self.assertTrue(is_traced())
+
+    def test_a_repro_keeps_its_build_when_a_variable_changes_the_binary(self):
+        self.write("raft_test.go", 'package raft\nimport "testing"\nvar bug string\n'
+                   'func TestBug(t *testing.T) { if bug != "" { t.Fail() } }\n')
+        self.variables["GOFLAGS"] = "-ldflags=-X=lab/raft.bug=1"
+        line = "test -- go test"
+        self.ordain(line, 1)
+        self.variables["H"] = "unused"
+        replay = row(self.ordain(line, 1), "reproduce")
+        self.assertNotIn("from scratch", self.errors)
+        del self.variables["GOFLAGS"]
+        for _ in range(2):
+            self.assertIn("the digest is the same", flat(self.ordain(replay)))
+        self.ordain(line)
 
     def test_a_package_may_hide_its_list_of_tests(self):
         self.folder = self.folder.parent

@@ -336,8 +336,9 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
   check_placeholders(*file);
   fetch_packages(*file, saved);
   std::optional<GoTest> go_test = GoTest::of(*file);
+  const auto tool = go_test && file->build_command.empty() ? BuildTool::go : BuildTool::unknown;
   if (go_test) go_test->add_build(*file);
-  if (!file->build_command.empty()) build_natively(*file, saved);
+  if (!file->build_command.empty()) build_natively(*file, saved, tool);
   if (file->has_procfile_rules && !file->build_folder.empty()) file->folder = file->build_folder;
   if (!file->cache_leases.empty()) prune_cache();
   std::optional<Duration> limit_before_go_timeout;

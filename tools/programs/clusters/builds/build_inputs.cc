@@ -60,6 +60,18 @@ bool is_kernel_path(std::string_view path) {
 // Many projects ask Git for their version once. A commit is no reason to build them from scratch.
 bool is_file_of_git(const std::string& path) { return path.find("/.git/") != path.npos; }
 
+// Go's cache holds only results, as 3f/3f...-a and 3f/3f...-d, and any call of Go may add some.
+// Since 1.23, each call also updates the telemetry's counters.
+bool is_state_of_go(std::string_view path) {
+  constexpr size_t kHashDigits = 64, kEntrySize = sizeof "/3f/-a" - 1 + kHashDigits;
+  if (path.find("/go/telemetry/local/") != path.npos) return true;
+  if (path.size() < kEntrySize || !(path.ends_with("-a") || path.ends_with("-d"))) return false;
+  const std::string_view entry = path.substr(path.size() - kEntrySize);
+  const std::string hash(entry.substr(sizeof "/3f/" - 1, kHashDigits));
+  return entry.starts_with('/' + hash.substr(0, 2) + '/') &&
+         hash.find_first_not_of("0123456789abcdef") == hash.npos;
+}
+
 }  // namespace
 
 BuildInputs::BuildInputs(const std::string& build_folder, std::string project)
@@ -73,7 +85,7 @@ BuildInputs::BuildInputs(const std::string& build_folder, std::string project)
 }
 
 void BuildInputs::add(const std::string& path, FileUse use, const FileUser& user) {
-  if (is_kernel_path(path)) return;
+  if (is_kernel_path(path) || is_state_of_go(path)) return;
   const bool only_reads = use == FileUse::lookup || (use == FileUse::read && user);
   if (!project_.empty() && !only_reads) note_change(path, use);
   if (use == FileUse::alter || use == FileUse::enter) return;
@@ -202,6 +214,15 @@ std::string BuildInputs::removed_source() const {
     if (is_source && !fs::exists(path, ignored)) return path;
   }
   return "";
+}
+
+bool BuildInputs::has_unchanged_sources() const {
+  const auto is_unchanged = [](const auto& entry) {
+    const auto& [path, file] = entry;
+    return file.use != FileUse::read || file.is_written ||
+           state_of_file(path, file.state).has_contents_of(file.state);
+  };
+  return std::all_of(files_.begin(), files_.end(), is_unchanged);
 }
 
 // Returns those that have looked up a source which the build then did not read, and their

@@ -34,6 +34,9 @@ class BuildInputs {
   std::string removed_source() const;
   std::string change_missed_by(const BuildInputs& later) const;
 
+  // Returns whether each file that the build has only read still has its contents.
+  bool has_unchanged_sources() const;
+
   // Returns whether this build has failed before any tool could reject the work that `shorter` has
   // left out, as it does if the compiler is missing.
   bool lacks_only_tools(const BuildInputs& shorter) const;

@@ -1,6 +1,5 @@
 #include "tools/programs/clusters/builds/folder_mirror.h"
 
-#include <algorithm>
 #include <fstream>
 
 namespace ordain::clusters {
@@ -15,10 +14,7 @@ bool update_mirror(const CacheEntry& mirror, const Snapshot& wanted,
   std::ifstream(saved) >> known;
   const Snapshot found = take_snapshot(folder, known);
   if (found != known) std::ofstream(saved) << found;
-  const auto is_same = [](const auto& one, const auto& other) {
-    return one.first == other.first && one.second.is_same_as(other.second);
-  };
-  if (std::equal(found.begin(), found.end(), wanted.begin(), wanted.end(), is_same)) return true;
+  if (has_same_files(found, wanted)) return true;
   if (mirror.is_leased()) return false;
   SnapshotCursor in_found(found);
   for (const auto& entry : found) {

@@ -103,10 +103,11 @@ class Builder {
 
   const std::string& folder() const { return file_.build_folder; }
 
-  const Build& build() {
+  const Build& build(BuildTool tool) {
     std::fputs(("building the programs of " + file_.path + "\n").c_str(), stderr);
     fs::remove(state_path_);  // a killed build leaves no state
-    is_incremental_ = last_.hash == made_.hash && build_incrementally();
+    is_incremental_ = last_.hash == made_.hash &&
+                      ((tool == BuildTool::go && confirm_last_build()) || build_incrementally());
     if (!is_incremental_) build_from_scratch();
     made_.files = file_.has_procfile_rules ? snapshot_of_copy(folder(), file_.folder, last_.files)
                                            : take_snapshot(folder(), last_.files);
@@ -161,6 +162,21 @@ class Builder {
     const std::string start = file_.folder + '/';
     const std::string name = change.substr(change.starts_with(start) ? start.size() : 0);
     std::fputs(("building from scratch, because " + name + " has changed\n").c_str(), stderr);
+    return true;
+  }
+
+  // Tracing costs several times as much as a build with nothing to do. The last trace still
+  // describes the results if they come out the same. Returns false if a new trace is needed.
+  bool confirm_last_build() {
+    if (!last_.inputs.is_complete() || !last_.inputs.has_unchanged_sources() ||
+        run_in_entry(entry_, words_, nullptr, {folder(), variables_}) != CommandEnd::succeeded)
+      return false;
+    Snapshot files = snapshot_of_copy(folder(), file_.folder, last_.files);
+    if (!has_same_files(files, last_.files)) return false;
+    last_.files = std::move(files);
+    begin();
+    copy_sources(last_.sources);
+    made_.inputs = std::move(last_.inputs);
     return true;
   }
 
@@ -312,7 +328,7 @@ class RunningShards {
 
 }  // namespace
 
-void build_natively(ClusterFile& file, const SavedProgram& saved) {
+void build_natively(ClusterFile& file, const SavedProgram& saved, BuildTool tool) {
   file.build_folder = ".";  // a hash cannot depend on the folder that it names
   std::vector<std::string> identity = absolute_command(file.build_command, file, {});
   identity.push_back(file.folder);
@@ -330,7 +346,7 @@ void build_natively(ClusterFile& file, const SavedProgram& saved) {
     Builder builder(file, work, hash, variables);
     if (const uint64_t last = builder.last_hash(); last != 0 && last != hash)
       copy_of_build(file, last).remove_unless_leased();
-    const Build& made = builder.build();
+    const Build& made = builder.build(tool);
     const KeptBuilds kept(work.folder());
     kept.keep(made, builder.folder());
     if (file.has_procfile_rules) file.folder_above_build = fs::path(builder.folder()).parent_path();

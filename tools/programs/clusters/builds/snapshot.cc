@@ -137,6 +137,13 @@ FileState state_of_file(const fs::path& path, const FileState& known) {
   return state_of_regular_file(path, status, before, known);
 }
 
+bool has_same_files(const Snapshot& one, const Snapshot& other) {
+  const auto is_same = [](const auto& left, const auto& right) {
+    return left.first == right.first && left.second.is_same_as(right.second);
+  };
+  return std::equal(one.begin(), one.end(), other.begin(), other.end(), is_same);
+}
+
 bool has_entry(const Snapshot& snapshot, const std::string& name) {
   return find_entry(snapshot, name) != snapshot.end();
 }

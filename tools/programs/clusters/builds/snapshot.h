@@ -40,6 +40,9 @@ int64_t file_time_now();
 // Follows links. It reads the file only if `known` may be outdated.
 FileState state_of_file(const std::filesystem::path& path, const FileState& known = {});
 
+// Compares names, contents and modes.
+bool has_same_files(const Snapshot& one, const Snapshot& other);
+
 bool has_entry(const Snapshot& snapshot, const std::string& name);
 
 // Returns the state of a missing file if the snapshot lacks the name.
