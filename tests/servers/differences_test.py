@@ -192,6 +192,14 @@ class AddedFiles(Project):
         self.ordain("replay store/latest --expect-pass -- ./fixed")
         self.assertRegex(flat(self.errors), "not when the run was saved: [^:]*/fix$")
 
+    def test_another_failure_is_no_reason_to_hide_a_file(self):
+        self.write("fixed", "#!/bin/sh\nexit 1\n")
+        self.ordain("test -- ./fixed", 1)
+        self.write("fixed", "#!/bin/sh\ncat fix\n")
+        self.write("fix", "1\n")
+        self.ordain("replay store/latest --lenient -- ./fixed", 1)
+        self.assertNotIn("hides", self.errors)
+
     def test_a_file_is_named_if_hiding_it_does_not_help(self):
         replay = self.save(".cache")
         self.write("cached", CACHED + "true\n")

@@ -13,7 +13,9 @@ std::vector<std::string> hide_added_files(const Registry& registry, const Scenar
   if (files.empty()) return {};
   const auto recurs_without = [&](const std::vector<std::string>& paths) {
     launcher.hide_files(paths);
-    return replay(registry, repro, options).status == Status::passed;
+    // A command may also fail with the same status because it lacks a hidden file.
+    const ReplayOutcome outcome = replay(registry, repro, options);
+    return outcome.status == Status::passed && outcome.repro.digest == outcome.run.digest();
   };
   std::vector<std::string> folders = added_folders(repro, launcher);
   if (recurs_without(folders)) return folders;
