@@ -111,6 +111,40 @@ class Delays(Compiled):
         self.assertGreater(int(failed), int(undecided))
 
 
+class LockConvoys(Project):
+    """The arguments are the threads, the rounds of each, and their limit in virtual seconds."""
+
+    def setUp(self):
+        super().setUp()
+        is_old = "import sys; sys.exit(sys.version_info < (3, 11))"
+        if subprocess.call(["/usr/bin/python3", "-c", is_old]):
+            self.skipTest("this Python does not read the clock when it takes a lock")
+        shutil.copytree(QUIRKS / "lock_convoys_last", self.folder, dirs_exist_ok=True)
+
+    def test_contention_for_a_lock_takes_little_time(self):
+        for words in "2 40000 1", "8 4000 1", "16 4000 2":
+            self.ordain(f"test --verify -- /usr/bin/python3 convoy.py {words}")
+
+    def test_a_saved_run_keeps_its_convoy(self):
+        replay = "replay repro.json --lenient {} -- /usr/bin/python3 convoy.py 2 8000 0.25"
+        self.assertIn("REPRODUCED", self.ordain(replay.format("")))
+        self.assertIn("did not reproduce",
+                      self.ordain(replay.format("--set fault_semantics=0.14"), 1))
+
+    def test_threads_that_only_share_the_interpreter_keep_their_run(self):
+        self.write("files.py", "import os, threading\ndef work():\n"
+                   "  for _ in range(100): os.close(os.open('f', os.O_CREAT))\n"
+                   "for _ in range(100): threading.Thread(target=work).start()\n")
+        line = "test --set fault_semantics={} -- /usr/bin/python3 files.py"
+        old, new = (row(self.ordain(line.format(rules)), "seed 1") for rules in ("0.13", "0.14"))
+        self.assertEqual(old, new)
+
+    def test_an_endless_convoy_still_uses_up_its_free_work(self):
+        self.write("Procfile", "job: /usr/bin/python3 convoy.py 2 999999999 0\n")
+        self.write("cluster.json", '{"procfile": "Procfile", "limits": {"busy_seconds": 1}}')
+        self.assertIn("stayed busy", flat(self.ordain("test --cluster . --time-limit 10", 1)))
+
+
 class Date(Project):
     def test_the_user_chooses_it(self):
         for date, shown in (("1971-01-01", "1971-01-01T00:00"),

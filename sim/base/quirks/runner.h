@@ -95,6 +95,8 @@ inline constexpr Quirk sanitizers_ignored = ended_by("0.13");
 inline constexpr Quirk leak_checker_fails = ended_by("0.14");
 // A lone command fails even if the random delays of its threads have used up its timeout.
 inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
+// Threads that read the clock and contend for a lock make a system call at each release.
+inline constexpr Quirk lock_convoys_last = ended_by("0.14");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

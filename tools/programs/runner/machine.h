@@ -96,6 +96,7 @@ struct Wait {
   std::optional<MonitorNap> monitor_nap{};
   bool is_polling = false;      // the runner has made a nap of a very short sleep or an empty poll
   uint64_t monitor_rounds = 0;  // that have begun during this wait; see go_monitor.h
+  std::optional<int64_t> gives_way_since{};  // see lock_convoys.h
 };
 
 // The queries that a thread has made since it last waited or had an effect; see query_loops.h.
@@ -134,6 +135,13 @@ struct BusyThread {
 struct BusyMachine {
   int64_t count = 0;  // since all threads were last idle
   AddedTime charges{};
+};
+
+// The evidence of a lock convoy since all threads were last idle; see lock_convoys.h.
+struct LockConvoy {
+  uint64_t last_wake = 0;                 // the address of the last futex call, if that was a wake
+  size_t repeated_wakes = 0, yields = 0;  // since a thread last exhausted its clock
+  size_t contended_naps = 0;
 };
 
 struct Thread {
@@ -343,6 +351,7 @@ struct Machine {
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   bool has_new_result = false;                 // see note_progress()
   BusyMachine busy;
+  LockConvoy convoy;
   ThreadDelays delays = ThreadDelays::usual;
   AddedTime delay_time;
   std::set<uint64_t> opened_host_files;  // the hashes of their paths

@@ -6,6 +6,7 @@
 
 #include "sim/base/quirks/runner.h"
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/time/lock_convoys.h"
 
 namespace ordain::runner {
 namespace {
@@ -46,6 +47,7 @@ Outcome wait_on_futex(Call& call, int command) {
     deadline = command == FUTEX_WAIT ? clock.after(time) : clock.when(time, on_wall);
   }
   call.thread.idle_calls = 0;
+  call.machine.convoy.last_wake = 0;
   call.thread.futex_stack = call.tracee.registers().stack_pointer();
   return call.park({.what = Wait::For::futex,
                     .deadline = deadline,
@@ -83,7 +85,8 @@ Outcome wake_waiters(Call& call, uint32_t bits) {
   }
   if (is_shared && !call.machine.has(quirk::futexes_by_address))
     count += wake_in_other_mappings(call.machine, call.arguments[0]);
-  return call.answer(std::min<long>(count, most));
+  call.answer(std::min<long>(count, most));
+  return gives_way_after_wake(call, count) ? Outcome::suspend : Outcome::resume;
 }
 
 Outcome requeue_futex(Call& call) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/programs/runner/processes/signals.h"
+#include "tools/programs/runner/time/lock_convoys.h"
 #include "tools/programs/runner/time/timers.h"
 
 namespace ordain::runner {
@@ -21,10 +22,14 @@ constexpr int64_t kShortestBusyDelay = 5 * kMillisecond;
 // The scheduler delays a thread for up to 3 ms, and its partner then waits without being idle.
 constexpr int64_t kShortestIdleTime = 4 * kMillisecond;
 
+int64_t excess_count(const Machine& machine) {
+  const auto seconds = static_cast<int64_t>(machine.limits.cpu_debt / kSecond);
+  return machine.busy.count - seconds * kFreeCountPerSecondOfDebt;
+}
+
 // Returns the virtual time that each count costs this thread.
 int64_t cost_of_count(const Machine& machine, const Thread& thread) {
-  const auto seconds = static_cast<int64_t>(machine.limits.cpu_debt / kSecond);
-  const int64_t excess = machine.busy.count - seconds * kFreeCountPerSecondOfDebt;
+  const int64_t excess = excess_count(machine);
   if (excess <= 0 || thread.busy.count <= kFreeCountOfThread) return 0;
   return kFirstCost + excess / kCountsPerNanosecond;
 }
@@ -80,6 +85,11 @@ bool delay_busy_call(Machine& machine, Thread& thread) {
 
 int64_t charge_clock_readings(Machine& machine, Thread& thread) {
   if (!machine.is_lone_command) return 0;
+  // In a convoy, a reading stands only for taking a lock, so the free work counts stops alone.
+  if (has_lock_convoy(machine) && excess_count(machine) <= 0) {
+    add_busy_count(machine, thread, 1);
+    return 0;
+  }
   // Any other call has replaced a lagging clock by the current one.
   const bool lags = thread.only_reads_clock && !is_charged_for_work(machine, thread);
   const int64_t span = vdso::kLead + (lags ? vdso::kLongestLag : 0);
@@ -102,8 +112,10 @@ bool has_interrupted_busy_delay(const Machine& machine, const Thread& thread) {
 void end_busy_step(Machine& machine) {
   const auto is_idle = [](const auto& entry) { return is_idle_thread(entry.second); };
   if (machine.busy.count > 0 &&
-      std::all_of(machine.threads.begin(), machine.threads.end(), is_idle))
+      std::all_of(machine.threads.begin(), machine.threads.end(), is_idle)) {
     machine.busy.count = 0;
+    machine.convoy = {};
+  }
 }
 
 }  // namespace ordain::runner

@@ -16,6 +16,7 @@
 #include "tools/programs/runner/processes/signals.h"
 #include "tools/programs/runner/time/busy_time.h"
 #include "tools/programs/runner/time/go_monitor.h"
+#include "tools/programs/runner/time/lock_convoys.h"
 #include "tools/programs/runner/time/query_loops.h"
 #include "tools/programs/runner/time/stored_dates.h"
 
@@ -360,6 +361,7 @@ Outcome wait_for_clock(Call& call) {
   int64_t& end = call.thread.wait.deadline.at;
   end = std::max(end, now + cost);
   charge_cpu_time(call.machine, call.thread, end - now);
+  note_clock_nap(call.machine, call.thread);
   return Outcome::suspend;
 }
 
