@@ -277,7 +277,10 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   read_log(output, ctx);
   note_busy_time(output, ctx);
-  if (ctx.config().layout->is_lone_command) interference_.take(output, ctx.monotonic());
+  if (ctx.config().layout->is_lone_command) {
+    interference_.take(output, ctx.monotonic());
+    command_output_.add_switches(output.switches);
+  }
   pass_to_guests(output, ctx);
   if (ctx.config().layout->has_job) job_.note_changes(output, ctx);
   if (is_job(ctx) && !ctx.config().layout->is_lone_command) job_.take_output(output);

@@ -116,6 +116,7 @@ struct ProgramOutput {
   int64_t busy_time = 0;   // that this step has charged a lone command for its work
   int64_t delay_time = 0;  // that the random delays of this step add; those that overlap count once
   bool skips_leak_check = false;  // the runner has turned off the leak checker of some process
+  RecentSwitches switches{};      // of this step
 };
 
 class Program {

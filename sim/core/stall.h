@@ -1,4 +1,5 @@
-// The values that the world, a program's host and the runner exchange about the fault `stall`.
+// The values that the world, a program's host and the runner exchange about the faults `stall` and
+// `switch`.
 #pragma once
 
 #include <cstdint>
@@ -45,12 +46,28 @@ struct ThreadStall {
 };
 BOOST_DESCRIBE_STRUCT(ThreadStall, (), (request, site, nth, length, thread, place))
 
+// The runner has held this thread back, so that another one runs.
+struct ThreadSwitch {
+  uint32_t thread = 1;  // these two are as in ThreadStall
+  std::string place{};
+};
+BOOST_DESCRIBE_STRUCT(ThreadSwitch, (), (thread, place))
+
+// A run has up to thousands of switches, and naming a place is slow, so only the last are kept.
+struct RecentSwitches {
+  static constexpr size_t kMost = 5;
+
+  uint64_t count = 0;
+  std::vector<ThreadSwitch> last{};
+};
+
 struct StallInput {
   friend bool operator==(const StallInput&, const StallInput&) = default;
 
   std::vector<StallRequest> requests{};  // all that wait
   bool begins_instant = false;  // there are requests, and no earlier step had this virtual time
   bool has_healed = false;      // stalled threads continue
+  bool switches_threads = false;
 };
 
 }  // namespace ordain

@@ -201,6 +201,11 @@ struct Stall {
   uint32_t nth = 1;
 };
 
+// Lets the seed switch a program's threads until the faults end. It is not part of Any either.
+struct Switch {
+  Target target{};
+};
+
 // Makes servers faulty for the rest of the run. It is not part of Any either.
 struct Byzantine {
   enum class Behaviour : uint8_t { equivocate, omit, lie, replay };
@@ -221,8 +226,8 @@ struct Byzantine {
 
 namespace detail {
 // The structs that are not part of faults::Any.
-using LaterFaults =
-    std::optional<std::variant<faults::Maintenance, faults::Stall, faults::Byzantine>>;
+using LaterFaults = std::optional<
+    std::variant<faults::Maintenance, faults::Stall, faults::Byzantine, faults::Switch>>;
 template <class Kind>
 inline constexpr bool kIsLaterFault =
     boost::mp11::mp_contains<LaterFaults::value_type, Kind>::value;
@@ -271,7 +276,7 @@ class Action {
       return later_ ? nullptr : std::get_if<Kind>(&kind_);
     }
   }
-  // For maintenance, stalls and Byzantine servers, this is a Restart of no node.
+  // For the kinds that are not part of Any, this is a Restart of no node.
   const faults::Any& kind() const { return kind_; }
   const faults::Maintenance* maintenance() const { return as<faults::Maintenance>(); }
   const faults::Stall* stall() const { return as<faults::Stall>(); }

@@ -240,6 +240,17 @@ constexpr auto kRows = std::to_array<FaultRow>({
      .is_permanent = true,
      .tolerance = ToleratedWith::always,  // the run compares their number with the tolerance
      .counted = {"Byzantine server", 1}},
+    {.kind = thread_switch,
+     .text = {"switch",
+              "a program's threads switch at locks, atomics and channels, in no virtual time",
+              "the thread switches of ",
+              "no second thread ran, or the seed chose none of the locks that the threads reached"},
+     .scope = FaultScope::programs,
+     .support = only_programs(R"(a protocol's node has no threads; use "pause")"),
+     .servers_only = true,
+     .harm = FaultHarm::speed,
+     .tolerance = ToleratedWith::always,
+     .needed_as = NeededFault::thread_switch},
 });
 
 constexpr bool has_each_kind_in_order() {
@@ -282,6 +293,7 @@ struct KindOfStruct {
   }
   FaultKind operator()(const faults::Stall&) const { return stall; }
   FaultKind operator()(const faults::Byzantine&) const { return byzantine; }
+  FaultKind operator()(const faults::Switch&) const { return thread_switch; }
 };
 
 // The first fault of each kind is its plainest.

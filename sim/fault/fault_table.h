@@ -11,7 +11,8 @@ namespace ordain {
 
 BOOST_DEFINE_ENUM_CLASS(FaultKind, crash, restart, pause, resume, slow, wipe, disk, clock,
                         partition, heal, hold, release, link, kill, drop, delay, duplicate, reset,
-                        lie, terminate, rolling_restart, upgrade, admin, stall, byzantine)
+                        lie, terminate, rolling_restart, upgrade, admin, stall, byzantine,
+                        thread_switch)
 
 // What a fault's target stands for.
 enum class FaultScope : uint8_t {
@@ -65,7 +66,8 @@ enum class ToleratedWith : uint8_t {
 // server ignores the signal until it is killed.
 BOOST_DEFINE_ENUM_CLASS(NeededFault, power_loss, kill, forced_stop, clean_restart, upgrade,
                         admin_task, wiped_disk, damaged_file, disk_fault, partition, pause,
-                        thread_stall, slowdown, clock_change, clock_skew, message_fault)
+                        thread_stall, thread_switch, slowdown, clock_change, clock_skew,
+                        message_fault)
 
 // How a run's summary counts a kind.
 struct FaultCounting {

@@ -16,7 +16,7 @@ const Table<HostSettings>& host_settings_table() {
                                        "a fault has a `crash_point`")
                                 .field("stalls", &HostSettings::stalls,
                                        "whether threads can stall, and servers see several "
-                                       "processors; on if a fault is a `stall`")
+                                       "processors; on if a fault is a `stall` or a `switch`")
                                 .field(bounds_field())
                                 .share();
   return *table;

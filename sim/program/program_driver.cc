@@ -84,6 +84,8 @@ std::string ProgramDriver::describe(const ProgramOutput& output) {
   }
   for (const std::string& call : output.failed_calls) out += "saw that " + call + '\n';
   for (const ThreadStall& stall : output.stalls) out += "stalled " + stall.place + '\n';
+  if (output.switches.count > 0)
+    out += "switched threads " + std::to_string(output.switches.count) + " times\n";
   describe_lines("logged ", output.log, out);
   for (const GuestReport& report : output.guests)
     describe_lines("logged for " + report.guest + ' ', report.log + report.why_ended, out);

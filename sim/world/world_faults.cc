@@ -243,6 +243,11 @@ struct World::Striking {
   void begin(const faults::Stall&) {}
   void end(const faults::Stall&) {}
 
+  // It counts as a change once a thread has been switched; see ActiveFaults::note_switch().
+  void begin(const faults::Switch&) {
+    for (NodeId node : struck().nodes) world.programs_.begin_switches(node);
+  }
+
   void begin(const faults::Byzantine& fault) { world.make_byzantine(index, fault); }
 
   std::shared_ptr<const FaultNote> shared_note = nullptr;  // made for the first recorded event

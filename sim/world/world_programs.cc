@@ -14,6 +14,8 @@ bool World::take_host_order(NodeId node, const Payload& order) {
     reach_crash_point(node, order.as<CrashPoint>());
   } else if (order.is<ThreadStall>()) {
     record_stall(node, order.as<ThreadStall>());
+  } else if (order.is<ThreadSwitch>()) {
+    active_.note_switch(node);
   } else if (order.is<ProgramExit>()) {
     // The node stops in an event of its own, after the other effects of its handler.
     Pending& exit = env_.queue[schedule_restart(node, {})];

@@ -50,6 +50,7 @@ EXAMPLES = {
     "upgrade": Example({"target": "db1", "version": "2"}, "1 upgrade", needs_programs=True),
     "admin": Example({"target": "db1", "task": "work"}, "1 admin", needs_programs=True),
     "stall": Example({"target": "db1", "call": "sendto"}, "1 stall", needs_programs=True),
+    "switch": Example("db1", "thread switches", needs_programs=True),
     "byzantine": Example({"target": "n1", "behaviours": []}, "1 Byzantine server"),
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/scenario/json_reader.h"
@@ -284,14 +285,12 @@ void add_job_faults(Value& tree, const ClusterDefaults& file, Nemesis nemesis) {
   file.shares_machine ? add_worker_faults(tree, nemesis) : add_nemesis(tree, nemesis);
 }
 
-// A lone command has no other node, and nothing would restart it, so only stalls can test it. They
-// go on until its time limit, which the nodes get as "recovery".
+// A lone command has no other node, and nothing would restart it, so only stalls and switches can
+// test it. They go on until its time limit, which the nodes get as "recovery".
 void add_command_faults(Value& tree, Nemesis nemesis, const std::string& source) {
   for (const SelectedFault& fault : nemesis.faults.all()) {
-    const NemesisKind kind = fault.row->kind;
-    if (kind == NemesisKind::stall || kind == NemesisKind::automatic || kind == NemesisKind::none)
-      continue;
-    refuse_flag(source, fault.word, "stall, auto or none for a lone command",
+    if (is_listed(fault.word, kFaultsOfCommand)) continue;
+    refuse_flag(source, fault.word, "switch, stall, auto or none for a lone command",
                 "to crash the job, declare its result with \"output\" in a cluster file; to test "
                 "servers, give each its own line in a Procfile");
   }
@@ -299,8 +298,12 @@ void add_command_faults(Value& tree, Nemesis nemesis, const std::string& source)
   tree.find("liveness")
       ->set("bound", duration_value(std::min(nemesis.time_limit + kRecoveryBound, kMaxDuration)));
   tree.set("expect", Value::object().with("blocked", Value::boolean(true)));  // no operations
-  const bool stalls = nemesis.faults.has_any({NemesisKind::stall, NemesisKind::automatic});
-  nemesis.faults = {{stalls ? "stall" : "none"}, TestSubject::cluster, {}, FaultOption::faults};
+  std::vector<std::string> words;
+  if (nemesis.faults.has_any({NemesisKind::stall, NemesisKind::automatic}))
+    words.emplace_back("stall");
+  if (nemesis.faults.has(NemesisKind::thread_switch)) words.emplace_back("switch");
+  if (words.empty()) words.emplace_back("none");
+  nemesis.faults = {words, TestSubject::cluster, {}, FaultOption::faults};
   add_nemesis(tree, nemesis);
 }
 

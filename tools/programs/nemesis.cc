@@ -189,6 +189,13 @@ class NemesisRules {
                                                                     : "90%")));
   }
 
+  void add_switches() {
+    if (const std::string why = runner::why_no_code_sites(); !why.empty())
+      report_warning("no thread can be switched, because " + why + "; try --faults stall");
+    add_rule(Value::object().with("at", duration_value(start_)),
+             Value::object().with("switch", Value::string("all")));
+  }
+
   // A job may take milliseconds, but its coordinator waits for seconds before it repeats a task.
   void add_long_fault(const char* kind, Value target) {
     add_once(Value::object()
@@ -364,6 +371,7 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
     rules.add_read_errors();
   if (is_for_job(nemesis)) add_long_faults(nemesis, rules);
   if (selection.is_exact()) rules.add_story_faults();
+  if (selection.has(NemesisKind::thread_switch)) rules.add_switches();
   for (const SelectedFault& fault : selection.all()) {
     const NemesisKind kind = fault.row->kind;
     if (kind == NemesisKind::loss || kind == NemesisKind::duplicate)

@@ -13,6 +13,7 @@ namespace ordain::programs {
 
 // Longer than the ten minutes after which `go test` gives up, and prints its own stacks.
 inline constexpr Duration kTimeLimitOfCommand = seconds(900);
+inline constexpr std::string_view kFaultsOfCommand[] = {"switch", "stall", "auto", "none"};
 
 // The file's settings that become part of the scenario. Flags override most of them.
 struct ClusterDefaults {

@@ -1,4 +1,5 @@
-// Finds the Python lines at which threads stall, because a step names only the interpreter's code.
+// Finds the Python lines at which threads stall or switch, because the runner sees only the
+// interpreter's code.
 #pragma once
 
 #include <ordain/fuzz.h>
@@ -9,8 +10,8 @@
 
 namespace ordain::programs {
 
-// Repeats the shrunk run up to each of its last few stalls, and returns the Python stacks there.
-// Returns nothing if py-spy is not installed. Throws Interrupted.
+// Repeats the shrunk run up to each of its last few stalls and handovers, and returns the Python
+// stacks there. Returns nothing if py-spy is not installed. Throws Interrupted.
 std::vector<api::NodeExcerpt> stalled_scripts(PreparedRun prepared, const NumberedSteps& steps);
 
 }  // namespace ordain::programs

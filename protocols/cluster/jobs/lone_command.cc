@@ -17,6 +17,16 @@ std::string signature_of_command(const std::vector<FailingTest>& tests, const st
   return tests.empty() || rules.has(quirk::failing_tests_unread) ? end : signature_of_tests(tests);
 }
 
+std::string switch_lines(const RecentSwitches& switches) {
+  if (switches.count == 0) return "";
+  std::string out = "\nOrdain switched away from a thread " +
+                    (switches.count == 1 ? "once" : std::to_string(switches.count) + " times") +
+                    (switches.count > switches.last.size() ? ", at the end from:" : ":");
+  for (const auto& [thread, place] : switches.last)
+    out += "\n  thread " + std::to_string(thread) + " " + place;
+  return out;
+}
+
 }  // namespace
 
 void CommandOutput::take(const std::string& line) {
@@ -39,6 +49,14 @@ bool CommandOutput::add_busy_time(Duration time) {
   return is_first;
 }
 
+void CommandOutput::add_switches(const RecentSwitches& more) {
+  std::vector<ThreadSwitch>& last = switches_.last;
+  switches_.count += more.count;
+  last.insert(last.end(), more.last.begin(), more.last.end());
+  if (last.size() > RecentSwitches::kMost)
+    last.erase(last.begin(), last.end() - RecentSwitches::kMost);
+}
+
 std::vector<FailingTest> CommandOutput::finish() {
   goroutines_.finish();
   for (const auto& [name, line] : goroutines_.stuck_tests())
@@ -51,7 +69,7 @@ std::string CommandOutput::text(std::vector<FailingTest> tests) const {
   std::string out;
   if (busy_time_.ns > 0)
     out = " It stayed busy, so Ordain slowed it down by " + format_seconds(busy_time_.ns) + ".";
-  if (lines_.empty()) return out + "\nIt printed nothing.";
+  if (lines_.empty()) return out + "\nIt printed nothing." + switch_lines(switches_);
   for (FailingTest& test : tests) {
     if (omitted == 0) test.message.clear();  // the output has it
   }
@@ -60,7 +78,7 @@ std::string CommandOutput::text(std::vector<FailingTest> tests) const {
   if (!last_error_.empty() && last_error_number_ <= omitted)
     out += "\n  " + last_error_ + "\n  ...";
   for (const std::string& line : lines_) out += "\n  " + line;
-  return out + goroutines_.text();
+  return out + goroutines_.text() + switch_lines(switches_);
 }
 
 NodeError CommandOutput::failed_exit(const ProgramOutput& end, Duration runtime,

@@ -41,6 +41,7 @@ class CommandOutput {
   void take(const std::string& line);
   // Returns whether it is the first charge.
   bool add_busy_time(Duration time);
+  void add_switches(const RecentSwitches& more);
 
   // Each of these ends the output. The first two return the violation of kExitsWith0.
   NodeError failed_exit(const ProgramOutput& end, Duration runtime, EngineRules rules);
@@ -59,6 +60,7 @@ class CommandOutput {
   std::string last_error_;
   uint64_t last_error_number_ = 0;  // of its line, from 1
   Duration busy_time_{};
+  RecentSwitches switches_;
 };
 
 }  // namespace ordain::cluster

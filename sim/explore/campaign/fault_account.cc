@@ -42,6 +42,7 @@ std::string reason_for_lack(NemesisKind kind, const Evidence& runs) {
     return count_of_effect(runs.fault_kinds, circumstance) == runs.fault_kinds.at(kObserved);
   };
   const auto is = [&](std::initializer_list<NemesisKind> kinds) { return is_listed(kind, kinds); };
+  if (kind == thread_switch) return std::string(row_of(FaultKind::thread_switch).text.in_vain);
   if (runs.fault_kinds.contains(kCommand)) return "the command ended too soon";
   if (is({partition, hold, NemesisKind::link}) && in_all(kSingleServer))
     return "there is only one server";

@@ -14,6 +14,7 @@ std::string counted_fault(const std::string& noun, uint64_t times) {
 }
 
 std::string needed_fault_text(NeededFault kind, uint64_t times) {
+  if (kind == NeededFault::thread_switch) return "thread switches";  // one fault makes many
   const std::string noun = replace_all(std::string(enum_name(kind)), "_", " ");
   return kind == NeededFault::clock_skew ? noun : counted_fault(noun, times);
 }

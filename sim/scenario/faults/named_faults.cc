@@ -62,6 +62,7 @@ constexpr NamedFault kRows[] = {
     {"truncate", Kind::truncate, kPrograms, "kill", {}, "", "GLOB", damages<DamageKind::truncate>},
     {"truncate", Kind::truncate, kProtocol, "crash", {"torn_writes", "crashes"}},
     {"stall", Kind::stall, kPrograms, "stall"},
+    {"switch", Kind::thread_switch, kPrograms, "switch"},
     {"reset", Kind::reset, kCluster, "reset"},
     {"terminate", Kind::terminate, kCluster, "terminate"},
     {"rolling-restart", Kind::rolling_restart, kCluster, "rolling_restart"},

@@ -48,7 +48,8 @@ enum class NemesisKind : uint8_t {
   hold,
   link,
   disk,
-  wipe
+  wipe,
+  thread_switch
 };
 
 // A word has one row for each of its meanings.

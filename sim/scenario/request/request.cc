@@ -76,10 +76,10 @@ bool mentions_crash_point(const Value& tree) {
 }
 
 // A disk also has a key "stall", but it has no trigger.
-bool mentions_thread_stall(const Value& tree) {
+bool mentions_thread_fault(const Value& tree) {
   const auto has = [&](const char* key) { return tree.find(key) != nullptr; };
-  return (has("stall") && (has("at") || has("every") || has("when"))) ||
-         std::any_of(tree.items.begin(), tree.items.end(), mentions_thread_stall);
+  return ((has("stall") || has("switch")) && (has("at") || has("every") || has("when"))) ||
+         std::any_of(tree.items.begin(), tree.items.end(), mentions_thread_fault);
 }
 
 // The setting goes into the tree, so that a run keeps its timing when the shrinker removes faults.
@@ -151,7 +151,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   keep_old_semantics(tree);
   if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);
   enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
-  enable_host_setting(tree, registry, "stalls", mentions_thread_stall);
+  enable_host_setting(tree, registry, "stalls", mentions_thread_fault);
   drop_foreign_reach(tree);
   Scenario out = expand_and_decode(std::move(tree), source, registry, request.settings, files);
   if (!faults.is_exact()) {

@@ -33,6 +33,13 @@ void ActiveFaults::note_failed_call(Environment& env, NodeId node) {
   }
 }
 
+void ActiveFaults::note_switch(NodeId node) {
+  for (StruckFault& fault : faults_) {
+    if (fault.action.as<faults::Switch>() != nullptr && is_listed(node, fault.nodes))
+      fault.changed = true;
+  }
+}
+
 void ActiveFaults::note_end(uint32_t index, Time now) {
   SIM_ASSERT(index < faults_.size() && !has_ended(index));
   has_ended_[index] = true;

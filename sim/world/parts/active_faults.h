@@ -19,6 +19,7 @@ class ActiveFaults {
   static uint32_t index_of(const Pending& end) { return static_cast<uint32_t>(end.number >> 32); }
   // Starts the durations of the disk faults that have waited for one of the node's calls to fail.
   void note_failed_call(Environment& env, NodeId node);
+  void note_switch(NodeId node);  // of its threads
   // A fault ends once. A `heal` or `restart` removes its effect, but does not end it.
   void note_end(uint32_t index, Time now);
   bool has_ended(uint32_t index) const { return has_ended_[index]; }

@@ -42,7 +42,8 @@ class ProgramMachines {
   void request_stall(NodeId node, StrikeId id, StallRequest request, Time now);
   // Returns the injection that has requested the stall.
   StrikeId note_stall(NodeId node, const ThreadStall& stall);
-  void end_stalls();
+  void begin_switches(NodeId node) { at(node).stalls.switches_threads = true; }
+  void end_stalls();  // and switches
 
   // Returns the indices of the maintenance faults that keep the node from restarting.
   std::span<const uint32_t> maintenance(NodeId node) const;

@@ -14,6 +14,9 @@ inline std::string command_last(const CommandLine& line) {
   return line.text(CommandLine::LoneCommand::last);
 }
 
+// Returns the value of --faults that gives a command this scenario's faults, or "" for none.
+std::string faults_of_command(const Scenario& scenario);
+
 // Returns the paragraph that says how the run of this seed ended. `reason` is that of its
 // violation, or why it is undecided.
 std::string command_end_text(uint64_t seed, const std::string& reason, const Palette& palette);

@@ -90,6 +90,7 @@ std::string faults_text(const RunResult& result, bool is_brief) {
   const auto stalls_thread = [](const StruckFault& one) { return one.action.stall() != nullptr; };
   if (std::none_of(result.struck.begin(), result.struck.end(), stalls_thread))
     add("stall", "disk stall");
+  if (std::exchange(counts["switch"], 0) > 0) parts.emplace_back("thread switches");
   for (const auto& [kind, times] : counts) add(kind, fault_noun(kind));
   if (is_brief && parts.size() > kMostKinds + 1) {
     const size_t others = parts.size() - kMostKinds;

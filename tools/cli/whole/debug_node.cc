@@ -22,6 +22,8 @@ const char* stop_text(runner::Stop::Kind kind) {
       return "before it syncs a file";
     case stall:
       return "where its thread stalls";
+    case handover:
+      return "where its threads switch";
     case idle:
       return "while it waits; a handler is on the stack at its send and log events";
     case exit:

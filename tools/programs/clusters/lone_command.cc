@@ -36,16 +36,16 @@ void make_lone_command(ClusterFile& file, bool has_time_limit) {
   if (file.has_procfile_rules) file.project = file.folder;
 }
 
-void keep_only_stalls(ClusterFile& file) {
+void keep_only_thread_faults(ClusterFile& file) {
   std::erase_if(file.defaults.nemesis, [&](const std::string& word) {
-    if (is_listed(word, {"stall", "auto", "none"})) return false;
+    if (is_listed(word, programs::kFaultsOfCommand)) return false;
     // A pass would suggest that the job survives these, so a test that keeps them is refused.
     const bool stays =
         is_listed(word, {"kill", "process-kill", "power-loss", "terminate", "rolling-restart"});
     if (!file.is_of_engine_0_11) {
       report_warning(file.path + ": the fault " + to_json(shortened(word, 60)) +
                      (stays ? " cannot be injected" : " is ignored") +
-                     R"(, because a job without "output" gets only stalls)");
+                     R"(, because a job without "output" gets only switches and stalls)");
     }
     return !stays;
   });

@@ -10,7 +10,7 @@ void make_lone_command(ClusterFile& file, bool has_time_limit);
 
 // Drops the file's other faults with a warning, because earlier releases accepted them. Those that
 // end a process stay, and the test refuses them.
-void keep_only_stalls(ClusterFile& file);
+void keep_only_thread_faults(ClusterFile& file);
 
 void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
                            programs::ProgramCommand& command);

@@ -20,12 +20,13 @@ struct ReleasedProcess {
 
 struct Stop {
   enum class Kind : uint8_t {
-    print,  // before a write to standard output or error
-    send,   // before a write to a TCP or UDP socket
-    sync,   // before an fsync
-    stall,  // at the start of a stall
-    idle,   // at the end of a step
-    exit,   // this and the following kinds end the program
+    print,     // before a write to standard output or error
+    send,      // before a write to a TCP or UDP socket
+    sync,      // before an fsync
+    stall,     // at the start of a stall
+    handover,  // of CPython's lock, for the fault `switch`
+    idle,      // at the end of a step
+    exit,      // this and the following kinds end the program
     signal,
     limit,
   };

@@ -91,12 +91,13 @@ struct Wait {
   int fifo_reader = -1;                    // the descriptor that a parked open() will return
   bool is_stalled = false;
   bool is_at_quiet_call = false;  // it is stalled at a call that needs no handler
-  uint64_t breakpoint = 0;        // the address at which it is stalled, if any
+  uint64_t breakpoint = 0;        // the address at which it is stalled or held, if any
   bool has_exhausted_clock = false;
   std::optional<MonitorNap> monitor_nap{};
   bool is_polling = false;      // the runner has made a nap of a very short sleep or an empty poll
   uint64_t monitor_rounds = 0;  // that have begun during this wait; see go_monitor.h
   std::optional<int64_t> gives_way_since{};  // see lock_convoys.h
+  int64_t held_turns = 0;                    // see switches.h
 };
 
 // The queries that a thread has made since it last waited or had an effect; see query_loops.h.

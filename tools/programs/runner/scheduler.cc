@@ -124,11 +124,15 @@ bool Scheduler::is_ready(const Thread& thread) {
 Thread* Scheduler::choose() {
   std::map<int, Thread>& threads = machine_.threads;
   ready_.clear();
+  Switches* switches = stalls_.switches();
+  if (switches != nullptr) switches->end_short_waits(machine_);
+  const bool needs_all = order_ || switches != nullptr;
   auto next = threads.upper_bound(machine_.last_scheduled);
-  for (size_t left = threads.size(); left > 0 && (order_ || ready_.empty()); --left, ++next) {
+  for (size_t left = threads.size(); left > 0 && (needs_all || ready_.empty()); --left, ++next) {
     if (next == threads.end()) next = threads.begin();
     if (is_ready(next->second)) ready_.push_back(&next->second);
   }
+  if (switches != nullptr) switches->omit_held(machine_, ready_);
   if (ready_.empty()) return nullptr;
   Thread* chosen = ready_[order_ ? order_->next() % ready_.size() : 0];
   machine_.last_scheduled = chosen->id;
@@ -152,12 +156,19 @@ void Scheduler::run(Thread& thread) {
   if (!machine_.may_stall) thread.spinning_since.reset();
   for (size_t calls = 1;; ++calls) {
     claim_unblocked_signals(machine_, thread);
-    if (std::exchange(needs_handler, true) && thread.tracee.is_in_call() &&
-        (handle_paced_call(machine_, thread) == Outcome::suspend || yields_lock(machine_, thread)))
+    if (std::exchange(needs_handler, true) && thread.tracee.is_in_call() && parks_in_call(thread))
       return;
     if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
     if (!run_to_next_call(thread) || preempts(thread, calls)) return;
   }
+}
+
+// Handles the call at which the thread has stopped.
+bool Scheduler::parks_in_call(Thread& thread) {
+  if (handle_paced_call(machine_, thread) == Outcome::suspend || yields_lock(machine_, thread))
+    return true;
+  Switches* switches = stalls_.switches();
+  return switches != nullptr && switches->holds_after_call(machine_, thread);
 }
 
 // Returns false if the thread is parked or gone instead.
@@ -175,7 +186,7 @@ bool Scheduler::run_to_next_call(Thread& thread) {
     stop = take_stop(machine_, thread, *status);
     if (machine_.may_stall && stop == StopKind::signal && WSTOPSIG(*status) == SIGTRAP) {
       const Stalls::Trap trap = stalls_.take_trap(machine_, thread);
-      if (trap == Stalls::Trap::stalled) return false;
+      if (trap == Stalls::Trap::parked) return false;
       if (trap == Stalls::Trap::passed) continue;
     }
     const auto kept = std::exchange(thread.kept_timeout, std::nullopt);
@@ -202,6 +213,7 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   if (machine_.process_of(thread).sanitizer_output.is_in_report()) return false;
   // The length of a search through the host's PATH must not change the schedule.
   if (machine_.has_missed_path && !machine_.has(quirk::startup_is_visible)) return false;
+  if (stalls_.switches() != nullptr && stalls_.switches()->forbids_preemption()) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
   if (order_->next() % 4 == 0) delay_thread(machine_, thread, order_->next());
   return true;

@@ -27,6 +27,7 @@ class Scheduler {
   bool is_ready(const Thread& thread);
   Thread* choose();
   void run(Thread& thread);
+  bool parks_in_call(Thread& thread);
   bool run_to_next_call(Thread& thread);
   bool preempts(Thread& thread, size_t calls_in_turn);
   void count_stop();

@@ -214,6 +214,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   }
   output.crash_point = std::exchange(machine_.pacing.unreported, std::nullopt);
   output.stalls = stalls_.take_begun();
+  output.switches = stalls_.take_switches(machine_);
   output.is_busy = has_paced_thread(machine_);
   output.busy_time = std::exchange(machine_.busy.charges.unreported, 0);
   output.delay_time = std::exchange(machine_.delay_time.unreported, 0);
@@ -227,6 +228,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
     output.pieces.clear();
     output.guests.clear();
     output.assertions.clear();
+    output.switches = {};
     output.sanitizer_reports.clear();
     output.calls = calls_before;
   }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/with_seed.h"
@@ -85,7 +86,8 @@ TestJob::TestJob(TestCommand& parsed, Printer& to)
   command.settle_repros();
   repros_ = command.repros;
   // The run of a lone command has nothing to remove but its stalls.
-  if (is_lone_command() && scenario_.faults.empty()) repros_.shrink = false;
+  const auto is_switch = [](const FaultRule& rule) { return rule.action.as<faults::Switch>(); };
+  if (is_lone_command() && std::ranges::all_of(scenario_.faults, is_switch)) repros_.shrink = false;
   repros_.workers.jobs = jobs_or_default(command.jobs, command.run_memory_mb);
   repros_.workers.time = run_time_of_test(command.run_time);
   repros_.workers.memory = command.run_memory_mb << 20;
@@ -174,7 +176,10 @@ std::string TestJob::own_command() const {
 report::TestScope TestJob::scope_of(const Evidence& evidence) const {
   std::vector<std::string> untried = programs::untried_faults(scenario_, evidence.faults);
   if (cluster && cluster->shares_machine) untried = programs::worker_faults_among(untried);
-  if (is_lone_command()) std::erase_if(untried, [](const auto& word) { return word != "stall"; });
+  if (is_lone_command()) {
+    std::erase_if(untried,
+                  [](const auto& word) { return !is_listed(word, programs::kFaultsOfCommand); });
+  }
   return {std::move(untried), software_summary(cluster)};
 }
 

@@ -18,6 +18,7 @@
 #include "tools/cli/whole/harness/difference_rows.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/files/typed_command.h"
+#include "tools/programs/runner/code/sites.h"
 
 namespace ordain::cli {
 namespace {
@@ -112,8 +113,6 @@ std::string misplaced_flag_row(const ProgramOptions& program, const Palette& pal
   return "";
 }
 
-bool has_stall_faults(const Scenario& scenario) { return !scenario.faults.empty(); }
-
 }  // namespace
 
 std::string LoneCommandReport::while_searching(const api::SavedFailure& saved) {
@@ -139,9 +138,9 @@ std::string LoneCommandReport::summary_of(const FuzzReport& report) const {
 }
 
 // Adds those of the user's flags that are neither seeds nor faults.
-ArgumentList LoneCommandReport::campaign_flags(uint64_t runs, bool has_stalls) const {
+ArgumentList LoneCommandReport::campaign_flags(uint64_t runs, const std::string& faults) const {
   ArgumentList out{{"--runs", std::to_string(runs)}};
-  if (has_stalls) out.push_back({"--faults", "stall"});
+  if (!faults.empty()) out.push_back({"--faults", faults});
   if (!job_.command.flags.time_limit.empty())
     out.push_back({"--time-limit", job_.command.flags.time_limit});
   if (!job_.command.flags.date.empty()) out.push_back({"--date", job_.command.flags.date});
@@ -152,6 +151,19 @@ ArgumentList LoneCommandReport::campaign_flags(uint64_t runs, bool has_stalls) c
 std::string LoneCommandReport::next_row(const ArgumentList& flags) const {
   return labelled_command(palette_, "next",
                           command_last(suggested_command(job_.registry, "test").with_all(flags)));
+}
+
+// Switches come first, because a stall can also fail a correct test.
+std::string LoneCommandReport::untried_rows(uint64_t runs, const std::string& faults) const {
+  if (faults.empty() && runner::why_no_code_sites().empty()) {
+    return labelled(palette_, "not tried", "switches between threads, which expose races") +
+           next_row(campaign_flags(runs, "switch"));
+  }
+  if (!faults.empty() && faults != "switch") return "";
+  return labelled(palette_, "not tried",
+                  "stalls, which expose races against timers, but can also use up a tight "
+                  "timeout of a correct test") +
+         next_row(campaign_flags(runs, "stall"));
 }
 
 // `flags` are those of the campaign that would settle the question.
@@ -229,7 +241,7 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::
                                       RunReport /*report*/, const TestEnding& /*ending*/) const {
   const api::RunOutcome& run = test.run;
   const std::string rows = rows_of_seed(test, again, true);
-  const ArgumentList flags = campaign_flags(100, has_stall_faults(run.scenario));
+  const ArgumentList flags = campaign_flags(100, faults_of_command(run.scenario));
   const std::string campaign = next_row(flags);
   const std::string slowdown = slowdown_rows(run.result.probes, flags);
   if (run.status == api::Status::passed) {
@@ -258,14 +270,14 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::
 std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
                                            const TestEnding& /*ending*/) const {
   const ScenarioOutcome& outcome = report.outcome.scenarios.front();
-  const bool has_stalls = has_stall_faults(report.scenarios.front().scenario);
+  const std::string faults = faults_of_command(report.scenarios.front().scenario);
   std::string out = result_line(report.conclusion, palette_);
   const std::vector<TestGroup> groups = test_groups(outcome);
   if (fails_always(outcome) && (groups.empty() || groups.back().runs == outcome.runs)) {
     out += wrapped(palette_,
                    std::string("Every run failed, so this is no flaky test. Check that the command "
                                "passes ") +
-                       (has_stalls ? "without stalls." : "outside Ordain."));
+                       (faults.empty() ? "outside Ordain." : "without --faults."));
   }
   const std::vector<const SavedFailure*> failures = primary_failures(report);
   for (const SavedFailure* saved : failures) {
@@ -287,10 +299,8 @@ std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::
                       approximate_duration(milliseconds(report.outcome.wall_ms))) +
          seed_rows;
   if (!report.conclusion.passed())
-    return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, has_stalls));
-  if (has_stalls) return out;
-  return out + labelled(palette_, "not tried", "stalls, which suspend threads to expose races") +
-         next_row(campaign_flags(outcome.runs, true));
+    return out + slowdown_rows(outcome.probes, campaign_flags(outcome.runs, faults));
+  return out + untried_rows(outcome.runs, faults);
 }
 
 }  // namespace ordain::cli

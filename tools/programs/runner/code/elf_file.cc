@@ -198,6 +198,18 @@ std::optional<uint64_t> ElfFile::address_of(uint64_t offset) const {
   return std::nullopt;
 }
 
+Elf64_Sym ElfFile::exported(std::string_view name) const {
+  for (const Section& table : sections_) {
+    if (table.header.sh_type != SHT_DYNSYM) continue;
+    const std::string_view symbols = bytes(table), names = bytes(section(table.header.sh_link));
+    for (size_t at = 0; at < symbols.size(); at += sizeof(Elf64_Sym)) {
+      const auto symbol = value_at<Elf64_Sym>(symbols, at);
+      if (symbol.st_shndx != SHN_UNDEF && string_at(names, symbol.st_name) == name) return symbol;
+    }
+  }
+  return {};
+}
+
 Functions ElfFile::named_functions() const {
   Functions found;
   for (const Section& table : sections_) {

@@ -74,8 +74,9 @@ class ElfFile {
   std::optional<uint64_t> offset_at(uint64_t address) const;
   std::optional<uint64_t> address_of(uint64_t offset) const;
 
-  Functions named_functions() const;    // from the symbol tables, sorted
-  Functions unwound_functions() const;  // from .eh_frame
+  Elf64_Sym exported(std::string_view name) const;  // all zero if the file does not define it
+  Functions named_functions() const;                // from the symbol tables, sorted
+  Functions unwound_functions() const;              // from .eh_frame
 
  private:
   void read_headers(uint64_t file_size);

@@ -15,6 +15,7 @@ namespace {
 struct KnownCode {
   std::shared_ptr<const CodeSites> sites, sites_without_sanitizer;
   std::optional<std::shared_ptr<const code::SanitizerRuntime>> sanitizer;
+  std::optional<std::optional<PythonRuntime>> python;
   std::unique_ptr<code::SourceMap> source;
 };
 
@@ -54,6 +55,13 @@ code::SourceMap* source_map_of(const std::string& path) {
   return known->source.get();
 }
 
+std::optional<PythonRuntime> find_python_runtime(const code::ElfFile& file) {
+  const Elf64_Sym function = file.exported("PyEval_SaveThread"), data = file.exported("_PyRuntime");
+  const std::optional<uint64_t> offset = file.offset_at(function.st_value);
+  if (!offset || function.st_size == 0 || data.st_size == 0) return std::nullopt;
+  return PythonRuntime{*offset, data.st_value - function.st_value, data.st_size};
+}
+
 }  // namespace
 
 std::shared_ptr<const CodeSites> code_sites(const std::string& path, bool omits_sanitizer) {
@@ -74,6 +82,14 @@ std::shared_ptr<const code::SanitizerRuntime> sanitizer_runtime(const std::strin
   if (known == nullptr) return nullptr;
   if (!known->sanitizer) known->sanitizer = code::SanitizerRuntime::find(file.get());
   return *known->sanitizer;
+}
+
+std::optional<PythonRuntime> python_runtime(const std::string& path) {
+  const Descriptor file = open_code(path);
+  KnownCode* known = known_code(file);
+  if (known == nullptr) return std::nullopt;
+  if (!known->python) known->python.emplace(find_python_runtime(code::ElfFile(file.get())));
+  return *known->python;
 }
 
 CodePlace code_place(const std::string& path, uint64_t offset) {

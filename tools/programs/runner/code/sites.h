@@ -38,6 +38,13 @@ std::shared_ptr<const CodeSites> code_sites(const std::string& path, bool omits_
 std::shared_ptr<const code::SanitizerRuntime> sanitizer_runtime(
     const std::string& path);  // or null
 
+// Where CPython keeps `_PyRuntime`. Data has no offset in the file, so a function marks the place.
+struct PythonRuntime {
+  uint64_t function = 0;  // its offset
+  uint64_t distance = 0, size = 0;
+};
+std::optional<PythonRuntime> python_runtime(const std::string& path);
+
 struct CodePlace {
   // Returns "flush (store.go:19)", "flush" or "".
   std::string text() const {

@@ -47,14 +47,34 @@ void Stalls::take_input(Machine& machine, const ProgramInput& input) {
   for (const StallRequest& request : requests) {
     if (request.id > last_request_) add_request(machine, request, input.now);
   }
+  if (input.stalls.switches_threads && !switches_) begin_switches(machine, input.schedule);
   if (input.stalls.begins_instant) ++instant_;
   if (sampler_ && input.stalls.begins_instant) {
     for (const SiteKey key : sampler_->begin_instant(input.now)) note_change(key);
   }
   if (!input.stalls.has_healed) return;
+  switches_.reset();
   for (auto& [id, thread] : machine.threads) {
     if (thread.wait.is_stalled) thread.wait.deadline.at = input.now;
   }
+}
+
+// The seed does not depend on the fault's rule, so the shrinker can move that rule in its list.
+void Stalls::begin_switches(const Machine& machine, uint64_t schedule) {
+  switches_.emplace(~schedule + machine.first_id);
+  for (size_t file = 0; file < files_.size(); ++file)
+    switches_->add_file(file, files_[file].path, *files_[file].sites);
+}
+
+RecentSwitches Stalls::take_switches(const Machine& machine) {
+  if (!switches_) return {};
+  const auto [count, last] = switches_->take_recent();
+  RecentSwitches out{count};
+  for (const auto& [thread, site] : last) {
+    out.last.push_back({static_cast<uint32_t>(thread - machine.first_id + 1),
+                        site ? place_text(*site) : "in Python's interpreter"});
+  }
+  return out;
 }
 
 void Stalls::add_request(const Machine& machine, const StallRequest& request, int64_t now) {
@@ -84,6 +104,7 @@ size_t Stalls::number_of_file(const MappedCode& code) {
   files_.push_back({code.path, code.is_library ? library_name(code.path) : "",
                     code_sites(code.path, code.has_sanitizer)});
   sample_sites(file);
+  if (switches_) switches_->add_file(file, code.path, *files_[file].sites);
   for (Waiting& waiting : waiting_) resolve(waiting, file);
   return file;
 }
@@ -112,7 +133,7 @@ void Stalls::note_change(SiteKey key) {
 }
 
 bool Stalls::is_watched(SiteKey key) const {
-  return (sampler_ && sampler_->watches(key)) ||
+  return (sampler_ && sampler_->watches(key)) || (switches_ && switches_->watches(key)) ||
          std::any_of(waiting_.begin(), waiting_.end(), [&](const Waiting& one) {
            return std::count(one.keys.begin(), one.keys.end(), key) > 0;
          });
@@ -125,8 +146,14 @@ void Stalls::begin_turn(const Thread& thread) {
 
 void Stalls::before_resume(Machine& machine, Thread& thread, int signal) {
   Process& process = machine.process_of(thread);
+  needs_code_ = needs_code_ || (switches_ && Switches::has_use_for_code(machine));
   for (MappedCode& code : process.code) {
     if (!code.file && needs_code_) code.file = number_of_file(code);
+  }
+  if (switches_) {
+    for (const SiteKey key : switches_->take_newly_watched()) note_change(key);
+  }
+  for (MappedCode& code : process.code) {
     if (!code.file) continue;
     const size_t number = *code.file;
     const File& file = files_[number];
@@ -163,6 +190,13 @@ std::optional<ThreadStall> Stalls::arrive(SiteKey key, bool is_quiet) {
   return out;
 }
 
+std::string Stalls::place_text(SiteKey key) const {
+  const std::string& path = files_[key.file].path;
+  const std::string text = code_place(path, key.offset).text();
+  return text.empty() ? "at " + std::string(after_last_slash(path)) + offset_text(key.offset)
+                      : "in " + text;
+}
+
 void Stalls::describe(SiteKey key, ThreadStall& stall) const {
   if (key.file == SiteKey::kSystemCalls) {
     stall.site.call = call_name(static_cast<long>(key.offset));
@@ -178,9 +212,7 @@ void Stalls::describe(SiteKey key, ThreadStall& stall) const {
     stall.site.function = place.symbol;
     stall.site.offset = key.offset - *base;
   }
-  stall.place = place.text().empty()
-                    ? "at " + std::string(after_last_slash(file.path)) + offset_text(key.offset)
-                    : "in " + place.text();
+  stall.place = place_text(key);
 }
 
 void Stalls::park(Machine& machine, Thread& thread, ThreadStall stall) {
@@ -228,17 +260,19 @@ Stalls::Trap Stalls::take_trap(Machine& machine, Thread& thread) {
     const bool has_arrived_before = resumes_at_ == address;
     if (has_arrived_before) resumes_at_ = 0;
     std::optional<ThreadStall> stall = has_arrived_before ? std::nullopt : arrive(key);
+    const bool is_held = !stall && !has_arrived_before && switches_ &&
+                         switches_->holds_at_site(machine, thread, key);
     if (!is_watched(key)) {
       note_change(key);
-    } else if (!stall) {
+    } else if (!stall && !is_held) {
       step_over_breakpoint(tracee, code, *site);
     }
     restore_trap_signal(process, thread, blocks_trap_);
-    if (!stall) return Trap::passed;
+    if (!stall && !is_held) return Trap::passed;
     tracee.come_to_rest();
-    park(machine, thread, std::move(*stall));
+    if (stall) park(machine, thread, std::move(*stall));
     thread.wait.breakpoint = address;
-    return Trap::stalled;
+    return Trap::parked;
   }
   return Trap::foreign;
 }

@@ -1,4 +1,5 @@
-// Parks single threads at system calls and breakpoints, as the step's input requests.
+// Parks single threads at system calls and breakpoints, as the step's input requests. It also keeps
+// the breakpoints of switches.h.
 //
 // An arrival that does not stall changes nothing that the program or the scheduler can observe. A
 // list of a run's sampled stalls therefore repeats that run, although it needs other breakpoints.
@@ -11,6 +12,7 @@
 #include <vector>
 
 #include "tools/programs/runner/code/stall_sampler.h"
+#include "tools/programs/runner/code/switches.h"
 #include "tools/programs/runner/machine.h"
 
 namespace ordain::runner {
@@ -20,11 +22,13 @@ bool has_stalled_thread(const Machine& machine);
 // All functions require Machine::may_stall.
 class Stalls {
  public:
-  enum class Trap : uint8_t { foreign, passed, stalled };
+  enum class Trap : uint8_t { foreign, passed, parked };
 
   // Touches no process. Throws RunAborted for a site that needs a missing library.
   void take_input(Machine& machine, const ProgramInput& input);
   std::vector<ThreadStall> take_begun() { return std::exchange(begun_, {}); }
+  Switches* switches() { return switches_ ? &*switches_ : nullptr; }
+  RecentSwitches take_switches(const Machine& machine);
 
   // Call it before the thread's Wait is cleared.
   void begin_turn(const Thread& thread);
@@ -48,6 +52,7 @@ class Stalls {
     uint32_t arrivals = 0;  // at that instant
   };
 
+  void begin_switches(const Machine& machine, uint64_t schedule);
   void add_request(const Machine& machine, const StallRequest& request, int64_t now);
   size_t number_of_file(const MappedCode& code);
   void sample_sites(size_t file);
@@ -55,12 +60,14 @@ class Stalls {
   void note_change(SiteKey key);
   bool is_watched(SiteKey key) const;
   std::optional<ThreadStall> arrive(SiteKey key, bool is_quiet = false);
+  std::string place_text(SiteKey key) const;
   void describe(SiteKey key, ThreadStall& stall) const;
   void park(Machine& machine, Thread& thread, ThreadStall stall);
 
   std::vector<File> files_;
   std::vector<Waiting> waiting_;
   std::optional<StallSampler> sampler_;
+  std::optional<Switches> switches_;
   std::vector<ThreadStall> begun_;
   uint64_t last_request_ = 0, instant_ = 0;
   bool needs_code_ = false;

@@ -70,6 +70,20 @@ void count_monitor_round(Machine& machine, const Thread& thread) {
   add_round(machine, thread);
 }
 
+void end_sleeps_of_go_thieves(Machine& machine) {
+  constexpr long kSleepOfThief = 3'000;  // usleep(3) in runqgrab()
+  for (auto& [id, thread] : machine.threads) {
+    Wait& wait = thread.wait;
+    if (thread.gone || wait.what != Wait::For::time || thread.last_call != SYS_nanosleep ||
+        wait.deadline.at <= machine.clock.now)
+      continue;
+    const auto time = thread.tracee.get<timespec>(thread.tracee.registers().arguments()[0]);
+    if (time.tv_sec == 0 && time.tv_nsec == kSleepOfThief &&
+        is_go_program(machine.process_of(thread)))
+      wait.deadline.at = machine.clock.now;
+  }
+}
+
 bool adjust_monitor_naps(Machine& machine) {
   const int64_t now = machine.clock.now;
   bool has_ended_nap = false;

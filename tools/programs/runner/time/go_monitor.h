@@ -19,4 +19,8 @@ void count_monitor_round(Machine& machine, const Thread& thread);
 // Sets the deadlines of such naps, once all threads wait. Returns whether one has ended.
 bool adjust_monitor_naps(Machine& machine);
 
+// Go's scheduler sleeps briefly before it steals a goroutine that has just become ready. Call this
+// while a thread is held, or else that thread's goroutines could not run in the meantime.
+void end_sleeps_of_go_thieves(Machine& machine);
+
 }  // namespace ordain::runner

@@ -35,8 +35,11 @@ void extend_yields(Machine& machine, const Thread& parked) {
   }
   int64_t longest = kYieldPerThread * std::ssize(yields);
   if (is_charged_for_work(machine, parked)) longest = std::max(longest, kBusyYield);
-  for (Wait* wait : yields)
+  for (Wait* wait : yields) {
     wait->deadline.at = std::min(parked.wait.deadline.at + 1, *wait->gives_way_since + longest);
+    const int64_t now = machine.clock.now;
+    machine.delay_time.add(now, std::max<int64_t>(wait->deadline.at - now, 0));
+  }
 }
 
 }  // namespace

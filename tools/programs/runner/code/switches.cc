@@ -1,0 +1,105 @@
+#include "tools/programs/runner/code/switches.h"
+
+#include <algorithm>
+
+#include "tools/programs/runner/time/go_monitor.h"
+
+namespace ordain::runner {
+namespace {
+
+// A race at the start of a test needs frequent switches, and one that needs a thread to get far
+// needs rare ones. Each run therefore has its own chance, from 1/2 to 1/16.
+constexpr uint64_t kOctavesOfRarity = 4;
+// A hold of one turn rarely lets another thread reach the other side of the race.
+constexpr uint64_t kOctavesOfHold = 8;
+constexpr int64_t kLongestHold = int64_t{1} << kOctavesOfHold;
+// An arrival at a breakpoint costs about 0.1 ms, so hot code must soon run without one.
+constexpr int kWatchedArrivals = 4;
+
+bool is_held(const Thread* thread) { return thread->wait.held_turns > 0; }
+
+}  // namespace
+
+Switches::Switches(uint64_t seed)
+    : random_(seed), rarity_(2U << (random_.next() % kOctavesOfRarity)), python_(random_.next()) {}
+
+bool Switches::has_use_for_code(const Machine& machine) {
+  return std::any_of(machine.threads.begin(), machine.threads.end(),
+                     [](const auto& entry) { return entry.first != entry.second.process; });
+}
+
+void Switches::add_file(size_t file, const std::string& path, const CodeSites& sites) {
+  python_.add_file(file, path);
+  for (const CodeSite& site : sites) {
+    if (!site.synchronises) continue;
+    newly_watched_.push_back({file, site.offset});
+    sites_[newly_watched_.back()].arrivals_left = kWatchedArrivals;
+  }
+}
+
+bool Switches::watches(SiteKey key) const {
+  const auto found = sites_.find(key);
+  return found != sites_.end() && found->second.arrivals_left > 0;
+}
+
+// New code, such as the next test, uses the old sites in a new way, so they are watched again.
+void Switches::count_arrival(SiteKey key) {
+  Site& site = sites_.at(key);
+  if (!std::exchange(site.was_reached, true)) {
+    for (const SiteKey old : std::exchange(exhausted_, {})) {
+      sites_.at(old).arrivals_left = kWatchedArrivals;
+      newly_watched_.push_back(old);
+    }
+  }
+  if (--site.arrivals_left == 0) exhausted_.push_back(key);
+}
+
+void Switches::hold(Thread& thread, int64_t turns, std::optional<SiteKey> site) {
+  thread.wait = {.held_turns = turns};
+  thread.spinning_since.reset();
+  thread.kept_timeout.reset();
+  unconfirmed_ = {thread.id, site};
+}
+
+bool Switches::holds_at_site(Machine& machine, Thread& thread, SiteKey key) {
+  if (!watches(key)) return false;
+  count_arrival(key);
+  // The end of the run could cut the report short.
+  if (machine.process_of(thread).sanitizer_output.is_in_report()) return false;
+  if (random_.next() % rarity_ != 0) return false;
+  const uint64_t longest = uint64_t{1} << (random_.next() % (kOctavesOfHold + 1));
+  hold(thread, static_cast<int64_t>(1 + random_.next() % longest), key);
+  return true;
+}
+
+bool Switches::holds_after_call(Machine& machine, Thread& thread) {
+  if (!python_.takes_step(machine, thread)) return false;
+  hold(thread, kLongestHold, std::nullopt);
+  return true;
+}
+
+void Switches::end_short_waits(Machine& machine) {
+  const auto is_entry_held = [](const auto& entry) { return is_held(&entry.second); };
+  if (std::none_of(machine.threads.begin(), machine.threads.end(), is_entry_held)) return;
+  end_sleeps_of_go_thieves(machine);
+  python_.expire_wait(machine);
+}
+
+void Switches::omit_held(Machine& machine, std::vector<Thread*>& ready) {
+  if (ready.empty()) return;
+  const std::optional<Switch> last = std::exchange(unconfirmed_, std::nullopt);
+  if (!std::all_of(ready.begin(), ready.end(), is_held)) {
+    std::erase_if(ready, [](Thread* one) { return is_held(one) && one->wait.held_turns-- > 0; });
+  } else if (python_.awaits_napping_thread(machine, ready)) {
+    ready.clear();
+  } else {
+    ready = {ready[random_.next() % ready.size()]};
+  }
+  const auto is_same = [&](const Thread* one) { return one->id == last->thread; };
+  if (!last || std::any_of(ready.begin(), ready.end(), is_same)) return;
+  ++recent_.count;
+  recent_.last.push_back(*last);
+  if (recent_.last.size() > RecentSwitches::kMost) recent_.last.pop_front();
+}
+
+}  // namespace ordain::runner

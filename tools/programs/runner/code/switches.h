@@ -1,0 +1,68 @@
+// Switches threads at synchronising instructions, in no virtual time.
+//
+// A switch holds its thread back for some turns of the others, or until none of them is ready. A
+// held thread stays ready, so the step goes on and no timeout can expire because of it.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "tools/programs/runner/code/python_handovers.h"
+#include "tools/programs/runner/code/stall_sampler.h"
+#include "tools/programs/runner/machine.h"
+
+namespace ordain::runner {
+
+class Switches {
+ public:
+  struct Switch {
+    int thread = 0;
+    std::optional<SiteKey> site{};  // empty: a handover of CPython's lock
+  };
+  struct Recent {
+    uint64_t count = 0;
+    std::deque<Switch> last{};
+  };
+
+  explicit Switches(uint64_t seed);
+
+  // Breakpoints cost time, and a single thread needs none.
+  static bool has_use_for_code(const Machine& machine);
+  void add_file(size_t file, const std::string& path, const CodeSites& sites);
+  bool watches(SiteKey key) const;
+  std::vector<SiteKey> take_newly_watched() { return std::exchange(newly_watched_, {}); }
+
+  // These two return whether they have parked the thread.
+  bool holds_at_site(Machine& machine, Thread& thread, SiteKey key);
+  bool holds_after_call(Machine& machine, Thread& thread);
+  // A random delay or preemption would break the order on which a streak relies.
+  bool forbids_preemption() const { return python_.is_in_streak(); }
+
+  // Call the first before the search for ready threads, and the second with its result.
+  void end_short_waits(Machine& machine);
+  void omit_held(Machine& machine, std::vector<Thread*>& ready);
+
+  Recent take_recent() { return std::exchange(recent_, {}); }
+
+ private:
+  struct Site {
+    bool was_reached = false;
+    int arrivals_left = 0;
+  };
+
+  void count_arrival(SiteKey key);
+  void hold(Thread& thread, int64_t turns, std::optional<SiteKey> site);
+
+  SplitMix random_;
+  uint64_t rarity_;  // one arrival in so many switches
+  std::map<SiteKey, Site> sites_;
+  std::vector<SiteKey> exhausted_, newly_watched_;
+  PythonHandovers python_;
+  std::optional<Switch> unconfirmed_;  // it counts only if another thread runs next
+  Recent recent_;
+};
+
+}  // namespace ordain::runner
