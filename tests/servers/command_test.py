@@ -182,12 +182,14 @@ class Verdicts(Project):
         lines = "".join(f"  {number}\n" for number in range(76, 101))
         self.assertIn(f"ends with:\n  panic: late\n  ...\n{lines}\n", report)
 
-    def test_stalls_are_the_only_faults_and_need_a_flag(self):
+    def test_faults_need_a_flag(self):
         def faults():
             scenario = json.loads((self.folder / "store/latest/scenario.json").read_text())
             return [sorted(set(rule) - {"at", "share_of_runs"}) for rule in scenario["faults"]]
         report = self.ordain("test --runs 3 -j 1 --time-limit 60 -- ./flaky 0")
         self.assertEqual(faults(), [])
+        if "--faults switch" in report:  # only x86-64 has them
+            report = self.ordain(row(report, "next"))
         self.assertEqual(row(report, "next"),
                          "ordain test --runs 3 --faults stall --time-limit 60 -- ./flaky 0")
         self.assertNotIn("--faults stall", self.ordain(row(report, "next")))

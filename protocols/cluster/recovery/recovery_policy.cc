@@ -276,13 +276,22 @@ bool passes_with_doubled_delays(const Reruns& reruns, uint64_t seed) {
 
 // Any rerun may miss a rare race, so a pass with shorter delays alone would excuse most races. A
 // timeout that the delays have used up must also expire if they are longer, and with another seed;
-// the same seed would repeat the one delay that a race needs.
+// the same seed would repeat the one delay that a race needs. A frequent race can meet that
+// condition too, but it then also recurs with shorter delays, in one of a few seeds.
 void excuse_delayed_command(Duration added, const Reruns& reruns, Report& report,
                             RunResult& result) {
   if (passes_with_doubled_delays(reruns, result.seed + 1)) return;
   const std::optional<RunResult> rerun = rerun_without_slowdown(reruns, result.seed);
   if (!rerun || rerun->verdict != Verdict::pass) return;
-  const Violation failure = std::exchange(report, {}).violations().front();
+  const Violation failure = report.violations().front();
+  constexpr uint64_t kFurtherSeeds = 3;
+  for (uint64_t nth = 1; nth <= kFurtherSeeds; ++nth) {
+    const std::optional<RunResult> other = rerun_without_slowdown(reruns, result.seed + nth);
+    if (other && !other->violations.empty() &&
+        other->violations.front().fingerprint == failure.fingerprint)
+      return;
+  }
+  report = {};
   result.liveness = {};
   result.set_undecided({UndecidedKind::unchecked,
                         "the command failed, but passed when Ordain reran it with shorter delays "

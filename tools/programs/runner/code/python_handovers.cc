@@ -47,9 +47,9 @@ bool PythonHandovers::awaits_lock(Machine& machine, const Thread& thread) const 
          is_in_runtime(machine.process_of(thread), wait.address);
 }
 
-// A streak costs thousands of stops, so their number grows only with the logarithm of the wake-ups.
+// A streak costs thousands of stops, so their number grows only with the cube root of the wake-ups.
 void PythonHandovers::maybe_begin_streak() {
-  if (is_in_streak() || random_.next() % (uint64_t{2} << streaks_) != 0) return;
+  if (is_in_streak() || random_.next() % (2 + streaks_ * streaks_) != 0) return;
   ++streaks_;
   steps_left_ = 1 + random_.next() % kLongestStreak;
 }
