@@ -244,7 +244,7 @@ constexpr auto kRows = std::to_array<FaultRow>({
      .text = {"switch",
               "a program's threads switch at locks, atomics and channels, in no virtual time",
               "the thread switches of ",
-              "no second thread ran, or the seed chose none of the locks that the threads reached"},
+              "no second thread was ready at the locks that the seed chose"},
      .scope = FaultScope::programs,
      .support = only_programs(R"(a protocol's node has no threads; use "pause")"),
      .servers_only = true,

@@ -105,6 +105,13 @@ class Delays(Compiled):
             self.assertGreater(int(failed), int(undecided))
         self.assertEqual(undecided, 0)
 
+    def test_a_frequent_race_after_many_delays_stays_a_failure(self):
+        self.write("race.c", RACE.replace("*)4)", "*)30)").replace("== 4;", "== 30;"))
+        subprocess.check_call(["gcc", "-pthread", "race.c", "-o", "race"], cwd=self.folder)
+        report = self.ordain("test --runs 12 -j 1 -- ./race", 1)
+        failed, undecided = re.match(r"FAILED: (\d+) .*\)(?:; (\d+) undec)?", report).groups(0)
+        self.assertGreater(int(failed), 3 * int(undecided))
+
     def test_a_rare_failure_after_many_delays_stays_a_failure(self):
         report = self.ordain("test --runs 60 -j 1 -- ./main 0 400 9000 race", 1)
         failed, undecided = re.match(r"FAILED: (\d+) .*\)(?:; (\d+) undecided)?", report).groups(0)

@@ -1,5 +1,7 @@
 #include "protocols/cluster/jobs/lone_command.h"
 
+#include <algorithm>
+
 #include "sim/base/quirks/projects.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
@@ -22,8 +24,16 @@ std::string switch_lines(const RecentSwitches& switches) {
   std::string out = "\nOrdain switched away from a thread " +
                     (switches.count == 1 ? "once" : std::to_string(switches.count) + " times") +
                     (switches.count > switches.last.size() ? ", at the end from:" : ":");
-  for (const auto& [thread, place] : switches.last)
-    out += "\n  thread " + std::to_string(thread) + " " + place;
+  for (auto next = switches.last.begin(); next != switches.last.end();) {
+    const ThreadSwitch& one = *next;
+    const auto differs = [&](const ThreadSwitch& other) {
+      return other.thread != one.thread || other.place != one.place;
+    };
+    const auto end = std::find_if(next, switches.last.end(), differs);
+    out += "\n  thread " + std::to_string(one.thread) + " " + one.place;
+    if (end - next > 1) out += ", " + std::to_string(end - next) + " times";
+    next = end;
+  }
   return out;
 }
 

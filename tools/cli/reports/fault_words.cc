@@ -66,6 +66,12 @@ std::string fault_detail(const RunResult& result, const std::string& kind, uint6
 
 }  // namespace
 
+bool has_switched_threads(const RunResult& result) {
+  return std::any_of(result.struck.begin(), result.struck.end(), [](const StruckFault& one) {
+    return one.action.as<faults::Switch>() != nullptr && one.changed;
+  });
+}
+
 std::string faults_text(const RunResult& result, bool is_brief) {
   constexpr size_t kMostKinds = 6;
   std::map<std::string, uint64_t> counts = fault_effects(result);
@@ -90,7 +96,8 @@ std::string faults_text(const RunResult& result, bool is_brief) {
   const auto stalls_thread = [](const StruckFault& one) { return one.action.stall() != nullptr; };
   if (std::none_of(result.struck.begin(), result.struck.end(), stalls_thread))
     add("stall", "disk stall");
-  if (std::exchange(counts["switch"], 0) > 0) parts.emplace_back("thread switches");
+  if (std::exchange(counts["switch"], 0) > 0)
+    parts.emplace_back(has_switched_threads(result) ? "thread switches" : "no thread switches");
   for (const auto& [kind, times] : counts) add(kind, fault_noun(kind));
   if (is_brief && parts.size() > kMostKinds + 1) {
     const size_t others = parts.size() - kMostKinds;

@@ -15,4 +15,6 @@ std::string faults_text(const RunResult& result, bool is_brief = false);
 // Returns the words for the entries of the JSON member "swarm".
 std::string sampled_text(const Scenario& scenario, const RunResult& result);
 
+bool has_switched_threads(const RunResult& result);
+
 }  // namespace ordain::cli

@@ -39,13 +39,21 @@ bool yields_lock(const Machine& machine, Thread& thread) {
   return true;
 }
 
-// Shortened delays still let the other threads go first, and add about 1.5 us for each call, so an
-// endless loop reaches its timeout.
-void delay_thread(Machine& machine, Thread& thread, uint64_t random) {
+// A shortened delay still lets the other threads go first, and adds about 1.5 us for each call, so
+// an endless loop reaches its timeout. Rare delays keep their length, because a race may need one.
+int64_t shortened_delay(Machine& machine, int64_t delay) {
   constexpr int64_t kShortening = 32;
+  const int64_t now = machine.clock.now;
+  int64_t& repaid_at = machine.full_delays_repaid_at;
+  if (repaid_at - now >= kLongestPreemption * kShortening) return delay / kShortening;
+  repaid_at = std::max(repaid_at, now) + delay * kShortening;
+  return delay;
+}
+
+void delay_thread(Machine& machine, Thread& thread, uint64_t random) {
   auto delay = static_cast<int64_t>(random % kLongestPreemption);
   if (machine.delays == ThreadDelays::doubled) delay *= 2;
-  if (machine.delays == ThreadDelays::shortened) delay /= kShortening;
+  if (machine.delays == ThreadDelays::shortened) delay = shortened_delay(machine, delay);
   machine.delay_time.add(machine.clock.now, delay);
   thread.wait.deadline.at = machine.clock.now + delay;
 }

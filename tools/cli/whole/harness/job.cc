@@ -179,6 +179,8 @@ report::TestScope TestJob::scope_of(const Evidence& evidence) const {
   if (is_lone_command()) {
     std::erase_if(untried,
                   [](const auto& word) { return !is_listed(word, programs::kFaultsOfCommand); });
+  } else {
+    std::erase(untried, "switch");  // a server's requests rarely arrive at the same instant
   }
   return {std::move(untried), software_summary(cluster)};
 }

@@ -11,6 +11,7 @@
 #include "sim/scenario/faults/named_faults.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/reports/failure_report.h"
+#include "tools/cli/reports/fault_words.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_report.h"
@@ -66,8 +67,9 @@ std::string unserved_clients_text(const TestMeasures& figures) {
 }
 
 std::string fault_effects_text(const TestMeasures& figures, const RunResult& result) {
-  if (!figures.has_faults) return "no fault was injected";
   std::vector<std::string> parts;
+  if (has_switched_threads(result)) parts.emplace_back("thread switches");
+  if (!figures.has_faults && parts.empty()) return "no fault was injected";
   if (figures.partitions > 0) {
     parts.push_back(std::to_string(figures.effective_partitions) + " of " +
                     count(figures.partitions, "partition") + " blocked traffic");

@@ -47,9 +47,10 @@ bool PythonHandovers::awaits_lock(Machine& machine, const Thread& thread) const 
          is_in_runtime(machine.process_of(thread), wait.address);
 }
 
-// A streak costs thousands of stops, so their number grows only with the cube root of the wake-ups.
+// The first chance is 3/4, because a short script's race often begins with its first thread. A
+// streak costs thousands of stops, so their number grows only with the cube root of the wake-ups.
 void PythonHandovers::maybe_begin_streak() {
-  if (is_in_streak() || random_.next() % (2 + streaks_ * streaks_) != 0) return;
+  if (is_in_streak() || random_.next() % (4 * (1 + streaks_ * streaks_)) >= 3) return;
   ++streaks_;
   steps_left_ = 1 + random_.next() % kLongestStreak;
 }
