@@ -194,7 +194,7 @@ ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
   Replayed out{{{}, {loaded, {}, Names(Groups(), {})}, {}}};
   const auto run = [&] { out.outcome = api::replay(registry, loaded, options); };
   if (program.names_programs() && (printing.output.json() || !printing.output.quiet)) {
-    out.stack = whole_program().with_stack(loaded.seed, run);
+    out.stack = whole_program().with_stack(loaded.seed, run).stack;
   } else {
     run();
   }

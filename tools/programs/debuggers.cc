@@ -219,7 +219,7 @@ Frames frames_of_last_thread(const Debugger& debugger, const ReleasedProcess& pr
   return debugger.read_frames(output, process);
 }
 
-std::optional<NodeStack> read_stack(const runner::Stop& stop) {
+StackSearch read_stack(const runner::Stop& stop) {
   const ReleasedProcess process = stop.release();
   std::vector<const Debugger*> candidates{debugger_for(process)};
   // The interpreter's own frames may explain a signal, but not a loop in Python code.
@@ -231,9 +231,11 @@ std::optional<NodeStack> read_stack(const runner::Stop& stop) {
       frames.resize(kMostFrames);
       frames.emplace_back("...");
     }
-    if (!frames.empty()) return NodeStack{stop.node, debugger->name, std::move(frames)};
+    if (!frames.empty()) return {NodeStack{stop.node, debugger->name, std::move(frames)}};
   }
-  return std::nullopt;
+  const Debugger* best = candidates[0];
+  if (is_installed(best)) return {};
+  return {.missing_debugger = std::string(best->name) + " (" + best->installation + ")"};
 }
 
 bool is_runtime_frame(const std::string& frame) {
@@ -312,19 +314,19 @@ int run_debugger(const std::string& typed, const ReleasedProcess& process) {
       session_command(typed.empty() ? default_debugger(process) : typed, process, folder));
 }
 
-std::optional<NodeStack> with_stack(uint64_t seed, const std::function<void()>& run) {
-  std::optional<NodeStack> out;
+StackSearch with_stack(uint64_t seed, const std::function<void()>& run) {
+  StackSearch out;
   bool has_tried = false;
   const runner::Inspection inspection([&](const runner::Stop& stop) {
     if (stop.kind < runner::Stop::Kind::signal || std::exchange(has_tried, true)) return;
     try {
-      if (has_any_debugger()) out = read_stack(stop);
+      if (stop.kind == runner::Stop::Kind::limit || has_any_debugger()) out = read_stack(stop);
     } catch (const std::exception& error) {  // it must not change the verdict
       report_warning("the stack of " + stop.node + " cannot be read: " + error.what());
     }
   });
   run();
-  if (out) out->seed = seed;
+  if (out.stack) out.stack->seed = seed;
   return out;
 }
 

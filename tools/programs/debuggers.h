@@ -35,8 +35,12 @@ std::vector<std::vector<std::string>> stacks_of_all_threads(const runner::Stop& 
 // Returns the frames of the thread that ran last, or nothing if the process is not Python.
 std::vector<std::string> python_stack(const runner::ReleasedProcess& process);
 
-// Calls `run`, and returns the stack of its first program that a signal or a limit ends. Returns
-// nothing if there is no such program, or if no installed debugger can read the stack.
-std::optional<NodeStack> with_stack(uint64_t seed, const std::function<void()>& run);
+struct StackSearch {
+  std::optional<NodeStack> stack{};
+  std::string missing_debugger{};  // that could have read it: "py-spy (pip install py-spy)"
+};
+
+// Calls `run`, and seeks the stack of its first program that a signal or a limit ends.
+StackSearch with_stack(uint64_t seed, const std::function<void()>& run);
 
 }  // namespace ordain::programs

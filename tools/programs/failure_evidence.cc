@@ -100,7 +100,7 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     how.keep_record = how.record_messages = true;
     const auto simulate = [&] { run = api::run(registry, prepared, how); };
     if (seeks_stack) {
-      stack = with_stack(saved.failure.first.seed(), simulate);
+      stack = with_stack(saved.failure.first.seed(), simulate).stack;
     } else {
       simulate();
     }

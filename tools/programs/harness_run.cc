@@ -191,10 +191,11 @@ TestRun TestRecorder::run(api::RunOptions options, const std::function<void(Test
   api::RunOutcome& outcome = out_.run;
   RunSummary summary;
   try {
-    const std::optional<NodeStack> stack = with_stack(scenario_.seed, [&] {
+    const auto [stack, missing_debugger] = with_stack(scenario_.seed, [&] {
       outcome = api::run_summarized(registry_, prepared_, options, summary);
     });
     if (stack && summary.verdict != Verdict::pass) out_.stacks.push_back(*stack);
+    out_.missing_debugger = missing_debugger;
   } catch (const Interrupted&) {
     outcome.result.history = std::move(history_);
     results_.append("scenario.json", text_with_seed(prepared_.scenario));

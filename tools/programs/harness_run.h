@@ -25,6 +25,7 @@ struct TestRun {
   std::vector<std::string> remarks{};
   RunMeasures measures{};
   std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
+  std::string missing_debugger{};   // see StackSearch
   api::SavedFailure saved{};        // of a single test
   CampaignOutcome found{};          // a single test's violation, as a campaign of one run
   report::RunPlots plots{};

@@ -59,7 +59,11 @@ void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
   command.is_lone_command = true;
   set_free_work(command.limits, how.variant == cluster::kMoreFreeWorkVariant);
   command.environment.insert(command.environment.begin(), "ORDAIN_CHILD_CRASHES=allow");
-  if (file.is_typed_command) command.limits_place = R"(a cluster file with this command as "job")";
+  if (file.is_typed_command) {
+    command.limits_place =
+        R"(a cluster.json with "procfile": "Procfile", write "job: " and the command in that )"
+        "Procfile, and run `ordain test --cluster .`";
+  }
   if (!file.has_procfile_rules || file.mounts.empty()) return;
   command.directory =
       (fs::path(file.folder) / file.start_folder / "").lexically_normal().parent_path();

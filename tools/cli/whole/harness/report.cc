@@ -271,12 +271,10 @@ std::string stack_paragraphs(const programs::TestRun& test,
            "\n";
   const bool is_at_limit = test.run.result.undecided_cause.kind == UndecidedKind::size_limit &&
                            test.run.names.groups().is_cluster_file();
-  if (!out.empty() || !is_at_limit || programs::has_python_debugger()) return out;
-  const char* advice =
-      programs::has_any_debugger()
-          ? "to see where a Python program was, install py-spy"
-          : "to see where the program was, install py-spy for Python, or gdb for other languages";
-  return labelled(palette, "stack", advice) + "\n";
+  if (!out.empty() || !is_at_limit || test.missing_debugger.empty()) return out;
+  return labelled(palette, "stack",
+                  "to see where the program was, install " + test.missing_debugger) +
+         "\n";
 }
 
 void write_test_members(JsonWriter& out, const programs::TestRun& test,
