@@ -295,6 +295,14 @@ class Output(Project):
             xml = (self.folder / "../report.xml").read_text()
             self.assertEqual(re.findall('<testcase [^>]* name="(.*?)"', xml), ["exits_with_0"])
 
+    def test_junit_has_one_case_for_all_failures(self):
+        self.write("suite", SUITE)
+        self.ordain("test --runs 10 -j 1 --junit ../report.xml -- ./suite", 1)
+        xml = (self.folder / "../report.xml").read_text()
+        self.assertEqual(re.findall('<failure message="(.*?)"', xml),
+                         ["exits_with_0 violated in 10 runs"])
+        self.assertEqual(xml.count("reproduce: "), 4)
+
     def test_only_a_lack_of_stalls_in_most_runs_gets_a_warning(self):
         lacking = 0
         for seed in range(1, 21):
@@ -351,7 +359,7 @@ class BusyTime(Project):
         self.write("busy", BUSY.replace(
             "sys.exit(byte < least)", 'sys.exit("not ok 1 - " + ("low", "high")[byte >= least])'))
         report = flat(self.run_busy("10000 99 128", "--runs 6", 1))
-        self.assertIn("In a rerun without the slowdown", report)
+        self.assertIn("In a rerun without the slowdown, the same tests failed.", report)
         for test in "low", "high":
             self.assertRegex(report, test + r": \d runs?, seed")
 
@@ -461,6 +469,11 @@ class GoTests(Project):
         self.write("../go.env", "GOFLAGS=-run=Nothing -exec=true\n")
         errors = flat(self.ordain(f"test -- 'GOENV={self.folder.parent}/go.env' go test", 2))
         self.assertRegex(errors, 'ignores -exec in GOFLAGS.*"Nothing" of -run selects no test')
+
+    def test_goflags_cannot_change_the_output_of_the_build(self):
+        lines = self.output("test -- 'GOFLAGS=-json -n -v' go test -run Elect")
+        self.assertIn("=== RUN   TestElection", lines)
+        self.assertRegex(flat(self.errors), "ignores -json in GOFLAGS.*ignores -n in GOFLAGS")
 
     def test_a_replay_names_changed_test_flags(self):
         self.write("../go.env", "GOFLAGS=-timeout=30s\n")

@@ -25,7 +25,7 @@ const std::vector<std::string> kAllowedPhrases{
     "  0x", "Thread ", "Assertion output will be sent to: ", "  what():", " const", "operator ",
     "  File \\\"", "cannot open shared object file", " from ", " Goroutine ",
     "Traceback (most recent call last):", "Error: ", ": runtime error: ", " (pid=", "Sanitizer: ",
-    "testing: warning: no tests to run\\n", " ms)", ": Failure", " stdout ----",
+    "testing: warning: no tests to run\\n", " ms)", ": Failure", " stdout ----", " on",
     // Released files hold these: as a mark, in a fingerprint or as their only copy of the reason.
     "assertion failed: ", " at ", " is violated: ", "ordain campaign ", "ordain shard ",
     "ordain shard 1", "ordain shard 2", " ppm",

@@ -203,7 +203,7 @@ void TestOutput::read_rust(std::string_view line) {
   }
 }
 
-// The details are those of Node.js, Perl's Test::More and Bats.
+// The details are those of Node.js, Perl's Test::More, Bats and libuv.
 void TestOutput::read_tap(std::string_view line) {
   line = without_blanks(line);
   const bool has_failed = consume(line, "not ok ");
@@ -227,7 +227,8 @@ void TestOutput::read_tap(std::string_view line) {
     failure.line = source_line(line);
     section_ = Section::none;
   } else if (consume(line, "#") && failure.line.empty() && !after(line, " line ").empty()) {
-    const std::string_view path = without_blanks(before(line, " line "), ",");
+    std::string_view path = without_blanks(before(line, " line "), ",");
+    if (path.ends_with(" on")) path.remove_suffix(sizeof "on");
     failure.line = source_line(path.substr(path.rfind(' ') + 1), after(line, " line "));
   }
 }

@@ -250,7 +250,10 @@ void excuse_busy_command(const Reruns& reruns, Report& report, RunResult& result
   if (!rerun->violations.empty()) {
     std::vector<FailingTest> tests;  // they still tell this failure from others
     for (std::string& label : failing_tests_of(failure)) tests.push_back({std::move(label), ""});
-    failure.reason += "\nIn a rerun without the slowdown, " + rerun->violations.front().reason;
+    const Violation& again = rerun->violations.front();
+    const bool is_alike = !tests.empty() && failing_tests_of(again) == failing_tests_of(failure);
+    failure.reason += "\nIn a rerun without the slowdown, " +
+                      (is_alike ? "the same tests failed." : again.reason);
     return report.add(std::move(failure),
                       tests.empty() ? kChargedForWork : signature_of_tests(tests));
   }

@@ -136,13 +136,24 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
                        const std::map<std::string, uint64_t>& probes,
                        const std::function<std::string(uint64_t seed)>& command) {
   std::vector<JunitCase> cases = property_cases(scenario, runs, probes);
+  std::map<std::string, uint64_t> failed_runs;  // by case
   for (VerdictReason reason : conclusion.reasons) {
     if (row_of(reason.rule).status == api::Status::passed) continue;
     if (command && reason.again.empty()) reason.again = command(reason.seed);
-    const JunitCase failed = failed_case(reason, command ? "verdict" : "undecided");
+    const char* undecided_name = command ? "verdict" : "undecided";
+    JunitCase failed = failed_case(reason, undecided_name);
+    // A command has a failure for each set of failing tests, and CI systems show one case of a
+    // name.
+    const bool joins = is_lone_command(scenario) && reason.runs > 0;
     const auto same = std::find_if(cases.begin(), cases.end(), [&](const JunitCase& each) {
-      return each.name == reason.property && each.failure.empty();
+      return each.failure.empty() ? each.name == reason.property
+                                  : joins && each.name == failed.name;
     });
+    reason.runs = failed_runs[failed.name] += reason.runs;
+    if (same != cases.end() && !same->failure.empty()) {
+      failed.failure = failed_case(reason, undecided_name).failure;
+      failed.details.insert(0, same->details + "\n\n");
+    }
     (same != cases.end() ? *same : cases.emplace_back()) = failed;
   }
   return {scenario.name, scenario.source, std::move(cases)};

@@ -173,8 +173,10 @@ not ok 3 - later # Todo
   location: '/lab/a.test.js:4:32'
 not ok 4
 #   at ./t/a.t line 8.
+not ok 5 - chmod
+# Assertion failed in /lab/test-fs.c on line 220: mode == 0400
 not ok at all)"),
-            (Labels{"test 4 at a.t:8", "waits at a.test.js:3"}));
+            (Labels{"chmod at test-fs.c:220", "test 4 at a.t:8", "waits at a.test.js:3"}));
 }
 
 TEST(CommandOutput, OnlyTheTestsAndTheirLinesDecideTheFingerprint) {

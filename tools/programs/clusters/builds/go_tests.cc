@@ -28,6 +28,10 @@ constexpr const char* kGoTestFolder = ".ordain-go-test";
 constexpr std::array<const char*, 2> kDefaultGoArguments{"-test.paniconexit0",
                                                          "-test.timeout=10m0s"};
 
+// GOFLAGS applies to every subcommand that knows a flag, and these two would change its output.
+// `go env` knows only the first.
+constexpr const char* kPlainGoOutput = " -json=false -n=false";
+
 enum class GoFlagUse : uint8_t { list_and_build, build, binary, refused };
 
 struct GoFlag {
@@ -208,14 +212,15 @@ std::string GoTest::build_script(const ClusterFile& file) const {
       go_.find('/') == std::string::npos ? go_ : (fs::path(file.folder) / go_).string());
   out += std::string("out=$PWD/") + kGoTestFolder + " number=0\n";
   if (file.build_command.empty()) out += "cd " + shell_quoted(file.folder) + '\n';
-  out += "flags=$(" + go + " env GOFLAGS)\n" +
+  out += "flags=$(" + go + " env -json=false GOFLAGS)\n" +
          R"(case $flags in *-mod=mod*) export GOFLAGS="$flags -mod=readonly"; esac)" + '\n';
   return out + R"(mkdir -p "$out"; printf '%s\n' "$flags" >"$out/flags"; pwd >"$out/folders")" +
-         '\n' + go + " list -f '{{if or .TestGoFiles .XTestGoFiles}}+{{else}}-{{end}}{{.Dir}}'" +
+         '\n' + go + " list" + kPlainGoOutput +
+         " -f '{{if or .TestGoFiles .XTestGoFiles}}+{{else}}-{{end}}{{.Dir}}'" +
          words_for_shell(list_flags_) + words_for_shell(packages_) + R"( >>"$out/folders")" + '\n' +
          R"(tail -n +2 "$out/folders" | while IFS= read -r line; do number=$((number + 1)))" +
          '\n' + R"(cd "${line#?}"; )" + go + R"( test -c -o "$out/$number-${line##*/}.test")" +
-         words_for_shell(build_flags_) + words_for_shell(files) + "\ndone";
+         kPlainGoOutput + words_for_shell(build_flags_) + words_for_shell(files) + "\ndone";
 }
 
 void GoTest::add_build(ClusterFile& file) const {
