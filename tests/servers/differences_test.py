@@ -4,6 +4,7 @@ import json
 import re
 import shutil
 import subprocess
+import tempfile
 import time
 import unittest
 from pathlib import Path
@@ -36,6 +37,34 @@ int main(int count, char** words) {
   if (!ready && count > 1) pause();
   return !ready;
 }
+"""
+# Prints modes and times, and "now" for a time of this century.
+STATUS = """import os, subprocess
+def show(*names):
+    for each in map(os.lstat, names):
+        times = each.st_atime_ns, each.st_mtime_ns
+        print(oct(each.st_mode), *(time if time < 10**18 else "now" for time in times))
+os.umask(0o122)
+os.close(os.open("file", os.O_CREAT, 0o566))
+os.mkdir("folder", 0o1577)
+os.mkfifo("fifo", 0o260)
+os.symlink("file", "link")
+show("file", "folder", "fifo")
+for mode in 0, 0o200, 0o4555:
+    os.chmod("file", mode)
+    show("file")
+for times in (-1_250_000_000, 0), (0, -5), (7, 8):
+    os.utime("file", ns=times)
+    show("file")
+os.utime("link", ns=(1, 2), follow_symlinks=False)
+show("link", "file")
+for flags in ["-a"], ["-d", "@3"], ["-m"]:
+    subprocess.check_call(["touch", *flags, "file"])
+    show("file")
+os.utime("folder", ns=(5, 0))
+os.chmod("folder", 0o700)
+os.mkdir("folder/new")
+show("folder")
 """
 
 
@@ -111,6 +140,48 @@ class Delays(Compiled):
         self.assertGreater(int(failed), int(undecided))
 
 
+class FileStatus(Project):
+    def test_it_has_the_modes_and_times_that_the_command_has_set(self):
+        self.write("status.py", STATUS)
+        with tempfile.TemporaryDirectory() as folder:
+            native = subprocess.check_output(["/usr/bin/python3", self.folder / "status.py"],
+                                             cwd=folder, text=True)
+        self.assertEqual(self.output("test -- python3 -IS status.py"), native.splitlines())
+
+    def test_a_repro_of_0_13_keeps_the_permissions_of_the_owner(self):
+        shutil.copytree(QUIRKS / "inexact_file_status", self.folder, dirs_exist_ok=True)
+        replay = "replay repro.json --lenient {} -- sh mode.sh"
+        self.assertIn("REPRODUCED", self.ordain(replay.format("")))
+        self.assertIn("did not reproduce",
+                      self.ordain(replay.format("--set fault_semantics=0.14"), 1))
+
+    def test_a_refusal_at_the_root_is_not_blamed_for_every_slash(self):
+        report = self.ordain("test -- sh -c 'rmdir / 2>/dev/null; sleep 9; echo a/b; false'", 1)
+        self.assertIn("rmdir(/)", row(report, "refused"))
+        self.assertNotIn("The cause may be", report)
+
+
+class Limits(Project):
+    def test_the_advice_for_a_typed_command_works(self):
+        command = "sh -c 'for i in $(seq 80); do sleep 9 & done; wait'"
+        report = flat(self.ordain(f"test -- {command}", 4))
+        limits, procfile, line = re.search(
+            r'set ("limits": {.*?}) in a cluster.json with (".*?"), write "job: " and the command '
+            r"in that Procfile, and run `(.*?)`", report).groups()
+        self.write("cluster.json", f"{{{limits}, {procfile}}}")
+        self.write("Procfile", f"job: {command}\n")
+        self.ordain(line)
+
+    def test_only_the_debugger_that_could_read_the_stack_is_recommended(self):
+        self.variables["PATH"] = self.folder / "empty"
+        for command, advice in (("/usr/bin/python3 -c 'while 1: print(9999 * \"y\")'", ["py-spy"]),
+                                ("/usr/bin/yes " + 9999 * "y", ["gdb"]),
+                                ("/bin/sh -c 'while :; do echo; /bin/sleep 1; done'", [])):
+            flags = "" if advice else "--set /limits/events=50"
+            report = flat(self.ordain(f"test {flags} -- {command}", 4))
+            self.assertEqual(re.findall(r"program was, install (\S+)", report), advice)
+
+
 class Date(Project):
     def test_the_user_chooses_it(self):
         for date, shown in (("1971-01-01", "1971-01-01T00:00"),
@@ -136,6 +207,7 @@ class Date(Project):
         report = self.ordain("test --runs 2 -j 1 -- sh -c 'date +%F; false'", 1)
         self.assertIn("\n  " + row(report, "date").split(";")[0] + "\n", report)
         self.assertIn("permissions never refuse", report)
+        self.assertIn("priorities", row(report, "machine"))
         self.assertNotIn("permissions", self.ordain("test --runs 10 -j 1 -- ./flaky 100", 1))
 
     def test_a_server_has_it_after_a_restart(self):

@@ -93,6 +93,8 @@ inline constexpr Quirk needless_stops = ended_by("0.10");
 inline constexpr Quirk sanitizers_ignored = ended_by("0.13");
 // LeakSanitizer stays on, and fails its process at the exit.
 inline constexpr Quirk leak_checker_fails = ended_by("0.14");
+// A lone command's stat() does not show all the modes and times that the command has set.
+inline constexpr Quirk inexact_file_status = ended_by("0.14");
 // A lone command fails even if the random delays of its threads have used up its timeout.
 inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
 

@@ -45,7 +45,7 @@ void Gaps::note_input() {
 }
 
 void Gaps::note_refusal(const std::string& call, const std::string& detail, int error) {
-  const bool has_path = detail.starts_with('/');
+  const bool has_path = detail.starts_with('/') && detail != "/";  // most logs have a slash
   note({call, has_path ? detail : error == ENOSYS ? kNotImplemented : call, Weight::refusal});
 }
 

@@ -12,7 +12,9 @@ std::string silent_difference_rows(const Scenario& scenario, const Palette& pale
                   date != nullptr ? date->text
                                   : std::string(cluster::kDayOfDefaultDate) +
                                         "; for a newer certificate, add --date now") +
-         labelled(palette, "access", "permissions never refuse the command, as if it were root");
+         labelled(palette, "access", "permissions never refuse the command, as if it were root") +
+         labelled(palette, "machine",
+                  "priorities and CPU affinities are ignored, and all memory is free");
 }
 
 std::string leak_check_row(const std::map<std::string, uint64_t>& probes, const Palette& palette) {

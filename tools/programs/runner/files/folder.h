@@ -34,17 +34,23 @@ class Folder {
  public:
   // What the program sees in place of the real inode's details.
   struct Inode {
+    // Returns `modified`, or the default date for a file that has none.
+    int64_t modification_time() const {
+      return modified != 0 || is_dated ? modified : kDefaultDate;
+    }
     // Returns the offset up to which the occupied pages of a file of this size count.
     uint64_t counted_end(uint64_t size) const;
 
     uint64_t number = 1;
     int64_t modified = 0;                     // on the wall clock
     size_t stored = 0;                        // an upper bound of its bytes outside holes
-    int64_t accessed = -1;                    // negative: the same as `modified`
+    std::optional<int64_t> accessed{};        // by default, the same as `modified`
     std::optional<uint32_t> user{}, group{};  // by default, those of the process that asks
     uint64_t allocated = 0;                   // the end of the space that fallocate() has reserved
     OccupiedPages occupied{};
-    bool is_direct = false;  // the program has used it with O_DIRECT
+    bool is_direct = false;        // the program has used it with O_DIRECT
+    bool is_dated = false;         // the program has set `modified`, perhaps to 0
+    std::optional<mode_t> mode{};  // without the type; by default, that of the real inode
   };
   struct Usage {
     size_t bytes = 0, entries = 0;

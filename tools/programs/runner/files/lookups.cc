@@ -29,6 +29,11 @@ namespace {
 
 constexpr int64_t kBlockSize = 4096;
 
+timespec as_file_time(int64_t time) {
+  const int64_t fraction = (time % kSecond + kSecond) % kSecond;  // also before 1970
+  return {(time - fraction) / kSecond, fraction};
+}
+
 // A host's file keeps its inode, which loaders compare, and its modification time, on which
 // Python's caches depend.
 struct stat visible_status(Machine& machine, const Place& place) {
@@ -38,8 +43,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
   const Folder::Inode* own = place.area == Place::Area::own ? machine.folder.find(status) : nullptr;
   if (!is_stable || !S_ISREG(status.st_mode) ||
       is_copied_file(machine.mounts, path_in_node(machine.mounts, place.path))) {
-    const int64_t time = own != nullptr && own->modified != 0 ? own->modified : MachineClock::kDate;
-    status.st_mtim = {time / kSecond, time % kSecond};
+    status.st_mtim = as_file_time(own != nullptr ? own->modification_time() : MachineClock::kDate);
   }
   if (!is_stable) {
     // MariaDB syncs no log that is on the device of /dev/shm.
@@ -55,8 +59,8 @@ struct stat visible_status(Machine& machine, const Place& place) {
   if (is_unnamed(place.inner)) status.st_nlink = 0;
   status.st_uid = status.st_gid = 0;
   status.st_atim = status.st_ctim = status.st_mtim;
-  if (own != nullptr && own->accessed >= 0)
-    status.st_atim = {own->accessed / kSecond, own->accessed % kSecond};
+  if (own != nullptr && own->accessed) status.st_atim = as_file_time(*own->accessed);
+  if (own != nullptr && own->mode) status.st_mode = (status.st_mode & S_IFMT) | *own->mode;
   status.st_blksize = kBlockSize;
   status.st_blocks = (status.st_size + kBlockSize - 1) / kBlockSize * (kBlockSize / 512);
   return status;

@@ -1,7 +1,8 @@
 // Calls that open files or change names and attributes. Only the node's folder can be changed.
 //
 // The owner always keeps the permission to read and write. The runner can then copy and remove
-// every file, and a program behaves the same for root as for other users.
+// every file, and a program behaves the same for root as for other users. A lone command's stat()
+// still shows the mode that the command has set.
 #include <fcntl.h>
 #include <linux/seccomp.h>
 #include <sys/mman.h>
@@ -9,6 +10,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 
 #include "sim/base/quirks/projects.h"
@@ -66,9 +68,17 @@ std::optional<Outcome> check_creation(Call& call, Place& place) {
   return std::nullopt;
 }
 
-Outcome answer_created(Call& call, const Place& place, long result) {
+// A server would lose these details at each restart, because its disk does not store them.
+bool has_exact_file_status(const Machine& machine) {
+  return machine.is_lone_command && !machine.has(quirk::inexact_file_status);
+}
+
+Outcome answer_created(Call& call, const Place& place, long result,
+                       std::optional<mode_t> mode = {}) {
   if (result >= 0) {
-    call.machine.folder.note_created(place.real, call.machine.clock.wall());
+    Folder::Inode& inode = call.machine.folder.note_created(place.real, call.machine.clock.wall());
+    if (mode && has_exact_file_status(call.machine))
+      inode.mode = *mode & ALLPERMS & ~call.process.umask;
     call.machine.note_growth({.entries = 1});
   }
   return call.answer(result);
@@ -159,7 +169,7 @@ Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   trace_writes(call);
   const long result = open_in_program(call, place, flags | O_NOFOLLOW, mode);
   if (!place.exists) {
-    const Outcome outcome = answer_created(call, place, result);
+    const Outcome outcome = answer_created(call, place, result, mode);
     if (result >= 0 && (flags & O_DIRECT) != 0) note_direct_use(call.machine, place.real);
     return outcome;
   }
@@ -227,6 +237,29 @@ void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags
        .inode = inode,
        .path = from.inner.substr(1),
        .data = to.inner.substr(1)});
+}
+
+// Returns 0 or a negated errno.
+long set_exact_times(const Call& call, Folder::Inode& inode, uint64_t address) {
+  constexpr int64_t kMostSeconds = 9'000'000'000;  // 63 bits of nanoseconds
+  std::array<timespec, 2> times{{{0, UTIME_NOW}, {0, UTIME_NOW}}};
+  if (address != 0 && !call.tracee.read(address, times.data(), sizeof times)) return -EFAULT;
+  const int64_t modified = inode.modification_time();
+  std::array<int64_t, 2> values{inode.accessed.value_or(modified), modified};
+  for (size_t i = 0; i < times.size(); ++i) {
+    const auto [seconds, fraction] = times[i];
+    if (fraction == UTIME_OMIT) continue;
+    if (fraction != UTIME_NOW && (fraction < 0 || fraction >= kSecond)) return -EINVAL;
+    values[i] =
+        fraction == UTIME_NOW
+            ? call.machine.clock.wall()
+            : std::clamp<int64_t>(seconds, -kMostSeconds, kMostSeconds) * kSecond + fraction;
+  }
+  inode.accessed = values[0];
+  if (times[1].tv_nsec == UTIME_OMIT) return 0;
+  inode.is_dated = true;
+  call.machine.folder.note_modified(inode, values[1]);
+  return 0;
 }
 
 }  // namespace
@@ -305,24 +338,24 @@ Outcome make_directory(Call& call, Place place, mode_t mode) {
   if (place.exists && place.area != Place::Area::borrowed) return call.answer(-EEXIST);
   if (const auto settled = check_creation(call, place)) return *settled;
   if (!admit_directory(call.machine, place.real)) return answer_disk_error(call, ENOSPC);
+  mode &= ACCESSPERMS | S_ISVTX;
   if (call.machine.uses_inotify) {  // a watcher would see the chmod() below
     const Tracee::Arguments arguments{kWorkingDirectory, call.tracee.stage(place.real),
                                       (mode & ACCESSPERMS) | S_IRWXU};
-    return answer_created(call, place, call.tracee.call(SYS_mkdirat, arguments));
+    return answer_created(call, place, call.tracee.call(SYS_mkdirat, arguments), mode);
   }
   const long result = or_errno(mkdir(place.real.c_str(), S_IRWXU));
   if (result == 0) chmod(place.real.c_str(), (mode & ACCESSPERMS & ~call.process.umask) | S_IRWXU);
-  return answer_created(call, place, result);
+  return answer_created(call, place, result, mode);
 }
 
 Outcome make_special_file(Call& call, Place place, mode_t mode) {
   if (S_ISCHR(mode) || S_ISBLK(mode)) return call.refuse(EPERM, "", "a node cannot create devices");
   if (place.has_final_slash && !place.exists) return call.answer(-place.error_if_missing());
   if (const auto settled = check_creation(call, place)) return *settled;
-  mode = (mode & (S_IFMT | ACCESSPERMS)) | kOwnerMayEdit;
-  return answer_created(
-      call, place,
-      call.tracee.call(SYS_mknodat, {kWorkingDirectory, call.tracee.stage(place.real), mode}));
+  const Tracee::Arguments arguments{kWorkingDirectory, call.tracee.stage(place.real),
+                                    (mode & (S_IFMT | ACCESSPERMS)) | kOwnerMayEdit};
+  return answer_created(call, place, call.tracee.call(SYS_mknodat, arguments), mode);
 }
 
 Outcome make_symlink(Call& call, Place place) {
@@ -383,10 +416,14 @@ Outcome change_mode(Call& call, Place place, mode_t mode) {
                          (!S_ISCHR(place.status.st_mode) || place.path == kAssertionFile);
   if (is_stream) return call.answer(0);
   if (const auto settled = check_change(call, place)) return *settled;
-  mode = (mode & ACCESSPERMS) | (S_ISDIR(place.status.st_mode) ? S_IRWXU : kOwnerMayEdit);
-  if (chmod(place.real.c_str(), mode) != 0) return call.answer(-errno);
+  const mode_t real =
+      (mode & ACCESSPERMS) | (S_ISDIR(place.status.st_mode) ? S_IRWXU : kOwnerMayEdit);
+  if (chmod(place.real.c_str(), real) != 0) return call.answer(-errno);
   Folder& folder = call.machine.folder;
-  folder.report({FileChangeKind::chmod, (place.status.st_mode & S_IFMT) | mode,
+  if (Folder::Inode* inode = folder.find(place.status);
+      inode != nullptr && has_exact_file_status(call.machine))
+    inode->mode = mode & ALLPERMS;
+  folder.report({FileChangeKind::chmod, (place.status.st_mode & S_IFMT) | real,
                  folder.number_of(place.status)});
   return call.answer(0);
 }
@@ -410,10 +447,13 @@ Outcome change_times(Call& call, Place place, uint64_t times) {
   if (const auto settled = check_change(call, place)) return *settled;
   if (call.machine.uses_inotify && !S_ISLNK(place.status.st_mode))
     utimensat(AT_FDCWD, place.real.c_str(), nullptr, 0);
-  Folder::Inode* inode = call.machine.folder.find(place.status);
+  Folder::Inode* inode = is_mount_point(place) ? nullptr : call.machine.folder.find(place.status);
+  if (inode != nullptr && has_exact_file_status(call.machine))
+    return call.answer(set_exact_times(call, *inode, times));
   if (inode != nullptr && !call.machine.has(quirk::coarse_file_metadata) &&
-      !is_mount_point(place) && call.tracee.get<timespec>(times).tv_nsec != UTIME_OMIT) {
-    inode->accessed = call.duration_at(times);
+      call.tracee.get<timespec>(times).tv_nsec != UTIME_OMIT) {
+    const int64_t time = call.duration_at(times);
+    inode->accessed = time < 0 ? std::nullopt : std::optional(time);
   }
   const uint64_t modified = times + sizeof(timespec);
   if (times != 0 && call.tracee.get<timespec>(modified).tv_nsec == UTIME_OMIT)
