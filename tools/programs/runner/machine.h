@@ -355,7 +355,7 @@ struct Machine {
   LockConvoy convoy;
   ThreadDelays delays = ThreadDelays::usual;
   AddedTime delay_time;
-  int64_t full_delays_repaid_at = 0;  // a leaky bucket, for ThreadDelays::shortened
+  int64_t full_delays_repaid_at = 0;     // a leaky bucket, for ThreadDelays::shortened
   std::set<uint64_t> opened_host_files;  // the hashes of their paths
   std::map<ino_t, ino_t> socket_peers;
   LocalNames local_names;

@@ -234,7 +234,7 @@ std::string LoneCommandReport::rows_of_seed(const programs::TestRun& test,
   if (shows_refusals) out += refused_host_rows(test.run, palette_);
   if (shows_refusals && result.verdict == Verdict::violation)
     out += silent_difference_rows(test.run.scenario, palette_);
-  return result.verdict == Verdict::undecided ? out + log_row(results_) : out;
+  return out;
 }
 
 std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::string& again,
@@ -264,7 +264,7 @@ std::string LoneCommandReport::of_run(const programs::TestRun& test, const std::
                              : "the command did not finish";
   return status_line(run.status, headline, palette_) + "\n" +
          command_end_text(run.result.seed, run.result.undecided, palette_) + "\n" + rows +
-         labelled_command(palette_, "reproduce", again) + slowdown;
+         log_row(results_) + labelled_command(palette_, "reproduce", again) + slowdown;
 }
 
 std::string LoneCommandReport::of_campaign(const FuzzReport& report, const std::string& seed_rows,
