@@ -46,6 +46,8 @@ inline constexpr Quirk idle_run_ends_search = ended_by("0.11");
 inline constexpr Quirk labs_assume_startup = ended_by("0.11");
 // A lab's test keeps its points although its runs together are undecided.
 inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
+// A cluster without faults passes although its first success comes after the time limit.
+inline constexpr Quirk late_clusters_pass = ended_by("0.14");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -1,5 +1,6 @@
 #include "sim/check/conclusion/rules.h"
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -27,9 +28,12 @@ std::string after_healing(const RuleInput& in) {
 }
 
 std::string before_healing(const RuleInput& in) {
-  if (!in.has_faults || in.ok_before_healing > 0) return "";
-  return "no operation succeeded before the faults ended, so they tested nothing; raise "
-         "--time-limit, or the cluster file's \"startup\"";
+  if (in.ok_before_healing > 0) return "";
+  const std::string advice = "; raise --time-limit, or the cluster file's \"startup\"";
+  if (in.has_faults)
+    return "no operation succeeded before the faults ended, so they tested nothing" + advice;
+  if (in.ok_after_healing == 0 || in.engine.has(quirk::late_clusters_pass)) return "";
+  return "the first operation succeeded only after the time limit" + advice;
 }
 
 std::string damage(const RuleInput& in) {

@@ -62,3 +62,14 @@ case_campaign_without_variants() { # slow
   exits 0 "$ORDAIN" fuzz paxos --format json
   holds "$total != 13853"
 }
+
+# A saved run still passes although its cluster began to work only after the time limit.
+case_late_cluster() {
+  needs_runner
+  cd quirks/late_clusters_pass || exit
+  replays repro.json --cluster .
+  exits 0 "$ORDAIN" run repro.json --cluster .
+  sed -i 's/"0.13"/"0.14"/' repro.json
+  exits 1,4 "$ORDAIN" run repro.json --cluster .
+  grep -q 'only after the time limit' <(tr -s ' \n' ' ' <stdout)
+}

@@ -59,6 +59,14 @@ case_faults_before_clients() { # slow
   server 2 correct --faults-from bot
 }
 
+# Without faults too, a cluster must work before its time limit.
+case_first_success_after_time_limit() {
+  . ./setup.sh
+  server 4 slow_start --faults-from boot --time-limit 2
+  says 'first operation succeeded only after the time limit'
+  server 0 slow_start --time-limit 2
+}
+
 # Clients that exit before the first fault have not tested the faults.
 case_clients_before_faults() { # slow
   . ./setup.sh
