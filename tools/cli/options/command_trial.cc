@@ -72,6 +72,7 @@ bool names_program(const CLI::App& verb) {
 }
 
 std::optional<Problem> try_command(const std::vector<std::string>& arguments) {
+  if (arguments.empty()) return Problem{"", "no subcommand given", "", ""};
   Parser parser;
   try {
     try_loading(parser.parse(parser.expand(arguments)));
