@@ -198,12 +198,18 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
                            "an entry directly after it, " +
                                with_example("coordinator", at.value));
   }
+  // Only the reader of a story knows which roles the protocol has.
+  const detail::ServerWords* story = detail::ServerWords::in(reading);
+  std::vector<std::string> roles = words;
+  std::erase_if(roles, [&](const std::string& role) {
+    return story != nullptr && !story->find_ref(Value::string(role));
+  });
   std::vector<std::string> known = region_names(reading.nodes());
-  known.insert(known.begin(), words.begin(), words.end());
+  known.insert(known.begin(), roles.begin(), roles.end());
   reading.problem(at, "expected a target, got " + describe(at.value),
                   "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()) +
-                      "; or one of: " + join(words, ", ") +
-                      " (the first three need an elected leader)",
+                      "; or one of: " + join(roles, ", ") +
+                      (story != nullptr ? "" : " (the first three need an elected leader)"),
                   node_advice(at.value, known, reading));
 }
 

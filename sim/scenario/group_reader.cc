@@ -249,6 +249,19 @@ Value with_story_defaults(Value config, const Protocol& protocol, const ClusterP
 
 }  // namespace
 
+void detail::refuse_name(const At& at, std::string_view name, const std::vector<std::string>& names,
+                         const std::string& what, const std::string& list,
+                         const std::string& protocol, Reading& reading) {
+  constexpr size_t kMostNames = 20;
+  const std::string suggestion = reading.suggest(name, names);
+  std::string allowed = names.empty() ? "it has none" : "one of: " + join(names, ", ");
+  if (names.size() > kMostNames)
+    allowed = suggestion.empty() ? "`ordain list " + protocol + " " + list + "` names them" : "";
+  reading.problem(at,
+                  protocol + " has no " + what + ' ' + describe(Value::string(std::string(name))),
+                  allowed, suggestion);
+}
+
 void read_plan_config(const At& at, const Protocol& protocol, ClusterPlan& plan, Reading& reading) {
   plan.config = protocol.config->parse(at, reading);
   if (!plan.story || !reading.clean()) return;

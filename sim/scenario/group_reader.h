@@ -24,17 +24,24 @@ const Entry* find_entry(const std::vector<Entry>& entries, std::string_view name
   return nullptr;
 }
 
-// The same, where it is a problem that there is none.
+namespace detail {
+
+// Reports that the protocol has no `what` of this name. `list` is the word of `ordain list` for
+// `names`, which stands for them if they are many.
+void refuse_name(const At& at, std::string_view name, const std::vector<std::string>& names,
+                 const std::string& what, const std::string& list, const std::string& protocol,
+                 Reading& reading);
+
+}  // namespace detail
+
+// Like find_entry(), where it is a problem that there is none.
 template <class Entry>
 const Entry* known_entry(const At& at, std::string_view name, const std::vector<Entry>& entries,
                          const char* what, const std::string& protocol, Reading& reading) {
   const Entry* found = find_entry(entries, name);
   if (found != nullptr) return found;
-  const std::vector<std::string> names = names_of(entries);
-  reading.problem(at,
-                  protocol + " has no " + what + ' ' + describe(Value::string(std::string(name))),
-                  names.empty() ? std::string("it has none") : "one of: " + join(names, ", "),
-                  reading.suggest(name, names));
+  detail::refuse_name(at, name, names_of(entries), what, std::string(what) + "s", protocol,
+                      reading);
   return nullptr;
 }
 

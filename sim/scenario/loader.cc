@@ -15,6 +15,7 @@
 #include "sim/scenario/faults/fault_vocabulary.h"
 #include "sim/scenario/faults/max_down.h"
 #include "sim/scenario/group_list_reader.h"
+#include "sim/scenario/group_reader.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
@@ -280,11 +281,8 @@ bool Loader::is_requested(const PropertyEntry& property, const Protocol& protoco
 bool Loader::known_property(const At& at, std::string_view name) {
   const std::vector<std::string> names = names_of_properties();
   if (std::find(names.begin(), names.end(), name) != names.end()) return true;
-  reading_.problem(
-      at,
-      protocols_.front()->name + " has no property " + describe(Value::string(std::string(name))),
-      names.empty() ? std::string("it has none") : "one of: " + join(names, ", "),
-      reading_.suggest(name, names));
+  detail::refuse_name(at, name, names, "property", "properties", protocols_.front()->name,
+                      reading_);
   return false;
 }
 

@@ -211,6 +211,20 @@ Value catalogue(const Registry& registry, const std::string& what) {
   return Value::array();
 }
 
+Value entries_called(const Registry& registry, const std::string& name) {
+  for (const char* section :
+       {"properties", "mutants", "faults", "actions", "workloads", "strategies"}) {
+    Value rows = catalogue(registry, section);
+    std::erase_if(rows.items, [&](const Value& row) {
+      const Value* owner = row.find("protocol");
+      const Protocol* protocol = owner != nullptr ? registry.find(owner->text) : nullptr;
+      return row.find("name")->text != name || (protocol != nullptr && protocol->role_only);
+    });
+    if (!rows.items.empty()) return rows;
+  }
+  return Value::array();
+}
+
 bool is_listed_story(const Value& tree) {
   const Value* events = tree.find("events");
   return events != nullptr && !events->items.empty() && tree.find("repro") == nullptr &&

@@ -57,15 +57,33 @@ ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
   return piped ? ScenarioOptions{keep_piped_scenario(loaded), {}, {}} : *this;
 }
 
+namespace {
+
+InputError with_advice_on_series(const InputError& error, const CLI::App& verb,
+                                 const std::string& text) {
+  if (verb.get_option_no_throw("--seeds") == nullptr) return error;
+  Problem problem = error.problems().front();
+  try {
+    read_span("--seeds", text);
+    problem.allowed.clear();
+    problem.suggestion = "write --seeds " + text;
+  } catch (const InputError&) {
+    problem.suggestion += ", and --seeds 1..100 runs several";
+  }
+  return {error.source(), problem};
+}
+
+}  // namespace
+
 CLI::Option* add_seed_option(CLI::App& verb, Command& command, const std::string& otherwise) {
   const bool takes_token = verb.get_name() != "fuzz" && verb.get_name() != "live";
-  const auto read = [&command](const char*, const std::string& text) -> uint64_t {
+  const auto read = [&command, &verb](const char*, const std::string& text) -> uint64_t {
     command.has_random_seed = text == "random";
     if (command.has_random_seed) return 0;
     try {
       return api::read_plain_seed(text);
     } catch (const InputError& error) {
-      if (!is_seed_token(text)) throw;
+      if (!is_seed_token(text)) throw with_advice_on_series(error, verb, text);
       command.seed.error = error;  // only a command that needs a number refuses a token
       return 0;
     }

@@ -9,6 +9,7 @@
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
+#include "tools/api/system_catalogue.h"
 #include "tools/cli/options/command_trial.h"
 #include "tools/cli/options/help_examples.h"
 #include "tools/cli/options/option_advice.h"
@@ -37,9 +38,19 @@ std::string offer_command(std::vector<std::string> start, std::span<const std::s
   return "did you mean `" + command_of("") + join(start, " ") + "`?";
 }
 
-std::string with_examples(const Problem& problem, const std::string& subcommand) {
-  const std::string lines = help_examples(subcommand);
-  return problem.text() + (lines.empty() ? "" : "\n\n" + lines.substr(0, lines.size() - 1));
+bool is_list_name(const std::string& word) {
+  return is_listed(word, api::catalogue_names()) || is_listed(word, api::system_sections()) ||
+         is_listed(word, {"systems", "bugs"});
+}
+
+bool can_be_listed(const std::string& word) {
+  return is_list_name(word) || !api::entries_called(builtin_registry(), word).items.empty();
+}
+
+std::string offer_list(std::span<const std::string> words) {
+  const bool needs_system = words.size() == 1 && is_listed(words[0], api::system_sections()) &&
+                            !is_listed(words[0], api::catalogue_names());
+  return needs_system ? offer_command({"list", "raft"}, words) : offer_command({"list"}, words);
 }
 
 std::string unknown_verb(const CLI::App& app, const std::vector<std::string>& arguments) {
@@ -51,11 +62,11 @@ std::string unknown_verb(const CLI::App& app, const std::vector<std::string>& ar
         .text();
   }
   std::string advice;
-  if (is_listed(word, api::catalogue_names()) || is_listed(word, {"systems", "bugs"})) {
-    advice = offer_command({"list"}, arguments);
-  } else if (!command_for_scenario(word).empty()) {
+  if (!command_for_scenario(word).empty()) {
     advice = rest.empty() ? "did you mean `" + command_for_scenario(word) + "`?"
                           : offer_command({"run"}, arguments);
+  } else if (is_list_name(word)) {
+    advice = offer_list(arguments);
   } else {
     advice = offer_command({"--" + word}, {});
   }
@@ -63,13 +74,16 @@ std::string unknown_verb(const CLI::App& app, const std::vector<std::string>& ar
     if (advice.empty() && (rest.empty() || !offer_command({verb}, rest).empty()))
       advice = "did you mean \"" + verb + "\"?";
   }
+  if (advice.empty() && arguments.size() <= 2 && can_be_listed(arguments.back()))
+    advice = offer_list(std::span(arguments).last(1));
   const std::string message = "unknown subcommand \"" + word + "\"";
-  if (!advice.empty()) return Problem{"", message, "", advice}.text();
   for (const std::string& verb : verbs) {
     const std::string example = example_with(verb, " --" + word + " ");
     if (advice.empty() && !example.empty()) advice = "it is an option, as in `" + example + "`";
   }
-  return with_examples({"", message, "one of: " + join(verbs, ", "), advice}, "ordain");
+  if (!advice.empty()) return Problem{"", message, "", advice}.text();
+  return Problem{"", message, "one of: " + join(verbs, ", "), ""}.text() + "\n\n" +
+         command_guide("") + "\n`" + command_of("") + "list` lists the systems.";
 }
 
 // Returns the description of the first required positional argument that is missing, or "".
@@ -145,10 +159,10 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
         .text();
   }
   const std::string wanted = error.get_name() == "RequiredError" ? missing_argument(at) : "";
-  const Problem problem{"", error.what(), wanted, "see " + help};
   const bool has_wrong_form = is_listed(error.get_name(), {"RequiredError", "RequiresError"}) ||
                               dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr;
-  return has_wrong_form ? with_examples(problem, at.get_name()) : problem.text();
+  if (!has_wrong_form) return Problem{"", error.what(), wanted, "see " + help}.text();
+  return Problem{"", error.what(), wanted, ""}.text() + "\n\n" + command_guide(at.get_name());
 }
 
 }  // namespace ordain::cli

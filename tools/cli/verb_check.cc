@@ -21,6 +21,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/files/history_files.h"
 #include "tools/files/output_file.h"
+#include "tools/files/typed_command.h"
 #include "tools/report/check_html.h"
 
 namespace ordain::cli {
@@ -214,8 +215,12 @@ class CheckJob : public JobOf<CheckCommand> {
     } catch (const InputError&) {
       const std::string run = is_history_folder(path) ? "" : command_for_scenario(path);
       if (run.empty()) throw;
-      throw InputError(path, Problem{"", "`check` takes a history, but this is a scenario", "",
-                                     "did you mean `" + run + "`?"});
+      const std::string advice = run.starts_with(command_of("run"))
+                                     ? "`" + command_of("explore") + shell_word(path) +
+                                           "` is the model checker, and `" + run + "` makes one run"
+                                     : "did you mean `" + run + "`?";
+      throw InputError(path,
+                       Problem{"", "`check` takes a history, but this is a scenario", "", advice});
     }
   }
 

@@ -313,15 +313,8 @@ Report list(const Job& job, ListCommand& options) {
   if (const Protocol* protocol = registry.find(protocol_called(registry, options.what))) {
     return list_system(*protocol, options);
   }
-  for (const char* section :
-       {"properties", "mutants", "faults", "actions", "workloads", "strategies"}) {
-    Value rows = rows_called(options.what, api::catalogue(registry, section));
-    std::erase_if(rows.items, [&](const Value& row) {
-      const Protocol* protocol = registry.find(text_of(row, "protocol"));
-      return protocol != nullptr && protocol->role_only;
-    });
-    if (!rows.items.empty()) return rows_report(rows, options);
-  }
+  if (const Value rows = api::entries_called(registry, options.what); !rows.items.empty())
+    return rows_report(rows, options);
   if (is_listed(options.what, {"lab", "labs"}))
     refuse_list(options.what, "use `" + command_of("lab") + "list`", {});
   const std::string allowed = "one of: " + join(known, ", ") + ", " + main_system_names();

@@ -249,7 +249,9 @@ void add_shrink_verb(Parser& parser) {
       ->check(CLI::Range(1, 256))
       ->option_text("N");
   verb.add_flag("--verbose,-v", command.verbose, "print every field and fact of each step");
-  verb.add_flag("--diagram", command.diagram, "also print a Mermaid sequence diagram");
+  verb.add_flag(
+      "--diagram", command.diagram,
+      "also print the failure as a Mermaid sequence diagram; `run --trace FILE.mmd` draws any run");
   add_program_options(verb, command.program);
   add_output_options(verb, command.output);
 }

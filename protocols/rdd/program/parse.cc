@@ -138,7 +138,9 @@ class Parser {
     if (found != datasets_.end()) return found->second;
     std::vector<std::string> known{"text"};
     for (const auto& [each, number] : datasets_) known.push_back(each);
-    refuse("there is no dataset \"" + name + "\"", "one of: " + ordain::join(known, ", "),
+    refuse("there is no dataset \"" + name + "\"",
+           datasets_.empty() ? "a program begins with text(), as in text().count()"
+                             : "one of: " + ordain::join(known, ", "),
            did_you_mean(name, known));
   }
   uint32_t source(const Link& link) {

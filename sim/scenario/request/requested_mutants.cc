@@ -2,6 +2,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -33,12 +34,15 @@ std::string full_mutant_name(const std::string& word, const Scenario& scenario,
   for (const Protocol& other : registry.protocols()) {
     if (other.role_only || !is_listed(word, names_of(other.mutants))) continue;
     throw InputError("--mutant",
-                     Problem{"", missing, "it belongs to " + other.name,
-                             "try `ordain fuzz " + other.name + " --mutant " + word + "`"});
+                     Problem{"", missing, "it belongs to " + usual_name(other),
+                             "try `ordain fuzz " + usual_name(other) + " --mutant " + word + "`"});
   }
   Problem problem{"", missing, "", did_you_mean(short_mutant_name(word), known)};
-  if (problem.suggestion.empty() || known.size() <= kMostListedMutants)
+  if (known.size() <= kMostListedMutants) {
     problem.allowed = known.empty() ? "it has none" : "one of: " + join(known, ", ");
+  } else if (problem.suggestion.empty()) {
+    problem.allowed = "for example: " + known.front();
+  }
   if (problem.suggestion.empty() && !known.empty())
     problem.suggestion = "`ordain list mutants " + scenario.protocol + "` describes them";
   throw InputError("--mutant", problem);

@@ -99,7 +99,7 @@ bool resolve(TreeSetting& setting, const Protocol* protocol, const Registry& reg
   return !matches.empty() || follow("/config");
 }
 
-// Suggests a name with which the setting adds no error to the tree, or else lists valid ones.
+// Suggests a name with which the setting adds no error to the tree, or else a valid setting.
 std::string advice_for(const TreeSetting& unknown, const Value& tree, const Protocol* protocol,
                        const Registry& registry) {
   std::vector<std::string> known = setting_names(protocol);
@@ -115,8 +115,7 @@ std::string advice_for(const TreeSetting& unknown, const Value& tree, const Prot
   }
   std::string out = "for example: --set network.loss=5%";
   if (protocol != nullptr && protocol->config)
-    out += "; the settings of " + protocol->name + ": " + join(protocol->config->keys(), ", ");
-  if (protocol != nullptr) out += "; `ordain list " + usual_name(*protocol) + "` has its scenarios";
+    out += "; `ordain list " + protocol->name + " settings` lists the system's keys";
   return out + "; scenarios/REFERENCE.md lists all keys";
 }
 

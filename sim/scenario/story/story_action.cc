@@ -48,14 +48,15 @@ class StoryActionReader final : public ActionReader {
     if (const auto to = option("to"); to && action_.performer == Performer::client) {
       entry_.call.to = late_server(*to, entry_.to);
     }
-    if (const auto result = option("expect")) read_expected(*result);
+    if (const auto result = written_option("expect")) read_expected(*result);
   }
 
   const At& argument() const override { return argument_; }
   std::optional<At> option(std::string_view name) const override {
-    const Value* found = at_.value.find(name);
-    if (found == nullptr) return std::nullopt;
-    return At{*found, &at_, pointer_step(name)};
+    std::optional<At> out = written_option(name);
+    // An action's reader would take "any" for a key of the result.
+    if (out && name == "expect" && is_misplaced_choice(out->value)) return std::nullopt;
+    return out;
   }
   const ClusterPlan& plan() const override { return plan_; }
   Reading& reading() override { return reading_; }
@@ -142,6 +143,22 @@ class StoryActionReader final : public ActionReader {
 
  private:
   static constexpr uint64_t kMostKeys = 1'000'000;
+
+  std::optional<At> written_option(std::string_view name) const {
+    const Value* found = at_.value.find(name);
+    if (found == nullptr) return std::nullopt;
+    return At{*found, &at_, pointer_step(name)};
+  }
+
+  static bool has_only_any(const Value& expected) {
+    return expected.keys.size() == 1 && expected.keys.front().name == "any";
+  }
+
+  // A story may also call one of its own keys "any".
+  bool is_misplaced_choice(const Value& expected) const {
+    return action_.returns != ActionReturns::values && has_only_any(expected) &&
+           expected.items.front().is(Value::Kind::array) && !words_.find_key("any");
+  }
 
   // Of several texts that spell a number, "k7" gets it, or else the first. The others are words.
   std::optional<uint64_t> spelled_number(const std::string& text) {
@@ -243,9 +260,12 @@ class StoryActionReader final : public ActionReader {
   }
 
   void read_expected(const At& at) {
-    const bool has_choice = action_.returns == ActionReturns::values && at.value.keys.size() == 1 &&
-                            at.value.keys.front().name == "any";
-    if (!has_choice) {
+    if (is_misplaced_choice(at.value)) {
+      return reading_.problem(
+          at, R"("any" needs an action that returns one value, but )" + action_.name + " does not",
+          "", R"(write "expect": )" + to_json(kAnyResponse) + " to accept every outcome");
+    }
+    if (action_.returns != ActionReturns::values || !has_only_any(at.value)) {
       entry_.expected = expectation(at);
       return;
     }

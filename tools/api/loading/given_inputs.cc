@@ -3,6 +3,7 @@
 #include <exception>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/key_advice.h"
@@ -35,6 +36,19 @@ std::shared_ptr<const Input> with_names(Input input, const std::vector<std::stri
 
 bool is_sweep_point(const ScenarioRequest& request) {
   return !request.settings.empty() && request.settings.back().option == "--sweep";
+}
+
+ScenarioError with_typed_name(const InputError& error, const std::string& system,
+                              const Registry& registry) {
+  return {error.source(), with_system_name(error.problems(), system, registry), guide_of(error)};
+}
+
+std::string requested_system(const Value& tree, const ScenarioRequest& request) {
+  std::string out = system_in_file(tree);
+  for (const TreeSetting& setting : request.settings) {
+    if (is_listed(setting.pointer, {"protocol", "/protocol"})) out = setting.value.value_or("");
+  }
+  return out;
 }
 
 }  // namespace
@@ -167,7 +181,7 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
   return nullptr;
 }
 
-Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) {
+Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) try {
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
   const auto trial_of = [this](const ScenarioCandidate& candidate) {
@@ -201,6 +215,8 @@ Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& 
     }
   }
   std::rethrow_exception(error ? error : error_of_substitute);
+} catch (const InputError& error) {
+  throw with_typed_name(error, system_in_name(path, registry_), registry_);
 }
 
 Scenario GivenInputs::load_candidate(const ScenarioCandidate& candidate, ScenarioRequest request) {
@@ -215,17 +231,21 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   read_lab_facts(tree, path, registry_);
   const auto kind = tree.find("repro") != nullptr ? Source::Kind::repro : Source::Kind::scenario;
   ScenarioRequest resolved = request;
-  resolved.settings = resolve_setting_names(std::move(resolved.settings), tree, registry_);
-  Source source(*this, tree, path, kind, resolved.settings);
   std::vector<Problem> warnings;
   Scenario out;
   try {
-    out = resolve_with_advice(tree, path, registry_, resolved, &source, &warnings);
-  } catch (ScenarioError& error) {
-    if (kind == Source::Kind::scenario &&
-        (request.settings.empty() || !load_errors(tree, registry_, {}, &source).empty()))
-      error.guide = scenario_guide(tree, registry_);
-    throw;
+    resolved.settings = resolve_setting_names(resolved.settings, tree, registry_);
+    Source source(*this, tree, path, kind, resolved.settings);
+    try {
+      out = resolve_with_advice(tree, path, registry_, resolved, &source, &warnings);
+    } catch (ScenarioError& error) {
+      if (kind == Source::Kind::scenario &&
+          (request.settings.empty() || !load_errors(tree, registry_, {}, &source).empty()))
+        error.guide = scenario_guide(tree, error.problems(), registry_);
+      throw;
+    }
+  } catch (const InputError& error) {
+    throw with_typed_name(error, requested_system(tree, request), registry_);
   }
   if (!warnings.empty() && !is_sweep_point(request))
     report_warning(InputError(path, warnings).what());

@@ -1,12 +1,13 @@
 #include "tools/api/loading/scenario_guide.h"
 
+#include <algorithm>
+
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/loading/scenario_names.h"
 #include "tools/api/loading/starter_scenario.h"
-#include "tools/files/command_line.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain {
@@ -53,8 +54,7 @@ constexpr SystemExample kSystemExamples[] = {
     {"wait": "2s"},
     {"get": "y", "expect": 2})",
      R"(A server that joins counts in "nodes", and three others must form the first ring. )"
-     R"(A key's owners report "held" when they store it, and a run's key events name them. )"
-     "The scenario hashing/methods counts the keys that move."},
+     R"(A key's owners report "held" when they store it, and a run's key events name them.)"},
     {"sharded_store", R"(
     {"put": {"x": 1}},
     {"move": "x", "to": "n3"},
@@ -78,18 +78,8 @@ constexpr SystemExample kSystemExamples[] = {
      "but only the functions that `ordain list spark settings program` names. "
      R"("expect" takes no list, so count the elements with map(one).reduce_by_key(sum).)"}};
 
-constexpr const char* kCommonEntries = R"(  {"crash": "n2", "for": "1s"}
-  {"partition": {"isolate": ["n1", "n2"]}}
-  {"heal": "all"}
-  {"slow": {"target": "n2", "service_time": "50ms"}, "for": "1s"}
-  {"link": {"loss": "10%", "delay": "50ms"}, "for": "1s"}
-  {"wait": "1s"}
-)";
-
-const Protocol* guided_protocol(const Value& tree, const Registry& registry) {
-  const Value* name = tree.find(tree.find("protocol") != nullptr ? "protocol" : "system");
-  const Protocol* protocol =
-      name != nullptr ? registry.find(protocol_called(registry, name->text)) : nullptr;
+const Protocol* guided_protocol(const std::string& name, const Registry& registry) {
+  const Protocol* protocol = registry.find(protocol_called(registry, name));
   return protocol == nullptr || protocol->runs_programs || protocol->role_only ? nullptr : protocol;
 }
 
@@ -100,81 +90,93 @@ const SystemExample* example_of(const Protocol& protocol) {
   return nullptr;
 }
 
-std::string example_story(const Protocol& protocol) {
+std::string example_story(const Protocol& protocol, const std::string& name) {
   const SystemExample* example = example_of(protocol);
   if (example == nullptr) return starter_story(protocol);
-  return R"({"protocol": )" + to_json(usual_name(protocol)) + R"(, "nodes": 4, "events": [)" +
-         example->entries + "\n]}\n" + example->rules + "\n";
+  return R"({"protocol": )" + to_json(name) + R"(, "nodes": 4, "events": [)" + example->entries +
+         "\n]}\n" + example->rules + "\n";
 }
 
-std::string bundled_lines(const Protocol& protocol, const Registry& registry) {
-  const std::vector<std::string> names = scenarios_of_protocol(protocol.name);
-  if (names.empty()) return "";
-  const std::string path = usual_name(protocol) + "/NAME";
-  return "Scenarios, as in `" + suggested_command(registry, "run", path).text() +
-         "`: " + join(names, ", ") + "\nTo edit one, copy it: `" + command_of("validate") + path +
-         " --print > copy.json`\n";
-}
-
-std::string workload_line(const Value& tree, const Protocol& protocol) {
-  for (const char* key : {"events", "clients", "swarm", "groups"}) {
-    if (tree.find(key) != nullptr) return "";
+// Returns the text at the pointer if it is the argument of an action, or "".
+std::string action_argument(const Value& tree, const std::string& pointer,
+                            const Protocol& protocol) {
+  const Value* value = tree.at_pointer(pointer);
+  for (const auto& action : all_actions(protocol)) {
+    if (value != nullptr && pointer.ends_with(pointer_step(action->name))) return value->text;
   }
-  if (protocol.workloads.empty()) return "";
-  return "A run without operations may be undecided: add \"events\", or \"clients\": 2.\n";
+  return "";
 }
 
-std::string fact_lines(const Protocol& protocol) {
-  if (protocol.facts.empty()) return "";
-  std::vector<std::string> names;
-  std::string leader;
-  for (const FactType* fact : protocol.facts) {
-    names.emplace_back(fact->name);
-    if (fact->tag != protocol.leader.tag) continue;
-    leader = R"(The "leader" has reported )" + to_json(fact->name) +
-             "; any other server is a \"follower\".\n";
+// Replaces the word only where it stands alone, so quoted input and paths stay as they are.
+void replace_word(std::string& text, const std::string& word, const std::string& other) {
+  for (size_t at = 0; (at = text.find(word, at)) != text.npos;) {
+    const size_t end = at + word.size();
+    const bool stands_alone = (at == 0 || text[at - 1] == ' ') &&
+                              (end == text.size() || text.find_first_of(" :;`", end) == end);
+    if (stands_alone) text.replace(at, word.size(), other);
+    at = stands_alone ? at + other.size() : end;
   }
-  return "A fault with \"when\" goes directly after the action that it interrupts.\n"
-         "Later entries do not wait for that action; add a \"wait\" if they need its result.\n"
-         "To expect a fact from earlier in the story, add \"since\": \"start\" to the entry.\n"
-         R"("when", "expect" and "never" take {"fact": NAME}: )" +
-         join(names, ", ") + "\n" + leader;
 }
 
 }  // namespace
 }  // namespace guide_text
 
-std::string scenario_guide(const Value& tree, const Registry& registry) {
-  const Protocol* protocol = guide_text::guided_protocol(tree, registry);
-  if (protocol == nullptr || all_actions(*protocol).empty()) return "";
-  const std::string name = usual_name(*protocol), story = guide_text::example_story(*protocol);
-  std::string out = guide_text::workload_line(tree, *protocol) + "A valid story for " + name +
-                    ":\n" + story + "Other entries:\n";
-  for (const auto& action : all_actions(*protocol)) {
-    if (story.find("{" + to_json(action->name)) == std::string::npos)
-      out += "  " + action->example + "\n";
-  }
-  out += guide_text::kCommonEntries + guide_text::fact_lines(*protocol);
-  if (protocol->config)
-    out += R"(Settings go into "config": )" + join(protocol->config->keys(), ", ") + "\n";
-  out += guide_text::bundled_lines(*protocol, registry);
-  return out + "`" + command_of("list") + shell_word(name) + "` has more.";
+std::string system_in_file(const Value& tree) {
+  const Value* name = tree.find(tree.find("protocol") != nullptr ? "protocol" : "system");
+  return name != nullptr ? name->text : "";
 }
 
-std::string system_guide(const Value& tree, const Registry& registry) {
-  const Protocol* protocol = guide_text::guided_protocol(tree, registry);
-  if (protocol == nullptr) return "";
-  const std::string name = usual_name(*protocol);
-  std::string out;
-  if (protocol->config) out += "Keys for --set: " + join(protocol->config->keys(), ", ") + "\n";
-  out += guide_text::bundled_lines(*protocol, registry);
-  if (all_actions(*protocol).empty()) return out;
-  std::vector<std::string> actions;
-  for (const auto& action : all_actions(*protocol)) actions.push_back(action->name);
-  out += "Timed faults and actions (" + join(actions, ", ") + ") go into a story: `" +
-         command_of("new") + "story.json --story --protocol " + shell_word(name) + "`\n";
-  const guide_text::SystemExample* example = guide_text::example_of(*protocol);
-  return example != nullptr ? out + example->rules + "\n" : out;
+std::string system_in_name(const std::string& word, const Registry& registry) {
+  const std::string first = word.substr(0, word.find('/'));
+  return may_be_scenario_name(word) && !protocol_called(registry, first).empty() ? first : "";
+}
+
+std::vector<Problem> with_system_name(std::vector<Problem> problems, const std::string& system,
+                                      const Registry& registry) {
+  const std::string protocol = protocol_called(registry, system);
+  if (protocol.empty()) return problems;
+  for (Problem& problem : problems) {
+    for (std::string* text : {&problem.message, &problem.allowed, &problem.suggestion})
+      guide_text::replace_word(*text, protocol, shell_word(system));
+    const std::string key = R"({"protocol": )";  // of an example
+    problem.allowed = replace_all(problem.allowed, key + to_json(protocol), key + to_json(system));
+  }
+  return problems;
+}
+
+std::string similar_scenario_guide(const std::string& word, const std::string& system,
+                                   const Registry& registry) {
+  const auto name = nearest(word, scenarios_of_protocol(protocol_called(registry, system)));
+  if (!name) return "";
+  return "A scenario has a similar name: `" + command_of("run") + shell_word(system + "/" + *name) +
+         "`\n";
+}
+
+std::string list_guide(const std::string& system, const Registry& registry) {
+  if (guide_text::guided_protocol(system, registry) == nullptr) return "";
+  return "`" + command_of("list") + shell_word(system) +
+         "` names the settings, actions, facts and scenarios.";
+}
+
+std::string scenario_guide(const Value& tree, const std::vector<Problem>& problems,
+                           const Registry& registry) {
+  const std::string system = system_in_file(tree);
+  const Protocol* protocol = guide_text::guided_protocol(system, registry);
+  if (protocol == nullptr || all_actions(*protocol).empty()) return "";
+  std::string list;
+  for (const Problem& problem : problems) {
+    if (!problem.suggestion.empty()) continue;
+    list = list_guide(system, registry);
+    const std::string& place = problem.place;
+    const std::string pointer = place.substr(std::min(place.find('/'), place.size()));
+    if (!pointer.starts_with("/events")) continue;  // other keys' errors have their own examples
+    const std::string argument = guide_text::action_argument(tree, pointer, *protocol);
+    if (const std::string line = similar_scenario_guide(argument, system, registry); !line.empty())
+      return line + list;
+    return "A valid story for " + system + ":\n" + guide_text::example_story(*protocol, system) +
+           list;
+  }
+  return list;
 }
 
 }  // namespace ordain

@@ -1,16 +1,33 @@
-// The valid input that is printed with an error, so that one correction is enough.
+// What follows an error that has no suggestion: one valid example, and the `list` command. A system
+// has several names, so each `system` below is the one that the user typed.
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "sim/base/error.h"
 #include "sim/scenario/protocol.h"
 
 namespace ordain {
 
-// Returns a story for the protocol that the tree names, with the words of other entries, or "".
-std::string scenario_guide(const Value& tree, const Registry& registry);
+// These return the system of a file, and of a name such as "spark/join", or "".
+std::string system_in_file(const Value& tree);
+std::string system_in_name(const std::string& word, const Registry& registry);
 
-// Returns what a command can choose for that protocol: settings, bundled scenarios and a story.
-std::string system_guide(const Value& tree, const Registry& registry);
+// Readers know only a protocol's registered name. This puts the user's name in its place.
+std::vector<Problem> with_system_name(std::vector<Problem> problems, const std::string& system,
+                                      const Registry& registry);
+
+// Returns a line that names the system's scenario of which `word` may be a spelling, or "".
+std::string similar_scenario_guide(const std::string& word, const std::string& system,
+                                   const Registry& registry);
+
+// Returns a sentence with the system's `list` command, or "" if it does not run by itself.
+std::string list_guide(const std::string& system, const Registry& registry);
+
+// Returns list_guide() for a file, after a valid story if an entry is wrong. Returns "" if each
+// problem has a suggestion.
+std::string scenario_guide(const Value& tree, const std::vector<Problem>& problems,
+                           const Registry& registry);
 
 }  // namespace ordain

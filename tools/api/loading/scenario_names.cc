@@ -10,6 +10,7 @@
 #include "tools/api/loading/starter_scenario.h"
 #include "tools/api/loading/system_folder.h"
 #include "tools/files/scenario_files.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain {
 namespace {
@@ -88,6 +89,11 @@ std::string similar_name(const Registry& registry, const std::string& word) {
 // A name without its folder may be one of several systems' scenarios, so all are listed.
 std::string valid_names(const Registry& registry, const std::string& word) {
   const std::string folder = word.substr(0, word.find('/'));
+  const BundledSystem* system = system_called(registry, folder);
+  if (system != nullptr && *system->story != '\0') {
+    return "for example: " + folder + "/" + system->story + "; `" + command_of("list") +
+           "scenarios " + shell_word(folder) + "` lists all";
+  }
   std::vector<std::string> names = scenarios_of_protocol(protocol_called(registry, folder));
   if (!names.empty()) return folder + "/ has " + join(names, ", ");
   for (const std::string& name : bundled_scenario_names()) {

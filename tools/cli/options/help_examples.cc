@@ -4,6 +4,7 @@
 
 #include "sim/scenario/systems.h"
 #include "tools/cli/paragraph.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {
@@ -95,8 +96,8 @@ constexpr HelpExamples kHelpExamples[] = {
   ordain validate scenarios/lessons/election.md
 )"},
     {"new", "--story --protocol --cluster", R"(
-  ordain new story.json --story         a story for Raft
   ordain new commit.json --story --protocol 2pc
+  ordain new story.json --story         a story for Raft
   ordain new mine.json --protocol raft  a scenario with random faults
   ordain new my_kv                      a C++ project for your own protocol
   ordain new my_db --cluster            a test of your own server
@@ -164,6 +165,14 @@ std::string example_with(const std::string& subcommand, const std::string& text)
       return line;
   }
   return "";
+}
+
+std::string command_guide(const std::string& subcommand, const std::string& text) {
+  const bool has_examples = !example_with(subcommand, "").empty();
+  std::string example = example_with(has_examples ? subcommand : "run", text);
+  if (example.empty()) example = example_with(has_examples ? subcommand : "run", "");
+  return "For example: `" + example + "`\n`" + command_of(has_examples ? subcommand : "") +
+         "-h` lists the " + (has_examples ? "common options." : "subcommands.");
 }
 
 std::string with_guide(const std::string& errors, const std::string& guide) {

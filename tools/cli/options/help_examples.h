@@ -13,6 +13,9 @@ std::string help_examples(const std::string& subcommand);
 // Returns the command of the subcommand's first example that contains the text, or "".
 std::string example_with(const std::string& subcommand, const std::string& text);
 
+// Returns two lines: an example of the subcommand, with the text if possible, and its help.
+std::string command_guide(const std::string& subcommand, const std::string& text = "");
+
 // Adds valid input to the lines of an error. On a terminal the error comes last, to stay in view.
 std::string with_guide(const std::string& errors, const std::string& guide);
 

@@ -2,15 +2,16 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "protocols/builtin.h"
 #include "sim/base/strings.h"
 #include "sim/fault/fault_table.h"
 #include "sim/scenario/examples.h"
-#include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/setting_names.h"
+#include "sim/scenario/systems.h"
 #include "tools/api/loading/scenario_guide.h"
 #include "tools/cli/options/command_trial.h"
 #include "tools/cli/options/help_examples.h"
@@ -106,7 +107,18 @@ class Adviser {
 
   const std::vector<UnknownOption>& unknown() const { return unknown_; }
 
-  const std::optional<Value>& scenario() const { return scenario_; }
+  // Returns one valid command, which resembles the option if possible, and where to find more.
+  std::string guide(const UnknownOption& option) const {
+    const Words similar = likely_spellings(option.name(), option_names());
+    std::string out =
+        command_guide(verb_.get_name(), similar.empty() ? "" : "--" + similar[0] + " ");
+    if (verb_.get_name() == "test") out += "\nPut the program's own options after --";
+    const std::string list = names_program(verb_) ? "" : list_guide(system_, builtin_registry());
+    if (list.empty()) return out;
+    const std::string scenario =
+        similar_scenario_guide(option.value.value_or(""), system_, builtin_registry());
+    return (scenario.empty() ? out + "\n" : scenario) + list;
+  }
 
   // Returns the errors of the known arguments, and removes their options, which fail every trial.
   std::vector<Problem> take_other_errors() {
@@ -137,10 +149,7 @@ class Adviser {
       if (try_replacement(option, words)) continue;
       return "write " + words[0] + " " + shell_word(words[1]);
     }
-    Words names;
-    for (const CLI::Option* each : verb_.get_options())
-      names.insert(names.end(), each->get_lnames().begin(), each->get_lnames().end());
-    for (const std::string& name : likely_spellings(option.name(), names)) {
+    for (const std::string& name : likely_spellings(option.name(), option_names())) {
       Words words{"--" + name};
       if (option.value) words.push_back(*option.value);
       if (!try_replacement(option, words)) return "did you mean \"--" + name + "\"?";
@@ -177,6 +186,13 @@ class Adviser {
   }
 
  private:
+  Words option_names() const {
+    Words out;
+    for (const CLI::Option* each : verb_.get_options())
+      out.insert(out.end(), each->get_lnames().begin(), each->get_lnames().end());
+    return out;
+  }
+
   bool takes_faults() const { return scenario_ && accepts(verb_, "--nemesis"); }
 
   // Gives each --at to the fault before it, or else to the first one.
@@ -211,6 +227,8 @@ class Adviser {
     } catch (const InputError&) {
       scenario_ = Value::object();
     }
+    system_ = system_in_name(word, builtin_registry());
+    if (system_.empty()) system_ = system_in_file(*scenario_);
     return true;
   }
 
@@ -269,41 +287,21 @@ class Adviser {
   std::vector<Words> parts_;  // an option with its value, or one other argument
   std::vector<UnknownOption> unknown_;
   std::optional<Value> scenario_;
+  std::string system_;
 };
 
+// Quotes the option's help, if it has only one, because its name may promise something else.
 std::string owners_of(const CLI::App& app, const std::string& option) {
   Words owners;
+  std::set<std::string> helps;
   for (const CLI::App* verb : listed_subcommands(app)) {
-    if (accepts(*verb, option)) owners.push_back(verb->get_name());
+    if (!accepts(*verb, option)) continue;
+    owners.push_back(verb->get_name());
+    helps.insert(verb->get_option(option)->get_description());
   }
-  return owners.empty() ? "" : "it is an option only of " + join(owners, ", ");
-}
-
-std::string valid_options(const CLI::App& verb, const std::optional<Value>& scenario) {
-  const Words common = common_options(verb.get_name());
-  if (common.empty()) return help_examples("ordain") + "A command begins with a subcommand.";
-  Words forms, others;
-  for (const std::string& name : common) {
-    const std::string& value = verb.get_option(name)->get_option_text();
-    forms.push_back(name);
-    if (!value.empty() && value != " ") forms.back() += " " + value;
-  }
-  for (const CLI::Option* each : verb.get_options()) {
-    if (each->nonpositional() && !each->get_group().empty() &&
-        !is_listed(each->get_name(), common) &&
-        !is_listed(each->get_name(), {"--help", "--nemesis"}))
-      others.push_back(each->get_name());
-  }
-  std::string out = "Common options: " + join(forms, ", ") + "\n";
-  if (!others.empty()) out += "Other options: " + join(others, ", ") + "\n";
-  if (verb.get_name() == "test") out += "Put the program's own options after --\n";
-  if (scenario && !names_program(verb)) {
-    if (accepts(verb, "--nemesis"))
-      out += "Kinds for --faults: " + join(fault_words(TestSubject{}), ", ") + "\n";
-    out += system_guide(*scenario, builtin_registry());
-  }
-  return out + "For example: `" + example_with(verb.get_name(), "") + "`; `" +
-         command_of(verb.get_name()) + "--help` has more.";
+  if (owners.empty()) return "";
+  const bool has_help = helps.size() == 1 && !helps.begin()->empty();
+  return "it is an option only of " + join(owners, ", ") + (has_help ? ": " + *helps.begin() : "");
 }
 
 }  // namespace
@@ -330,8 +328,9 @@ OptionErrors unknown_options(const CLI::App& app, const CLI::App& verb,
     if (!problem.suggestion.empty()) continue;
     problem.allowed = adviser.fault_example(option);
     if (problem.allowed.empty()) problem.allowed = adviser.misfit(option);
-    if (problem.allowed.empty()) problem.allowed = option_lookup::owners_of(app, option.typed);
-    if (out.guide.empty()) out.guide = option_lookup::valid_options(verb, adviser.scenario());
+    if (!problem.allowed.empty()) continue;
+    problem.allowed = option_lookup::owners_of(app, option.typed);
+    if (out.guide.empty()) out.guide = adviser.guide(option);
   }
   out.problems.insert(out.problems.end(), others.begin(), others.end());
   return out;

@@ -11,7 +11,7 @@ namespace ordain::cli {
 
 struct OptionErrors {
   std::vector<Problem> problems;
-  std::string guide;  // what is valid, if an option got no suggestion
+  std::string guide;  // a valid command, if an option got no suggestion
 };
 
 // Returns a problem for each unknown option, with a replacement that try_command() accepts. If

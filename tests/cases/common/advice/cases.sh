@@ -23,20 +23,20 @@ case_misspelled_keys() { # slow
   python3 misspell.py "$ORDAIN" keys 150
 }
 
-# Another word, or a value that does not fit, gets the valid options and no guess.
+# Another word, or a value that does not fit, gets a valid command and no guess.
 case_no_guessed_option() {
-  only_lists '--runs N' fuzz ping/happy --iterations 50
+  only_lists 'ordain fuzz -h' fuzz ping/happy --iterations 50
   only_lists 'For example' run ping/happy --step
-  only_lists '--seed N' run ping/happy --sed banana
-  only_lists '--nodes N' run ping/happy -n 3
-  only_lists heartbeat run raft/put_crash_get --set hartbeat=true
+  only_lists '--seed 7' run ping/happy --sed banana
+  only_lists 'ordain run -h' run ping/happy -n 3
+  only_lists 'list raft settings' run raft/put_crash_get --set hartbeat=true
   advises word_count run mapreduce/word_count --job count
   advises '"--seed"' run ping/happy --sed 1 --save-repr r.json
   grep -qF '"--save-repro"' stderr
   test ! -e r.json
   advises '"--seed"' test -w echo --bin /bin/false --sed 1
   advises '--set loss=5%' test -w echo --bin /bin/false --loss 5%
-  only_lists --faults test -w echo --bin /bin/false --banana
+  only_lists 'own options after --' test -w echo --bin /bin/false --banana
   test ! -e store
   advises '--set vnodes=8' run hashing --vnodes 8
   advises 'ordain run ping/happy --seed 7' ping/happy --seed 7
@@ -60,13 +60,12 @@ case_several_mistakes() {
 # A wish that no option meets gets the place where it can be stated.
 case_where_to_go() { # slow
   only_lists page_rank run spark --job pagerank
-  only_lists 'join, leave) go into a story' run hashing --add-node n6
-  only_lists --duration run raft --until 2s
-  only_lists --strategy fuzz ping/happy --stratgy banana
+  only_lists 'ordain list hashing`' run hashing --add-node n6
+  only_lists 'ordain run -h' run raft --until 2s
   only_lists --state run ping/happy --stat banana
   only_lists rdd/word_count run spark word_count
-  only_lists page_rank run spark/banana
-  only_lists no_uptodate fuzz raft --mutant banana
+  only_lists 'list scenarios spark' run spark/banana
+  only_lists 'list mutants raft' fuzz raft --mutant banana
   advises 'needs a value: KIND' run raft --faults
   advises '--compare raft,' compare 2pc 3pc
   advises 'run SCENARIO --seed' replay raft 7
@@ -97,10 +96,10 @@ case_trials_of_a_large_file() {
 
 # On a terminal, the valid story must not scroll the error away.
 case_error_stays_in_view() {
-  story raft '{"putt": {"x": 1}}'
+  story raft '{"banana": 1}'
   python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' "$ORDAIN" run s.json </dev/null >screen
   grep -q 'A valid story' screen
-  tail -2 screen | grep -q putt
+  tail -3 screen | grep -q banana
 }
 
 # An error names no server, key or fact that the file cannot have.
@@ -112,7 +111,7 @@ case_nothing_invented() {
   advises 'use "nodes"' run s.json
   ! grep '^error.*config' stderr || fail 'the file has no config'
   story spark '{"expect": "done"}'
-  advises 'directly after' run s.json
+  advises '{"fact": NAME' run s.json
   ! grep recovered stderr || fail 'there is no such fact'
   story raft '{"cas": {"x": [null, 1]}}'
   advises 'with "put"' run s.json
@@ -146,20 +145,17 @@ case_conditions() {
   story raft '{"crash": "n1", "required": true}'
   advises 'move "required"' run s.json
   story pbft '{"crash": "primary"}, {"expect": {"fact": "elected"}}'
-  only_lists '"leader" has reported "became_primary"' run s.json
+  only_lists became_primary run s.json
 }
 
-# The story below a file's errors passes, and loads with each of the other entries.
+# The story below a file's error passes.
 case_examples_are_valid() { # slow
   for system in raft paxos 2pc 3pc hashing sharding mapreduce spark pbft; do
     story $system '{"banana": 1}'
     exits 2 "$ORDAIN" run s.json
     sed -n '/^{/,/^]*}/p' stderr >shown.json
-    grep '^  {' stderr >entries
+    grep -qF "\`ordain list $system\`" stderr
     exits 0 "$ORDAIN" run shown.json --seed 1
-    while read -r entry; do
-      exits 0 "$ORDAIN" validate shown.json --nodes 4 --set "/events/-=$entry"
-    done <entries
   done
 }
 
@@ -247,32 +243,103 @@ case_shallow_search() {
   done
 }
 
-# A refused file learns of missing clients, bundled scenarios and the rules of expectations.
-case_guide_of_a_file() {
-  echo '{"protocol": "paxos", "duration": "5s"}' >s.json
-  advises 'or "clients": 2' run s.json
-  echo '{"protocol": "paxos", "duration": "5s", "nodes": 3, "clients": 2}' >s.json
+# An error with a suggestion is a single message, without an example or a long list.
+case_suggestion_stands_alone() {
+  alone() {
+    advises "$@"
+    (($(wc -l <stderr) == 1 && $(wc -c <stderr) < 160)) || fail "$(cat stderr)"
+  }
+  story raft '{"put": {"x": 1}}, {"crsh": "leader"}'
+  for verb in run fuzz validate; do alone '"crash"' $verb s.json; done
+  story raft '{"wait": "1s"}' '"mutants": ["rf.revot"]'
+  alone '"rf.revote"' run s.json
+  alone '"--seed"' run ping/happy --sed 1
+  story raft '{"crsh": "leader"}, {"banana": 1}'
+  advises 'A valid story' run s.json
+}
+
+# An unknown name fits a screen, however many names the system has.
+case_long_lists() { # slow
+  for system in raft paxos 2pc 3pc hashing sharding mapreduce spark pbft multi_paxos; do
+    for key in '"banana": 1' '"config": {"banana": 1}' '"properties": ["banana"]' \
+      '"mutants": ["banana"]'; do
+      story $system '{"wait": "1s"}' "$key"
+      advises "ordain list $system" run s.json
+    done
+  done
+}
+
+# An error calls a system by the name that the user typed.
+case_typed_names() {
+  for system in hashing dynamo ring_store 3pc spark; do
+    advises "$system has no mutant" run $system --mutant banana
+    advises "ordain list $system settings" run $system --set banana=1
+    story $system '{"banana": 1}'
+    advises "an entry for $system has" run s.json
+    grep -qF "\"protocol\": \"$system\"" stderr
+  done
+  story hashing '{"wait": "1s"}' '"banana": 1'
+  advises '{"protocol": "hashing"' run s.json
+  test "$(grep -c '"nodes": 4' stderr)" = 1
+  advises 'spark has no property "rdd"' run spark/join --set '/properties=["rdd"]'
+  advises '3pc has no mutant' run 2pc/short_story --set protocol=3pc --mutant banana
+  advises 'ordain fuzz hashing' run ping/happy --mutant dy.write_volatile
+}
+
+# A command that misses its subcommand or option learns of the one that does its work.
+case_right_command() {
+  advises '--trace FILE.mmd' run raft --diagram
+  exits 0 "$ORDAIN" run ping/happy --trace run.mmd
+  advises 'write --seeds 1..20' run raft --seed 1..20
+  advises '--seeds 1..100' fuzz raft --seed 1-20
+  advises 'not a seed' shrink ping/happy --seed 1..20
+  ! grep -- --seeds stderr || fail 'shrink has no such option'
+  advises 'ordain explore raft' check raft
+  for words in 'explain leader_completeness' lessons 'facts paxos' rf.revote; do
+    read -ra arguments <<<"$words"
+    advises 'ordain list ' "${arguments[@]}"
+    read -ra arguments < <(grep -oP 'did you mean `ordain \K[^`]*' stderr)
+    exits 0 "$ORDAIN" "${arguments[@]}"
+    grep -qF -- "${words##* }" <<<"${arguments[*]}"
+  done
+  only_lists 'ordain list`' simulate raft
+  only_lists 'ordain -h' --banana
+}
+
+# Only an action with one value takes a choice of values, but a story's key may be called "any".
+case_choice_of_outcomes() {
+  story 2pc '{"transaction": {"write": {"x": 1}}, "expect": {"any": ["committed", "aborted"]}}'
+  advises '"expect": "any response"' run s.json
+  test "$(wc -l <stderr)" = 1
+  story 2pc '{"transaction": {"write": {"x": 1}}, "expect": "any response"},
+    {"transaction": {"read": ["any"]}, "expect": {"any": null}}'
   exits 0 "$ORDAIN" run s.json --seed 1
+}
+
+# A story's error offers only the roles that its system has.
+case_offered_roles() {
+  for target in worker leadr; do
+    story mapreduce '{"submit": "word_count", "text": ["a"]}, {"crash": "'$target'"}'
+    advises 'expected a target' run s.json
+    ! grep -E '^error.*(leader|follower)' stderr || fail 'a job has no leader'
+  done
+  story raft '{"crash": "boss"}'
+  advises 'leader, follower' run s.json
+}
+
+# A job that is named like a bundled scenario leads to that scenario.
+case_job_is_a_scenario() {
   story spark '{"submit": "pagerank"}'
-  advises 'validate spark/NAME --print' run s.json
-  grep -q page_rank stderr
-  grep -q 'takes no list' stderr
-  ! grep undecided stderr || fail 'a story needs no clients'
-  "$ORDAIN" validate spark/page_rank --print >copy.json
-  exits 0 "$ORDAIN" run copy.json
-  story hashing '{"crash": {"owner": "x"}}'
-  advises '"crash": "reporter"' run s.json
-  story raft '{"expect": {"fact": "banana"}}'
-  advises '"since": "start"' run s.json
-  story raft '{"put": {"x": 1}}, {"get": "x"}, {"expect": {"fact": "elected"}, "since": "start"}'
-  exits 0 "$ORDAIN" run s.json --seed 1
+  advises '`ordain run spark/page_rank`' run s.json
+  story spark '{"submit": "banana"}'
+  advises 'takes no list' run s.json
 }
 
 # An error explains the special values and servers that a list of names would not.
 case_special_values() {
   advises 'auto samples' run raft --faults all
   advises '--seed random' run raft --seed rand
-  advises 'n1 is the controller' run sharding --groups 3
+  advises 'count any controller' run sharding --groups 3
 }
 
 # A job's counters use the singular for one.

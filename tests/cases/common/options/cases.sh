@@ -187,13 +187,13 @@ case_one_right_form() {
   says '--set pre_vote=true' run --pre-vote plain.json
   says '--nodes 7' run plain.json --servers=7
   says '--set shards=8' fuzz sharding --shards 8
-  says 'Common options' run plain.json --shards 8
+  says 'ordain run -h' run plain.json --shards 8
   says '--faults partition' run plain.json --partition
   says '"crash":"reporter"' run 2pc/coordinator_crash --crash coordinator
   says '{"isolate":"leader"}' run plain.json --partition leader
   exits 0 "$ORDAIN" run plain.json --seed 1 --set "$(grep -o 'faults.*}' stderr)"
   grep -q '1 partition' stdout
-  says 'run --help' run plain.json --zzz
+  says 'run -h' run plain.json --zzz
   says 'list mutants' mutants
   says '{"isolate": "leader"}' run plain.json \
     --set 'faults.-={"at":"1s","type":"partition","target":"leader"}'
