@@ -11,6 +11,16 @@ exits() {
   local allowed=$1; shift; status=0
   "$@" >stdout 2>stderr || status=$?
   [[ ,$allowed, == *,$status,* ]] || fail "${2-}: status $status, not $allowed. $(head -n 1 stderr)"
+  ((status != 2)) || fits_screen stderr
+}
+
+# fits_screen FILE: requires that a single error fills at most 24 lines of 80 columns, with all that
+# follows it. Ordain wraps only for a terminal, and then indents by the width of "error: ".
+fits_screen() {
+  local start='^(error|[^ ]+:[0-9]+:[0-9]+): ' rows
+  [[ $(grep -acE "$start" "$1") == 1 ]] || return 0
+  rows=$(sed -nE "/$start/,\$ { s/^error: //; p }" "$1" | fold -s -w 74 | wc -l)
+  ((rows <= 24)) || fail "an error fills $rows lines: $(grep -aE "$start" "$1")"
 }
 
 # or_refused PATTERN: after status 2 the case ends here. It is right if stderr names the cause.

@@ -12,6 +12,7 @@
 #include <fstream>
 #include <sstream>
 #include <stdexcept>
+#include <string_view>
 
 #include "tests/support/paths.h"
 
@@ -79,6 +80,33 @@ void read_streams(pid_t child, int out, int err, const ProcessOptions& options, 
   }
 }
 
+// Ordain wraps only for a terminal, and then indents by the width of "error: ".
+size_t screen_rows(std::string_view line) {
+  constexpr size_t kRoom = 73;
+  size_t rows = 1;
+  for (; line.size() > kRoom; ++rows) {
+    const size_t blank = line.rfind(' ', kRoom);
+    line.remove_prefix(blank == line.npos ? kRoom : blank + 1);
+  }
+  return rows;
+}
+
+// Requires that a single error fills at most 24 lines of 80 columns, with all that follows it.
+void require_one_screen(const std::string& messages) {
+  constexpr std::string_view kHead = "error: ";
+  std::istringstream lines(messages);
+  size_t errors = 0, rows = 0;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with(kHead)) {
+      line.erase(0, kHead.size());
+      ++errors;
+    }
+    if (errors > 0) rows += screen_rows(line);
+  }
+  if (errors == 1 && rows > 24)
+    throw std::runtime_error("an error fills " + std::to_string(rows) + " lines:\n" + messages);
+}
+
 }  // namespace
 
 Finished run_process(const std::vector<std::string>& command, const ProcessOptions& options) {
@@ -97,6 +125,7 @@ Finished run_process(const std::vector<std::string>& command, const ProcessOptio
   while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
   }
   finished.status = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+  if (finished.status == 2) require_one_screen(finished.err);
   return finished;
 }
 

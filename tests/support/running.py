@@ -5,8 +5,10 @@ oracles that import it have to stay independent of each other.
 """
 import json
 import os
+import re
 import subprocess
 import sys
+import textwrap
 
 SKIPPED = 77  # the exit status by which CTest knows a skipped test
 
@@ -52,13 +54,28 @@ def skip(reason):
     sys.exit(SKIPPED)
 
 
+def require_one_screen(messages):
+    """Requires that a single error fills at most 24 lines of 80 columns, with all that follows it.
+
+    Ordain wraps only for a terminal, and then indents by the width of "error: ".
+    """
+    starts = list(re.finditer(r"^(error: |(?=\S+:\d+:\d+: ))", messages, re.MULTILINE))
+    if len(starts) != 1:
+        return
+    error = messages[starts[0].end():]
+    rows = sum(len(textwrap.wrap(line, 73)) or 1 for line in error.splitlines())
+    if rows > 24:
+        raise Unexpected(f"an error fills {rows} lines:\n{error}")
+
+
 def ordain(*words, statuses=None, skip=None, with_orphans=False, input=None, timeout=None,
            **options):
     """Runs a command to its end, and captures its output as text unless `options` redirect it.
 
     If Ordain cannot run programs on this machine, any `skip` is called with its message. An exit
-    status outside `statuses` raises Unexpected. `with_orphans` also waits for all other children of
-    this script, and adds their costs. A command with a `timeout` is not measured.
+    status outside `statuses` raises Unexpected, and so does an error that overflows a screen.
+    `with_orphans` also waits for all other children of this script, and adds their costs. A command
+    with a `timeout` is not measured.
     """
     command = [str(word) for word in words]
     pipes = {"stdin": None if input is None else subprocess.PIPE,
@@ -75,6 +92,8 @@ def ordain(*words, statuses=None, skip=None, with_orphans=False, input=None, tim
     if statuses is not None and process.returncode not in statuses:
         raise Unexpected(f"status {process.returncode}, not one of {list(statuses)}: "
                          f"{' '.join(command)}\n{stdout or ''}{stderr or ''}")
+    if process.returncode == 2:
+        require_one_screen(messages)
     return Run(process, stdout, stderr)
 
 

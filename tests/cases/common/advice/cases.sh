@@ -269,6 +269,17 @@ case_long_lists() { # slow
   done
 }
 
+# The check of all tests refuses a long error, unless the input has several.
+case_screen_is_checked() {
+  printf '%s\n' 'error: short' {1..23} >messages
+  fits_screen messages
+  printf '%s\n' "error: $(printf 'wraps %.0s' {1..20})" {1..23} >messages
+  if (exits 2 sh -c 'cat messages >&2; exit 2') 2>why; then fail 'a long error is accepted'; fi
+  grep -q 'an error fills' why
+  echo 'error: two' >>messages
+  fits_screen messages
+}
+
 # An error calls a system by the name that the user typed.
 case_typed_names() {
   for system in hashing dynamo ring_store 3pc spark; do
