@@ -122,12 +122,12 @@ std::optional<Scenario> if_valid(Value tree, const std::string& source, const Re
 }
 
 // The default swarm measures the protocol's timing, and gives a slow one longer to recover.
-struct Patience {
+struct TimeLimits {
   Value liveness = Value::boolean(true);
   int64_t factor = 1;  // of each action's timeout
 };
 
-Patience measure_patience(Value cluster, const Protocol& protocol, const Registry& registry) {
+TimeLimits measure_time_limits(Value cluster, const Protocol& protocol, const Registry& registry) {
   if (!protocol.workloads.empty()) cluster.set("clients", Value::object());
   cluster.set("swarm", Value::string("default"));
   const std::optional<Scenario> scenario = if_valid(std::move(cluster), protocol.name, registry);
@@ -136,7 +136,7 @@ Patience measure_patience(Value cluster, const Protocol& protocol, const Registr
   const auto times = [](Duration time, Duration usual) { return (time.ns - 1) / usual.ns + 1; };
   const int64_t factor = std::max(times(scenario->liveness.bound, LivenessSpec{}.bound),
                                   times(scenario->liveness.grace, kDefaultGrace));
-  return factor > 1 ? Patience{*liveness, factor} : Patience{};
+  return factor > 1 ? TimeLimits{*liveness, factor} : TimeLimits{};
 }
 
 void check_examples(const Scenario& scenario, const Protocol& protocol, Reading& reading) {
@@ -247,12 +247,13 @@ std::optional<Value> swarm_of_actions(Value cluster, const Protocol& protocol,
   }
   Value swarm = Value::object().with("actions", Value::array());
   std::vector<Value>& examples = swarm.find("actions")->items;
-  const drawn_story::Patience patience = drawn_story::measure_patience(cluster, protocol, registry);
+  const drawn_story::TimeLimits limits =
+      drawn_story::measure_time_limits(cluster, protocol, registry);
   for (Value example : example_entries(variants)) {
-    if (patience.factor > 1 && example.find("timeout") == nullptr) {
+    if (limits.factor > 1 && example.find("timeout") == nullptr) {
       const Duration usual = action_in(example, variants)->timeout;
       example.set("timeout",
-                  Value::string(format_duration(std::min(usual * patience.factor, kMaxDuration))));
+                  Value::string(format_duration(std::min(usual * limits.factor, kMaxDuration))));
     }
     Value alone = Value::array({Value(example).with("expect", Value::string(kAnyResponse))});
     examples.push_back(example);
@@ -262,7 +263,7 @@ std::optional<Value> swarm_of_actions(Value cluster, const Protocol& protocol,
   cluster.set("swarm", std::move(swarm));
   if (!protocol.strict_campaigns) return cluster;
   // A refusal is a response too, so only the liveness check shows that the cluster still works.
-  cluster.set("liveness", patience.liveness);
+  cluster.set("liveness", limits.liveness);
   Value with_clients = Value(cluster).with("clients", Value::object());
   const auto scenario = drawn_story::if_valid(with_clients, protocol.name, registry);
   if (!scenario) return cluster;
