@@ -174,6 +174,7 @@ void SteppedCluster::handle_own_messages() {
 void SteppedCluster::deliver(const Step& step, Time at, size_t place) {
   begin(step, at);
   std::vector<Message>& in_flight = links_[step.from.value * size() + step.node.value].in_flight;
+  if (step.lies) tell_lies(step, in_flight[place]);
   const Message message = in_flight[place];
   if (step.duplicates && !message.copy) {
     in_flight[place].copy = true;
@@ -363,6 +364,8 @@ void SteppedCluster::send(NodeId id, Effect& effect) {
     return own_messages_.push_back({id, effect.channel, std::move(effect.payload)});
   }
   Link& link = links_[id.value * size() + effect.to.value];
+  if (timetable_ != nullptr && population_.is_faulty(id))
+    timetable_->is_sent_by_liar({id, effect.to, link.sent + 1}, effect.payload);
   const uint32_t life = std::max(node(effect.to).starts, 1U);
   link.in_flight.push_back({std::move(effect.payload), now_ + link.shortest, ++link.sent, step_->id,
                             life, effect.channel});
@@ -471,6 +474,7 @@ void SteppedCluster::close_timetable(Time end) {
       }
     }
   }
+  timetable_->add_rules_of_lies();
 }
 
 void SteppedCluster::submit_write(NodeId id) {

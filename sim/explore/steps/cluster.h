@@ -134,6 +134,7 @@ class SteppedCluster : private Strategy {
   void receive(NodeId id, NodeId from, uint16_t channel, const Payload& payload);
   void handle_own_messages();
   void corrupt_servers();
+  void tell_lies(const Step& delivery, Message& message);
   void boot(NodeId id);
   void stop(NodeId id);
   void restart(NodeId id);

@@ -317,9 +317,19 @@ void Minimiser::change_pick(Step& step) {
 
 void Minimiser::tidy() {
   if (best_.size() > kShortList) return;
+  remove_lies();
   zero_picks();
   deliver_early();
   remove_waits();
+}
+
+void Minimiser::remove_lies() {
+  for (size_t i = 0; i < best_.size(); ++i) {
+    if (!best_[i].lies) continue;
+    StepList steps = best_;
+    steps[i].lies = nullptr;
+    attempt(std::move(steps), Fallback::none, best_.size());
+  }
 }
 
 // The value 0 is the shortest timeout, the first server and the first key.

@@ -44,6 +44,7 @@ class Minimiser {
   void change_pick(Step& step);
 
   void deliver_early();
+  void remove_lies();
   void zero_picks();
   void remove_waits();
 

@@ -171,6 +171,10 @@ std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& fail
     everywhere.reorders = everywhere.reorders || rules_of_config(original.network.all).reorders;
   }
   const bool may_lose = !depends_on_timing(failing, registry);
+  const bool tolerates_loss =
+      std::all_of(failing.groups.begin(), failing.groups.end(), [&](const ScenarioGroup& group) {
+        return tolerance_of(*registry.find(group.protocol), group.plan).loss;
+      });
   Network network;
   network.reset(nodes, failing.network);
   std::vector<LinkRules> out(size_t{nodes} * nodes);
@@ -179,6 +183,9 @@ std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& fail
     const LinkConfig& config = network.link(link.first, link.second);
     const LinkRules own = rules_of_config(config);
     out[i].loses = may_lose && (everywhere.loses || own.loses || recording.lost.count(link) > 0);
+    const auto dropped = recording.dropped_types.find(link);
+    if (may_lose && tolerates_loss && dropped != recording.dropped_types.end())
+      out[i].lost_types.insert(dropped->second.begin(), dropped->second.end());
     out[i].longest = std::min(config.delay.longest(), recording.longest_delay);
     out[i].reorders =
         !config.fifo && (everywhere.reorders || own.reorders || recording.overtook.count(link) > 0);

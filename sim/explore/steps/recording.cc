@@ -5,7 +5,9 @@
 #include <optional>
 #include <tuple>
 
+#include "sim/run/export/deviation_text.h"
 #include "sim/run/run.h"
+#include "sim/world/lies.h"
 
 namespace ordain::stepwise {
 namespace {
@@ -30,6 +32,11 @@ std::optional<Step::Kind> step_begun_by(const TraceEvent& event, bool first) {
     default:
       return std::nullopt;
   }
+}
+
+std::shared_ptr<const ChosenLie> chosen_lie(const StruckFault& fault) {
+  const MessageFault* messages = message_fault(fault.action);
+  return messages != nullptr ? messages->lie : nullptr;
 }
 
 class StepRecorder {
@@ -57,6 +64,9 @@ class StepRecorder {
     for (NodeId node(0); node.value < world.size(); ++node.value) {
       if (world.is_faulty(node)) out_.byzantine.push_back(node);
     }
+    for (const StruckFault& fault : world.struck()) {
+      if (chosen_lie(fault) && fault.messages > 0) out_.lies.push_back(fault.action);
+    }
     if (out_.count > most_) out_.steps.clear();
     if (spec_.story && !out_.steps.empty()) number_actions();
     for (Step& step : out_.steps) {
@@ -73,6 +83,8 @@ class StepRecorder {
     uint32_t by = 0;
     uint32_t delivered = 0;  // the step; 0: not yet
     Time at{};
+    Payload payload{};  // of a Byzantine server, with the lies so far
+    ChosenLies lies{};
   };
 
   void take_start() {
@@ -186,6 +198,23 @@ class StepRecorder {
     step.from = event.peer;
     step.type = event.payload.type();
     step.key = event.payload.hash();
+    if (!sent.lies.empty()) step.lies = std::make_shared<const ChosenLies>(sent.lies);
+  }
+
+  // The event does not name its fault, so this looks for one that makes the same message.
+  void take_chosen_lie(const TraceEvent& event) {
+    const World& world = run_.world();
+    Sent& sent = sent_[{{event.node, event.peer}, event.a}];
+    const Payload& told = deviation_of(event)->told;
+    for (const StruckFault& fault : world.struck()) {
+      const std::shared_ptr<const ChosenLie> lie = chosen_lie(fault);
+      if (!lie || !sent.payload ||
+          try_lie(*lie, world.groups(), world, event.node, sent.payload, event.channel).told !=
+              told)
+        continue;
+      sent.payload = told;
+      return sent.lies.push_back(lie);
+    }
   }
 
   // The event has the new offset, so a copy of the clock gives the length of a jump.
@@ -211,13 +240,19 @@ class StepRecorder {
 
   void take_effect(const TraceEvent& event) {
     if (event.kind == EventKind::send) {
-      sent_[{{event.node, event.peer}, event.a}] = {latest_[event.node.value], 0, event.time};
+      const bool may_lie = run_.world().is_faulty(event.node);
+      sent_[{{event.node, event.peer}, event.a}] = {latest_[event.node.value], 0, event.time,
+                                                    may_lie ? event.payload : Payload()};
+    } else if (is_deviation(event, DeviationKind::lies) && event.a != 0) {
+      take_chosen_lie(event);
     } else if (event.kind == EventKind::write) {
       writer_[event.node.value] = latest_[event.node.value];
     } else if (event.kind == EventKind::drop && event.b == 0 &&
                static_cast<DropCause>(event.detail) != DropCause::receiver_down) {
-      // The loss of a selected message, or in a crash, does not permit any other loss.
       out_.lost.insert({event.peer, event.node});
+    } else if (event.kind == EventKind::drop &&
+               static_cast<DropCause>(event.detail) == DropCause::loss) {
+      out_.dropped_types[{event.peer, event.node}].emplace(event.payload.name());
     } else if (event.kind == EventKind::drop) {
       out_.interrupted |= static_cast<DropCause>(event.detail) == DropCause::sender_down;
     }

@@ -2,7 +2,9 @@
 // the step that sent it.
 #pragma once
 
+#include <map>
 #include <set>
+#include <string>
 #include <utility>
 
 #include "sim/clock/clock_config.h"
@@ -20,6 +22,9 @@ struct Recording {
   size_t before_healing = 0;         // the length of that part of `steps`
   std::vector<ClockSetting> clocks;  // those that are wrong from the start
   std::set<std::pair<NodeId, NodeId>> lost, overtook;  // the links on which a message did so
+  // By link: the types of the messages that a fault has selected and dropped.
+  std::map<std::pair<NodeId, NodeId>, std::set<std::string>> dropped_types;
+  std::vector<Action> lies;  // the `lie` faults that have changed a message
   Duration longest_delay, longest_write;
   bool interrupted = false;       // a crash lost messages that its node had sent
   std::vector<NodeId> byzantine;  // replays make them faulty from the start

@@ -230,6 +230,9 @@ void Replayer::close_timetable() {
                (!setting_.synchrony && message.life < cluster_.node(to).starts);
       };
       cluster_.lose(from, to, std::count_if(in_flight.begin(), in_flight.end(), is_lost));
+      for (size_t i = in_flight.size(); i-- > 0;) {
+        if (rules(from, to).loses_type_of(in_flight[i].payload)) cluster_.lose(from, to, 1, i);
+      }
     }
   }
   cluster_.close_timetable(std::max(cluster_.now(), Time{} + milliseconds(1)));
@@ -343,7 +346,8 @@ bool Replayer::choose_due_message(Step& step) const {
       const auto& in_flight = cluster_.link(from, to).in_flight;
       const bool in_order = !rules(from, to).loses && !rules(from, to).reorders;
       const auto oldest = std::find_if(in_flight.begin(), in_flight.end(), [&](const auto& one) {
-        return in_order || one.earliest >= abandoned_before_;
+        return one.earliest >= abandoned_before_ ||
+               (in_order && !rules(from, to).loses_type_of(one.payload));
       });
       if (from == stalled || oldest == in_flight.end() || oldest->earliest >= first) continue;
       first = oldest->earliest;
@@ -362,7 +366,8 @@ bool Replayer::deliver(Step& step, Fallback fallback) {
   if (!link.loses && !link.reorders) {  // only a copy, or what met a crash, may be passed over
     const uint32_t life = cluster_.node(step.node).starts;
     const auto due = std::find_if(in_flight.begin(), in_flight.end(), [&](const auto& one) {
-      return !one.is_optional() && (setting_.synchrony || one.life == life);
+      return !one.is_optional() && (setting_.synchrony || one.life == life) &&
+             !link.loses_type_of(one.payload);
     });
     if (due != in_flight.end()) reachable = static_cast<size_t>(due - in_flight.begin()) + 1;
   }

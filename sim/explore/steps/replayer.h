@@ -7,6 +7,8 @@
 
 #include <functional>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "sim/explore/steps/fault_limits.h"
@@ -19,6 +21,12 @@ struct LinkRules {
   bool loses = false;
   bool reorders = false;
   Duration longest{};  // with synchrony: of a message's delay
+  // A fault that has dropped selected messages permits only the loss of others of their types.
+  std::set<std::string, std::less<>> lost_types{};
+
+  bool loses_type_of(const Payload& message) const {
+    return !lost_types.empty() && lost_types.contains(message.name());
+  }
 };
 
 // What the replays of one failure share.

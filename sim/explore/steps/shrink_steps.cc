@@ -461,10 +461,10 @@ StepResult shrink_steps(const Scenario& original, const Scenario& failing, const
   if (!failing.swarm.empty() || last.first + last.servers + last.clients > kMostSteppedNodes) {
     return {};
   }
-  // A step cannot be a chosen lie or a kill, and a crash in its place would be a harsher fault.
+  // A step cannot be a kill, and a crash in its place would be a harsher fault.
   const auto has_no_step = [](const FaultRule& rule) {
     const FaultRow& row = row_of(rule.action);
-    return (row.crashes_node() && !row.cuts_power()) || row.selects == MessageEffect::lie;
+    return row.crashes_node() && !row.cuts_power();
   };
   const std::vector<FaultRule> rules = every_rule_of(failing);
   if (std::any_of(rules.begin(), rules.end(), has_no_step)) return {};

@@ -11,6 +11,7 @@
 #include "sim/core/fact.h"
 #include "sim/core/payload.h"
 #include "sim/fault/action.h"
+#include "sim/fault/message_fault.h"
 
 namespace ordain::stepwise {
 
@@ -44,6 +45,8 @@ inline StepPick& next_pick(StepPicks& made, const Site& site, NodeId node) {
   }
   return made.emplace_back(pick);
 }
+
+using ChosenLies = std::vector<std::shared_ptr<const ChosenLie>>;
 
 struct Step {
   // A replay replaces `any` by the event number `key` of those that are enabled at the node, and
@@ -82,6 +85,7 @@ struct Step {
   const MessageType* type = nullptr;
   const FactType* awaits = nullptr;  // the fact that triggered the crash
   std::shared_ptr<const StepPicks> picks{};
+  std::shared_ptr<const ChosenLies> lies{};  // they change the delivered message, in this order
 
   bool is_fault() const { return kind >= Kind::crash; }
   bool is_of_action() const { return kind == Kind::action || kind == Kind::action_timeout; }

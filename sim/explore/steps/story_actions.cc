@@ -4,6 +4,8 @@
 
 #include "sim/base/strings.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/fault_writer.h"
+#include "sim/scenario/faults/lie_reader.h"
 #include "sim/scenario/story/story_reader.h"
 #include "sim/story/story_director.h"
 
@@ -87,6 +89,14 @@ void list_actions(Value& tree, const Scenario& failing, const Recording& recordi
   Value actions = Value::array();
   for (const StoryProgress::HookCall& action : recording.actions)
     actions.items.push_back(listed_action(failing, action));
+  for (const Action& lie : recording.lies) {  // only an entry can give an invented word its number
+    FaultRule rule;
+    rule.trigger.at = Time{} + kMaxDuration;
+    rule.action = lie;
+    Value entry = write_fault(rule, {failing.nodes, failing.network, failing.disk});
+    if (!value_words_in(*entry.at_pointer("/lie/set")).empty())
+      actions.items.push_back(std::move(entry));
+  }
   set_actions(tree, std::move(actions));
   for (const char* key : {"playground", "continuation"}) tree.erase(key);
   const ClusterPlan& plan = failing.groups.back().plan;

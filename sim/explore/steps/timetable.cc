@@ -24,6 +24,10 @@ void Timetable::is_lost(const MessageName& message) {
   overrides[link_site(message, LinkAspect::drop)] = 1;
 }
 
+bool Timetable::has_lost(const MessageName& message) const {
+  return overrides.contains(link_site(message, LinkAspect::drop));
+}
+
 // Healing brings such a message forward.
 void Timetable::stays_in_flight(const MessageName& message) {
   arrives(message, false, kMaxDuration);

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/explore/steps/step.h"
@@ -19,10 +20,17 @@ class Timetable {
   struct MessageName {
     NodeId from, to;
     uint32_t number = 0;
+
+    auto operator<=>(const MessageName&) const = default;
   };
   void arrives(const MessageName& message, bool copy, Duration late);
   void is_lost(const MessageName& message);
   void stays_in_flight(const MessageName& message);
+
+  // These serve chosen lies (chosen_lies.cc). The last one requires that all losses are known.
+  void is_sent_by_liar(const MessageName& message, const Payload& truth);
+  void is_changed(const MessageName& message, std::shared_ptr<const ChosenLie> lie);
+  void add_rules_of_lies();
 
   // `nth` counts the timers that the node has set, or its writes.
   void fires(NodeId node, uint64_t nth, Duration late);
@@ -47,8 +55,11 @@ class Timetable {
 
  private:
   Duration beyond(Duration waited) const;
+  bool has_lost(const MessageName& message) const;
 
   bool heals_;
+  std::map<MessageName, std::string> liars_types_;
+  std::multimap<MessageName, std::shared_ptr<const ChosenLie>> lies_;
 };
 
 }  // namespace ordain::stepwise

@@ -109,3 +109,32 @@ case_story_file_is_taken() { # slow
   exits 0 "$ORDAIN" shrink s.json --replays 50 --out small.json; prints warning
   cmp s.json small.story.json
 }
+
+# Steps can pass over the messages that a `drop` has selected, although their links lose no others.
+case_twins_and_dropped_messages() { # slow cpu=30
+  protocol=pbft keys='"mutants": ["pbft.oldest_view"], "network": {"delay": "10ms"},' story \
+    '"byzantine": {"target": "n2", "twins": [["n1", "n3", "c1"], ["n4"]]}' \
+    '"drop": {"message": "Prepare", "to": ["n1", "n2", "n3"], "where": {"view": 0}}' \
+    '"put": {"x": "red"}, "timeout": "100ms"' '"crash": "n4"' '"put": {"x": "blue"}' \
+    '"drop": {"from": "n2"}' '"restart": "n4"' '"get": "x"'
+  sed -i 's/"nodes": 3/"nodes": 4/' s.json
+  by_steps 160
+}
+
+# Each needed lie becomes a fault that selects one message.
+case_chosen_lies() { # slow cpu=30
+  exits 0 "$ORDAIN" shrink pbft/two_liars --replays 200 --out small.json --format json
+  holds 'r["by_steps"] and r["shrunk"]["steps"] <= 30'
+  exits 0 "$ORDAIN" replay small.json
+  prints 'n1 lies to n4 in PrePrepare: sequence=1 (truth: 2)'
+  cp small.json stdout
+  holds 'all("lie" not in entry for entry in r["events"])'
+}
+
+# A lie's own word keeps its meaning.
+case_invented_word() { # slow cpu=30
+  exits 0 "$ORDAIN" shrink raft/one_liar --replays 200 --out small.json --format json
+  holds 'r["by_steps"] and r["shrunk"]["steps"] <= 15'
+  exits 0 "$ORDAIN" replay small.json
+  prints 'entries.0.command.value=blue'
+}
