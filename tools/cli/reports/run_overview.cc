@@ -1,6 +1,7 @@
 #include "tools/cli/reports/run_overview.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 
 #include "sim/base/strings.h"
@@ -40,11 +41,11 @@ std::string crash_loop_remark(const KeyEvent& event, const api::RunOutcome& run)
   return "; " + run.names.node(event.node) + " has " + std::to_string(crashes) + " crashes in all";
 }
 
-// Returns the lines of each event that is worth printing.
-std::vector<std::string> key_event_rows(const api::RunOutcome& run, size_t most, Time end,
-                                        const FactType* tabulated, const Palette& palette) {
+// Returns the events that are worth printing, with their final texts.
+std::vector<KeyEvent> key_event_rows(const api::RunOutcome& run, size_t most, Time end,
+                                     const FactType* tabulated) {
   const std::vector<KeyEvent> events = run.record->key_events(most);
-  std::vector<std::string> out;
+  std::vector<KeyEvent> out;
   std::set<NodeId> crashed;
   for (size_t i = 0; i < events.size(); ++i) {
     const KeyEvent& event = events[i];
@@ -64,10 +65,51 @@ std::vector<std::string> key_event_rows(const api::RunOutcome& run, size_t most,
               (is_crash && crashed.insert(event.node).second ? crash_loop_remark(event, run) : "") +
               ")";
     }
-    const Colour colour = event.kind == EventKind::log ? Colour::bold : colour_of(event.kind);
-    const std::string time = format_seconds(event.at.time.ns, kLabel - 2) + "  ";
-    out.push_back(hanging_list(palette, palette.paint(Colour::dim, time),
-                               palette.paint(colour, text), kLabel));
+    out.emplace_back(event).text = std::move(text);
+  }
+  return out;
+}
+
+// Counts the omitted events before, between and after the rows. A row also stands for the similar
+// events of its step, and for the end of its fault.
+std::vector<size_t> gaps_between(const std::vector<KeyEvent>& rows, const RunRecord& record,
+                                 const FactType* tabulated) {
+  std::vector<size_t> out(rows.size() + 1);
+  size_t place = 0;
+  for (const KeyEvent& event : record.events) {
+    while (place < rows.size() && rows[place].at.event < event.at.event) ++place;
+    const auto stands_for_it = [&](const KeyEvent& row) {
+      return (row.step == event.step && row.kind == event.kind && row.topic == event.topic) ||
+             (event.fact == nullptr && row.until == event.at.time);
+    };
+    if (event.kind == EventKind::phase || event.topic == kLivenessStopTopic ||
+        event.story_entry > 0 || (event.fact != nullptr && event.fact == tabulated))
+      continue;
+    if (std::none_of(rows.begin(), rows.end(), stands_for_it)) ++out[place];
+  }
+  return out;
+}
+
+// A story reads as complete, so each of its gaps has a mark. A sample of a long run has gaps
+// everywhere, and says so once.
+std::string rows_text(const std::vector<KeyEvent>& rows, const api::RunOutcome& run,
+                      const FactType* tabulated, const Palette& palette) {
+  const std::vector<size_t> gaps = gaps_between(rows, *run.record, tabulated);
+  const size_t omitted = std::accumulate(gaps.begin(), gaps.end(), size_t{0});
+  const bool is_sample = !run.scenario.story && omitted > rows.size();
+  const std::string legend = is_sample     ? "most events are omitted; "
+                             : omitted > 0 ? "[...] marks omissions; "
+                                           : "";
+  const std::string heading =
+      "Key events (" + legend + "--timeline shows more, and --verbose all):";
+  std::string out = wrapped(palette, palette.paint(Colour::dim, heading));
+  for (size_t i = 0; i < rows.size(); ++i) {
+    const Colour colour = rows[i].kind == EventKind::log ? Colour::bold : colour_of(rows[i].kind);
+    const std::string time = format_seconds(rows[i].at.time.ns, kLabel - 2) + "  ";
+    std::string text = palette.paint(colour, rows[i].text);
+    if (!is_sample && i == 0 && gaps[0] > 0) text.insert(0, palette.paint(Colour::dim, "[...] "));
+    if (!is_sample && gaps[i + 1] > 0) text += palette.paint(Colour::dim, " [...]");
+    out += hanging_list(palette, palette.paint(Colour::dim, time), text, kLabel);
   }
   return out;
 }
@@ -77,14 +119,15 @@ std::string key_events_text(const api::RunOutcome& run, size_t room, Time end,
   const size_t required = run.record->key_events(0).size();
   const size_t fewest = run.scenario.story ? required + kEventsBesideStory : 0;
   size_t most = kMostKeyEvents + (run.scenario.story ? required : 0);
-  std::vector<std::string> rows = key_event_rows(run, most, end, tabulated, palette);
-  const auto overflows = [&] { return line_count(join(rows, "")) > room; };
-  while (most > fewest && overflows()) rows = key_event_rows(run, --most, end, tabulated, palette);
-  while (!run.scenario.story && overflows())
+  std::vector<KeyEvent> rows = key_event_rows(run, most, end, tabulated);
+  const auto overflows = [&] {  // the heading has its own line
+    return line_count(rows_text(rows, run, tabulated, palette)) > room + 1;
+  };
+  while (most > fewest && overflows()) rows = key_event_rows(run, --most, end, tabulated);
+  while (!run.scenario.story && !rows.empty() && overflows())
     rows.erase(rows.begin() + static_cast<ptrdiff_t>(rows.size() / 2));
   if (rows.empty()) return "";
-  const char* heading = "Key events (--timeline shows more, and --verbose all):";
-  return wrapped(palette, palette.paint(Colour::dim, heading)) + join(rows, "");
+  return rows_text(rows, run, tabulated, palette);
 }
 
 }  // namespace

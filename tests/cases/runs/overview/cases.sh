@@ -341,3 +341,15 @@ case_evidence_of_a_program() { # slow cpu=30
   plays 0 '{"put": {"x": 1}}' --state n0
   grep -q 'writes: 0 -> 1' stdout
 }
+
+# A commit never seems to follow a single vote. A story that omits nothing has no mark.
+case_omissions_are_marked() {
+  local write='{"transaction": {"write": {"a": 1, "b": 2, "c": 3}}}'
+  story two_phase_commit "$write, $write, {\"get\": \"a\"}"
+  fits s.json
+  grep -qF '[...] marks omissions' stdout
+  grep -qF 'n1 votes yes on t2 [...]' stdout
+  story two_phase_commit '{"get": "a"}'
+  fits s.json
+  grep -q '^Key events (--timeline' stdout
+}
