@@ -187,7 +187,7 @@ std::string differences(const StepVersion& own, const StepVersion& other, const 
   bool is_cut = false;
   for (const std::string& part : parts) {
     const bool fits = out.empty() || out.size() + part.size() <= room;
-    if (fits) out += (out.empty() ? "" : "; ") + shortened(single_line(part), room);
+    if (fits) out += (out.empty() ? "" : "; ") + shortened_values(single_line(part), room);
     is_cut = is_cut || !fits;
   }
   return is_cut ? out + "; ..." : out;

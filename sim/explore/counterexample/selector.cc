@@ -6,9 +6,9 @@
 
 #include "sim/check/named_call.h"
 #include "sim/core/output.h"
+#include "sim/explore/counterexample/evidence_steps.h"
 #include "sim/explore/counterexample/idle_step_downs.h"
 #include "sim/explore/counterexample/related_steps.h"
-#include "sim/run/export/deviation_text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/story/story.h"
@@ -336,21 +336,6 @@ void rate_context(const Groups& groups, const FactPhrases& phrases,
   }
 }
 
-// Raises the steps in which servers become Byzantine, and the latest ones in which honest nodes
-// receive their lies.
-void rate_deviations(std::vector<TracedStep>& steps) {
-  const auto begins = [](const TraceEvent& event) {
-    return is_deviation(event, DeviationKind::begins);
-  };
-  size_t received = 0;
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    if (begins(step->trigger) || std::any_of(step->effects.begin(), step->effects.end(), begins))
-      step->raise_to(Relevance::cause);
-    if (!step->deviations.empty() && !step->is_byzantine)
-      step->raise_to(++received <= kSuspectsOfAKind ? Relevance::suspect : Relevance::notable);
-  }
-}
-
 // A step of whose writes a crash keeps only some is as relevant as that crash.
 void rate_interrupted_writes(std::vector<TracedStep>& steps) {
   std::map<uint64_t, Relevance> writers;  // by number
@@ -397,7 +382,8 @@ void rate_steps(const Violation& violation, const GroupSpec& group, const Groups
     has_relapse ? rate_steps_before_relapse(steps) : rate_first_after_healing(groups, steps);
   }
   if (is_long) rate_context(groups, phrases, steps);
-  rate_deviations(steps);
+  if (violation.kind != ViolationKind::liveness) rate_sources_of_evidence(groups, steps);
+  rate_lies(steps);
   const bool misses_deadline = violation.kind == ViolationKind::safety && !violation.cycle.empty();
   rate_related_steps(violation, group, steps);
   for (TracedStep& step : steps) {  // the cycle explains a missed deadline; the last steps do not

@@ -20,7 +20,7 @@ struct ChangeWording {
     if (value.is_none()) return "none";
     if (value.is(ValueKind::label)) return print_fields(value, limit);
     if (value.is(ValueKind::list) && value.is_blank() && is_set_of_words(other)) return "{}";
-    return print_value(value, limit, digits);
+    return shortened_values(print_value(value, 2 * limit, digits), limit);
   }
 
   std::string text_of(const std::vector<ValueRef>& elements) const {

@@ -104,6 +104,7 @@ std::vector<TracedStep> StepCollector::finish(Time end) {
     if (TracedStep* sender = find(message.sender)) add_drop(send, *sender);
   }
   for (TracedStep& step : steps_) {
+    if (step.receives_lie()) step.similar_lies = received_lies_[step.lie_kind()];
     if (!step.after_healing || !step.numbered) continue;
     const Shape shape = shape_of(step.trigger);
     step.in_cycle = step.in_cycle && after_healing_[shape] > 2;
@@ -166,6 +167,7 @@ void StepCollector::follow_deviations(const TraceEvent& event, TracedStep& step)
   } else if (event.kind == EventKind::deliver && event.node != event.peer) {
     const auto found = deviations_.find(message_of(event));
     if (found != deviations_.end()) step.deviations = found->second;
+    if (step.receives_lie()) ++received_lies_[step.lie_kind()];
   }
 }
 

@@ -67,6 +67,7 @@ class StepCollector {
   std::map<MessageId, Undelivered> undelivered_;
   std::map<NodeId, uint64_t> self_sent_;  // the last step that sent a message to its own node
   std::map<NodeId, uint64_t> last_handler_, last_writer_;  // step numbers
+  std::map<LieKind, uint64_t> received_lies_;
   std::set<NodeId> byzantine_;
   std::vector<TraceEvent> unsent_deviations_;  // those of the next send
   std::map<MessageId, std::vector<TraceEvent>> deviations_;

@@ -99,7 +99,7 @@ std::string leaf_text(ValueRef value, size_t room, Digits digits) {
   const std::string text = print_value(value, 4 * room, digits);
   if (text.size() > room && value.is(ValueKind::list))
     return "[" + count(value.size(), "item") + "]";
-  return shortened(text, room);
+  return shortened_values(text, room);
 }
 
 // A field of the states of several nodes of one kind.
@@ -230,15 +230,53 @@ void KeyFields::learn(const TraceEvent& event) {
   }
 }
 
+// Numbers of one digit are equal by chance.
+void KeyFields::learn_evidence(const TraceEvent& fact) {
+  const ValueTree tree = tree_of(fact);
+  std::vector<InnerField> leaves;
+  for (const ValueRef field : members_of_record(tree.root())) add_inner_fields(field, leaves);
+  for (const InnerField& leaf : leaves) {
+    evidence_.names.emplace(leaf.value.name());
+    if (!is_blank_value(leaf.value) && leaf.value.json().size() > 1 &&
+        !leaf.value.is(ValueKind::boolean) && !leaf.value.is(ValueFormat::node))
+      evidence_.values.emplace(leaf.value.json());
+  }
+}
+
+int KeyFields::Evidence::likeness(ValueRef field) const {
+  if (names.empty()) return 0;
+  int out = (names.contains(field.name()) ? 1 : 0) + (values.contains(field.json()) ? 2 : 0);
+  for (const ValueRef member : members_of_record(field)) out += likeness(member);
+  return out;
+}
+
 bool KeyFields::varies(const std::string& type, const std::string& path) const {
   const auto seen = values_.find({type, path});
   return seen != values_.end() && seen->second.size() > 1;
 }
 
-// A record that is too long keeps the members that distinguish it from the others in the run.
-std::string KeyFields::value_text(const std::string& type, ValueRef field, size_t room) const {
+// A record that is too long keeps the members that resemble the evidence, and then those that
+// distinguish it from the others in the run. A list keeps the element that resembles it most.
+std::string KeyFields::value_text(const std::string& type, ValueRef field, size_t room,
+                                  const Evidence& evidence) const {
+  constexpr size_t kLongestEvidence = 120;
   const Digits digits = verbatim_ ? Digits::exact : Digits::abbreviated;
-  if (!field.is(ValueKind::record)) return leaf_text(field, room, digits);
+  const auto text_of_leaf = [&](ValueRef leaf, size_t usual) {
+    return leaf_text(leaf, evidence.likeness(leaf) > 0 ? std::max(usual, kLongestEvidence) : usual,
+                     digits);
+  };
+  if (field.is(ValueKind::list) && print_value(field, room, digits).size() > room) {
+    ValueRef best;
+    int most = 1;
+    for (const ValueRef item : field.items()) {
+      if (evidence.likeness(item) >= most) most = evidence.likeness(best = item);
+    }
+    if (best) {
+      return "[" + value_text(type, best, room, evidence) +
+             (field.size() > 1 ? " and " + std::to_string(field.size() - 1) + " more]" : "]");
+    }
+  }
+  if (!field.is(ValueKind::record)) return text_of_leaf(field, room);
   std::vector<InnerField> leaves;
   add_inner_fields(field, leaves);
   const auto is_hidden = [&](const InnerField& leaf) {  // by the printer
@@ -252,9 +290,13 @@ std::string KeyFields::value_text(const std::string& type, ValueRef field, size_
   for (const auto& [path, leaf, depth] : leaves) {
     const bool differs = varies(type, path), is_blank = is_blank_value(leaf);
     const bool is_empty_record = is_blank && leaf.is(ValueKind::record);
-    if ((is_blank && !differs) || is_empty_record || leaf.is(ValueFormat::hash)) continue;
-    parts.push_back(
-        {std::string(leaf.name()) + "=" + leaf_text(leaf, kShortValue, digits), differs ? 1 : 0});
+    // Only a list's element has no name. Its label, such as a command, says what it is.
+    const bool is_evidence =
+        evidence.likeness(leaf) > 0 || (field.name().empty() && leaf.is(ValueKind::label));
+    if (is_empty_record || (!is_evidence && ((is_blank && !differs) || leaf.is(ValueFormat::hash))))
+      continue;
+    parts.push_back({std::string(leaf.name()) + "=" + text_of_leaf(leaf, kShortValue),
+                     (differs ? 2 : 0) + (is_blank ? 0 : 1), "", is_evidence});
   }
   if (parts.empty()) return whole;
   const auto best = std::max_element(
@@ -273,6 +315,15 @@ std::string KeyFields::summary_of(const TraceEvent& event) const {
 }
 
 std::string KeyFields::of(const TraceEvent& event, size_t room) const {
+  return text_of(event, room, {});
+}
+
+std::string KeyFields::with_evidence(const TraceEvent& event, size_t room) const {
+  return text_of(event, room, evidence_);
+}
+
+std::string KeyFields::text_of(const TraceEvent& event, size_t room,
+                               const Evidence& evidence) const {
   const ValueTree tree = tree_of(event);
   const std::string type = type_of_event(event);
   const std::string sender = event.peer.valid() ? names_.node(event.peer) : "";
@@ -293,17 +344,19 @@ std::string KeyFields::of(const TraceEvent& event, size_t room) const {
     const bool is_sender = field.is(ValueFormat::node) && field.escaped() == sender;
     if (!verbatim_ && (is_sender || is_absent || is_for_checkers)) continue;
     const auto text_in = [&](size_t longest) {
-      return single_line(key + "=" + value_text(type, field, std::max(kShortValue, longest)));
+      return single_line(key + "=" +
+                         value_text(type, field, std::max(kShortValue, longest), evidence));
     };
     // The first field usually identifies the message, and a flag or a list gives its outcome.
     const bool is_outcome = !field.is(ValueKind::number) && !field.is(ValueFormat::time) &&
                             !field.is(ValueKind::record) && (differs || !is_blank);
     const int score = (parts.empty() ? 4 : 0) + (differs ? 2 : 0) + (is_blank ? 0 : 2) +
                       (is_outcome || is_data ? 3 : 0) - (repeats ? 1 : 0);
-    parts.push_back({text_in(room / 2), score, text_in(room), differs || !is_blank});
+    const bool is_required = differs || !is_blank || evidence.likeness(field) > 0;
+    parts.push_back({text_in(room / 2), score, text_in(room), is_required});
   }
   constexpr size_t kLongestFields = 400;
-  return shortened(join_best(parts, " ", room), kLongestFields);
+  return shortened_values(join_best(parts, " ", room), kLongestFields);
 }
 
 std::string key_changes(const std::vector<ShownChange>& changes, size_t room) {
@@ -313,7 +366,8 @@ std::string key_changes(const std::vector<ShownChange>& changes, size_t room) {
     if (change.is_hash) continue;
     fields.push_back(change.field);
     const auto& [path, before, after] = change.brief;
-    const FieldChange cut{path, shortened(before, kShortValue), shortened(after, kShortValue)};
+    const FieldChange cut{path, shortened_values(before, kShortValue),
+                          shortened_values(after, kShortValue)};
     parts.push_back(change.entry.empty() ? ScoredText{cut.text(), change.score}
                                          : ScoredText{change.entry, 0});
   }

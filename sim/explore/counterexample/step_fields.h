@@ -22,6 +22,8 @@ class KeyFields {
 
   // Notes the fields of a delivery or a fact, to find those that differ within its type.
   void learn(const TraceEvent& event);
+  // Notes the fields of a fact that is evidence of the violation.
+  void learn_evidence(const TraceEvent& fact);
   // Notes the values in a message, which then replace their hashes in facts.
   void learn_values(const TraceEvent& message);
   // Returns ": put k1 = 5" for a fact with the hash of such a value, and otherwise "".
@@ -31,14 +33,25 @@ class KeyFields {
   // Returns the fields of a delivery or a fact, with their values shortened for `room` bytes. Only
   // fields that are blank in every event of the type are omitted to fit.
   std::string of(const TraceEvent& event, size_t room) const;
+  // The same, but with each nested field that has the name or the value of one in the evidence.
+  std::string with_evidence(const TraceEvent& event, size_t room) const;
 
  private:
+  struct Evidence {
+    std::set<std::string, std::less<>> names, values;
+
+    int likeness(ValueRef field) const;  // 0 if nothing in it resembles the evidence
+  };
+
   ValueTree tree_of(const TraceEvent& event) const;
   bool varies(const std::string& type, const std::string& path) const;
-  std::string value_text(const std::string& type, ValueRef field, size_t room) const;
+  std::string text_of(const TraceEvent& event, size_t room, const Evidence& evidence) const;
+  std::string value_text(const std::string& type, ValueRef field, size_t room,
+                         const Evidence& evidence) const;
 
   const Names& names_;
   bool verbatim_;
+  Evidence evidence_;
   std::map<uint64_t, Payload> by_hash_;
   std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and path
 };

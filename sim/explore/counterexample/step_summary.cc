@@ -49,11 +49,14 @@ class StepSummariser {
 
   void learn(const TracedStep& step) {
     if (step.trigger.kind == EventKind::deliver) fields_.learn(step.trigger);
+    if (step.receives_lie()) lies_.push_back(&step);
+    is_long_ = is_long_ || step.number > kStepsOfShortRun;
     for (const Effect& write : step.writes) {
       if (write.payload) fields_.learn(record_of_write(write));
     }
     for (const TraceEvent& event : step.effects) {
       if (event.kind == EventKind::fact) fields_.learn(event);
+      if (event.kind == EventKind::fact && is_evidence(event)) fields_.learn_evidence(event);
       has_sentences_ = has_sentences_ || (event.kind == EventKind::fact && has_sentence(event));
     }
   }
@@ -107,11 +110,20 @@ class StepSummariser {
         (step.journey.is_out_of_order() || names_.groups().is_server(step.trigger.peer));
     if (is_suspect) reports.insert(reports.begin(), {"late", out.late});
     add_deviations(step, reports);
+    if (step.sent_evidence && !has_meaning && (programs_ || is_long_)) {
+      const TraceEvent& delivery = *step.sent_evidence;
+      reports.push_back(
+          {"sends", single_line(delivery.payload.name()) + " to " + names_.node(delivery.node)});
+    }
     add_logs_and_losses(step, out);
     reports.insert(reports.end(), step.mutant_reports.begin(), step.mutant_reports.end());
   }
 
  private:
+  bool is_evidence(const TraceEvent& event) const {
+    return is_witness(violation_, event) || event.number == violation_.event;
+  }
+
   std::string gist_of(const TracedStep& step) const {
     const TraceEvent* event = key_event_in(step, violation_, narrator_);
     if (is_notable(step.trigger) || event == nullptr || event->kind != EventKind::fact) return "";
@@ -187,7 +199,9 @@ class StepSummariser {
     if (!summary.empty()) return shortened(worded.text + ": " + summary, kSummaryWidth * 7 / 4);
     const size_t width = is_last || programs_ ? kSummaryWidth * 7 / 4 : kSummaryWidth;
     const size_t room = width - std::min(width, worded.text.size() + 2);
-    const std::string fields = fields_.of(step.trigger, room);
+    const std::string fields = step.relevance >= Relevance::suspect
+                                   ? fields_.with_evidence(step.trigger, room)
+                                   : fields_.of(step.trigger, room);
     return fields.empty() ? worded.text : worded.text + ": " + fields;
   }
 
@@ -209,9 +223,7 @@ class StepSummariser {
     };
     for (const TraceEvent& event : step.effects) {
       const bool is_checked = event.kind == EventKind::fact || event.kind == EventKind::operation;
-      if (is_checked && (is_witness(violation_, event) || event.number == violation_.event)) {
-        choose(event, ~size_t{0});
-      }
+      if (is_checked && is_evidence(event)) choose(event, ~size_t{0});
     }
     for (const TraceEvent& event : step.effects) {
       if (event.number == step.related_event) choose(event, 2 * kSummaryWidth);
@@ -259,16 +271,32 @@ class StepSummariser {
       return {"fact", shortened(text, 3 * kSummaryWidth)};
     }
     text += event.fact.type->name;
-    const bool is_checked = is_witness(violation_, event) || event.number == violation_.event;
-    const size_t width = is_checked ? 2 * kSummaryWidth : kSummaryWidth;
+    const size_t width = is_evidence(event) ? 2 * kSummaryWidth : kSummaryWidth;
     const size_t room = width - std::min(width, text.size() + 1);
-    const std::string fields = fields_.of(event, room);
+    const std::string fields =
+        is_evidence(event) ? fields_.with_evidence(event, room) : fields_.of(event, room);
     return {"fact", fields.empty() ? text : text + " " + fields};
+  }
+
+  // Names all receivers of the step's lie, so that each of their steps has the same text.
+  std::vector<StepReport> received_lies(const TracedStep& step) const {
+    if (!step.receives_lie()) return word_deviations(step.deviations, names_);
+    std::vector<TraceEvent> all;
+    std::set<NodeId> receivers;
+    for (const TracedStep* other : lies_) {
+      const TraceEvent &own = step.deviations.back(), &lie = other->deviations.back();
+      if (lie.node == own.node && lie.payload == own.payload && receivers.insert(lie.peer).second)
+        all.push_back(lie);
+    }
+    std::vector<StepReport> out = word_deviations(all, names_);
+    if (is_long_ && step.similar_lies > all.size())
+      out.back().text += " (and " + count(step.similar_lies - all.size(), "similar lie") + ")";
+    return out;
   }
 
   // The short form has a lie only where it arrives.
   void add_deviations(const TracedStep& step, std::vector<StepReport>& reports) const {
-    std::vector<StepReport> all = word_deviations(step.deviations, names_);
+    std::vector<StepReport> all = received_lies(step);
     for (StepReport& own : word_deviations(step.effects, names_)) {
       if (own.kind != "lie") all.push_back(std::move(own));
     }
@@ -293,6 +321,8 @@ class StepSummariser {
   Narrator narrator_;
   bool programs_;
   bool has_sentences_ = false;  // the protocol describes its important facts
+  bool is_long_ = false;        // the report may omit steps
+  std::vector<const TracedStep*> lies_;
   KeyFields fields_;
 };
 

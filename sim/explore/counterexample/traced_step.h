@@ -17,6 +17,9 @@ namespace ordain {
 // What a step handles, on any node: a timer or a type of message.
 using HandledInput = std::tuple<EventKind, uint8_t, std::string_view>;
 
+// Lies are similar if they have the same liar, kind of deviation and type of message.
+using LieKind = std::tuple<NodeId, uint8_t, std::string_view>;
+
 struct TracedStep {
   uint64_t index = 0;   // among all entries, numbered or not
   uint64_t number = 0;  // as in NumberedStep
@@ -25,6 +28,7 @@ struct TracedStep {
   TraceEvent trigger;
   MessageJourney journey;
   std::vector<TraceEvent> deviations;  // by which a Byzantine server made the delivered message
+  uint64_t similar_lies = 0;           // that honest nodes receive in the run, with this one
   bool is_byzantine = false;           // its node is
   uint64_t caused_by = 0;  // the step that sent its message, or the last one before its disk write
   bool is_late = false;    // the message has a `late` note
@@ -53,12 +57,17 @@ struct TracedStep {
   std::vector<TraceEvent> missed;         // the drops that probably matter
   std::optional<uint64_t> related_event;  // it is on the violation's subject, or triggers a fault
   std::optional<uint64_t> prerequisite;   // the index of the step that must be shown with this one
+  std::optional<TraceEvent> sent_evidence;  // the delivery of its message that makes evidence
   bool explains_mutant = false;  // it is one of the few that stand for all steps with `mutant`
 
   // With `explains_mutant` (mutant_effects.h): for the short and the long form of the step.
   std::vector<StepReport> mutant_reports, mutant_details;
 
   void raise_to(Relevance least) { relevance = std::max(relevance, least); }
+  bool receives_lie() const { return !deviations.empty() && !is_byzantine; }
+  LieKind lie_kind() const {  // requires receives_lie()
+    return {trigger.peer, deviations.back().detail, trigger.payload.name()};
+  }
   HandledInput kind() const {
     return {trigger.kind, trigger.detail, trigger.payload ? trigger.payload.name() : ""};
   }

@@ -23,7 +23,8 @@ std::string difference_phrase(const ValueDifference& field, const Names& names) 
   const auto text_of = [&](ValueRef value) -> std::string {
     if (value.is_none()) return value ? "none" : "absent";
     if (value.is(ValueFormat::key)) return with_story_words('k' + value.text(), names.groups());
-    return with_generated_names(print_value(value, kLongestValue), names.groups());
+    const std::string text = print_value(value, 2 * kLongestValue);
+    return with_generated_names(shortened_values(text, kLongestValue), names.groups());
   };
   const std::string name = field.path.empty() ? "value" : lie_path(field.path);
   return name + (field.after ? "=" : " is ") + text_of(field.after) +

@@ -107,6 +107,26 @@ std::string print_fields(ValueRef value, size_t limit, Digits digits) {
   return ValuePrinter::print(value, true, limit, digits);
 }
 
+std::string shortened_values(std::string text, size_t most) {
+  constexpr std::string_view kOpeners = "{[(", kClosers = "}])";
+  if (text.size() <= most) return text;
+  std::string open, closing;
+  size_t end = 0;
+  bool is_quoted = false;
+  for (size_t at = 0; at + open.size() < most; ++at) {
+    if (text[at] == '"' && (at == 0 || text[at - 1] != '\\')) is_quoted = !is_quoted;
+    if (is_quoted) continue;
+    const size_t bracket = kOpeners.find(text[at]);
+    if (bracket != kOpeners.npos) open.insert(0, 1, kClosers[bracket]);
+    if (open.starts_with(text[at])) open.erase(0, 1);
+    if ((text[at] != ' ' && bracket == kOpeners.npos) || at + open.size() >= most) continue;
+    end = at + 1;
+    closing = open;
+  }
+  if (end == 0 || (closing.empty() && end <= most / 2)) return shortened(std::move(text), most);
+  return text.substr(0, end) + "..." + closing;
+}
+
 bool says_nothing(ValueRef value) {
   if (!value.is(ValueKind::record)) return value.is_blank();
   const std::vector<ValueRef> members = value.items();

@@ -23,6 +23,10 @@ std::string print_value(ValueRef value, size_t limit = std::string::npos,
 std::string print_fields(ValueRef value, size_t limit = std::string::npos,
                          Digits digits = Digits::exact);
 
+// Shortens printed values to `most` bytes and "...". It cuts between words if it can, and closes
+// the brackets that are open: "{term=1 vote={round=2 ...}}".
+std::string shortened_values(std::string text, size_t most);
+
 // Returns whether the value is blank, or a record of such values.
 bool says_nothing(ValueRef value);
 bool is_set_of_words(ValueRef value);

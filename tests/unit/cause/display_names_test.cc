@@ -3,6 +3,7 @@
 #include "sim/explore/counterexample/step_fields.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/value_text.h"
 
 // A user's protocol, outside Ordain's namespace.
 namespace ticketing {
@@ -37,6 +38,15 @@ struct Sold {
 inline std::string display_summary(const Sold& sold) {
   return "sells \"" + display_name(sold.ticket) + "\" to n3";
 }
+
+struct Taken {
+  uint64_t department = 0;
+  BOOST_DESCRIBE_CLASS(Taken, (), (department), (), ())
+};
+struct Waitlist {
+  std::vector<Booking> bookings;
+  BOOST_DESCRIBE_CLASS(Waitlist, (), (bookings), (), ())
+};
 
 }  // namespace ticketing
 
@@ -81,6 +91,32 @@ TEST(DisplayNames, ALongRecordKeepsTheMemberThatDiffers) {
     const std::string text = fields.of(offer_of_position(position), 48);
     EXPECT_NE(text.find("position=" + std::to_string(position)), text.npos) << text;
   }
+}
+
+TEST(KeyFields, KeepTheNestedFieldOfTheEvidence) {
+  const Names names = ticket_office();
+  KeyFields fields(names, false);
+  for (const uint64_t position : {0, 5}) fields.learn(offer_of_position(position));
+  TraceEvent evidence, list = offer_of_position(0);
+  evidence.kind = EventKind::fact;
+  evidence.fact = Fact::of(ticketing::Taken{44});
+  fields.learn_evidence(evidence);
+  EXPECT_EQ(fields.of(offer_of_position(0), 20),
+            "ticket=ticket1 value={epoch=7 position=0 ...} epoch=[e9]");
+  EXPECT_EQ(fields.with_evidence(offer_of_position(0), 20),
+            "ticket=ticket1 value={department=8 ...} epoch=[e9]");
+  list.payload = Payload::make(ticketing::Waitlist{{{{1, 33, 1}}, {{2, 44, 2}}, {{3, 55, 3}}}});
+  EXPECT_EQ(fields.of(list, 20), "bookings=[3 items]");
+  EXPECT_EQ(fields.with_evidence(list, 20), "bookings=[{department=44 ...} and 2 more]");
+}
+
+TEST(ShortenedValues, CloseTheirBrackets) {
+  const std::string text = R"(vote={round=2 by=[n1 n2] note="a {b" value=7})";
+  EXPECT_EQ(shortened_values(text, text.size()), text);
+  EXPECT_EQ(shortened_values(text, 18), "vote={round=2 ...}");
+  EXPECT_EQ(shortened_values(text, 24), "vote={round=2 by=[n1 ...]}");
+  EXPECT_EQ(shortened_values(text, 40), R"(vote={round=2 by=[n1 n2] note="a {b" ...})");
+  EXPECT_EQ(shortened_values(text, 3), "vot...");
 }
 
 TEST(DisplayNames, BlanksInAProgramsJsonGarbleNothing) {

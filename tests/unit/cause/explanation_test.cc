@@ -160,5 +160,26 @@ TEST(Standstill, AgreesWithTheTrace) {
   EXPECT_GT(down, 0U);
 }
 
+TEST(Counterexample, HasOneRowForALieToSeveralServers) {
+  const std::string text = cli::steps_text(explained_run("pbft/unchecked_certificate").steps, {});
+  const size_t first = text.find("n4 lies to n1, n2 in ViewChange");
+  ASSERT_NE(first, text.npos) << text;
+  EXPECT_EQ(text.rfind(" lies to "), first + 2) << text;
+  EXPECT_NE(text.find("lie  as in step 122"), text.npos) << text;
+}
+
+TEST(Counterexample, HasTheOtherVotesOfAQuorum) {
+  const std::string text = cli::steps_text(explained_run("pbft/unchecked_new_view").steps, {});
+  for (const char* voter : {"n3", "n4"})
+    EXPECT_NE(text.find(std::string("n1 receives Commit from ") + voter), text.npos) << text;
+}
+
+TEST(Counterexample, MarksAnOmittedFaultWithoutANumber) {
+  NumberedSteps steps = explained_run("pbft/small_prepare_quorum").steps;
+  std::vector<bool> numbered;
+  for (const NumberedStep& step : steps.steps) numbered.push_back(step.numbered);
+  EXPECT_NE(cli::steps_text(steps.only(numbered), {}).find("some events"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace ordain

@@ -126,6 +126,20 @@ TEST(RecordSteps, KeepTheInferredWitnessesOfALongRun) {
   EXPECT_EQ(witnesses, (std::vector<std::string>{"number=1", "number=7", "number=666"}));
 }
 
+TEST(RecordSteps, KeepTheSenderOfEarlyEvidence) {
+  RunSpec spec = spec_of(counting(400), milliseconds(500));
+  spec.group().properties = {[] { return std::make_unique<NotAfterSeven>(); }};
+  const Violation violation = shrinking::with_witnesses(spec, 1, run(spec, 1).violations.at(0));
+  const NumberedSteps steps = record_steps(spec, 1, violation);
+  const auto seven =
+      std::find_if(steps.steps.begin(), steps.steps.end(),
+                   [](const NumberedStep& step) { return step.fields == "number=7"; });
+  ASSERT_NE(seven, steps.steps.end());
+  const std::string text = cli::steps_text(steps, {});
+  EXPECT_NE(text.find(" " + std::to_string(seven->sent_in) + "  0.008s  n1's"), text.npos) << text;
+  EXPECT_NE(text.find("sends  Poke to n2"), text.npos) << text;
+}
+
 TEST(RecordSteps, ShowAFactOrElseTheStateWithoutDeclarations) {
   const NumberedSteps steps = steps_of(spec_of(counting(1), milliseconds(50)));
   ASSERT_EQ(steps.steps.at(1).key_reports.size(), 1U);

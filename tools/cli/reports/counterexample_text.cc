@@ -1,10 +1,12 @@
 #include "tools/cli/reports/counterexample_text.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/value_text.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
@@ -74,15 +76,18 @@ class StepPrinter {
 
   std::string legend() const {
     uint64_t omitted = steps_.count;
-    bool has_witness = false, has_mutant = false;
+    bool has_witness = false, has_mutant = false, has_gap = false;
     for (const NumberedStep& step : steps_.steps) {
       omitted -= step.numbered ? 1 : 0;
+      has_gap = has_gap || step.follows_gap;
       has_witness = has_witness || step.is_witness;
       has_mutant = has_mutant || step.has_mutant_effect;
     }
     const std::string text = std::string(has_witness ? "(* marks the evidence; " : "(") +
                              (has_mutant ? "! marks the mutant's steps; " : "") +
-                             (omitted > 0 ? count(omitted, "step") + " omitted; " : "") +
+                             (omitted > 0 ? count(omitted, "step") + " omitted; "
+                              : has_gap   ? "some events omitted; "
+                                          : "") +
                              "the HTML report has more)";
     return wrapped(palette_, palette_.paint(Colour::dim, text), "  ");
   }
@@ -157,7 +162,12 @@ class StepPrinter {
         brief_ ? step.summary : step.headline() + (step.numbered ? event : ""),
         is_ordinary(step) ? Colour::bold : Colour::yellow, &step);
     for (const StepReport& report : merged(brief_ ? step.key_reports : all_reports(step))) {
-      row("", report.kind, report.text, colour_of_label(report.kind));
+      const uint64_t first = brief_ && report.kind == "lie"
+                                 ? lies_.emplace(report.text, step.number).first->second
+                                 : step.number;
+      row("", report.kind,
+          first == step.number ? report.text : "as in step " + std::to_string(first),
+          colour_of_label(report.kind));
     }
   }
 
@@ -226,25 +236,30 @@ class StepPrinter {
   bool brief_;
   size_t number_width_;
   size_t label_width_ = 8;
+  std::map<std::string, uint64_t> lies_;  // the first step that shows each
   std::string out_;
 };
 
 // Reduces a step to what it means, and to the writes and losses that later steps may depend on.
+// Evidence keeps its trigger.
 void abridge(NumberedStep& step) {
-  if (!step.gist.empty()) step.summary = step.gist;
+  const bool shows_gist = !step.gist.empty() && !step.is_witness;
+  if (shows_gist) step.summary = step.gist;
   for (StepReport& report : step.key_reports) {
-    if (report.kind == "late" && !step.gist.empty()) report.text.insert(0, step.message + ", ");
+    if (report.kind == "late" && shows_gist) report.text.insert(0, step.message + ", ");
   }
   const bool is_key_restart = step.kind == EventKind::start && step.relevance >= Relevance::recent;
   std::erase_if(step.key_reports, [&](const StepReport& report) {
     return report.kind == "fact" || (report.kind == "state" && !is_key_restart) ||
            (report.kind == "log" && step.relevance < Relevance::fault);
   });
+  if (!step.gist.empty() && !shows_gist) step.key_reports.push_back({"fact", step.gist});
 }
 
 // Requires an abridged step. A late or lost message is mentioned if the line has room. A lie keeps
 // its own line.
 void reduce_to_one_line(NumberedStep& step, size_t room) {
+  if (step.relevance == Relevance::witness) return;
   for (const StepReport& report : std::exchange(step.key_reports, {})) {
     if (report.kind == "lie") step.key_reports.push_back(report);
     const std::string remark = report.kind == "late"     ? " (late)"
@@ -252,9 +267,7 @@ void reduce_to_one_line(NumberedStep& step, size_t room) {
                                                          : "";
     if (step.summary.size() + remark.size() <= room) step.summary += remark;
   }
-  if (step.summary.size() <= room) return;
-  const size_t space = step.summary.rfind(' ', room - 4);
-  step.summary = shortened(step.summary, space < room && space > room / 2 ? space + 1 : room - 3);
+  if (step.summary.size() > room) step.summary = shortened_values(step.summary, room - 3);
 }
 
 // Returns whether every step before the liveness phase is shown. The operations of real servers do

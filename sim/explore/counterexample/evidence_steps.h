@@ -1,0 +1,20 @@
+// The selector's rules (selector.h) for the steps that lead to a violation's evidence.
+#pragma once
+
+#include <vector>
+
+#include "sim/core/group.h"
+#include "sim/explore/counterexample/traced_step.h"
+
+namespace ordain {
+
+// Raises what the witnesses and the last step have acted on: the steps that sent their messages,
+// the other votes that their nodes had received, and the last crash of the violating node. In a
+// long run, it lowers the routine steps that cannot have influenced them.
+void rate_sources_of_evidence(const Groups& groups, std::vector<TracedStep>& steps);
+
+// Raises the steps in which servers become Byzantine, and one that stands for all similar lies.
+// Requires that the other steps have their ratings.
+void rate_lies(std::vector<TracedStep>& steps);
+
+}  // namespace ordain
