@@ -70,6 +70,7 @@ case_excerpt() { # slow
   cp forgetful.py node.py
   graded 1 '' --format text --test 1 --test 2
   says 'n0 reports promised: ballot=2 [0-9.]+s n0 is killed, and restarts at .*promised: ballot=1'
+  says '[0-9]+ steps? omitted:'
   says '1 time \(n0: 1, n1: 0\), and the minimum is 2'
   exits 0 "$ORDAIN" lab new at-most-once --lang python
   cp at-most-once/ordain_lab.py .
@@ -87,6 +88,17 @@ case_excerpt_ends_at_violation() { # slow
     >lab.json
   graded 1 '' --format text
   says 'n0 is killed.*n0 reports promised: ballot=1 regrade'
+}
+
+# The evidence has its whole message, and the step that sent it.
+case_excerpt_has_causes() { # slow
+  cp persuaded.py node.py
+  cp "$SCENARIOS/../tools/labs/common/python/ordain_lab.py" .
+  echo \
+    '{"lab": 1, "name": "p", "tests": [{"name": "p", "points": 1, "scenario": "promiser.json"}]}' \
+    >lab.json
+  graded 1 '' --format text
+  says 'n0 receives ask from n1 .*n0 sends answer to n1 .*n1 receives answer .* lowest=1 .*ballot=1'
 }
 
 # A trace names neither the runner's timers nor its facts.

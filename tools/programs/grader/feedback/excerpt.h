@@ -12,7 +12,9 @@ namespace ordain::grader {
 struct ExcerptLine {
   uint64_t event = 0;
   std::string text;     // "  1.204s  n1 crashes"
-  bool is_key = false;  // the violation, a fact that it contradicts, or the crash between them
+  bool is_key = false;  // it says what one of the most relevant steps means, and is never omitted
+  uint64_t step = 0;    // its number, if it has one
+  bool is_evidence = false;  // it gets a second line if it needs one
 };
 
 // Returns at most `most` lines, the most relevant first. `key_facts` has the names of the facts

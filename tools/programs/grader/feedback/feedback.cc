@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <sstream>
 
 #include "sim/base/utf8.h"
@@ -166,21 +167,46 @@ Lines command_lines(const Grading& grading, const FeedbackContext& context, cons
   return out;
 }
 
-void append_trace(Lines& out, const Example& example, size_t room) {
-  if (example.lines.empty()) return;
+Lines trace_heading(const Example& example, const std::vector<ExcerptLine>& lines) {
   std::string source = "seed " + std::to_string(example.seed);
   const char* shrunk = example.may_shrink_further ? ", partly shrunk to " : ", shrunk to ";
   if (!example.size.empty()) source += shrunk + example.size;
   if (!example.subject.empty()) source += ", events of " + example.subject;
-  source += example.size.empty() && example.subject.empty() ? ", key events:" : ":";
-  const Lines heading = broken_into_lines(source, 2);
-  append_labelled(out, "trace", heading);
-  std::vector<ExcerptLine> lines = example.lines;
-  while (heading.size() + lines.size() > room && !lines.back().is_key) lines.pop_back();
+  std::set<uint64_t> shown;
+  for (const ExcerptLine& line : lines) shown.insert(line.step);
+  shown.erase(0);
+  const uint64_t omitted =
+      example.steps.value_or(0) - std::min<uint64_t>(example.steps.value_or(0), shown.size());
+  if (!example.subject.empty()) {
+    source += "; others omitted";
+  } else if (omitted > 0) {
+    source += "; " + count(omitted, "step") + " omitted";
+  }
+  return broken_into_lines(source + ":", 2);
+}
+
+Lines trace_lines(const Example& example, std::vector<ExcerptLine> lines) {
+  constexpr size_t kTimeWidth = 10;
+  Lines out;
+  append_labelled(out, "trace", trace_heading(example, lines));
   std::stable_sort(lines.begin(), lines.end(), [](auto& a, auto& b) { return a.event < b.event; });
   for (const ExcerptLine& line : lines) {
-    out.push_back(clipped(single_line(line.text), kFeedbackWidth));
+    std::string text = single_line(line.text);
+    const size_t fits = bytes_of_columns(text, kFeedbackWidth), blank = text.rfind(' ', fits);
+    if (line.is_evidence && fits < text.size() && blank > kTimeWidth) {
+      out.push_back(text.substr(0, blank));
+      text.replace(0, blank + 1, kTimeWidth, ' ');
+    }
+    out.push_back(clipped(text, kFeedbackWidth));
   }
+  return out;
+}
+
+void append_trace(Lines& out, const Example& example, size_t room) {
+  if (example.lines.empty()) return;
+  std::vector<ExcerptLine> lines = example.lines;
+  while (trace_lines(example, lines).size() > room && !lines.back().is_key) lines.pop_back();
+  for (std::string& line : trace_lines(example, lines)) out.push_back(std::move(line));
 }
 
 std::string without_folder(std::string text, const std::string& folder) {
