@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <utility>
 
 #include "sim/run/export/deviation_text.h"
 
@@ -62,16 +61,22 @@ void rate_bystanders(std::vector<TracedStep>& steps) {
 
 }  // namespace
 
+void rate_last_crash(const Groups& groups, std::vector<TracedStep>& steps) {
+  const NodeId node = steps.back().trigger.node;
+  const bool is_server = node.valid() && groups.is_server(node);
+  const auto crash = std::find_if(steps.rbegin(), steps.rend(), [&](const TracedStep& step) {
+    return step.numbered && step.trigger.kind == EventKind::crash &&
+           (!is_server || step.trigger.node == node);
+  });
+  if (crash != steps.rend()) crash->raise_to(Relevance::witness);
+}
+
 void rate_sources_of_evidence(const Groups& groups, std::vector<TracedStep>& steps) {
   constexpr size_t kMostTraced = 4;
   for (TracedStep& step : steps) step.sent_evidence.reset();
   size_t traced = 0;
-  bool has_crash = false;
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     const TraceEvent& trigger = step->trigger;
-    if (step->numbered && trigger.kind == EventKind::crash &&
-        trigger.node == steps.back().trigger.node && !std::exchange(has_crash, true))
-      step->raise_to(Relevance::witness);
     if (!step->is_witness && step != steps.rbegin()) continue;
     if (trigger.kind != EventKind::deliver || !groups.is_server(trigger.peer) ||
         ++traced > kMostTraced)

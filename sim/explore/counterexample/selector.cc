@@ -359,7 +359,10 @@ bool is_notable_remark(const TraceEvent& event) {
 void rate_steps(const Violation& violation, const GroupSpec& group, const Groups& groups,
                 const FactPhrases& phrases, std::vector<TracedStep>& steps) {
   if (steps.empty()) return;
-  if (phrases.hides_packets) return rate_single_events(violation, steps);
+  if (phrases.hides_packets) {
+    rate_single_events(violation, steps);
+    return rate_last_crash(groups, steps);
+  }
   rate_by_content(groups, phrases, steps);
   const auto is_in_cycle = [](const TracedStep& step) {
     return step.in_cycle && step.after_healing;
@@ -382,7 +385,10 @@ void rate_steps(const Violation& violation, const GroupSpec& group, const Groups
     has_relapse ? rate_steps_before_relapse(steps) : rate_first_after_healing(groups, steps);
   }
   if (is_long) rate_context(groups, phrases, steps);
-  if (violation.kind != ViolationKind::liveness) rate_sources_of_evidence(groups, steps);
+  if (violation.kind != ViolationKind::liveness) {
+    rate_last_crash(groups, steps);
+    rate_sources_of_evidence(groups, steps);
+  }
   rate_lies(steps);
   const bool misses_deadline = violation.kind == ViolationKind::safety && !violation.cycle.empty();
   rate_related_steps(violation, group, steps);

@@ -275,9 +275,12 @@ void reduce_to_one_line(NumberedStep& step, size_t room) {
 bool is_shown_whole(const NumberedSteps& steps) {
   constexpr size_t kOperationsOfShortRun = 20;
   if (!steps.of_real_servers) return steps.count - steps.after_healing <= kStepsOfShortRun;
-  const std::vector<Relevance> ratings = steps.ratings();
+  const auto is_evidence = [](const NumberedStep& step) {
+    return step.relevance == Relevance::witness &&
+           (step.is_witness || step.kind != EventKind::crash);
+  };
   return !steps.liveness && steps.count <= kOperationsOfShortRun &&
-         std::count(ratings.begin(), ratings.end(), Relevance::witness) <= 1;
+         std::count_if(steps.steps.begin(), steps.steps.end(), is_evidence) <= 1;
 }
 
 }  // namespace

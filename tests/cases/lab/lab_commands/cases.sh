@@ -72,7 +72,7 @@ case_feedback_at_once() {
   c_lab
   sed -i 's/, text)/, "wrong")/' lab/echo.c
   exits 1 "$ORDAIN" grade lab --no-shrink
-  says 'key events:.*wrong.* page feedback/1-echo_matches.html'
+  says 'trace seed [0-9]+[^:]*:.*wrong.* page feedback/1-echo_matches.html'
   rm -r feedback
   exits 0 python3 interrupt.py "$ORDAIN" grade lab
   says '^FAILED: 0 of 5.* trace .*wrong'
