@@ -98,7 +98,7 @@ std::string rows_text(const std::vector<KeyEvent>& rows, const api::RunOutcome& 
   const size_t omitted = std::accumulate(gaps.begin(), gaps.end(), size_t{0});
   const bool is_sample = !run.scenario.story && omitted > rows.size();
   const std::string legend = is_sample     ? "most events are omitted; "
-                             : omitted > 0 ? "[...] marks omissions; "
+                             : omitted > 0 ? "[...] marks omitted ones; "
                                            : "";
   const std::string heading =
       "Key events (" + legend + "--timeline shows more, and --verbose all):";

@@ -347,7 +347,7 @@ case_omissions_are_marked() {
   local write='{"transaction": {"write": {"a": 1, "b": 2, "c": 3}}}'
   story two_phase_commit "$write, $write, {\"get\": \"a\"}"
   fits s.json
-  grep -qF '[...] marks omissions' stdout
+  grep -qF '[...] marks omitted ones' stdout
   grep -qF 'n1 votes yes on t2 [...]' stdout
   story two_phase_commit '{"get": "a"}'
   fits s.json
