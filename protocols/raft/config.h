@@ -46,6 +46,7 @@ struct ScriptedRequest {
   Duration at;  // on the submitter's clock
   NodeId to;
   int64_t value = 0;
+  Duration timeout = seconds(2);
 };
 
 struct Config : Planted<Mutant> {

@@ -96,6 +96,10 @@ std::shared_ptr<const Table<ScriptedRequest>> request_table() {
           .required()
           .field("value", &ScriptedRequest::value, "the value to write to key 0")
           .required()
+          .field("timeout", &ScriptedRequest::timeout,
+                 "time after which the request is recorded as indeterminate")
+          .no_time_scale()
+          .at_least(milliseconds(1))
           .share();
   return table;
 }

@@ -3,8 +3,6 @@
 namespace ordain::raft {
 namespace {
 
-constexpr Duration kSubmitterTimeout = seconds(2);
-
 OpEvent submitted_operation(const SubmitterConfig& config, uint64_t number, OpPhase phase) {
   OpEvent event;
   event.phase = phase;
@@ -39,8 +37,9 @@ void Submitter::on_timer(Timer timer, uint64_t number, Ctx& ctx) {
     return;
   }
   ctx.operation(submitted_operation(ctx.config(), number, OpPhase::invoke));
-  send(number, ctx.config().requests[number - 1].to, ctx);
-  ctx.set_timer(Timer::give_up, kSubmitterTimeout, number);
+  const ScriptedRequest& request = ctx.config().requests[number - 1];
+  send(number, request.to, ctx);
+  ctx.set_timer(Timer::give_up, request.timeout, number);
 }
 
 // The floor stays at 1, because requests need not be listed in the order of their times.

@@ -62,6 +62,15 @@ std::shared_ptr<const AnyTable> config_table() {
              "the bound on clock error (TrueTime's epsilon), which enables timestamps and "
              "lock-free snapshot reads; 0: disabled")
       .at_least(Duration{});
+  // As time scales, these would change the runs of default swarms that do not set them.
+  const auto add_timeout = [&](const char* key, Duration Config::*member, const char* about) {
+    table.field(key, member, about).no_time_scale().at_least(milliseconds(1));
+  };
+  add_timeout("vote_timeout", &Config::vote_timeout, "how long a coordinator waits for all votes");
+  add_timeout("decision_timeout", &Config::decision_timeout,
+              "how long a participant that voted yes waits for the decision before each inquiry");
+  add_timeout("repeat", &Config::repeat,
+              "the interval at which a decision is resent until it is acknowledged");
   return commit::with_sites(table).share();
 }
 
