@@ -26,6 +26,9 @@ bool way_given(const Fact& fact) {
   const Reason reason = fact.as<RolledBack>().reason;
   return reason == Reason::in_the_way || reason == Reason::deadlock;
 }
+bool refused_vote(const Fact& fact) {
+  return fact.is<Voted>() && fact.as<Voted>().reason == Reason::refused;
+}
 bool prepared(const Fact& fact) { return fact.as<Recovered>().in_doubt > 0; }
 
 std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
@@ -66,7 +69,9 @@ ActionSpec vote_no_action() {
           .about = "makes a site vote no on its next transaction, unless it restarts first",
           .example = R"({"vote_no": "n2"})",
           .read = read,
-          .performer = Performer::subject};
+          .performer = Performer::subject,
+          .shows_effect = refused_vote,
+          .without_effect = "had no vote to change; only the sites of a transaction's keys vote"};
 }
 
 }  // namespace

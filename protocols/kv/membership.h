@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/actions.h"
 
 namespace ordain::kv {
@@ -27,6 +28,10 @@ std::vector<MemberRequest> member_requests(const ClusterPlan& plan);
 std::vector<NodeId> spare_servers(const ClusterPlan& plan);
 // Returns the other servers, or nothing if there are no spares.
 std::vector<NodeId> initial_members(const ClusterPlan& plan);
+// Returns whether a configuration's list of first members lacks the server. An empty one has all.
+inline bool lacks_member(const std::vector<NodeId>& members, NodeId server) {
+  return !members.empty() && !is_listed(server, members);
+}
 
 // For ActionSpec::why_unanswered, where the operator repeats a refused request for ever. `voters`
 // are those at the start, or empty for all servers. A change must leave at least `fewest`.

@@ -22,6 +22,11 @@ void add_operator_actions(Protocol& protocol) {
       const MembershipConfig& membership = plan.config_as<Config>().membership;
       return kv::why_refused(plan, call, membership.voters, membership.fewest);
     };
+    if (change == kv::MemberChange::join || change == kv::MemberChange::learner) {
+      action.starts_outside = [](const ClusterPlan& plan, NodeId server) {
+        return kv::lacks_member(plan.config_as<Config>().membership.voters, server);
+      };
+    }
     add_action(protocol.actions, std::move(action));
   };
   add(kv::MemberChange::join, "makes a server, or a list of servers, voters");

@@ -18,6 +18,7 @@
 #include "sim/run/run_bound.h"
 #include "sim/run/signature.h"
 #include "sim/run/work_watcher.h"
+#include "sim/story/account.h"
 
 namespace ordain {
 namespace {
@@ -140,6 +141,7 @@ inline void Run::observe() {
   for (const FactEvent& event : seen.facts) {
     if (event.fact.is_progress()) last_advance_ = steps_;
   }
+  if (world_.story() != nullptr) note_effects(world_);
   for (OpRecord& record : seen.operations) {
     result_.count(record.op);
     last_advance_ = steps_;

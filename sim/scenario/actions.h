@@ -72,6 +72,13 @@ struct ActionSpec {
   // Returns why correct code never responds to this one of entry_calls(), even without faults, or
   // "". Drawn stories leave such a call out. Null: every call gets a response.
   std::string (*why_unanswered)(const ClusterPlan&, size_t call) = nullptr;
+  // For an action that only changes what its performer does later: returns whether this fact of the
+  // performer shows the change. Without such a fact, the entry is not exercised.
+  bool (*shows_effect)(const Fact&) = nullptr;
+  std::string without_effect{};  // the reason for that, after the performer's name: "never voted"
+  // For an action that adds its subjects to the cluster: returns whether this server starts outside
+  // it. An entry that addresses the server before it is added gets a warning.
+  bool (*starts_outside)(const ClusterPlan&, NodeId server) = nullptr;
 };
 
 // The list is a protocol's, or a workload's if the action needs that workload.

@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/core/group_names.h"
 #include "sim/fault/fault_table.h"
+#include "sim/story/story_observer.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -101,6 +102,12 @@ class Accountant {
     if (entry.is_check()) return of_expectation(index);
     if (entry.kind == StoryEntry::Kind::fault) {
       if (Finding found = of_fault(index); found.outcome != held) return found;
+    }
+    if (entry.shows_effect != nullptr && !state_of(index).has_effect) {
+      const std::vector<NodeId>& servers = state_of(index).servers;
+      return {not_exercised,
+              (servers.empty() ? "its node" : short_node_list(servers, world_.groups())) + " " +
+                  entry.without_effect};
     }
     if (const StoryNote* missed = records_[index].missed) return {in_part, reason_in(*missed)};
     const uint32_t fired = state_of(index).begun - state_of(index).skipped;
@@ -222,6 +229,18 @@ class Accountant {
 };
 
 }  // namespace
+
+void note_effects(World& world) {
+  for (const FactEvent& event : world.observations().facts) {
+    const StoryProgress& progress = *world.story();
+    const auto awaited = progress.awaited_effects.find(event.speaker);
+    if (awaited == progress.awaited_effects.end()) continue;
+    const uint32_t index = awaited->second;
+    if (!progress.entries[index].has_effect &&
+        progress.spec->entries[index].shows_effect(event.fact))
+      StoryObserver::progress_of(world).entries[index].has_effect = true;
+  }
+}
 
 StoryAccount account_of(const World& world, const std::vector<StruckFault>& struck,
                         const AccountedRun& run) {

@@ -22,6 +22,8 @@ StoryAccount account_of(const World& world, const std::vector<StruckFault>& stru
 
 // The director calls this wherever a window may begin, so that it need not watch every event.
 void note_outages(const World& world, StoryProgress& progress);
+// Records which actions have taken effect, from the facts that the world has observed.
+void note_effects(World& world);
 // Records the servers and the interval that an `expect` or `never` has watched, at its end.
 void note_coverage(const World& world, uint32_t index, StoryProgress& progress);
 // Returns whether the pattern has "same", and at most one of its servers is up.

@@ -82,7 +82,9 @@ struct StoryEntry {
   std::optional<ActionResult> expected{};
   std::vector<ActionResult> alternatives{};  // the further results of {"any": [...]}
   bool expects_data = false;                 // and not only a status
-  bool interrupts = false;                   // see ActionSpec
+  bool interrupts = false;                   // see ActionSpec, also for the next two
+  bool (*shows_effect)(const Fact&) = nullptr;
+  std::string without_effect{};
 
   bool is_added = false;  // by a continuation; `client` then counts all clients
 

@@ -244,6 +244,7 @@ StoryDirector::Obstacle StoryDirector::begin_action(Firing& firing) {
     return {world_.groups().name(node) + " has no on_action(const ActionCall&, Ctx&)"};
   }
   firing.performer = node;
+  if (entry.shows_effect != nullptr) progress_.awaited_effects[node] = index;
   progress_.requests[node] = {.since = world_.now(), .entry = index, .to = call.to};
   firing.incarnation = world_.incarnation(node);
   if (story_.is_exact && !call.subjects.empty()) note_servers(index, call.subjects);

@@ -47,6 +47,7 @@ struct StoryProgress {
     Time triggered_at = Time::max(), begun_at = Time::max(), ended_at = Time::max();
     std::string unmet{};  // why its expectation was not met, unless that is excused
     bool has_failed = false;
+    bool has_effect = false;  // see StoryEntry::shows_effect
     std::optional<Coverage> coverage{};
 
     // The rest describes an `expect` or `never`.
@@ -122,7 +123,8 @@ struct StoryProgress {
   std::vector<StoryNote> notes{};
   BackgroundWrites background{};
   std::map<NodeId, Request> requests{};
-  std::vector<HookCall> hook_calls{};  // only while the trace is recorded
+  std::map<NodeId, uint32_t> awaited_effects{};  // each node's latest entry with `shows_effect`
+  std::vector<HookCall> hook_calls{};            // only while the trace is recorded
 
   // Returns whether an entry of the continuation has fired.
   bool is_continued() const { return entries.size() > spec->written(); }

@@ -89,6 +89,17 @@ def of_expect(oracle, step):
             'servers': running}
 
 
+def of_vote_no(oracle, step):
+    """The site must refuse a transaction before it gets the next such request."""
+    if 'every' in step.entry:
+        return {'outcome': {HELD, IDLE}}
+    run, request = oracle.run, oracle.run.events[step.begin.count - 1]
+    successor = run.following(request, 'log', node=request['node'], verb='vote_no', ends=False)
+    votes = [e for e in run.events[request['event']:successor['event'] if successor else None]
+             if e.get('fact') == 'voted' and e['node'] == request['node']]
+    return {'outcome': {HELD if any(e['fields']['reason'] == 'refused' for e in votes) else IDLE}}
+
+
 def of_entry(oracle, step):
     """Maps keys of the entry's account to the values that the rules allow."""
     run = oracle.run
@@ -113,6 +124,8 @@ def of_entry(oracle, step):
         out = {'outcome': {'excused'}}
     elif step.verb in ('never', 'expect'):
         out = (of_never if step.verb == 'never' else of_expect)(oracle, step)
+    elif step.verb == 'vote_no':
+        out = of_vote_no(oracle, step)
     else:
         out = of_fault(oracle, step) if step.events else {'outcome': {HELD}}
     # A violation ends the run in the middle of an instant.
@@ -134,7 +147,7 @@ def disagreements(oracle):
             if (sorted(row.get(key, ())) if key == 'servers' else row.get(key)) not in allowed:
                 yield f'the {key} of line {step.line} must be among {allowed}: {row}'
     weak = {step.line for step, row in zip(oracle.steps, account)
-            if row['outcome'] in (IDLE, IN_PART)}
+            if row['outcome'] in (IDLE, IN_PART, 'excused')}
     if oracle.run.verdict == 'pass' and weak != oracle.run.remarked_lines:
         yield f'the reasons must name the lines {weak}, but name {oracle.run.remarked_lines}'
 

@@ -157,6 +157,11 @@ void add_operator_actions(Protocol& protocol) {
     action.why_unanswered = [](const ClusterPlan& plan, size_t call) {
       return kv::why_refused(plan, call, config_of(plan).members, 1);
     };
+    if (change == kv::MemberChange::join) {
+      action.starts_outside = [](const ClusterPlan& plan, NodeId server) {
+        return kv::lacks_member(plan.config_as<Config>().members, server);
+      };
+    }
     add_action(protocol.actions, std::move(action));
   };
   add(kv::MemberChange::join, "adds a server, or a list of servers, to the configuration");

@@ -30,6 +30,11 @@ void add_actions(Protocol& protocol) {
   const auto add = [&](kv::MemberChange change, const char* about) {
     ActionSpec action = kv::member_action(change, about);
     action.statuses.emplace_back("refused");
+    if (change == kv::MemberChange::join) {
+      action.starts_outside = [](const ClusterPlan& plan, NodeId server) {
+        return kv::lacks_member(plan.config_as<Config>().members, server);
+      };
+    }
     add_action(protocol.actions, std::move(action));
   };
   add(kv::MemberChange::join, "adds a server, or a list of servers, to the ring");

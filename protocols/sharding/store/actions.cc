@@ -53,6 +53,11 @@ void add_operator_actions(Protocol& protocol) {
                       .statuses = {"ok", "refused"},
                       .performer = Performer::last_node};
     if (kind == ChangeKind::move) action.options = {{"to", "the group that receives the shard"}};
+    if (kind == ChangeKind::join) {
+      action.starts_outside = [](const ClusterPlan& plan, NodeId group) {
+        return plan.config_as<Config>().spares.has(group);
+      };
+    }
     add_action(protocol.actions, std::move(action));
   };
   add(ChangeKind::move, "moves a key's shard to a group", R"({"move": "x", "to": "n3"})");

@@ -205,7 +205,7 @@ std::string account(const RuleInput& in) {
   const StoryAccount* sum = in.evidence->story.account.get();
   if (sum == nullptr || !story(in).empty()) return "";
   const std::string gaps = account_remark(*sum);
-  const std::string excused = in.has_continuation ? excused_remark(*sum) : "";
+  const std::string excused = in.has_continuation || in.is_single_run ? excused_remark(*sum) : "";
   return gaps + (gaps.empty() || excused.empty() ? "" : "; ") + excused;
 }
 

@@ -39,6 +39,8 @@ class StoryActionReader final : public ActionReader {
     entry_.call.name = action_.name;
     entry_.performer = action_.performer;
     entry_.interrupts = action_.interrupts;
+    entry_.shows_effect = action_.shows_effect;
+    entry_.without_effect = action_.without_effect;
     entry_.returns = action_.returns;
     entry_.success = action_.statuses.front();
     if (action_.read) {

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/faults/fault_parts.h"
 #include "sim/scenario/request/tree_edits.h"
+#include "sim/scenario/story/early_entries.h"
 #include "sim/scenario/story/late_fault.h"
 #include "sim/scenario/story/story_pattern_reader.h"
 #include "sim/scenario/story/story_reader.h"
@@ -275,6 +276,10 @@ void read_story_rules(const At& events, const FaultContext& context, const Regis
       std::all_of(story.entries.begin(), story.entries.end(),
                   [](const StoryEntry& entry) { return entry.kind == StoryEntry::Kind::fault; });
   story.is_exact = !has_only_faults && !context.rules().has(quirk::entries_act_in_part);
+  if (reading.clean()) {
+    const Protocol& protocol = *registry.find(scenario.groups.back().protocol);
+    warn_of_early_entries(events, story, protocol, plan, reading);
+  }
   story.warnings = reading.warnings();
   story.has_disk_budget = scenario.tree.at_pointer("/disk/budget") != nullptr;
   if (!has_only_faults && scenario.tree.find("liveness") == nullptr) scenario.liveness.on = false;

@@ -7,7 +7,7 @@ outcomes() {
   exits 0 "$ORDAIN" run "$1" --seed 1 --format json
   holds "[e['outcome'] for e in r['account']] == '${*:2}'.split()"
   holds 'any(e["rule"] == "account" for e in r["reasons"]) ==
-    any(e["outcome"] in ("in_part", "not_exercised") for e in r["account"])'
+    any(e["outcome"] in ("in_part", "not_exercised", "excused") for e in r["account"])'
 }
 
 # A story that goes as written has its evidence in JSON, and no remark.
@@ -213,4 +213,45 @@ case_required_errors() {
   ends 2 '"get": "x", "expect": 1, "required": "yes"'; prints 'true or false'
   ends 2 '"wait": "1s", "required": true'
   ends 2 '"get": "x"' '"crash": "n1", "required": true'
+}
+
+# A `vote_no` is exercised only if it changes a vote.
+case_idle_vote_no() {
+  write='"transaction": {"write": {"x": 1, "y": 2}}'
+  for protocol in 2pc 3pc paxos_commit sharding; do
+    story '"vote_no": "n2"' "$write" '"vote_no": "n2"'
+    outcomes s.json held held not_exercised
+  done
+  protocol=2pc
+  story '"vote_no": "n3"' "$write"
+  exits 0 "$ORDAIN" run s.json
+  prints '; line 2 was not exercised'; prints 'n3 had no vote to change'
+  story '"vote_no": "n2"' '"crash": "n2"' '"restart": "n2"' '"vote_no": "n2"' "$write"
+  outcomes s.json not_exercised held held held held
+}
+
+# The result line of a single run names an expectation that its faults have excused.
+case_excused_in_one_run() {
+  story '"put": {"x": 1}' '"get": "x", "expect": 2'
+  exits 0 "$ORDAIN" run s.json --faults partition,loss --seed 3
+  prints 'PASSED: no property is violated; line 3 was excused'
+}
+
+# A later entry keeps its server outside the cluster, so an earlier one for that server gets a warning.
+case_not_joined_yet() {
+  warns() {
+    ends 0 "${@:2}"
+    [[ $(grep -c 'has not joined yet' stderr) == "$1" ]] || fail "not $1 warnings for: ${*:2}"
+  }
+  warns 1 '"transfer": "n3"' '"learner": "n3"'
+  prints 's.json:2:1'; prints 'n3 has not joined yet: it starts outside the cluster, and line 3'
+  warns 1 '"at": "2s", "join": "n3"' '"at": "1s", "pause": "n3", "for": "1ms"'
+  warns 0 '"at": "2s", "pause": "n3", "for": "1ms"' '"at": "1s", "join": "n3"'
+  warns 0 '"transfer": "n3", "expect": "no response"' '"learner": "n3"'
+  warns 0 '"join": "n3"' '"transfer": "n3"'
+  warns 0 '"transfer": "n3"' '"leave": "n3"' '"join": "n3"'
+  for protocol in multi_paxos hashing sharding; do
+    story '"pause": "n4", "for": "1ms"' '"join": "n4"'
+    exits 0 "$ORDAIN" run s.json --nodes 4; prints 'n4 has not joined yet'
+  done
 }
