@@ -3,6 +3,9 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/systems.h"
+#include "tools/api/loading/scenario_names.h"
+#include "tools/api/requests.h"
 #include "tools/api/seeds.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/options/fault_options.h"
@@ -72,26 +75,72 @@ void warn_of_intolerant_variants(const RunJob& job, const std::vector<Conclusion
   }
 }
 
+// Returns whether the scenario loads, and suits every variant.
+bool fits_all(const RunJob& job, const std::function<Scenario()>& load) {
+  try {
+    const Scenario tried = load();
+    for (const api::Variant& variant : job.variants)
+      api::prepare_compared(job.registry, tried, variant, job.seeds().first);
+    return true;
+  } catch (const InputError&) {
+    return false;
+  }
+}
+
+// Returns the same comparison in a scenario of the system that has no faults, or else without the
+// faults of this one. Returns "" if neither is possible.
+std::string calm_comparison(const RunJob& job) {
+  const ScenarioOptions& source = job.command.scenario;
+  const auto command = [&](const ScenarioOptions& calm) {
+    ArgumentList variants;
+    for (const std::string& word : job.command.contenders) variants.push_back({"--compare", word});
+    return job.suggest("run", calm, job.loaded(), variants).text();
+  };
+  ScenarioOptions calm = source;
+  calm.request.faults.clear();
+  const auto load = [&] {
+    return api::load_request(job.registry, calm.path, calm.request, calm.inputs);
+  };
+  const bool is_system =
+      may_be_scenario_name(source.path) && system_called(job.registry, source.path) != nullptr;
+  if (source.repeatable(job.loaded()).path != source.path)
+    return "";  // a pipe cannot be read again
+  for (const char* name : {"/happy_path", "/word_count"}) {
+    calm.path = source.path + name;
+    if (is_system && fits_all(job, load)) return command(calm);
+  }
+  calm.path = source.path;
+  calm.request.faults = {"none"};
+  calm.request.fault_option = FaultOption::faults;
+  return source.request.faults != calm.request.faults && fits_all(job, load) ? command(calm) : "";
+}
+
 // A swarm's faults may wait for facts that only its own protocol has.
 void require_common_faults(const RunJob& job) {
   const Scenario& scenario = job.loaded();
-  const auto fits_all = [&](const std::vector<std::string>& faults) {
-    try {
-      const Scenario tried = faults.empty() ? scenario
-                                            : resolve_request(scenario.tree, scenario.source,
-                                                              job.registry, {.faults = faults});
-      for (const api::Variant& variant : job.variants)
-        api::prepare_compared(job.registry, tried, variant, job.seeds().first);
-      return true;
-    } catch (const InputError&) {
-      return false;
-    }
+  const auto with_crashes = [&] {
+    return resolve_request(scenario.tree, scenario.source, job.registry, {.faults = {"crash"}});
   };
-  if (scenario.swarm.empty() || fits_all({}) || !fits_all({"crash"})) return;
+  if (scenario.swarm.empty() || fits_all(job, [&] { return scenario; }) ||
+      !fits_all(job, with_crashes))
+    return;
+  const std::string calm = calm_comparison(job);
   throw InputError(
       "--compare",
       Problem{"", "the random faults of " + scenario.name + " do not fit every variant", "",
-              "choose others, as with --faults crash"});
+              "choose others, as with --faults crash" +
+                  (calm.empty() ? "" : ", or none: `" + calm + "`")});
+}
+
+// Returns a sentence if the seeds sample the scenario, and otherwise "".
+std::string swarm_note(const Scenario& scenario) {
+  const bool has_ranges = scenario.tree.at_pointer("/swarm/config") != nullptr;
+  if (scenario.swarm.empty() && !has_ranges) return "";
+  return scenario.name + " is a swarm: each seed samples its own " +
+         (scenario.swarm.empty() ? "settings"
+          : has_ranges           ? "faults and settings"
+                                 : "faults") +
+         ", so these figures do not show normal operation.";
 }
 
 }  // namespace
@@ -134,6 +183,13 @@ Report run_comparison(RunJob& job) {
       runs_summary(report.scenario, job.seeds(), rows.runs, outcome.conclusion);
   std::string result = status_line(outcome.status, summary, job.palette);
   std::vector<std::string> notes = compare_notes(report);
+  std::string swarm_rows;
+  if (const std::string note = swarm_note(job.loaded()); !note.empty()) {
+    notes.push_back(note);
+    const std::string calm = job.output.json() ? "" : calm_comparison(job);
+    swarm_rows = "\n" + labelled(job.palette, "swarm", note) +
+                 (calm.empty() ? "" : labelled_command(job.palette, "calm", calm));
+  }
   for (const VerdictReason& failure : failures.reasons) {
     result += labelled(job.palette, "first", failure.text) +
               labelled_command(job.palette, "reproduce", failure.again);
@@ -142,8 +198,9 @@ Report run_comparison(RunJob& job) {
   Report out =
       job.output.format == "csv"
           ? csv_report(job.printer, &rows, outcome.status, result)
-          : job.report(outcome.status, {[&] { return result + compare_text(report, job.palette); },
-                                        [&] { return compare_json(report); }});
+          : job.report(outcome.status,
+                       {[&] { return result + compare_text(report, job.palette) + swarm_rows; },
+                        [&] { return compare_json(report); }});
   job.files->add_page(
       out, [&] { return summary_page(report.scenario, outcome.status, summary, notes, rows); });
   return out;

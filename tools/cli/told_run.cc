@@ -11,6 +11,7 @@
 #include "sim/scenario/teller.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/reports/counterexample_text.h"
+#include "tools/cli/reports/fault_words.h"
 #include "tools/cli/reports/run_overview.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/portable_scenario.h"
@@ -57,6 +58,10 @@ RunPrinter::RunPrinter(const Job& job, const Scenario& scenario, const ToldRunOp
   if (is_brief_ && !options.changes.empty() && !scenario.about.empty()) {
     const std::string remark = "Options override this description:" + options.changes;
     header_.insert(header_.size() - 1, wrapped(palette_, shortened(remark, 140), "  "));
+  }
+  if (is_brief_) {
+    const std::string sampled = sampled_heading(scenario, !options.changes.empty());
+    if (!sampled.empty()) header_.insert(header_.size() - 1, wrapped(palette_, sampled, "  "));
   }
   if (options.verbose)
     file_watch_.emplace([this](runner::FileCall call) { note_file_call(std::move(call)); });

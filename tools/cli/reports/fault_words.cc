@@ -104,4 +104,26 @@ std::string sampled_text(const Scenario& scenario, const RunResult& result) {
   return with_rounded_durations(join(sampled_words(scenario, result.swarm), "; "));
 }
 
+std::string sampled_heading(const Scenario& scenario, bool has_options) {
+  constexpr size_t kLongestList = 110;  // the sentence takes two lines
+  const std::vector<std::string> words = sampled_words(scenario, {});
+  std::string list;
+  size_t omitted = 0;
+  for (size_t i = 0; i < words.size(); ++i) {
+    const std::string& path = scenario.detail.sampled[i].path;
+    if (path == "nodes" && scenario.nodes.servers().size() == 1)
+      return "This seed sampled a cluster of only one server; --nodes sets the size.";
+    if (!has_options || (path != "nodes" && !path.starts_with("config/"))) continue;
+    const std::string item = (list.empty() ? "" : ", ") + with_rounded_durations(words[i]);
+    if (list.size() + item.size() <= kLongestList) {
+      list += item;
+    } else {
+      ++omitted;
+    }
+  }
+  if (list.empty()) return "";
+  if (omitted > 0) list += ", and " + std::to_string(omitted) + " more";
+  return "This seed sampled: " + list + ".";
+}
+
 }  // namespace ordain::cli

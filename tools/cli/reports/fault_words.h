@@ -14,5 +14,8 @@ std::string faults_text(const RunResult& result, bool is_brief = false);
 
 // Returns the words for the entries of the JSON member "swarm".
 std::string sampled_text(const Scenario& scenario, const RunResult& result);
+// Returns a sentence on the sampled settings that a reader would not expect, or "". A single server
+// is one. A user who `has_options` takes the rest of the configuration for the default.
+std::string sampled_heading(const Scenario& scenario, bool has_options);
 
 }  // namespace ordain::cli
