@@ -140,7 +140,15 @@ set_tests_properties(stories.oracle stories.counts stories.lies stories.comparis
   PROPERTIES LABELS stories TIMEOUT 600)
 add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 16 : 160))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/requests/requests_test.py $<TARGET_FILE:ordain>)
-set_tests_properties(requests.oracle PROPERTIES LABELS requests TIMEOUT 600)
+add_test(NAME requests.networks COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 8 : 104))]]
+  ${CMAKE_CURRENT_SOURCE_DIR}/requests/networks_test.py $<TARGET_FILE:ordain>)
+add_executable(caller_project requests/caller.cpp)
+target_link_libraries(caller_project PRIVATE tools_authoring ${unit_engines_links})
+ordain_area(requests caller_project)
+add_test(NAME requests.own_timeouts
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/requests/networks_test.py $<TARGET_FILE:caller_project> --own)
+set_tests_properties(requests.oracle requests.networks requests.own_timeouts
+  PROPERTIES LABELS requests TIMEOUT 600)
 foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})

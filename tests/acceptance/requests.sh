@@ -5,3 +5,5 @@
 
 line 'each request is met or reported, and the hops and latencies agree with the trace' \
   tests/requests/requests_test.py "$ordain" --commands "$(($(share 3000) + 80))" --jobs "$(nproc)"
+line 'a correct system passes on each network, or the report has a command that passes or a reason' \
+  tests/requests/networks_test.py "$ordain" --commands "$(($(share 1300) + 13))" --jobs "$(nproc)"

@@ -6,6 +6,7 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/reports/checked_text.h"
+#include "tools/cli/reports/configuration_rows.h"
 #include "tools/cli/reports/evidence_report.h"
 #include "tools/cli/reports/json_report.h"
 #include "tools/cli/reports/result_line.h"
@@ -142,6 +143,10 @@ Report run_many(RunJob& job) {
                                     unfinished_row(unfinished, job.palette);
                            },
                            [&] { return seeds_json(job, outcome, unfinished, stopwatch.ms()); }});
+  if (!outcome.failures.empty()) {
+    out.output +=
+        configuration_rows(job, job.command.scenario, scenario, outcome.failures.front().result);
+  }
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
   job.files->add_junit(out, [&] {
     JunitSuite suite =

@@ -5,6 +5,7 @@
 #include "tools/api/requests.h"
 #include "tools/api/seeds.h"
 #include "tools/api/with_seed.h"
+#include "tools/cli/reports/configuration_rows.h"
 #include "tools/cli/reports/failed_variant.h"
 #include "tools/cli/reports/failure_report.h"
 #include "tools/cli/reports/json_report.h"
@@ -85,7 +86,15 @@ Report run_and_report(RunJob& job, const PreparedRun& prepared) {
   job.output_errors.attempt([&] { printer.write_report(run, report.replay); });
   if (!job.output_errors.all.empty()) report.closing.clear();
 
+  // Further settings would not apply to the run of a token or of a compared variant.
+  const bool may_explain =
+      !run.conclusion.passed() && told.seed_token.empty() && job.variants.empty();
+  const std::string explanation =
+      may_explain ? configuration_rows(job, job.command.scenario, job.loaded(), run.result) : "";
+  if (!explanation.empty() && told.files.report.empty()) report.closing.clear();
+
   Report out = make_report(report, job.output, stopwatch.ms());
+  out.output += explanation;
   out.add(job.warnings_of(run.warnings, run.conclusion.evidence));
   if (run.result.messages.sent == 0)
     out.add(idle_network_warnings(scenario, job.command.scenario.request, job.registry));

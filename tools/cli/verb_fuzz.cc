@@ -18,6 +18,7 @@
 #include "tools/cli/options/ignored_options.h"
 #include "tools/cli/options/shared_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/reports/configuration_rows.h"
 #include "tools/cli/reports/evidence_report.h"
 #include "tools/cli/reports/fuzz_notices.h"
 #include "tools/cli/reports/json_report.h"
@@ -260,6 +261,13 @@ Report FuzzJob::execute() {
   const ScenarioRequest& request = command.scenario.request;
   Report out = end_ ? end_->report_on(outcome)
                     : shard_report(*this, outcome, command.campaign, shard_variables_);
+  if (end_ && !outcome.campaign.scenarios.empty() &&
+      !outcome.campaign.scenarios.front().failures.empty()) {
+    const RunSummary& first = outcome.campaign.scenarios.front().failures.front().first;
+    out.output +=
+        configuration_rows(*this, {command.paths.front(), request, command.scenario.inputs},
+                           outcome.scenarios.front().scenario, first);
+  }
   for (const CampaignScenario& each : outcome.scenarios) {
     if (end_ && each.scenario.story)
       out.add(warnings_about(each.scenario, each.scenario.story->warnings));

@@ -9,10 +9,24 @@
 namespace ordain {
 namespace {
 
-class SettingTimes {
- public:
-  SettingTimes(const Value& tree, Duration above) : tree_(tree), above_(above) {}
+enum class Settings : uint8_t { time_scales, all };
 
+// Finds the settings that may hold times, in their order.
+class SettingWalk {
+ public:
+  using Visit = std::function<void(const std::string& parent, const Field&, const Value&)>;
+
+  SettingWalk(const Scenario& scenario, Settings which, Visit visit)
+      : scenario_(scenario), tree_(scenario.tree), which_(which), visit_(std::move(visit)) {}
+
+  void add_groups(const Registry& registry) {
+    for (const ScenarioGroup& group : scenario_.groups) {
+      const Protocol& protocol = *registry.find(group.protocol);
+      if (!protocol.runs_programs) add_group(group, protocol);
+    }
+  }
+
+ private:
   void add_group(const ScenarioGroup& group, const Protocol& protocol) {
     add_struct(protocol.config.get(), group.plan.config.get(), place_of(group, "/config"));
     for (const ServerConfig& own : group.server_configs) {
@@ -26,9 +40,6 @@ class SettingTimes {
     }
   }
 
-  std::vector<SettingTime> take() { return std::move(times_); }
-
- private:
   // One entry, such as "shard", may describe the groups "shard1", "shard2" and so on.
   std::string place_of(const ScenarioGroup& group, const char* key) const {
     const std::string stem = group.name.substr(0, group.name.find_last_not_of("0123456789") + 1);
@@ -57,8 +68,8 @@ class SettingTimes {
       const Value value = object != nullptr ? field.write(object) : stated;
       if (field.nested) {
         add_nested(*field.nested, value, pointer + pointer_step(field.key));
-      } else if (const Duration length = longest_time_in(&value); length > above_) {
-        add({pointer + pointer_step(field.key), length});
+      } else {
+        visit_(pointer, field, value);
       }
     }
   }
@@ -69,23 +80,17 @@ class SettingTimes {
       add_fields(table, nullptr, &value.items[i], pointer + "/" + std::to_string(i));
   }
 
-  static bool may_hold_time(const Field& field) {
+  bool may_hold_time(const Field& field) const {
     if (field.fallback.is(Value::Kind::number) || field.fallback.is(Value::Kind::boolean))
       return false;
-    return field.is_time_scale && field.words != Codec<std::string>::words();
+    return (field.is_time_scale || which_ == Settings::all) &&
+           field.words != Codec<std::string>::words();
   }
 
-  // Of equal times, it keeps the first.
-  void add(SettingTime time) {
-    const auto place = std::find_if(times_.begin(), times_.end(), [&](const SettingTime& known) {
-      return known.length >= time.length;
-    });
-    if (place == times_.end() || place->length > time.length) times_.insert(place, std::move(time));
-  }
-
+  const Scenario& scenario_;
   const Value& tree_;
-  Duration above_;
-  std::vector<SettingTime> times_;
+  Settings which_;
+  Visit visit_;
 };
 
 // Returns the longest time under any key that ends with `suffix`, at any depth.
@@ -111,12 +116,33 @@ Duration longest_time_in(const Value* tree) {
 std::vector<SettingTime> setting_times(const Scenario& scenario, const Registry& registry,
                                        Duration above) {
   if (scenario.rules().has(quirk::settings_are_no_waits)) return {};
-  SettingTimes times(scenario.tree, above);
-  for (const ScenarioGroup& group : scenario.groups) {
-    const Protocol& protocol = *registry.find(group.protocol);
-    if (!protocol.runs_programs) times.add_group(group, protocol);
-  }
-  return times.take();
+  std::vector<SettingTime> out;
+  const auto add = [&](const std::string& parent, const Field& field, const Value& value) {
+    const Duration length = longest_time_in(&value);
+    if (length <= above) return;
+    const auto place =
+        std::ranges::find_if(out, [&](const SettingTime& known) { return known.length >= length; });
+    if (place == out.end() || place->length > length)  // of equal times, the first stays
+      out.insert(place, {parent + pointer_step(field.key), length});
+  };
+  SettingWalk(scenario, Settings::time_scales, add).add_groups(registry);
+  return out;
+}
+
+std::vector<DurationSetting> duration_settings(const Scenario& scenario, const Registry& registry) {
+  std::vector<DurationSetting> out;
+  const auto add = [&](const std::string& parent, const Field& field, const Value& value) {
+    const bool is_range = value.is(Value::Kind::array) && value.items.size() == 2;
+    const auto low = parse_duration((is_range ? value.items.front() : value).text);
+    const auto high = parse_duration((is_range ? value.items.back() : value).text);
+    const std::string pointer = parent + pointer_step(field.key);
+    if (!low || !high || high->ns <= 0 ||
+        std::ranges::count(out, pointer, &DurationSetting::pointer) > 0)
+      return;
+    out.push_back({pointer, *low, *high, is_range, field.is_time_scale});
+  };
+  SettingWalk(scenario, Settings::all, add).add_groups(registry);
+  return out;
 }
 
 const SettingTime* setting_beyond_faults(const Scenario& scenario) {

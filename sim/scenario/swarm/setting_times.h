@@ -18,6 +18,15 @@ Duration longest_time_in(const Value* tree);  // 0 for null
 std::vector<SettingTime> setting_times(const Scenario& scenario, const Registry& registry,
                                        Duration above);
 
+// A setting that is a positive duration, or a range of durations.
+struct DurationSetting {
+  std::string pointer;
+  Duration low, high;
+  bool is_range = false;
+  bool is_time_scale = true;
+};
+std::vector<DurationSetting> duration_settings(const Scenario& scenario, const Registry& registry);
+
 // Returns the first of the long settings that no fault of the scenario can outlast, or null.
 const SettingTime* setting_beyond_faults(const Scenario& scenario);
 

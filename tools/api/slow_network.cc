@@ -1,0 +1,264 @@
+#include "tools/api/slow_network.h"
+
+#include <algorithm>
+
+#include "sim/base/step_hook.h"
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/conclude.h"
+#include "sim/explore/campaign/execute.h"
+#include "sim/platform/isolated_call.h"
+#include "sim/scenario/prepared_run.h"
+#include "sim/scenario/request/setting_names.h"
+#include "sim/scenario/swarm/setting_times.h"
+#include "sim/scenario/swarm/timing_probe.h"
+#include "sim/scenario/without_mutants.h"
+#include "tools/api/requests.h"
+#include "tools/process/interrupt.h"
+
+namespace ordain::api {
+namespace slow_network {
+namespace {
+
+using default_swarm::Wait;
+using Durations = std::vector<DurationSetting>;
+
+// One timeout may cover several exchanges in a row, and the disk writes between them.
+constexpr int64_t kFewRoundTrips = 3, kAmpleRoundTrips = 5;
+constexpr Duration kFastDelay = milliseconds(1);
+
+// The median ignores a rare slow mode, which only delays some attempts.
+Duration median_delay(const Distribution& delay) {
+  constexpr uint64_t kSamples = 101, kGoldenRatio = 0x9e37'79b9'7f4a'7c15;
+  std::vector<Duration> samples(kSamples);
+  for (uint64_t i = 0; i < kSamples; ++i)
+    samples[i] = delay.with_excess(delay.excess(i * kGoldenRatio));
+  std::ranges::sort(samples);
+  return std::min(samples[kSamples / 2], kMaxDuration);
+}
+
+Duration slowest_round_trip(const Scenario& scenario) {
+  const auto is_server = [&](NodeId node) { return scenario.nodes.is_server(node); };
+  const auto has_server = [&](const std::vector<NodeId>& end) {
+    return end.empty() || std::ranges::any_of(end, is_server);
+  };
+  Duration delay = median_delay(scenario.network.all.delay);
+  for (const LinkRule& link : scenario.network.links) {
+    if ((link.settings & setting_bit<LinkConfig>("delay")) != 0 && has_server(link.from) &&
+        has_server(link.to))
+      delay = std::max(delay, median_delay(link.config.delay));
+  }
+  return delay * 2;
+}
+
+// Returns the time rounded up to two significant digits.
+Duration rounded_up(Duration time) {
+  int64_t unit = 1;
+  while (time.ns / unit >= 100) unit *= 10;
+  return {(time.ns + unit - 1) / unit * unit};
+}
+
+// A setting that no timer reveals may be compared with a clock, or be needed only after a fault.
+enum class Use : uint8_t { other, unseen, timeout };
+
+Use use_of(const DurationSetting& setting, const default_swarm::Timing& timing) {
+  const bool of_server = !is_listed("clients", pointer_steps(setting.pointer));
+  Use out = setting.is_time_scale ? Use::unseen : Use::other;
+  for (const Wait& wait : timing.waits()) {
+    if (wait.of_server != of_server || wait.length < setting.low || wait.length > setting.high)
+      continue;
+    // Competitors that back off for less than a round trip keep interrupting each other.
+    const bool backs_off = wait.kind == Wait::Kind::back_off && setting.is_range;
+    if (setting.is_time_scale ? wait.kind == Wait::Kind::timeout || backs_off
+                              : wait.kind == Wait::Kind::timeout && !setting.is_range)
+      return Use::timeout;
+    out = Use::other;
+  }
+  return out;
+}
+
+Scenario without_faults(Scenario scenario) {
+  scenario.faults.clear();
+  scenario.swarm = {};
+  scenario.buggify = {};
+  return without_mutants(std::move(scenario));
+}
+
+enum class Ending : uint8_t { passed, stalled, other };
+
+Ending ending_of(const Scenario& scenario, const JudgedRun& run) {
+  if (conclude(scenario, run.summary).passed()) return Ending::passed;
+  const auto is_liveness = [](const Violation& one) { return one.kind == ViolationKind::liveness; };
+  return std::ranges::all_of(run.result.violations, is_liveness) ? Ending::stalled : Ending::other;
+}
+
+// Longer timeouts also lengthen the grace period, so a run that still stalls could take hours. A
+// RunWatch would miss the steps of that period, which runs on a copy.
+struct StepBudget {
+  void (*note_progress)() = nullptr;
+  Time healing{};
+  uint64_t left = 0;  // after healing
+};
+StepBudget step_budget;
+
+void take_step(const RunPosition& position) {
+  step_budget.note_progress();
+  if (position.time > step_budget.healing && step_budget.left-- == 0) throw Interrupted{};
+}
+
+Ending limited_ending(const PreparedRun& run, void (*note_progress)()) {
+  constexpr uint64_t kStepsPerServer = 25'000;
+  step_budget = {note_progress, Time{} + run.scenario.duration,
+                 kStepsPerServer * (run.scenario.nodes.servers().size() + 3)};
+  step_hook = take_step;
+  try {
+    return ending_of(run.scenario, execute(run.scenario, run.spec));
+  } catch (const Interrupted&) {
+    return Ending::stalled;
+  }
+}
+
+// The protocol may crash or hang with other settings, which must not cost the first verdict.
+Ending try_run(const std::function<PreparedRun()>& prepare) {
+  Ending out = Ending::other;
+  const auto work = [&](std::span<std::byte> result, void (*note_progress)()) {
+    try {
+      result[0] = static_cast<std::byte>(limited_ending(prepare(), note_progress));
+    } catch (const std::exception&) {
+      return;  // the settings do not go together
+    }
+  };
+  const auto usual_hook = step_hook;  // the work is done here if no process can be started
+  if (!interrupted()) platform::call_isolated(std::as_writable_bytes(std::span(&out, 1)), work);
+  step_hook = usual_hook;
+  return out;
+}
+
+class Search {
+ public:
+  Search(const Registry& registry, const ScenarioSource& source, const Scenario& sampled)
+      : registry_(registry),
+        source_(source),
+        sampled_(sampled),
+        round_trip_(slowest_round_trip(sampled)) {}
+
+  std::optional<SlowNetwork> find(FailedRun failed) {
+    Durations settings = duration_settings(sampled_, registry_);
+    std::erase_if(settings, [&](const DurationSetting& one) { return one.low >= ample(); });
+    if (within(settings, kFewRoundTrips).empty()) return std::nullopt;
+    Scenario fast = sampled_;
+    fast.network = {};
+    fast.network.all.delay = Distribution::constant(kFastDelay);
+    const default_swarm::Timing timing = default_swarm::measure_timing(fast, registry_);
+    Durations timeouts, possible;
+    for (const DurationSetting& setting : settings) {
+      const Use use = use_of(setting, timing);
+      if (use == Use::timeout) timeouts.push_back(setting);
+      if (use != Use::other) possible.push_back(setting);
+    }
+    if (within(possible, kFewRoundTrips).empty() || !stalls_by_itself(failed)) return std::nullopt;
+
+    const bool has_timeout = !within(timeouts, kFewRoundTrips).empty();
+    if (has_timeout && passes_with(longer(timeouts)))
+      return found(timeouts, Remedy::longer_timeouts, longer(timeouts));
+    if (possible.size() > timeouts.size() && passes_with(longer(possible)))
+      return found(possible, Remedy::longer_timeouts, longer(possible));
+    if (!has_timeout) return std::nullopt;
+    if (passes_with(faster(timeouts)))
+      return found(timeouts, Remedy::shorter_delay, faster(timeouts));
+    if (within(timeouts, 1).empty() || interrupted()) return std::nullopt;
+    return found(timeouts, Remedy::none, {});
+  }
+
+ private:
+  using Remedy = SlowNetwork::Remedy;
+
+  Duration ample() const { return rounded_up(round_trip_ * kAmpleRoundTrips); }
+
+  Durations within(Durations settings, int64_t round_trips) const {
+    std::erase_if(settings,
+                  [&](const DurationSetting& one) { return one.low > round_trip_ * round_trips; });
+    return settings;
+  }
+
+  // If the failure needs a fault or a mutant, other timeouts could only hide a bug by chance.
+  bool stalls_by_itself(FailedRun failed) const {
+    const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
+    if (failed == FailedRun::of_seed && sampled_.faults.empty() && sampled_.swarm.empty() &&
+        sampled_.buggify.num == 0 && std::ranges::none_of(sampled_.groups, has_mutants))
+      return true;
+    return Ending::stalled == try_run([&] {
+             const Scenario calm = without_faults(sampled_);
+             return PreparedRun{calm, make_run_spec(calm, registry_)};
+           });
+  }
+
+  bool passes_with(const ScenarioRequest& request) const {
+    return Ending::passed == try_run([&] {
+             const Scenario changed =
+                 load_request(registry_, source_.path, request, source_.inputs);
+             return prepare_run(changed, registry_, sampled_.seed);
+           });
+  }
+
+  std::string pointer_of(const TreeSetting& setting) const {
+    try {
+      return resolve_setting_names({setting}, sampled_.tree, registry_).front().pointer;
+    } catch (const InputError&) {
+      return "";
+    }
+  }
+
+  // Only a setting that is given by its name keeps a swarm from sampling it.
+  std::string name_of(const std::string& pointer) const {
+    const std::vector<std::string> steps = pointer_steps(pointer);
+    const bool is_short = steps.front() == "config" && pointer_of({steps.back(), "1s"}) == pointer;
+    return is_short ? steps.back() : join(steps, ".");
+  }
+
+  void replace(ScenarioRequest& request, const std::string& pointer, TreeSetting setting) const {
+    std::erase_if(request.settings,
+                  [&](const TreeSetting& old) { return pointer_of(old) == pointer; });
+    request.settings.push_back(std::move(setting));
+  }
+
+  ScenarioRequest longer(const Durations& settings) const {
+    ScenarioRequest out = source_.request;
+    const std::string low = format_duration(ample());
+    const std::string range = "[\"" + low + "\",\"" + format_duration(ample() * 2) + "\"]";
+    for (const DurationSetting& setting : settings)
+      replace(out, setting.pointer, {name_of(setting.pointer), setting.is_range ? range : low});
+    return out;
+  }
+
+  ScenarioRequest faster(const Durations& timeouts) const {
+    const Duration shortest = std::ranges::min(timeouts, {}, &DurationSetting::low).low;
+    const std::string delay = format_duration(rounded_up(shortest / (4 * kAmpleRoundTrips)));
+    ScenarioRequest out = source_.request;
+    replace(out, "/network/delay", {"/network/delay", delay, "--delay", delay});
+    return out;
+  }
+
+  SlowNetwork found(const Durations& timeouts, Remedy remedy, ScenarioRequest passing) const {
+    SlowNetwork out{round_trip_, {}, remedy, std::move(passing)};
+    for (const DurationSetting& one :
+         within(timeouts, within(timeouts, 1).empty() ? kFewRoundTrips : 1))
+      out.timeouts.push_back({name_of(one.pointer), one.low, one.high});
+    return out;
+  }
+
+  const Registry& registry_;
+  const ScenarioSource& source_;
+  const Scenario& sampled_;
+  Duration round_trip_;
+};
+
+}  // namespace
+}  // namespace slow_network
+
+std::optional<SlowNetwork> find_slow_network(const Registry& registry, const ScenarioSource& source,
+                                             const Scenario& sampled, FailedRun failed) {
+  return slow_network::Search(registry, source, sampled).find(failed);
+}
+
+}  // namespace ordain::api

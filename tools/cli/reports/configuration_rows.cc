@@ -1,0 +1,103 @@
+#include "tools/cli/reports/configuration_rows.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+#include "sim/scenario/faults/common_tolerance.h"
+#include "sim/scenario/prepared_run.h"
+#include "sim/scenario/systems.h"
+#include "tools/api/slow_network.h"
+#include "tools/cli/paragraph.h"
+#include "tools/cli/reports/result_line.h"
+
+namespace ordain::cli {
+namespace {
+
+std::string slow_network_text(const api::SlowNetwork& slow) {
+  std::vector<std::string> names;
+  for (const auto& [name, low, high] : slow.timeouts) {
+    names.push_back(name + " (" + approximate_duration(low) +
+                    (high == low ? "" : " to " + approximate_duration(high)) + ")");
+  }
+  const std::string last = names.back();
+  names.pop_back();
+  const std::string out =
+      "A round trip takes " + approximate_duration(slow.round_trip) +
+      " even without faults, which " +
+      (slow.timeouts.front().low <= slow.round_trip ? "reaches " : "leaves little time within ") +
+      (names.empty() ? "" : join(names, ", ") + " and ") + last + ". ";
+  using enum api::SlowNetwork::Remedy;
+  if (slow.remedy == none)
+    return out + "No tried change made the run pass, so there may be another cause.";
+  return out + "The same seed passes with " +
+         (slow.remedy == longer_timeouts ? "longer timeouts:" : "a shorter delay:");
+}
+
+// A campaign's records lack the kind of a violation, but its property declares one.
+bool is_of_liveness(const Violation& violation, const Scenario& scenario,
+                    const Registry& registry) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+      if (entry.name == violation.property) return entry.kind == PropertyKind::eventually;
+    }
+  }
+  return false;
+}
+
+std::string intolerance_row(const Job& job, const Scenario& sampled) {
+  if (sampled.network.all.loss.num == 0) return "";
+  default_swarm::CommonTolerance common;
+  common.restrict_to(sampled, job.registry);
+  if (common.kinds.loss) return "";
+  return labelled(job.palette, "network",
+                  "This network loses messages, which " +
+                      usual_name(*job.registry.find(sampled.protocol)) +
+                      " does not claim to tolerate here, so the result need not be a bug.");
+}
+
+std::string rows_of_seed(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
+                         uint64_t seed, bool has_stalled, api::FailedRun failed) {
+  if (loaded.expect.verdict != Verdict::pass || loaded.repro() != nullptr ||
+      loaded.nodes.subject() != TestSubject::protocol || !job.output.is_full_text() ||
+      !Job::may_repeat_failure())
+    return "";
+  try {
+    const Scenario sampled = prepare_run(loaded, job.registry, seed).scenario;
+    std::string out = intolerance_row(job, sampled);
+    if (!has_stalled) return out;
+    ScenarioOptions again = source.repeatable(loaded);
+    const auto slow = api::find_slow_network(
+        job.registry, {again.path, again.request, again.inputs}, sampled, failed);
+    if (!slow) return out;
+    out += labelled(job.palette, "timeouts", slow_network_text(*slow));
+    if (slow->remedy == api::SlowNetwork::Remedy::none) return out;
+    again.request = slow->passing;
+    const CommandLine passing =
+        job.suggest("run", again, loaded, {{"--seed", std::to_string(seed)}});
+    return out + labelled_command(job.palette, "passes", passing.text());
+  } catch (const InputError&) {
+    return "";  // a piped scenario could not be saved, of which the command's own row warns
+  }
+}
+
+}  // namespace
+
+std::string configuration_rows(const Job& job, const ScenarioOptions& source,
+                               const Scenario& loaded, const RunResult& run) {
+  const auto is_liveness = [](const Violation& one) { return one.kind == ViolationKind::liveness; };
+  return rows_of_seed(job, source, loaded, run.seed,
+                      std::ranges::all_of(run.violations, is_liveness), api::FailedRun::of_seed);
+}
+
+std::string configuration_rows(const Job& job, const ScenarioOptions& source,
+                               const Scenario& loaded, const RunSummary& run) {
+  const auto is_liveness = [&](const Violation& one) {
+    return is_of_liveness(one, loaded, job.registry);
+  };
+  return rows_of_seed(job, source, loaded, run.seed(),
+                      std::ranges::all_of(run.violations, is_liveness),
+                      api::FailedRun::of_strategy);
+}
+
+}  // namespace ordain::cli
