@@ -73,6 +73,7 @@ class Accountant {
     const StoryProgress::Entry& state = state_of(index);
     const bool has_acted = state.begun > state.skipped;
     Finding found = has_acted ? of_begun(index) : Finding{not_exercised, why_not_begun(index)};
+    if (found.outcome == held) found = of_effect(index);
     EntryRuns out{found.outcome};
     out.disturbed = story_.is_workload || run_.has_random_faults ? 1 : 0;
     out.unlisted = !run_.has_passed && found.outcome != excused && state.skipped == 0 ? 1 : 0;
@@ -103,17 +104,21 @@ class Accountant {
     if (entry.kind == StoryEntry::Kind::fault) {
       if (Finding found = of_fault(index); found.outcome != held) return found;
     }
-    if (entry.shows_effect != nullptr && !state_of(index).has_effect) {
-      const std::vector<NodeId>& servers = state_of(index).servers;
-      return {not_exercised,
-              (servers.empty() ? "its node" : short_node_list(servers, world_.groups())) + " " +
-                  entry.without_effect};
-    }
     if (const StoryNote* missed = records_[index].missed) return {in_part, reason_in(*missed)};
     const uint32_t fired = state_of(index).begun - state_of(index).skipped;
     if (fired >= entry.repeats) return {};
     return {in_part, "it fired " + std::to_string(fired) + " of " + std::to_string(entry.repeats) +
                          " times"};
+  }
+
+  // A required expectation is about the action's result, and decides the verdict.
+  Finding of_effect(uint32_t index) const {
+    const StoryEntry& entry = story_.entries[index];
+    const StoryProgress::Entry& state = state_of(index);
+    if (entry.shows_effect == nullptr || state.has_effect || entry.is_required) return {};
+    const std::string node =
+        state.servers.empty() ? "its node" : short_node_list(state.servers, world_.groups());
+    return {not_exercised, node + " " + entry.without_effect};
   }
 
   Finding of_fault(uint32_t index) const {

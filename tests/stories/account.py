@@ -124,7 +124,7 @@ def of_entry(oracle, step):
         out = {'outcome': {'excused'}}
     elif step.verb in ('never', 'expect'):
         out = (of_never if step.verb == 'never' else of_expect)(oracle, step)
-    elif step.verb == 'vote_no':
+    elif step.verb == 'vote_no' and 'required' not in step.entry:
         out = of_vote_no(oracle, step)
     else:
         out = of_fault(oracle, step) if step.events else {'outcome': {HELD}}

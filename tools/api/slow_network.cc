@@ -184,13 +184,11 @@ class Search {
   // If the failure needs a fault or a mutant, other timeouts could only hide a bug by chance.
   bool stalls_by_itself(FailedRun failed) const {
     const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
-    if (failed == FailedRun::of_seed && sampled_.faults.empty() && sampled_.swarm.empty() &&
+    if (failed == FailedRun::single && sampled_.faults.empty() && sampled_.swarm.empty() &&
         sampled_.buggify.num == 0 && std::ranges::none_of(sampled_.groups, has_mutants))
       return true;
-    return Ending::stalled == try_run([&] {
-             const Scenario calm = without_faults(sampled_);
-             return PreparedRun{calm, make_run_spec(calm, registry_)};
-           });
+    return Ending::stalled ==
+           try_run([&] { return prepare_run(without_faults(sampled_), registry_); });
   }
 
   bool passes_with(const ScenarioRequest& request) const {

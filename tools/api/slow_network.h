@@ -33,7 +33,8 @@ struct ScenarioSource {
   const std::vector<std::string>& inputs;
 };
 
-enum class FailedRun : uint8_t { of_seed, of_strategy };
+// A run of a series may not be the one that its seed gives.
+enum class FailedRun : uint8_t { single, of_series };
 
 // A run of `sampled`, which a seed has drawn from `source`, must have been undecided or have
 // violated only liveness. Returns nothing unless the seed's own run does so without faults and

@@ -87,13 +87,12 @@ std::string compare_text(const CompareReport& report, const Palette& palette) {
     table[1].push_back(std::to_string(c.expected) + " of " + std::to_string(c.runs));
   }
   for (const Figure& figure : figures_of(report.contenders, report.outage)) {
-    const bool is_failed = figure.key == "of these failed";
-    if (is_failed) {
+    if (figure.counts_failures) {
       std::vector<std::string>& succeeded = table.emplace_back(1, "  of these, succeeded");
       for (const Contender& c : report.contenders) succeeded.push_back(std::to_string(c.ok));
     }
     std::vector<std::string>& row =
-        table.emplace_back(1, is_failed ? "  of these, failed" : figure.name);
+        table.emplace_back(1, figure.counts_failures ? "  of these, failed" : figure.name);
     for (const Contender& c : report.contenders) row.push_back(figure.cell(c));
     if (!figure.key.starts_with("silent")) continue;
     std::vector<std::string> outages{"outages over " + format_duration(report.outage)};

@@ -55,12 +55,14 @@ std::vector<Figure> of_operations(Duration outage) {
                                : std::nullopt;
                   }};
   };
+  Figure failed{"of these failed", Unit::number,
+                [](ContenderRef c) { return static_cast<int64_t>(c.failed); }};
+  failed.counts_failures = true;
   return {
       {"operations answered", Unit::number,
        [](ContenderRef c) { return static_cast<int64_t>(c.answered()); },
        [](ContenderRef c) { return " of " + std::to_string(c.invoked); }},
-      {"of these failed", Unit::number,
-       [](ContenderRef c) { return static_cast<int64_t>(c.failed); }},
+      failed,
       {"messages an operation", Unit::tenths,
        [](ContenderRef c) { return per(c.sent, c.answered()); }},
       {"bytes an operation", Unit::tenths,

@@ -25,6 +25,7 @@ struct Figure {
   std::function<std::optional<int64_t>(const Contender&)> of;     // nothing: it cannot be told
   std::function<std::string(const Contender&)> beside = nullptr;  // behind the number: " of 300"
   std::string key = name;                                         // in JSON, where it never changes
+  bool counts_failures = false;  // a comparison puts the successes above it
 
   std::string cell(const Contender& contender) const;
 };

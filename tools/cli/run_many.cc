@@ -144,8 +144,9 @@ Report run_many(RunJob& job) {
                            },
                            [&] { return seeds_json(job, outcome, unfinished, stopwatch.ms()); }});
   if (!outcome.failures.empty()) {
+    const RunResult& first = outcome.failures.front().result;
     out.output +=
-        configuration_rows(job, job.command.scenario, scenario, outcome.failures.front().result);
+        configuration_rows(job, job.command.scenario, scenario, first.seed, first.violations);
   }
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
   job.files->add_junit(out, [&] {

@@ -266,7 +266,7 @@ Report FuzzJob::execute() {
     const RunSummary& first = outcome.campaign.scenarios.front().failures.front().first;
     out.output +=
         configuration_rows(*this, {command.paths.front(), request, command.scenario.inputs},
-                           outcome.scenarios.front().scenario, first);
+                           outcome.scenarios.front().scenario, first.seed(), first.violations);
   }
   for (const CampaignScenario& each : outcome.scenarios) {
     if (end_ && each.scenario.story)

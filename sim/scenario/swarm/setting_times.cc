@@ -120,8 +120,8 @@ std::vector<SettingTime> setting_times(const Scenario& scenario, const Registry&
   const auto add = [&](const std::string& parent, const Field& field, const Value& value) {
     const Duration length = longest_time_in(&value);
     if (length <= above) return;
-    const auto place =
-        std::ranges::find_if(out, [&](const SettingTime& known) { return known.length >= length; });
+    const auto place = std::find_if(
+        out.begin(), out.end(), [&](const SettingTime& known) { return known.length >= length; });
     if (place == out.end() || place->length > length)  // of equal times, the first stays
       out.insert(place, {parent + pointer_step(field.key), length});
   };
@@ -136,9 +136,8 @@ std::vector<DurationSetting> duration_settings(const Scenario& scenario, const R
     const auto low = parse_duration((is_range ? value.items.front() : value).text);
     const auto high = parse_duration((is_range ? value.items.back() : value).text);
     const std::string pointer = parent + pointer_step(field.key);
-    if (!low || !high || high->ns <= 0 ||
-        std::ranges::count(out, pointer, &DurationSetting::pointer) > 0)
-      return;
+    const auto is_same = [&](const DurationSetting& known) { return known.pointer == pointer; };
+    if (!low || !high || high->ns <= 0 || std::any_of(out.begin(), out.end(), is_same)) return;
     out.push_back({pointer, *low, *high, is_range, field.is_time_scale});
   };
   SettingWalk(scenario, Settings::all, add).add_groups(registry);

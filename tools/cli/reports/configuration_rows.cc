@@ -1,11 +1,12 @@
 #include "tools/cli/reports/configuration_rows.h"
 
+#include <ordain/run.h>
+
 #include <algorithm>
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/faults/common_tolerance.h"
-#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/slow_network.h"
 #include "tools/cli/paragraph.h"
@@ -34,7 +35,7 @@ std::string slow_network_text(const api::SlowNetwork& slow) {
          (slow.remedy == longer_timeouts ? "longer timeouts:" : "a shorter delay:");
 }
 
-// A campaign's records lack the kind of a violation, but its property declares one.
+// A run's summary lacks the kind of a violation, but its property declares one.
 bool is_of_liveness(const Violation& violation, const Scenario& scenario,
                     const Registry& registry) {
   for (const ScenarioGroup& group : scenario.groups) {
@@ -63,7 +64,7 @@ std::string rows_of_seed(const Job& job, const ScenarioOptions& source, const Sc
       !Job::may_repeat_failure())
     return "";
   try {
-    const Scenario sampled = prepare_run(loaded, job.registry, seed).scenario;
+    const Scenario sampled = api::prepare(job.registry, loaded, seed).scenario;
     std::string out = intolerance_row(job, sampled);
     if (!has_stalled) return out;
     ScenarioOptions again = source.repeatable(loaded);
@@ -87,17 +88,17 @@ std::string configuration_rows(const Job& job, const ScenarioOptions& source,
                                const Scenario& loaded, const RunResult& run) {
   const auto is_liveness = [](const Violation& one) { return one.kind == ViolationKind::liveness; };
   return rows_of_seed(job, source, loaded, run.seed,
-                      std::ranges::all_of(run.violations, is_liveness), api::FailedRun::of_seed);
+                      std::ranges::all_of(run.violations, is_liveness), api::FailedRun::single);
 }
 
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, const RunSummary& run) {
+                               const Scenario& loaded, uint64_t seed,
+                               const std::vector<Violation>& violations) {
   const auto is_liveness = [&](const Violation& one) {
     return is_of_liveness(one, loaded, job.registry);
   };
-  return rows_of_seed(job, source, loaded, run.seed(),
-                      std::ranges::all_of(run.violations, is_liveness),
-                      api::FailedRun::of_strategy);
+  return rows_of_seed(job, source, loaded, seed, std::ranges::all_of(violations, is_liveness),
+                      api::FailedRun::of_series);
 }
 
 }  // namespace ordain::cli

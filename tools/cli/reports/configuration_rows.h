@@ -2,8 +2,8 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
-#include "sim/explore/campaign/run_summary.h"
 #include "tools/cli/job.h"
 
 namespace ordain::cli {
@@ -12,7 +12,9 @@ namespace ordain::cli {
 // but only for a text report.
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
                                const Scenario& loaded, const RunResult& run);
+// The same for one of several runs, whose violations come from its summary.
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, const RunSummary& run);
+                               const Scenario& loaded, uint64_t seed,
+                               const std::vector<Violation>& violations);
 
 }  // namespace ordain::cli

@@ -251,7 +251,7 @@ case_not_joined_yet() {
   warns 0 '"join": "n3"' '"transfer": "n3"'
   warns 0 '"transfer": "n3"' '"leave": "n3"' '"join": "n3"'
   for protocol in multi_paxos hashing sharding; do
-    story '"pause": "n4", "for": "1ms"' '"join": "n4"'
+    story '"pause": "n4", "for": "1ms"' '"join": "n4"' '"put": {"x": 1}'
     exits 0 "$ORDAIN" run s.json --nodes 4; prints 'n4 has not joined yet'
   done
 }
