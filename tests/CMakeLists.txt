@@ -140,7 +140,8 @@ set_tests_properties(stories.oracle stories.counts stories.lies stories.comparis
   PROPERTIES LABELS stories TIMEOUT 600)
 add_test(NAME requests.oracle COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 16 : 160))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/requests/requests_test.py $<TARGET_FILE:ordain>)
-add_test(NAME requests.networks COMMAND sh -c [["$0" "$1" --commands $((ORDAIN_QUICK == 1 ? 8 : 104))]]
+add_test(NAME requests.networks
+  COMMAND sh -c [["$0" "$1" --first 1 --commands $((ORDAIN_QUICK == 1 ? 8 : 104))]]
   ${CMAKE_CURRENT_SOURCE_DIR}/requests/networks_test.py $<TARGET_FILE:ordain>)
 add_executable(caller_project requests/caller.cpp)
 target_link_libraries(caller_project PRIVATE tools_authoring ${unit_engines_links})

@@ -1,5 +1,5 @@
-// A user's program for networks_test.py. n1 calls n2 again and again, and ignores a reply that comes
-// after its patience has ended. The variable CALLER adds a bug.
+// A user's program for networks_test.py. n1 calls n2 again and again, and ignores a reply that
+// comes after its timeout. The variable CALLER adds a bug.
 #include <ordain/main.h>
 #include <ordain/protocol.h>
 
@@ -72,9 +72,10 @@ void register_protocol(ordain::Registry& registry) {
   ordain::add_eventual_invariant(
       protocol, {"answered", "a call has got its reply"},
       [](const ordain::NodeStates& nodes) { return total(nodes, &Server::replies) > 0; });
-  ordain::add_invariant(protocol, {"prompt", "no call expires"}, [](const ordain::NodeStates& nodes) {
-    return !has("unsafe") || total(nodes, &Server::expired) == 0;
-  });
+  ordain::add_invariant(protocol, {"prompt", "no call expires"},
+                        [](const ordain::NodeStates& nodes) {
+                          return !has("unsafe") || total(nodes, &Server::expired) == 0;
+                        });
   registry.add(std::move(protocol));
 }
 

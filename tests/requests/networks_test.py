@@ -56,7 +56,8 @@ def outcome_of(program, words):
         works = len(commands) <= 3 and all(status_of(program, one) == 0 for one in commands)
         return 'printed a command that passes' if names_value and works else None
     # Only three-phase commit assumes a reliable network.
-    return 'does not tolerate the network' if rows(run.stdout, 'network') and words[0] == '3pc' else None
+    is_intolerant = rows(run.stdout, 'network') and words[0] == '3pc'
+    return 'does not tolerate the network' if is_intolerant else None
 
 
 def check_command(program, number):
