@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/core/group_names.h"
 #include "sim/fault/fault_table.h"
+#include "sim/story/story_observer.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -72,6 +73,7 @@ class Accountant {
     const StoryProgress::Entry& state = state_of(index);
     const bool has_acted = state.begun > state.skipped;
     Finding found = has_acted ? of_begun(index) : Finding{not_exercised, why_not_begun(index)};
+    if (found.outcome == held) found = of_effect(index);
     EntryRuns out{found.outcome};
     out.disturbed = story_.is_workload || run_.has_random_faults ? 1 : 0;
     out.unlisted = !run_.has_passed && found.outcome != excused && state.skipped == 0 ? 1 : 0;
@@ -107,6 +109,16 @@ class Accountant {
     if (fired >= entry.repeats) return {};
     return {in_part, "it fired " + std::to_string(fired) + " of " + std::to_string(entry.repeats) +
                          " times"};
+  }
+
+  // A required expectation is about the action's result, and decides the verdict.
+  Finding of_effect(uint32_t index) const {
+    const StoryEntry& entry = story_.entries[index];
+    const StoryProgress::Entry& state = state_of(index);
+    if (entry.shows_effect == nullptr || state.has_effect || entry.is_required) return {};
+    const std::string node =
+        state.servers.empty() ? "its node" : short_node_list(state.servers, world_.groups());
+    return {not_exercised, node + " " + entry.without_effect};
   }
 
   Finding of_fault(uint32_t index) const {
@@ -222,6 +234,18 @@ class Accountant {
 };
 
 }  // namespace
+
+void note_effects(World& world) {
+  for (const FactEvent& event : world.observations().facts) {
+    const StoryProgress& progress = *world.story();
+    const auto awaited = progress.awaited_effects.find(event.speaker);
+    if (awaited == progress.awaited_effects.end()) continue;
+    const uint32_t index = awaited->second;
+    if (!progress.entries[index].has_effect &&
+        progress.spec->entries[index].shows_effect(event.fact))
+      StoryObserver::progress_of(world).entries[index].has_effect = true;
+  }
+}
 
 StoryAccount account_of(const World& world, const std::vector<StruckFault>& struck,
                         const AccountedRun& run) {

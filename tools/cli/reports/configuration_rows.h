@@ -1,0 +1,20 @@
+// The rows that end a report if the configured network, and no bug, may have caused its result.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/cli/job.h"
+
+namespace ordain::cli {
+
+// The run is one of the scenario `loaded` from `source`, and did not pass. These make further runs,
+// but only for a text report.
+std::string configuration_rows(const Job& job, const ScenarioOptions& source,
+                               const Scenario& loaded, const RunResult& run);
+// The same for one of several runs, whose violations come from its summary.
+std::string configuration_rows(const Job& job, const ScenarioOptions& source,
+                               const Scenario& loaded, uint64_t seed,
+                               const std::vector<Violation>& violations);
+
+}  // namespace ordain::cli
