@@ -244,7 +244,8 @@ constexpr auto kRows = std::to_array<FaultRow>({
      .text = {"switch",
               "a program's threads switch at locks, atomics and channels, in no virtual time",
               "the thread switches of ",
-              "no second thread was ready at the locks that the seed chose"},
+              "no second thread was ready at the locks that the seed chose, or the program was "
+              "written during the run"},
      .scope = FaultScope::programs,
      .support = only_programs(R"(a protocol's node has no threads; use "pause")"),
      .servers_only = true,

@@ -108,7 +108,9 @@ void World::fail(NodeId node, const std::exception& error) {
   }
   for (const Effect& effect : effects_.effects) {
     const Payload& what = effect.payload;
-    if (what.is<LogLine>() || what.is<FileReport>() || what.is<PowerLoss>()) output(node, effect);
+    if (what.is<LogLine>() || what.is<FileReport>() || what.is<PowerLoss>() ||
+        what.is<ThreadSwitch>())
+      output(node, effect);
   }
   effects_.clear();
   if (dynamic_cast<const HarnessFailure*>(&error) != nullptr)

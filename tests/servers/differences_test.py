@@ -202,6 +202,14 @@ class FileStatus(Project):
         self.assertNotIn("The cause may be", report)
 
 
+class Stop(Project):
+    def test_a_stopped_command_can_be_continued(self):
+        shutil.copytree(QUIRKS / "stopped_command_fails", self.folder, dirs_exist_ok=True)
+        self.ordain("test -- sh stop.sh")
+        self.assertIn("had not exited", flat(self.ordain("test -- sh -c 'kill -STOP $$'", 1)))
+        self.assertIn("REPRODUCED", self.ordain("replay repro.json --lenient -- sh stop.sh"))
+
+
 class Limits(Project):
     def test_the_advice_for_a_typed_command_works(self):
         command = "sh -c 'for i in $(seq 80); do sleep 9 & done; wait'"

@@ -27,6 +27,17 @@ int main(void) {
   return (to.tv_sec - from.tv_sec) * 1000000000 + to.tv_nsec - from.tv_nsec > 1000000;
 }
 """
+# Passes only if random delays hold up its calls.
+LATE = """import os, sys, threading, time
+thread = threading.Thread(target=int)
+thread.start()
+thread.join()
+threading.Thread(target=time.sleep, args=[9], daemon=True).start()
+time.sleep(1)
+start = time.monotonic()
+for _ in range(2000): os.access("/", os.R_OK)
+sys.exit(time.monotonic() - start < 0.02)
+"""
 
 
 @unittest.skipUnless(platform.machine() == "x86_64", "only x86-64 programs have sites")
@@ -39,6 +50,7 @@ class Switches(Project):
         """Returns the report of the race, which must replay. Its corrected twin must pass."""
         command = self.command(name)
         report = self.ordain(f"test --runs 400 -j 1 --until-failure --faults switch -- {command}", 1)
+        self.assertNotIn("no effect", flat(self.errors))
         replay = self.ordain(row(report, "reproduce"))
         self.assertIn("the digest is the same", flat(replay))
         self.assertEqual(*(text.split("Ordain switched")[1].split("\n\n")[0]
@@ -61,6 +73,15 @@ class Switches(Project):
         self.variables["PATH"] = f"{PATH}:{self.folder}"  # the real py-spy takes precedence
         self.assertRegex(flat(self.check_race("tally.py", 2)),
                          r"in Python handover \d+ of \d+ holds a thread back in \S+ at \S+\.py:\d+")
+
+    def test_a_failure_in_the_step_of_its_switches_counts_them(self):
+        line = "test --set /config/shuffle_threads=false --faults switch --runs 1 -- sh -c '{}; false'"
+        self.assertIn("Ordain switched", self.ordain(line.format(self.command("shutdown.c") + " 1"), 1))
+        self.assertNotIn("no effect", flat(self.errors))
+
+    def test_a_python_thread_that_has_ended_leaves_the_random_delays_on(self):
+        self.write("late.py", LATE)
+        self.ordain("test --runs 8 -j 1 --faults switch -- python3 -S late.py")
 
     def test_they_take_no_time(self):
         self.write("timed.c", TIMED)

@@ -95,6 +95,8 @@ inline constexpr Quirk sanitizers_ignored = ended_by("0.13");
 inline constexpr Quirk leak_checker_fails = ended_by("0.14");
 // A lone command's stat() does not show all the modes and times that the command has set.
 inline constexpr Quirk inexact_file_status = ended_by("0.14");
+// SIGSTOP ends a lone command, although another process may continue it.
+inline constexpr Quirk stopped_command_fails = ended_by("0.14");
 // A lone command fails even if the random delays of its threads have used up its timeout.
 inline constexpr Quirk delays_excuse_nothing = ended_by("0.14");
 // Threads that read the clock and contend for a lock make a system call at each release.

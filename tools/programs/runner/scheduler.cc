@@ -221,7 +221,7 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   if (machine_.process_of(thread).sanitizer_output.is_in_report()) return false;
   // The length of a search through the host's PATH must not change the schedule.
   if (machine_.has_missed_path && !machine_.has(quirk::startup_is_visible)) return false;
-  if (stalls_.switches() != nullptr && stalls_.switches()->forbids_preemption()) return false;
+  if (stalls_.switches() != nullptr && stalls_.switches()->forbids_preemption(thread)) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
   if (order_->next() % 4 == 0) delay_thread(machine_, thread, order_->next());
   return true;

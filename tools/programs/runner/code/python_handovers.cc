@@ -12,6 +12,8 @@ namespace {
 
 // A new thread passes about a hundred checks before it reaches the script's own function.
 constexpr uint64_t kLongestStreak = 512;
+// A step takes about ten calls. Many more show that no other thread wants the lock.
+constexpr int kMostCallsOfStep = 32;
 // The first expiry has no effect if the lock has changed hands during that wait.
 constexpr int kExpiriesOfStep = 2;
 // Longer than a nap for reading the clock, and shorter than the delays that a test must survive.
@@ -49,23 +51,26 @@ bool PythonHandovers::awaits_lock(Machine& machine, const Thread& thread) const 
 
 // The first chance is 3/4, because a short script's race often begins with its first thread. A
 // streak costs thousands of stops, so their number grows only with the cube root of the wake-ups.
-void PythonHandovers::maybe_begin_streak() {
+void PythonHandovers::maybe_begin_streak(const Thread& thread) {
   if (is_in_streak() || random_.next() % (4 * (1 + streaks_ * streaks_)) >= 3) return;
   ++streaks_;
+  process_ = thread.process;
+  calls_since_step_ = 0;
   steps_left_ = 1 + random_.next() % kLongestStreak;
 }
 
 // The holder wakes the taker, which ends its wait with a wake-up call of its own. Any other call
 // that wakes or creates a thread gives the lock a new waiter.
 bool PythonHandovers::takes_step(Machine& machine, Thread& thread) {
+  if (is_in_streak() && ++calls_since_step_ > kMostCallsOfStep) steps_left_ = 0;
   const long call = thread.last_call;
   if (thread.gone || (call != SYS_futex && call != SYS_clone && call != SYS_clone3)) return false;
   const Process& process = machine.process_of(thread);
   const Registers& registers = thread.tracee.registers();
   if (!is_python(process) || thread.tracee.is_in_call() || registers.result() < 0) return false;
   const bool has_woken = registers.result() > 0;
-  if (has_woken) maybe_begin_streak();
-  if (!is_in_streak()) return false;
+  if (has_woken) maybe_begin_streak(thread);
+  if (!has_streak(thread)) return false;
   const uint64_t address = registers.arguments()[0];
   for (const auto& [id, other] : machine.threads) {
     if (other.process != thread.process || !other.wait.woken || other.wait.address != address ||
@@ -78,6 +83,7 @@ bool PythonHandovers::takes_step(Machine& machine, Thread& thread) {
   const bool has_taken_lock = thread.id == taker_ && is_wake;
   if (!(is_in_runtime(process, address) ? has_taken_lock : has_woken)) return false;
   --steps_left_;
+  calls_since_step_ = 0;
   expiries_left_ = kExpiriesOfStep;
   stepped_at_ = machine.clock.now;
   report_stop(machine, {Stop::Kind::handover});

@@ -22,7 +22,9 @@ class PythonHandovers {
   explicit PythonHandovers(uint64_t seed) : random_(seed) {}
 
   void add_file(size_t file, const std::string& path);
-  bool is_in_streak() const { return steps_left_ > 0; }
+  bool has_streak(const Thread& thread) const {
+    return is_in_streak() && thread.process == process_;
+  }
 
   // Call it after each call that has returned. Returns whether the thread is to be held.
   bool takes_step(Machine& machine, Thread& thread);
@@ -32,14 +34,16 @@ class PythonHandovers {
   bool awaits_napping_thread(Machine& machine, const std::vector<Thread*>& held) const;
 
  private:
+  bool is_in_streak() const { return steps_left_ > 0; }
   bool is_python(const Process& process) const;
   bool is_in_runtime(const Process& process, uint64_t address) const;
   bool awaits_lock(Machine& machine, const Thread& thread) const;
-  void maybe_begin_streak();
+  void maybe_begin_streak(const Thread& thread);
 
   SplitMix random_;
   std::map<size_t, PythonRuntime> runtimes_;  // by file
   uint64_t streaks_ = 0, steps_left_ = 0;
+  int process_ = 0, calls_since_step_ = 0;
   int taker_ = 0;  // the thread that was last woken to take the lock
   int expiries_left_ = 0;
   int64_t stepped_at_ = 0;

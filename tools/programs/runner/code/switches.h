@@ -39,7 +39,7 @@ class Switches {
   bool holds_at_site(Machine& machine, Thread& thread, SiteKey key);
   bool holds_after_call(Machine& machine, Thread& thread);
   // A random delay or preemption would break the order on which a streak relies.
-  bool forbids_preemption() const { return python_.is_in_streak(); }
+  bool forbids_preemption(const Thread& thread) const { return python_.has_streak(thread); }
 
   // Call the first before the search for ready threads, and the second with its result.
   void end_short_waits(Machine& machine);

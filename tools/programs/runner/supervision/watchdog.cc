@@ -248,6 +248,14 @@ void Watchdog::check_output() {
 void Watchdog::end_as_busy(ProgramLimit limit, const std::string& activity) {
   constexpr size_t kFlood = kMebibyte / 4;
   if (machine_.streams.drained_in_step() > kFlood) end_as_flooding(limit);
+  const auto is_held = [](const auto& entry) { return entry.second.wait.held_turns > 0; };
+  if (limit == &Limits::cpu_between_calls && std::ranges::any_of(machine_.threads, is_held)) {
+    return machine_.finish(ProgramEnd::busy_loop,
+                           activity +
+                               " without waiting; it may spin on a lock whose holder Ordain had "
+                               "switched away from, so let that loop call sched_yield(), or omit "
+                               "--faults switch");
+  }
   machine_.exceed(limit, ProgramEnd::busy_loop,
                   activity + " without waiting; it may be in an endless loop");
 }

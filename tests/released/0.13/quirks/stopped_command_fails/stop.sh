@@ -1,0 +1,3 @@
+(sleep 1; kill -CONT $$) &
+kill -STOP $$
+wait
