@@ -39,6 +39,15 @@ bool is_synchronising_go_name(std::string_view name) {
              "runtime.closechan", "runtime.newproc"});
 }
 
+// Rust's channels spin while another thread is within them, and a report should name their caller.
+// A symbol begins with its path, or in the newer mangling has it after the first crate's hash.
+bool is_rust_primitive(std::string_view name) {
+  if (!starts_with_any(name, {"_ZN", "_R"})) return false;
+  const size_t path = name.starts_with("_ZN") ? 3 : name.find('_', name.find("Cs")) + 1;
+  return starts_with_any(name.substr(path),
+                         {"3std4sync", "3std3sys4sync", "4core4sync", "5alloc4sync"});
+}
+
 // The compiler inserts these calls, and most of them never run.
 bool is_go_bookkeeping(std::string_view name) {
   return starts_with_any(name, {"runtime.morestack", "runtime.panic", "runtime.gopanic",
@@ -62,6 +71,7 @@ class SiteSearch {
     for (const Function& symbol : symbols) {
       if (symbol.name == "BORINGSSL_integrity_test") return {};  // it hashes the file's code
       if (names_lock(symbol.name)) notes_[index_at(symbol.begin)].is_lock = true;
+      if (is_rust_primitive(symbol.name)) notes_[index_at(symbol.begin)].is_primitive = true;
     }
     uint64_t end = 0;
     for (size_t i = 0; i < functions_.size(); ++i) {
@@ -86,6 +96,7 @@ class SiteSearch {
   using Kind = Instruction::Kind;
   struct Notes {
     bool is_lock = false, is_bookkeeping = false, has_data = false, has_marked_caller = false;
+    bool is_primitive = false;
     size_t candidates = 0;
   };
   struct Candidate {
@@ -198,6 +209,8 @@ class SiteSearch {
       if (!sites.empty() && sites.back().offset >= each.site.offset) continue;
       sites.push_back(each.site);
       if (repeats_callers(each)) sites.back().synchronises = false;
+      sites.back().may_switch = !notes_[each.function].is_primitive &&
+                                (sites.back().synchronises || notes_[each.callee].is_primitive);
     }
     return sites;
   }

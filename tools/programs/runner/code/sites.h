@@ -19,6 +19,7 @@ struct CodeSite {
   uint32_t offset = 0;
   uint8_t first_byte = 0;
   bool synchronises = false;  // it is atomic, or calls a lock, a channel or the C library's I/O
+  bool may_switch = false;    // likewise, but Rust's primitives count only where they are called
 };
 using CodeSites = std::vector<CodeSite>;  // in ascending order
 

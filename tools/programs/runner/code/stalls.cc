@@ -72,7 +72,7 @@ RecentSwitches Stalls::take_switches(const Machine& machine) {
   RecentSwitches out{count};
   for (const auto& [thread, site] : last) {
     out.last.push_back({static_cast<uint32_t>(thread - machine.first_id + 1),
-                        site ? place_text(*site) : "in Python's interpreter"});
+                        site ? place_text(*site) : "in Python code, whose lines need py-spy"});
   }
   return out;
 }

@@ -31,7 +31,7 @@ bool Switches::has_use_for_code(const Machine& machine) {
 void Switches::add_file(size_t file, const std::string& path, const CodeSites& sites) {
   python_.add_file(file, path);
   for (const CodeSite& site : sites) {
-    if (!site.synchronises) continue;
+    if (!site.may_switch) continue;
     newly_watched_.push_back({file, site.offset});
     sites_[newly_watched_.back()].arrivals_left = kWatchedArrivals;
   }
@@ -42,16 +42,21 @@ bool Switches::watches(SiteKey key) const {
   return found != sites_.end() && found->second.arrivals_left > 0;
 }
 
-// New code, such as the next test, uses the old sites in a new way, so they are watched again.
+// New code, such as the next test, uses the old sites in a new way, so they are watched again. A
+// large program has thousands of new sites, so a hot site waits for more of them each time.
 void Switches::count_arrival(SiteKey key) {
   Site& site = sites_.at(key);
   if (!std::exchange(site.was_reached, true)) {
-    for (const SiteKey old : std::exchange(exhausted_, {})) {
-      sites_.at(old).arrivals_left = kWatchedArrivals;
-      newly_watched_.push_back(old);
+    const auto due = exhausted_.upper_bound(++reached_);
+    for (auto old = exhausted_.begin(); old != due; ++old) {
+      sites_.at(old->second).arrivals_left = kWatchedArrivals;
+      newly_watched_.push_back(old->second);
     }
+    exhausted_.erase(exhausted_.begin(), due);
   }
-  if (--site.arrivals_left == 0) exhausted_.push_back(key);
+  if (--site.arrivals_left > 0) return;
+  exhausted_.emplace(reached_ + site.pause, key);
+  site.pause *= 2;
 }
 
 void Switches::hold(Thread& thread, int64_t turns, std::optional<SiteKey> site) {

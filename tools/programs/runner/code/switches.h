@@ -51,6 +51,7 @@ class Switches {
   struct Site {
     bool was_reached = false;
     int arrivals_left = 0;
+    uint64_t pause = 1;  // the new sites until it is watched again
   };
 
   void count_arrival(SiteKey key);
@@ -59,7 +60,9 @@ class Switches {
   SplitMix random_;
   uint64_t rarity_;  // one arrival in so many switches
   std::map<SiteKey, Site> sites_;
-  std::vector<SiteKey> exhausted_, newly_watched_;
+  uint64_t reached_ = 0;                        // sites
+  std::multimap<uint64_t, SiteKey> exhausted_;  // by the value of `reached_` that renews them
+  std::vector<SiteKey> newly_watched_;
   PythonHandovers python_;
   std::optional<Switch> unconfirmed_;  // it counts only if another thread runs next
   Recent recent_;
