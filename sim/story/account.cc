@@ -73,10 +73,12 @@ class Accountant {
     const StoryProgress::Entry& state = state_of(index);
     const bool has_acted = state.begun > state.skipped;
     Finding found = has_acted ? of_begun(index) : Finding{not_exercised, why_not_begun(index)};
-    if (found.outcome == held) found = of_effect(index);
+    // Such an action may be the reason why a later expectation fails, so a failure lists it too.
+    const bool is_idle = found.outcome == held && (found = of_effect(index)).outcome != held;
     EntryRuns out{found.outcome};
     out.disturbed = story_.is_workload || run_.has_random_faults ? 1 : 0;
-    out.unlisted = !run_.has_passed && found.outcome != excused && state.skipped == 0 ? 1 : 0;
+    out.unlisted =
+        !run_.has_passed && !is_idle && found.outcome != excused && state.skipped == 0 ? 1 : 0;
     if (has_acted) out.example = evidence_of(index);
     out.example.seed = run_.seed;
     if (found.outcome != held)
@@ -116,6 +118,9 @@ class Accountant {
     const StoryEntry& entry = story_.entries[index];
     const StoryProgress::Entry& state = state_of(index);
     if (entry.shows_effect == nullptr || state.has_effect || entry.is_required) return {};
+    const auto is_awaited = [&](const auto& latest) { return latest.second == index; };
+    if (std::ranges::none_of(world_.story()->awaited_effects, is_awaited))
+      return {not_exercised, "a later entry repeated it before it had an effect"};
     const std::string node =
         state.servers.empty() ? "its node" : short_node_list(state.servers, world_.groups());
     return {not_exercised, node + " " + entry.without_effect};

@@ -77,6 +77,12 @@ Use use_of(const DurationSetting& setting, const default_swarm::Timing& timing) 
   return out;
 }
 
+// A list in a configuration is a script, whose times say when something happens.
+bool is_in_list(const DurationSetting& setting) {
+  return std::ranges::any_of(pointer_steps(setting.pointer),
+                             [](const std::string& step) { return parse_u64(step).has_value(); });
+}
+
 Scenario without_faults(Scenario scenario) {
   scenario.faults.clear();
   scenario.swarm = {};
@@ -86,8 +92,17 @@ Scenario without_faults(Scenario scenario) {
 
 enum class Ending : uint8_t { passed, stalled, other };
 
-Ending ending_of(const Scenario& scenario, const JudgedRun& run) {
-  if (conclude(scenario, run.summary).passed()) return Ending::passed;
+using Violations = std::span<const Violation>;
+
+// A run has stalled only if it violates the properties of `expected`, and no safety property.
+Ending ending_of(const Scenario& scenario, const JudgedRun& run, Violations expected) {
+  // A single run may pass without any success, although a series of such runs is undecided.
+  const bool is_starved = run.result.operations.invoked > 0 && run.result.operations.ok == 0;
+  if (conclude(scenario, run.summary).passed() && !is_starved) return Ending::passed;
+  for (const Violation& one : expected) {
+    if (std::ranges::count(run.result.violations, one.property, &Violation::property) == 0)
+      return Ending::other;
+  }
   const auto is_liveness = [](const Violation& one) { return one.kind == ViolationKind::liveness; };
   return std::ranges::all_of(run.result.violations, is_liveness) ? Ending::stalled : Ending::other;
 }
@@ -106,24 +121,24 @@ void take_step(const RunPosition& position) {
   if (position.time > step_budget.healing && step_budget.left-- == 0) throw Interrupted{};
 }
 
-Ending limited_ending(const PreparedRun& run, void (*note_progress)()) {
+Ending limited_ending(const PreparedRun& run, Violations expected, void (*note_progress)()) {
   constexpr uint64_t kStepsPerServer = 25'000;
   step_budget = {note_progress, Time{} + run.scenario.duration,
                  kStepsPerServer * (run.scenario.nodes.servers().size() + 3)};
   step_hook = take_step;
   try {
-    return ending_of(run.scenario, execute(run.scenario, run.spec));
+    return ending_of(run.scenario, execute(run.scenario, run.spec), expected);
   } catch (const Interrupted&) {
     return Ending::stalled;
   }
 }
 
 // The protocol may crash or hang with other settings, which must not cost the first verdict.
-Ending try_run(const std::function<PreparedRun()>& prepare) {
+Ending try_run(const std::function<PreparedRun()>& prepare, Violations expected = {}) {
   Ending out = Ending::other;
   const auto work = [&](std::span<std::byte> result, void (*note_progress)()) {
     try {
-      result[0] = static_cast<std::byte>(limited_ending(prepare(), note_progress));
+      result[0] = static_cast<std::byte>(limited_ending(prepare(), expected, note_progress));
     } catch (const std::exception&) {
       return;  // the settings do not go together
     }
@@ -142,12 +157,15 @@ class Search {
         sampled_(sampled),
         round_trip_(slowest_round_trip(sampled)) {}
 
-  std::optional<SlowNetwork> find(FailedRun failed) {
+  std::optional<SlowNetwork> find(FailedRun failed, Violations violations) {
     Durations settings = duration_settings(sampled_, registry_);
-    std::erase_if(settings, [&](const DurationSetting& one) { return one.low >= ample(); });
+    std::erase_if(settings, [&](const DurationSetting& one) {
+      return one.low >= ample() || is_in_list(one);
+    });
     if (within(settings, kFewRoundTrips).empty()) return std::nullopt;
     Scenario fast = sampled_;
     fast.network = {};
+    fast.clocks = {};  // a drifting clock's waits would match no setting
     fast.network.all.delay = Distribution::constant(kFastDelay);
     const default_swarm::Timing timing = default_swarm::measure_timing(fast, registry_);
     Durations timeouts, possible;
@@ -156,7 +174,10 @@ class Search {
       if (use == Use::timeout) timeouts.push_back(setting);
       if (use != Use::other) possible.push_back(setting);
     }
-    if (within(possible, kFewRoundTrips).empty() || !stalls_by_itself(failed)) return std::nullopt;
+    if (within(possible, kFewRoundTrips).empty() || !stalls_by_itself(failed, violations))
+      return std::nullopt;
+    timeouts = raisable(timeouts);
+    possible = raisable(possible);
 
     const bool has_timeout = !within(timeouts, kFewRoundTrips).empty();
     if (has_timeout && passes_with(longer(timeouts)))
@@ -182,13 +203,33 @@ class Search {
   }
 
   // If the failure needs a fault or a mutant, other timeouts could only hide a bug by chance.
-  bool stalls_by_itself(FailedRun failed) const {
+  bool stalls_by_itself(FailedRun failed, Violations violations) const {
     const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
     if (failed == FailedRun::single && sampled_.faults.empty() && sampled_.swarm.empty() &&
         sampled_.buggify.num == 0 && std::ranges::none_of(sampled_.groups, has_mutants))
       return true;
     return Ending::stalled ==
-           try_run([&] { return prepare_run(without_faults(sampled_), registry_); });
+           try_run([&] { return prepare_run(without_faults(sampled_), registry_); }, violations);
+  }
+
+  bool loads(const ScenarioRequest& request) const {
+    try {
+      load_request(registry_, source_.path, request, source_.inputs);
+      return true;
+    } catch (const InputError&) {
+      return false;
+    }
+  }
+
+  // An interval can have the length of a timeout, but the protocol may require it to be shorter.
+  Durations raisable(const Durations& settings) const {
+    if (settings.size() < 2 || loads(longer(settings))) return settings;
+    for (ptrdiff_t i = 0; i < std::ssize(settings); ++i) {
+      Durations others = settings;
+      others.erase(others.begin() + i);
+      if (loads(longer(others))) return others;
+    }
+    return settings;
   }
 
   bool passes_with(const ScenarioRequest& request) const {
@@ -255,8 +296,9 @@ class Search {
 }  // namespace slow_network
 
 std::optional<SlowNetwork> find_slow_network(const Registry& registry, const ScenarioSource& source,
-                                             const Scenario& sampled, FailedRun failed) {
-  return slow_network::Search(registry, source, sampled).find(failed);
+                                             const Scenario& sampled, FailedRun failed,
+                                             std::span<const Violation> violations) {
+  return slow_network::Search(registry, source, sampled).find(failed, violations);
 }
 
 }  // namespace ordain::api

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -37,9 +38,10 @@ struct ScenarioSource {
 enum class FailedRun : uint8_t { single, of_series };
 
 // A run of `sampled`, which a seed has drawn from `source`, must have been undecided or have
-// violated only liveness. Returns nothing unless the seed's own run does so without faults and
-// mutants too. It tries at most three remedies.
+// violated only liveness. Returns nothing unless the seed's own run has these `violations` without
+// faults and mutants too. It tries at most three remedies.
 std::optional<SlowNetwork> find_slow_network(const Registry& registry, const ScenarioSource& source,
-                                             const Scenario& sampled, FailedRun failed);
+                                             const Scenario& sampled, FailedRun failed,
+                                             std::span<const Violation> violations);
 
 }  // namespace ordain::api

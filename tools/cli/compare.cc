@@ -1,5 +1,8 @@
 // `run --compare`: the same scenario, seeds and faults, with each protocol or configuration.
+#include <set>
+
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_runs.h"
 #include "sim/scenario/json_reader.h"
@@ -14,6 +17,7 @@
 #include "tools/cli/reports/failed_variant.h"
 #include "tools/cli/reports/result_line.h"
 #include "tools/cli/run_job.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {
@@ -115,21 +119,63 @@ std::string calm_comparison(const RunJob& job) {
   return source.request.faults != calm.request.faults && fits_all(job, load) ? command(calm) : "";
 }
 
+// One protocol that does not fit a swarm has a problem with most of its faults.
+void refuse_unfit_variant(const RunJob& job, const Scenario& scenario) {
+  const auto problems_of = [&](const api::Variant& variant) -> std::vector<Problem> {
+    try {
+      api::prepare_compared(job.registry, scenario, variant, job.seeds().first);
+      return {};
+    } catch (const InputError& error) {
+      return error.problems();
+    }
+  };
+  for (const api::Variant& variant : job.variants) {
+    const std::vector<Problem> problems = problems_of(variant);
+    if (problems.size() < 2 || variant.config.is(Value::Kind::object)) continue;
+    const std::string& workload = scenario.groups.back().plan.workload;
+    std::vector<std::string> alike;
+    for (const Protocol& other : job.registry.protocols()) {
+      if (!other.role_only && is_listed(workload, names_of(other.workloads)))
+        alike.push_back(usual_name(other));
+    }
+    if (is_listed(variant.protocol, alike)) alike.clear();
+    throw InputError(
+        "--compare",
+        Problem{"", variant.protocol + " cannot run this scenario: " + problems.front().message,
+                alike.empty() ? "" : "these have its workload: " + join(alike, ", "),
+                "choose another protocol, or another scenario"});
+  }
+}
+
 // A swarm's faults may wait for facts that only its own protocol has.
 void require_common_faults(const RunJob& job) {
   const Scenario& scenario = job.loaded();
   const auto with_crashes = [&] {
     return resolve_request(scenario.tree, scenario.source, job.registry, {.faults = {"crash"}});
   };
-  if (scenario.swarm.empty() || fits_all(job, [&] { return scenario; }) ||
-      !fits_all(job, with_crashes))
-    return;
+  if (scenario.swarm.empty() || fits_all(job, [&] { return scenario; })) return;
+  if (!fits_all(job, with_crashes)) return refuse_unfit_variant(job, scenario);
   const std::string calm = calm_comparison(job);
   throw InputError(
       "--compare",
       Problem{"", "the random faults of " + scenario.name + " do not fit every variant", "",
               "choose others, as with --faults crash" +
                   (calm.empty() ? "" : ", or none: `" + calm + "`")});
+}
+
+// A scenario that names no workload gives each protocol its default one. Returns "" if they agree.
+std::string workloads_note(const RunJob& job) {
+  std::vector<std::string> parts;
+  std::set<std::string> workloads;
+  for (const api::Variant& variant : job.variants) {
+    const PreparedRun run =
+        api::prepare_compared(job.registry, job.loaded(), variant, job.seeds().first);
+    const std::string& workload = run.scenario.groups.back().plan.workload;
+    if (workloads.insert(workload).second) parts.push_back(workload + " for " + variant.protocol);
+  }
+  if (parts.size() < 2) return "";
+  return "The clients make different requests (" + join(parts, ", ") +
+         "), so the figures about operations cannot be compared.";
 }
 
 // Returns a sentence if the seeds sample the scenario, and otherwise "".
@@ -148,6 +194,10 @@ std::string swarm_note(const Scenario& scenario) {
 std::vector<api::Variant> parse_contenders(const std::vector<std::string>& words) {
   std::vector<api::Variant> out;
   for (const std::string& word : words) {
+    if (word.find('=') < word.find(':')) {
+      throw InputError("--compare", Problem{"", "this option takes protocols, and no setting", "",
+                                            "write --sweep " + shell_word(word)});
+    }
     for (const std::string& part : split_at_commas(word)) out.push_back(parse_contender(part));
   }
   return out;
@@ -183,12 +233,16 @@ Report run_comparison(RunJob& job) {
       runs_summary(report.scenario, job.seeds(), rows.runs, outcome.conclusion);
   std::string result = status_line(outcome.status, summary, job.palette);
   std::vector<std::string> notes = compare_notes(report);
-  std::string swarm_rows;
+  std::string closing;
   if (const std::string note = swarm_note(job.loaded()); !note.empty()) {
     notes.push_back(note);
     const std::string calm = job.output.json() ? "" : calm_comparison(job);
-    swarm_rows = "\n" + labelled(job.palette, "swarm", note) +
-                 (calm.empty() ? "" : labelled_command(job.palette, "calm", calm));
+    closing = "\n" + labelled(job.palette, "swarm", note) +
+              (calm.empty() ? "" : labelled_command(job.palette, "calm", calm));
+  }
+  if (const std::string note = workloads_note(job); !note.empty()) {
+    notes.push_back(note);
+    closing += (closing.empty() ? "\n" : "") + labelled(job.palette, "workloads", note);
   }
   for (const VerdictReason& failure : failures.reasons) {
     result += labelled(job.palette, "first", failure.text) +
@@ -199,7 +253,7 @@ Report run_comparison(RunJob& job) {
       job.output.format == "csv"
           ? csv_report(job.printer, &rows, outcome.status, result)
           : job.report(outcome.status,
-                       {[&] { return result + compare_text(report, job.palette) + swarm_rows; },
+                       {[&] { return result + compare_text(report, job.palette) + closing; },
                         [&] { return compare_json(report); }});
   job.files->add_page(
       out, [&] { return summary_page(report.scenario, outcome.status, summary, notes, rows); });

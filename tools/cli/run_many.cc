@@ -145,8 +145,12 @@ Report run_many(RunJob& job) {
                            [&] { return seeds_json(job, outcome, unfinished, stopwatch.ms()); }});
   if (!outcome.failures.empty()) {
     const RunResult& first = outcome.failures.front().result;
+    const bool has_lost = outcome.conclusion.evidence.fault_kinds.contains("loss");
+    out.output += configuration_rows(job, job.command.scenario, scenario,
+                                     FailedSeed{first.seed, first.violations, has_lost});
+  } else if (outcome.status == api::Status::undecided) {
     out.output +=
-        configuration_rows(job, job.command.scenario, scenario, first.seed, first.violations);
+        configuration_rows(job, job.command.scenario, scenario, FailedSeed{job.seeds().first});
   }
   out.add(job.warnings_of(outcome.warnings, outcome.conclusion.evidence));
   job.files->add_junit(out, [&] {

@@ -256,17 +256,27 @@ FuzzJob::FuzzJob(FuzzCommand& parsed, Printer& to) : JobOf(parsed, to) {
   loaded_.after_search = [this] { checkpoint(); };
 }
 
+// An undecided campaign may have no failed run. Its scenario's own seed then stands for all.
+std::optional<FailedSeed> first_failed_seed(const api::FuzzOutcome& outcome) {
+  if (outcome.campaign.scenarios.empty()) return std::nullopt;
+  const std::vector<DistinctFailure>& failures = outcome.campaign.scenarios.front().failures;
+  if (!failures.empty()) {
+    const RunSummary& run = failures.front().first;
+    return FailedSeed{run.seed(), run.violations, run.evidence.fault_kinds.contains("loss")};
+  }
+  if (outcome.status != api::Status::undecided) return std::nullopt;
+  return FailedSeed{outcome.scenarios.front().scenario.seed};
+}
+
 Report FuzzJob::execute() {
   const api::FuzzOutcome outcome = run();
   const ScenarioRequest& request = command.scenario.request;
   Report out = end_ ? end_->report_on(outcome)
                     : shard_report(*this, outcome, command.campaign, shard_variables_);
-  if (end_ && !outcome.campaign.scenarios.empty() &&
-      !outcome.campaign.scenarios.front().failures.empty()) {
-    const RunSummary& first = outcome.campaign.scenarios.front().failures.front().first;
+  if (const std::optional<FailedSeed> first = end_ ? first_failed_seed(outcome) : std::nullopt) {
     out.output +=
         configuration_rows(*this, {command.paths.front(), request, command.scenario.inputs},
-                           outcome.scenarios.front().scenario, first.seed(), first.violations);
+                           outcome.scenarios.front().scenario, *first);
   }
   for (const CampaignScenario& each : outcome.scenarios) {
     if (end_ && each.scenario.story)

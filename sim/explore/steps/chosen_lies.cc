@@ -11,7 +11,9 @@ namespace ordain::stepwise {
 // A lie that does not apply to the message, or whose sender is honest, has no effect.
 void SteppedCluster::tell_lies(const Step& delivery, Message& message) {
   if (message.copy) return;  // it equals its original
-  for (const std::shared_ptr<const ChosenLie>& lie : *delivery.lies) {
+  const auto& [from, to, cause, changes] = *delivery.lies;
+  if (delivery.from != from || delivery.node != to || message.cause != cause) return;
+  for (const std::shared_ptr<const ChosenLie>& lie : changes) {
     Payload told =
         try_lie(*lie, groups_, population_, delivery.from, message.payload, message.channel).told;
     if (!told) continue;

@@ -198,7 +198,7 @@ class StepRecorder {
     step.from = event.peer;
     step.type = event.payload.type();
     step.key = event.payload.hash();
-    if (!sent.lies.empty()) step.lies = std::make_shared<const ChosenLies>(sent.lies);
+    if (!sent.lies.changes.empty()) step.lies = std::make_shared<const ChosenLies>(sent.lies);
   }
 
   // The event does not name its fault, so this looks for one that makes the same message.
@@ -212,8 +212,9 @@ class StepRecorder {
           try_lie(*lie, world.groups(), world, event.node, sent.payload, event.channel).told !=
               told)
         continue;
+      if (sent.lies.changes.empty()) sent.lies = {event.node, event.peer, sent.by};
       sent.payload = told;
-      return sent.lies.push_back(lie);
+      return sent.lies.changes.push_back(lie);
     }
   }
 

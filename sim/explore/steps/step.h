@@ -46,7 +46,12 @@ inline StepPick& next_pick(StepPicks& made, const Site& site, NodeId node) {
   return made.emplace_back(pick);
 }
 
-using ChosenLies = std::vector<std::shared_ptr<const ChosenLie>>;
+// The lies about one message. Their faults may not have selected any other, so they fit no other.
+struct ChosenLies {
+  NodeId from, to;
+  uint32_t cause = 0;                                       // the step that sends it
+  std::vector<std::shared_ptr<const ChosenLie>> changes{};  // in their order
+};
 
 struct Step {
   // A replay replaces `any` by the event number `key` of those that are enabled at the node, and
@@ -85,7 +90,7 @@ struct Step {
   const MessageType* type = nullptr;
   const FactType* awaits = nullptr;  // the fact that triggered the crash
   std::shared_ptr<const StepPicks> picks{};
-  std::shared_ptr<const ChosenLies> lies{};  // they change the delivered message, in this order
+  std::shared_ptr<const ChosenLies> lies{};  // about the delivered message
 
   bool is_fault() const { return kind >= Kind::crash; }
   bool is_of_action() const { return kind == Kind::action || kind == Kind::action_timeout; }

@@ -24,6 +24,11 @@ bool addresses(const StoryEntry& entry, NodeId server) {
     return entry.call.to == server || is_listed(server, named_subjects(entry.call));
   }
   if (entry.kind != StoryEntry::Kind::fault || !entry.fault.refs.empty()) return false;
+  if (const auto* partition = entry.fault.example->action.as<faults::Partition>()) {
+    for (const std::vector<NodeId>& side : partition->groups) {
+      if (is_listed(server, side)) return true;
+    }
+  }
   const Target* target = entry.fault.example->action.target();
   return target != nullptr && target->kind == TargetKind::nodes && is_listed(server, target->nodes);
 }

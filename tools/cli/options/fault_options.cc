@@ -10,6 +10,7 @@
 #include "sim/scenario/swarm/default_ranges.h"
 #include "sim/scenario/swarm/exact_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/systems.h"
 #include "tools/files/read_file.h"
 
 namespace ordain::cli {
@@ -42,8 +43,8 @@ Warnings intolerance_warnings(const Registry& registry, const FaultSelection& na
   }
   const std::string consequence = ", so a violation need not be a bug";
   if (!words.empty())
-    return {{scenario.protocol + " does not claim to tolerate " + join(words, ", ") + " here" +
-             consequence}};
+    return {{usual_name(*registry.find(scenario.protocol)) + " does not claim to tolerate " +
+             join(words, ", ") + " here" + consequence}};
   if (!default_swarm::has_timing_demands(scenario, registry)) return {};
   return {{scenario.name + " has deadlines that may fit only its own faults" + consequence}};
 }

@@ -300,7 +300,9 @@ std::string owners_of(const CLI::App& app, const std::string& option) {
     helps.insert(verb->get_option(option)->get_description());
   }
   if (owners.empty()) return "";
-  const bool has_help = helps.size() == 1 && !helps.begin()->empty();
+  constexpr size_t kLongestHelp = 120;  // a longer one lists values, which would bury the answer
+  const bool has_help =
+      helps.size() == 1 && !helps.begin()->empty() && helps.begin()->size() <= kLongestHelp;
   return "it is an option only of " + join(owners, ", ") + (has_help ? ": " + *helps.begin() : "");
 }
 

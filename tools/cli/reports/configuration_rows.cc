@@ -31,8 +31,8 @@ std::string slow_network_text(const api::SlowNetwork& slow) {
   using enum api::SlowNetwork::Remedy;
   if (slow.remedy == none)
     return out + "No tried change made the run pass, so there may be another cause.";
-  return out + "The same seed passes with " +
-         (slow.remedy == longer_timeouts ? "longer timeouts:" : "a shorter delay:");
+  return out + "With " + (slow.remedy == longer_timeouts ? "longer timeouts" : "a shorter delay") +
+         ", this command passes:";
 }
 
 // A run's summary lacks the kind of a violation, but its property declares one.
@@ -47,7 +47,9 @@ bool is_of_liveness(const Violation& violation, const Scenario& scenario,
 }
 
 std::string intolerance_row(const Job& job, const Scenario& sampled) {
-  if (sampled.network.all.loss.num == 0) return "";
+  const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
+  if (sampled.network.all.loss.num == 0 || std::ranges::any_of(sampled.groups, has_mutants))
+    return "";
   default_swarm::CommonTolerance common;
   common.restrict_to(sampled, job.registry);
   if (common.kinds.loss) return "";
@@ -58,18 +60,19 @@ std::string intolerance_row(const Job& job, const Scenario& sampled) {
 }
 
 std::string rows_of_seed(const Job& job, const ScenarioOptions& source, const Scenario& loaded,
-                         uint64_t seed, bool has_stalled, api::FailedRun failed) {
+                         const FailedSeed& run, bool has_stalled, api::FailedRun failed) {
+  const uint64_t seed = run.seed;
   if (loaded.expect.verdict != Verdict::pass || loaded.repro() != nullptr ||
       loaded.nodes.subject() != TestSubject::protocol || !job.output.is_full_text() ||
       !Job::may_repeat_failure())
     return "";
   try {
     const Scenario sampled = api::prepare(job.registry, loaded, seed).scenario;
-    std::string out = intolerance_row(job, sampled);
+    std::string out = run.has_lost_message ? intolerance_row(job, sampled) : "";
     if (!has_stalled) return out;
     ScenarioOptions again = source.repeatable(loaded);
     const auto slow = api::find_slow_network(
-        job.registry, {again.path, again.request, again.inputs}, sampled, failed);
+        job.registry, {again.path, again.request, again.inputs}, sampled, failed, run.violations);
     if (!slow) return out;
     out += labelled(job.palette, "timeouts", slow_network_text(*slow));
     if (slow->remedy == api::SlowNetwork::Remedy::none) return out;
@@ -87,17 +90,16 @@ std::string rows_of_seed(const Job& job, const ScenarioOptions& source, const Sc
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
                                const Scenario& loaded, const RunResult& run) {
   const auto is_liveness = [](const Violation& one) { return one.kind == ViolationKind::liveness; };
-  return rows_of_seed(job, source, loaded, run.seed,
+  return rows_of_seed(job, source, loaded, {run.seed, run.violations, run.messages.lost > 0},
                       std::ranges::all_of(run.violations, is_liveness), api::FailedRun::single);
 }
 
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, uint64_t seed,
-                               const std::vector<Violation>& violations) {
+                               const Scenario& loaded, const FailedSeed& run) {
   const auto is_liveness = [&](const Violation& one) {
     return is_of_liveness(one, loaded, job.registry);
   };
-  return rows_of_seed(job, source, loaded, seed, std::ranges::all_of(violations, is_liveness),
+  return rows_of_seed(job, source, loaded, run, std::ranges::all_of(run.violations, is_liveness),
                       api::FailedRun::of_series);
 }
 

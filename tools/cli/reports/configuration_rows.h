@@ -12,9 +12,14 @@ namespace ordain::cli {
 // but only for a text report.
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
                                const Scenario& loaded, const RunResult& run);
+
+struct FailedSeed {
+  uint64_t seed = 0;
+  std::vector<Violation> violations{};  // none: the runs together are undecided
+  bool has_lost_message = false;
+};
 // The same for one of several runs, whose violations come from its summary.
 std::string configuration_rows(const Job& job, const ScenarioOptions& source,
-                               const Scenario& loaded, uint64_t seed,
-                               const std::vector<Violation>& violations);
+                               const Scenario& loaded, const FailedSeed& run);
 
 }  // namespace ordain::cli

@@ -120,7 +120,7 @@ case_own_hops() {
 case_faults_of_one_variant() {
   compare=("$ORDAIN" run raft --compare 'raft,multi_paxos' --duration 2s --jobs 1)
   exits 2 "${compare[@]}"
-  grep -q -- '--faults crash$' stderr
+  grep -q -- '--faults crash, or none' stderr
   exits 0 "${compare[@]}" --faults crash
 }
 
@@ -138,5 +138,5 @@ case_failed_comparison() { # slow cpu=30
   exits 1 "${compare[@]}" --seed "$seed"
   grep -q "3pc, seed $seed: $property violated" stdout
   grep -qF -- "$again" stdout
-  grep -q 'three_phase_commit does not claim to tolerate' stderr
+  grep -q '3pc does not claim to tolerate' stderr
 }

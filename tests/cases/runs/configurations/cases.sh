@@ -23,6 +23,36 @@ case_bug_on_a_slow_network() { # slow
   ! grep -E '^(timeouts|passes)' stdout || fail 'the report blames the network'
 }
 
+# The network explains only the properties that it violates without the mutant and the faults.
+case_bug_beside_a_slow_network() { # slow cpu=30
+  exits 1 "$ORDAIN" run 2pc --delay 100ms --mutant tp.no_resolution --seed 4
+  ! grep -E '^(timeouts|passes)' stdout || fail 'the report blames the network'
+  exits 1 "$ORDAIN" fuzz 3pc --loss 0.001% --faults crash --mutant tp3.backup_aborts --runs 100 \
+    --until-failure --no-shrink --jobs 1
+  ! grep '^network' stdout || fail 'the report blames a loss'
+}
+
+# Undecided runs, drifting clocks and an interval as long as a timeout do not prevent the advice.
+case_timeouts_of_odd_runs() { # slow cpu=60
+  exits 4 "$ORDAIN" run raft/happy_path --set liveness=false --delay 300ms --runs 3
+  grep -q '^timeouts' stdout
+  exits 1 "$ORDAIN" run multi_paxos/lease_reads --seed 1 --delay 150ms --faults none
+  grep -q '^passes' stdout
+  exits 1 "$ORDAIN" run raft/follower_reads --seed 1 --delay 150ms
+  grep -q '^passes.*election_timeout' stdout
+}
+
+# A comparison says if its protocols get different requests, and which protocols fit a scenario.
+case_unlike_protocols() {
+  exits 0,1,4 "$ORDAIN" run paxos --compare paxos,raft --faults crash --seed 1
+  grep -q '^workloads' stdout
+  exits 2 "$ORDAIN" run raft --compare raft,paxos
+  [[ $(grep -c '^error' stderr) == 1 ]]
+  grep -q multi_paxos stderr
+  exits 2 "$ORDAIN" run raft --compare nodes=3,5
+  grep -q -- '--sweep nodes=3,5' stderr
+}
+
 # The sharded store commits across distant shards if its timeouts allow that.
 case_far_shards() {
   protocol=sharding story '"transaction": {"write": {"x": 1, "y": 2}}, "expect": "committed"'

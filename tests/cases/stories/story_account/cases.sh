@@ -228,6 +228,11 @@ case_idle_vote_no() {
   prints '; line 2 was not exercised'; prints 'n3 had no vote to change'
   story '"vote_no": "n2"' '"crash": "n2"' '"restart": "n2"' '"vote_no": "n2"' "$write"
   outcomes s.json not_exercised held held held held
+  exits 0 "$ORDAIN" run s.json --seed 1
+  prints 'a later entry repeated it'
+  story '"vote_no": "n3"' "$write"', "expect": "aborted"'
+  exits 1 "$ORDAIN" run s.json --seed 1
+  prints 'n3 had no vote to change'
 }
 
 # The result line of a single run names an expectation that its faults have excused.
@@ -248,6 +253,7 @@ case_not_joined_yet() {
   warns 1 '"at": "2s", "join": "n3"' '"at": "1s", "pause": "n3", "for": "1ms"'
   warns 0 '"at": "2s", "pause": "n3", "for": "1ms"' '"at": "1s", "join": "n3"'
   warns 0 '"transfer": "n3", "expect": "no response"' '"learner": "n3"'
+  warns 1 '"partition": [["n1"], ["n2", "n3"]]' '"heal": "all"' '"join": "n3"'
   warns 0 '"join": "n3"' '"transfer": "n3"'
   warns 0 '"transfer": "n3"' '"leave": "n3"' '"join": "n3"'
   for protocol in multi_paxos hashing sharding; do

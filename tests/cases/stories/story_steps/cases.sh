@@ -137,4 +137,5 @@ case_invented_word() { # slow cpu=30
   holds 'r["by_steps"] and r["shrunk"]["steps"] <= 15'
   exits 0 "$ORDAIN" replay small.json
   prints 'entries.0.command.value=blue'
+  prints 'truth: red'
 }
