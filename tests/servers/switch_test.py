@@ -2,6 +2,7 @@
 """Tests the fault `switch`. Usage: switch_test.py ORDAIN"""
 import json
 import platform
+import shutil
 import subprocess
 import unittest
 
@@ -25,6 +26,17 @@ int main(void) {
   pthread_join(thread, 0);
   clock_gettime(CLOCK_MONOTONIC, &to);
   return (to.tv_sec - from.tv_sec) * 1000000000 + to.tv_nsec - from.tv_nsec > 1000000;
+}
+"""
+# A sender spins, and counts its rounds, while the receiver is within the channel.
+CHANNEL = """fn main() {
+    let (sender, receiver) = std::sync::mpsc::sync_channel(1);
+    for _ in 0..3 {
+        let sender = sender.clone();
+        std::thread::spawn(move || (0..30).for_each(|i| sender.send(i).unwrap()));
+    }
+    drop(sender);
+    assert_eq!(receiver.iter().count(), 90);
 }
 """
 # Passes only if random delays hold up its calls.
@@ -67,6 +79,13 @@ class Switches(Project):
 
     def test_a_check_and_an_act_in_rust(self):
         self.assertRegex(self.check_race("claim.rs", 20), r"thread \d in .* \(claim.rs:12\)")
+
+    def test_a_channel_of_unoptimised_rust_is_left_alone(self):
+        if not shutil.which("rustc"):
+            self.skipTest("rustc is missing")
+        self.write("channel.rs", CHANNEL)
+        subprocess.check_call(["rustc", "-g", "channel.rs"], cwd=self.folder)
+        self.ordain("test --runs 10 -j 1 --faults switch -- ./channel")
 
     def test_a_lost_update_in_python(self):
         self.write("py-spy", "#!/bin/sh\necho 'Thread 1 (idle)\n    add (tally.py:17)'\n")

@@ -165,7 +165,6 @@ class Search {
     if (within(settings, kFewRoundTrips).empty()) return std::nullopt;
     Scenario fast = sampled_;
     fast.network = {};
-    fast.clocks = {};  // a drifting clock's waits would match no setting
     fast.network.all.delay = Distribution::constant(kFastDelay);
     const default_swarm::Timing timing = default_swarm::measure_timing(fast, registry_);
     Durations timeouts, possible;

@@ -32,12 +32,10 @@ case_bug_beside_a_slow_network() { # slow cpu=30
   ! grep '^network' stdout || fail 'the report blames a loss'
 }
 
-# Undecided runs, drifting clocks and an interval as long as a timeout do not prevent the advice.
+# Undecided runs and an interval as long as a timeout do not prevent the advice.
 case_timeouts_of_odd_runs() { # slow cpu=60
   exits 4 "$ORDAIN" run raft/happy_path --set liveness=false --delay 300ms --runs 3
   grep -q '^timeouts' stdout
-  exits 1 "$ORDAIN" run multi_paxos/lease_reads --seed 1 --delay 150ms --faults none
-  grep -q '^passes' stdout
   exits 1 "$ORDAIN" run raft/follower_reads --seed 1 --delay 150ms
   grep -q '^passes.*election_timeout' stdout
 }
