@@ -1,13 +1,21 @@
 #include "protocols/cluster/start_date.h"
 
 #include <array>
-#include <chrono>
 #include <cstdint>
 
 #include "sim/core/program.h"
 
 namespace ordain::cluster {
 namespace {
+
+int64_t days_in_year(int64_t year) {
+  return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 366 : 365;
+}
+
+int64_t days_in_month(int64_t year, int64_t month) {
+  constexpr std::array<int64_t, 12> kDays{31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+  return kDays.at(static_cast<size_t>(month - 1)) + (month == 2 ? days_in_year(year) - 365 : 0);
+}
 
 // Returns the six numbers of a date. Its time, or only the final Z, may be missing.
 std::optional<std::array<int64_t, 6>> numbers_of_date(std::string_view text) {
@@ -35,13 +43,12 @@ std::optional<Duration> offset_of_date(std::string_view text) {
   const auto numbers = numbers_of_date(text);
   if (!numbers) return std::nullopt;
   const auto [year, month, day, hour, minute, second] = *numbers;
-  const std::chrono::year_month_day date{std::chrono::year(static_cast<int>(year)),
-                                         std::chrono::month(static_cast<unsigned>(month)),
-                                         std::chrono::day(static_cast<unsigned>(day))};
-  if (year <= kEpochYear || year > kLastYear || !date.ok() || hour > 23 || minute > 59 ||
-      second > 59)
+  if (year <= kEpochYear || year > kLastYear || month < 1 || month > 12 || day < 1 ||
+      day > days_in_month(year, month) || hour > 23 || minute > 59 || second > 59)
     return std::nullopt;
-  const int64_t days = std::chrono::sys_days(date).time_since_epoch().count();
+  int64_t days = day - 1;
+  for (int64_t earlier = kEpochYear; earlier < year; ++earlier) days += days_in_year(earlier);
+  for (int64_t earlier = 1; earlier < month; ++earlier) days += days_in_month(year, earlier);
   return seconds(((days * 24 + hour) * 60 + minute) * 60 + second) - Duration{kDefaultDate};
 }
 
