@@ -119,7 +119,8 @@ class Accountant {
     const StoryProgress::Entry& state = state_of(index);
     if (entry.shows_effect == nullptr || state.has_effect || entry.is_required) return {};
     const auto is_awaited = [&](const auto& latest) { return latest.second == index; };
-    if (std::ranges::none_of(world_.story()->awaited_effects, is_awaited))
+    const auto& awaited = world_.story()->awaited_effects;
+    if (std::none_of(awaited.begin(), awaited.end(), is_awaited))
       return {not_exercised, "a later entry repeated it before it had an effect"};
     const std::string node =
         state.servers.empty() ? "its node" : short_node_list(state.servers, world_.groups());
