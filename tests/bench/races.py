@@ -42,7 +42,8 @@ def measure(ordain, name, runs, folder):
     plain, switched = (campaign(0, runs, faults, ["fixed"]).cpu_seconds / runs
                        for faults in ("none", "switch"))
     native = min(running.ordain(*command, "fixed", cwd=folder).cpu_seconds for _ in range(REPLAYS))
-    print(f"{name:12} {sum(each['count'] for each in failures):4} of {searched} fail; its twin takes "
+    failed = sum(each["count"] for each in failures)
+    print(f"{name:12} {failed:4} of {searched} fail; its twin takes "
           f"{native * 1000:.0f} ms natively, {plain * 1000:.0f} ms plainly and "
           f"{switched * 1000:.0f} ms with switches", flush=True)
     return switched <= 4 * plain and (name != "tally.py" or plain <= 10 * native)

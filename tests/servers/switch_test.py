@@ -9,6 +9,7 @@ import unittest
 from command_test import PATH, Project, flat, row
 from races.programs import command_of
 
+IN_TURNS = "--set /config/shuffle_threads=false"  # so there are no random delays
 # Both threads take the lock a thousand times. It fails if that takes a millisecond.
 TIMED = """#include <pthread.h>
 #include <time.h>
@@ -61,7 +62,8 @@ class Switches(Project):
     def check_race(self, name, runs_of_twin):
         """Returns the report of the race, which must replay. Its corrected twin must pass."""
         command = self.command(name)
-        report = self.ordain(f"test --runs 400 -j 1 --until-failure --faults switch -- {command}", 1)
+        search = "test --runs 400 -j 1 --until-failure --faults switch"
+        report = self.ordain(f"{search} -- {command}", 1)
         self.assertNotIn("no effect", flat(self.errors))
         replay = self.ordain(row(report, "reproduce"))
         self.assertIn("the digest is the same", flat(replay))
@@ -94,8 +96,9 @@ class Switches(Project):
                          r"in Python handover \d+ of \d+ holds a thread back in \S+ at \S+\.py:\d+")
 
     def test_a_failure_in_the_step_of_its_switches_counts_them(self):
-        line = "test --set /config/shuffle_threads=false --faults switch --runs 1 -- sh -c '{}; false'"
-        self.assertIn("Ordain switched", self.ordain(line.format(self.command("shutdown.c") + " 1"), 1))
+        command = f"sh -c '{self.command('shutdown.c')} fixed; false'"
+        report = self.ordain(f"test {IN_TURNS} --faults switch --runs 1 -- {command}", 1)
+        self.assertIn("Ordain switched", report)
         self.assertNotIn("no effect", flat(self.errors))
 
     def test_a_python_thread_that_has_ended_leaves_the_random_delays_on(self):
@@ -105,7 +108,7 @@ class Switches(Project):
     def test_they_take_no_time(self):
         self.write("timed.c", TIMED)
         subprocess.check_call(["gcc", "-pthread", "timed.c", "-o", "timed"], cwd=self.folder)
-        line = "test --runs 20 -j 1 --no-shrink --set /config/shuffle_threads=false --faults {} -- ./timed"
+        line = "test --runs 20 -j 1 --no-shrink " + IN_TURNS + " --faults {} -- ./timed"
         self.ordain(line.format("switch"))
         self.assertNotIn("no effect", self.errors)
         self.ordain(line.format("stall"), 1)

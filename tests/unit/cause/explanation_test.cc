@@ -177,6 +177,7 @@ TEST(Counterexample, HasTheOtherVotesOfAQuorum) {
 TEST(Counterexample, MarksAnOmittedFaultWithoutANumber) {
   NumberedSteps steps = explained_run("pbft/small_prepare_quorum").steps;
   std::vector<bool> numbered;
+  numbered.reserve(steps.steps.size());
   for (const NumberedStep& step : steps.steps) numbered.push_back(step.numbered);
   EXPECT_NE(cli::steps_text(steps.only(numbered), {}).find("some events"), std::string::npos);
 }

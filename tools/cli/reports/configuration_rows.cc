@@ -17,6 +17,7 @@ namespace {
 
 std::string slow_network_text(const api::SlowNetwork& slow) {
   std::vector<std::string> names;
+  names.reserve(slow.timeouts.size());
   for (const auto& [name, low, high] : slow.timeouts) {
     names.push_back(name + " (" + approximate_duration(low) +
                     (high == low ? "" : " to " + approximate_duration(high)) + ")");
