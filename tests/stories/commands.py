@@ -28,7 +28,8 @@ NEMESES = ('partition delay kill process-kill power-loss pause clock bitflip tru
            'duplicate corrupt slow').split()
 NEMESES_OF_NODES = ('auto partition delay process-kill power-loss pause clock disk-error disk-full '
                     'disk-stuck bitflip truncate loss duplicate').split()
-NEMESES_OF_SERVERS = 'stall reset terminate rolling-restart upgrade=next admin=compact'.split()
+NEMESES_OF_SERVERS = ['stall', 'reset', 'terminate', 'rolling-restart', 'upgrade=next',
+                      'admin=compact', 'switch']
 PROGRAM_TESTS = [*(('cluster', name) for name in NEMESES_OF_SERVERS + NEMESES_OF_NODES),
                  *(('bin', name) for name in NEMESES_OF_NODES), ('job', 'auto')]
 
@@ -192,6 +193,6 @@ def programs(_, number, __):
         tested = ['--bin', '/usr/bin/python3', RELEASED / '0.8/programs/node.py', mode]
     elif kind == 'job':
         tested = ['--cluster', RELEASED / '0.12/more/job']
-    elif nemesis == 'stall':  # this server has threads
+    elif nemesis in ('stall', 'switch'):  # this server has threads
         tested = ['--cluster', RELEASED / '0.10/cluster', '--var', 'mode=race']
     yield Command(words, tested=tested)

@@ -147,7 +147,7 @@ case_events_of_a_stuck_transaction() { # slow
   edit lab/node.py 'TIMEOUT, ask)' '3600, ask)'
   exits 1 "$ORDAIN" grade lab --jobs 1 --no-shrink --test 'a late decision' \
     --bin python3 lab/node.py
-  says 'voted yes on transaction "([^"]+)".*events of txn \1:.*votes yes on "\1"'
+  says 'voted yes on transaction "([^"]+)".*events of txn \1; others omitted:.*votes yes on "\1"'
   edit lab/node.py 'txn = f"' 'txn = f"a-name-as-long-as-a-uuid-'
   exits 1 "$ORDAIN" grade lab --jobs 1 --no-shrink --test 'a late decision' \
     --bin python3 lab/node.py
@@ -179,7 +179,7 @@ case_events_of_a_transaction() { # slow
   solved three-phase-commit
   edit lab/node.py ' and own.order.index(message.src) >= own.leader' ''
   exits 1 "$ORDAIN" grade lab --jobs 1 --no-shrink --test 'late messages' --bin python3 lab/node.py
-  says 'events of txn 1:.*late. n. receives precommit from n0: txn=1 '
+  says 'events of txn 1; others omitted:.*late. n. receives precommit from n0: txn=1 '
   if grep txn=101 stdout; then fail 'the trace has another transaction'; fi
   edit lab/node.py '"vote", {' '"ballot", {'
   edit lab/node.py '"vote", self' '"ballot", self'
@@ -197,5 +197,5 @@ case_waiting_task() { # slow
   edit lab/mapreduce.py 'for name in missing:' 'for name in []:'
   exits 1 "$ORDAIN" grade lab --jobs 1 --no-shrink --test 'one worker restarts' \
     --bin python3 lab/node.py
-  says 'of map2.0 on n1 is lost.*events of task map2.0:.*evicted: worker=n1 task=map2.0'
+  says 'of map2.0 on n1 is lost.*events of task map2.0; others omitted:.*evicted: worker=n1 task=map2.0'
 }
