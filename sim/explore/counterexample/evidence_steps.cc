@@ -38,6 +38,15 @@ void rate_other_votes(const Backwards& last, const Backwards& end) {
   }
 }
 
+// If one kind of step is evidence many times over, its frequency is wrong, and not its message.
+bool is_repeated_evidence(const std::vector<TracedStep>& steps) {
+  constexpr ptrdiff_t kMany = 4;
+  const auto is_alike = [&](const TracedStep& step) {
+    return step.relevance == Relevance::witness && step.kind() == steps.back().kind();
+  };
+  return std::count_if(steps.begin(), steps.end(), is_alike) >= kMany;
+}
+
 // Spare room in a report goes to routine steps. Of a long run's, these deserve it: the ones that
 // happen before the evidence, and that report a fact or send from a node of the evidence.
 void rate_bystanders(std::vector<TracedStep>& steps) {
@@ -74,10 +83,11 @@ void rate_last_crash(const Groups& groups, std::vector<TracedStep>& steps) {
 void rate_sources_of_evidence(const Groups& groups, std::vector<TracedStep>& steps) {
   constexpr size_t kMostTraced = 4;
   for (TracedStep& step : steps) step.sent_evidence.reset();
+  const bool is_count = is_repeated_evidence(steps);
   size_t traced = 0;
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     const TraceEvent& trigger = step->trigger;
-    if (!step->is_witness && step != steps.rbegin()) continue;
+    if (is_count || (!step->is_witness && step != steps.rbegin())) continue;
     if (trigger.kind != EventKind::deliver || !groups.is_server(trigger.peer) ||
         ++traced > kMostTraced)
       continue;

@@ -1,6 +1,7 @@
 #include "tools/programs/grader/feedback/excerpt.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/text.h"
 
@@ -45,6 +46,12 @@ std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps,
                                     const std::vector<std::string>& key_facts, size_t most) {
   constexpr size_t kKeyWitnesses = 4, kKeySteps = 3;
   std::vector<ExcerptLine> out;
+  // The triggers of much evidence would displace all other steps.
+  const auto is_evidence = [](const NumberedStep& step) {
+    return step.relevance == Relevance::witness && step.kind == EventKind::deliver;
+  };
+  const bool has_room =
+      std::cmp_less(std::ranges::count_if(steps.steps, is_evidence), kKeyWitnesses);
   size_t rank = 0;
   for (const size_t i : by_relevance(steps.ratings())) {
     const NumberedStep& step = steps.steps[i];
@@ -56,7 +63,8 @@ std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps,
         std::any_of(step.key_reports.begin(), step.key_reports.end(),
                     [](const StepReport& report) { return report.kind == "late"; });
     const bool restarts = step.kind == EventKind::start && step.numbered;
-    const bool leads_there = step.kind == EventKind::deliver && step.relevance >= Relevance::cause;
+    const bool leads_there =
+        step.kind == EventKind::deliver && step.relevance >= Relevance::cause && has_room;
     if (lines.empty() || is_late || restarts || leads_there || i + 1 == steps.steps.size())
       lines.insert(lines.begin(), (is_late ? "(late) " : "") + trigger_text(steps, i));
     const size_t own = lines.size();
