@@ -14,6 +14,6 @@ line 'a broadcast without retries shrinks to 3 nodes and one partition' nodes sh
 line 'the flaky example fails once in about 200 runs, and replays exactly' \
   tests/acceptance/flaky.py "$ordain" "$(share 2000)"
 line 'switches find four races, and their corrected twins pass at a bounded cost' \
-  tests/bench/races.py "$ordain" "$(share 300)"
+  tests/bench/found_races.py "$ordain" "$(share 300)"
 line 'virtual seconds per CPU second' tests/programs/speed.py "$ordain"
 line 'a broadcast test needs at most 4 bytes for each byte of history' tests/bench/broadcast_memory.py "$ordain"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""races.py ORDAIN RUNS: measures the fault `switch` on the programs of tests/servers/races.
+"""found_races.py ORDAIN RUNS: measures the fault `switch` on the programs of tests/servers/races.
 
 Each race must be found, and its failure must replay ten times. Each corrected twin must pass, at no
 more than four times the CPU time of plain runs. Python's, which is a loop with a lock, must also
