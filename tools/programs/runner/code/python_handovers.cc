@@ -11,7 +11,7 @@ namespace ordain::runner {
 namespace {
 
 // A new thread passes about a hundred checks before it reaches the script's own function.
-constexpr uint64_t kLongestStreak = 512;
+constexpr uint64_t kMostHandovers = 512;
 // A step takes about ten calls. Many more show that no other thread wants the lock.
 constexpr int kMostCallsOfStep = 32;
 // The first expiry has no effect if the lock has changed hands during that wait.
@@ -56,7 +56,7 @@ void PythonHandovers::maybe_begin_streak(const Thread& thread) {
   ++streaks_;
   process_ = thread.process;
   calls_since_step_ = 0;
-  steps_left_ = 1 + random_.next() % kLongestStreak;
+  steps_left_ = 1 + random_.next() % kMostHandovers;
 }
 
 // The holder wakes the taker, which ends its wait with a wake-up call of its own. Any other call
