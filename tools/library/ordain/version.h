@@ -16,7 +16,7 @@
 
 // CMakeLists.txt reads the package version from these three lines.
 #define ORDAIN_VERSION_MAJOR 0
-#define ORDAIN_VERSION_MINOR 13
+#define ORDAIN_VERSION_MINOR 14
 #define ORDAIN_VERSION_PATCH 0
 
 // For the preprocessor: #if ORDAIN_VERSION >= ORDAIN_MAKE_VERSION(0, 6, 0)
