@@ -10,7 +10,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # Ordain comes from -DORDAIN_SOURCE=FOLDER, or from the package, build folder or source tree whose
 # program wrote this project.
 if(NOT ORDAIN_SOURCE)
-  find_package(ordain 0.13 CONFIG QUIET HINTS "${ordain_prefix_hint}")
+  find_package(ordain 0.14 CONFIG QUIET HINTS "${ordain_prefix_hint}")
   set(ORDAIN_SOURCE "${ordain_source_hint}")
 endif()
 if(NOT ordain_FOUND)
@@ -19,7 +19,7 @@ if(NOT ordain_FOUND)
     if(NOT ordain_DIR)
       message(STATUS "Pass -DCMAKE_PREFIX_PATH=PREFIX for Ordain's package, or -DORDAIN_SOURCE=FOLDER")
     endif()
-    find_package(ordain 0.13 CONFIG REQUIRED HINTS "${ordain_prefix_hint}")  # prints the cause
+    find_package(ordain 0.14 CONFIG REQUIRED HINTS "${ordain_prefix_hint}")  # prints the cause
   endif()
   set(ORDAIN_PROTOCOLS raft CACHE STRING "the bundled protocol families to link")
   add_subdirectory("${ORDAIN_SOURCE}" ordain EXCLUDE_FROM_ALL)
