@@ -47,3 +47,11 @@ case_never_overwrites() {
   test ! -e nowhere
   test ! -e fresh
 }
+
+# The template may use any feature of its release, so it must not accept an older library.
+case_required_version() {
+  exits 0 "$ORDAIN" new project
+  release=$("$ORDAIN" --version | grep -oP '^ordain \K\d+\.\d+')
+  required=$(grep -oP '^ *find_package\(ordain \K\S+' project/CMakeLists.txt | sort -u)
+  [ "$required" = "$release" ] || fail "release $release writes a project that requires $required"
+}
