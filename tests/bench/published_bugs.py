@@ -37,7 +37,9 @@ def campaign(options, protocol, settings, seed):
 
 
 def runs_to_failure(report):
-    return min((each["runs_to_first"] for each in report["failures"]), default=math.inf)
+    # The list also has undecided runs, which show no flaw.
+    violations = [each for each in report["failures"] if each["property"] != "undecided"]
+    return min((each["runs_to_first"] for each in violations), default=math.inf)
 
 
 def main():
