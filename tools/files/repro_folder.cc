@@ -4,11 +4,48 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
+#include "tools/files/warning_sink.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain {
+namespace {
+
+// Returns a folder's entries in the order of their names, or none if it cannot be read.
+std::vector<std::filesystem::path> sorted_entries(const std::filesystem::path& folder) {
+  std::error_code error;
+  std::vector<std::filesystem::path> out;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error))
+    out.push_back(entry.path());
+  std::sort(out.begin(), out.end());
+  return out;
+}
+
+// Throws InputError for a damaged file: skipping it would let --expect-pass miss a failure.
+bool is_repro_file(const std::filesystem::path& file) {
+  const std::string path = file.string();
+  std::error_code error;
+  if (!path.ends_with(".json") && !path.ends_with(".json.gz")) return false;
+  if (file.stem() == "results" || file.stem() == "scenario") return false;
+  if (!std::filesystem::is_regular_file(file, error) || accompanies_repro(path)) return false;
+  const Value tree = read_json(read_text_file(path, kMaxFileBytes), path);
+  return tree.at_pointer("/repro/engine") != nullptr;
+}
+
+// A subfolder may hold any files, so one that cannot be read is no error.
+bool holds_a_repro(const std::filesystem::path& subfolder) {
+  return std::ranges::any_of(sorted_entries(subfolder), [](const std::filesystem::path& file) {
+    try {
+      return is_repro_file(file);
+    } catch (const InputError&) {
+      return false;
+    }
+  });
+}
+
+}  // namespace
 
 std::vector<std::string> repros_in(const std::string& folder) {
   namespace fs = std::filesystem;
@@ -19,17 +56,13 @@ std::vector<std::string> repros_in(const std::string& folder) {
   const bool is_test =
       fs::exists(path / "results.json", error) || fs::exists(path / "node-logs", error);
   if (fs::exists(path / "engine", error)) return {};
-  std::vector<std::string> out;
-  for (const fs::directory_entry& entry : fs::directory_iterator(path, error)) {
-    const fs::path& file = entry.path();
-    if (file.extension() != ".json" || !entry.is_regular_file(error)) continue;
-    if (file.stem() == "results" || file.stem() == "scenario") continue;
-    if (accompanies_repro(file.string())) continue;
-    // A damaged file is an error: skipping it would let --expect-pass miss a failure.
-    const Value tree = read_json(read_text_file(file.string(), kMaxFileBytes), file.string());
-    if (tree.at_pointer("/repro/engine") != nullptr) out.push_back(file.string());
+  std::vector<std::string> out, omitted;
+  for (const fs::path& entry : sorted_entries(path)) {
+    if (is_repro_file(entry)) out.push_back(entry.string());
+    if (holds_a_repro(entry)) omitted.push_back(entry.string());
   }
-  std::sort(out.begin(), out.end());
+  if (!omitted.empty())
+    report_warnings({{"the repros in these subfolders are not replayed: " + join(omitted, ", ")}});
   if (!out.empty() || (has_scenario && !is_test)) return out;
   throw InputError(
       folder,

@@ -7,7 +7,8 @@
 namespace ordain {
 
 // Returns the repros in the order of their names, without the originals of shrunk ones. Returns
-// none for a live recording, and throws InputError for any other folder without a repro.
+// none for a live recording, and throws InputError for any other folder without a repro. Warns of
+// subfolders that have repros too.
 std::vector<std::string> repros_in(const std::string& folder);
 
 }  // namespace ordain
