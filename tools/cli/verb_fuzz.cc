@@ -179,6 +179,7 @@ Report shard_report(const Job& job, const api::FuzzOutcome& result, const Campai
            count(runs, "run") + ", " + count(failures, "distinct failure") +
            "\n  report for `merge`: " + options.report +
            "\n  a shard exits with 0 even after failures; `merge` gives the verdict\n" +
+           (outcome.interrupted ? "  it was interrupted; the same command continues it\n" : "") +
            (unfinished.empty() ? "" : "  unfinished seeds: " + join(unfinished, ", ") + "\n") +
            (outcome.resumed_runs == 0 ? ""
                                       : "  " + std::to_string(outcome.resumed_runs) +

@@ -84,6 +84,9 @@ Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrup
     text = "; " + count(expected, "distinct violation") + " in " + all +
            (outcomes.size() == 1 ? ", as the scenario expects" : ", as the scenarios expect");
   }
+  // The rules that demand enough evidence would object to runs that were merely cut short.
+  if (interrupted && runs > 0 && text.empty() && out.status() == api::Status::undecided)
+    text = "; " + all + " without a violation";
   text += out.remarks();
   text = with_mistakes(out, text.empty() ? out.summary : text.substr(2));
   if (outcomes.size() == 1) text = with_failed_start(outcomes.front(), text);

@@ -89,7 +89,7 @@ case_repro_replaced() { # slow
   cmp first r.json.~1~
 }
 
-# An interrupted campaign says how to continue it.
+# An interrupted campaign or shard says how to continue it, and blames no runs for being few.
 case_interrupt_names_resume() {
   stop() {
     : >stderr
@@ -100,6 +100,8 @@ case_interrupt_names_resume() {
   }
   stop; says 'start with --resume FILE'
   stop --resume state; says 'same command again to continue from state'
+  stop --faults none --loss 100% --set liveness=false; says 'runs? without a violation'
+  stop --shard 0/2 --report reports/; says 'interrupted; the same command continues it'
 }
 
 # A test shows progress within a long step, obeys an interrupt there, and keeps its logs and
