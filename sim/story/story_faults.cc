@@ -164,7 +164,8 @@ std::string StoryDirector::why_partial(const Action& fault, const StruckFault& s
   const auto* crash = fault.as<faults::Crash>();
   if (crash != nullptr && crash->unsent_to && crash->unsent_to->kind != TargetKind::any &&
       !struck.action.as<faults::Crash>()->unsent_to) {
-    return R"(no message of its "unsent_to" was in flight; trigger it with "when": {"sent": TYPE})";
+    return R"(no message of its "unsent_to" was in flight; trigger it with "when": {"sent": TYPE})"
+           ", and name a receiver of that message";
   }
   if (fault.as<faults::Wipe>() == nullptr) return "";
   for (const NodeId node : struck.nodes) {

@@ -31,7 +31,7 @@ void LogMatching::compare(const Seen& seen, const Appended& entry, const FactEve
                   name_of(seen.node) + " and " + name_of(at.node) +
                       " both have an entry with index " + std::to_string(entry.index) +
                       " and term " + std::to_string(entry.term) +
-                      ", but their logs differ before it",
+                      ", but their logs differ at or before it",
                   at);
 }
 

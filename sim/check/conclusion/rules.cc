@@ -29,7 +29,9 @@ std::string after_healing(const RuleInput& in) {
 
 std::string before_healing(const RuleInput& in) {
   if (in.ok_before_healing > 0) return "";
-  const std::string advice = "; raise --time-limit, or the cluster file's \"startup\"";
+  const std::string advice =
+      R"(; raise --time-limit, or give a server that starts slowly "ports" or "ready" in a )"
+      R"(cluster file, or raise that file's "startup")";
   if (in.has_faults)
     return "no operation succeeded before the faults ended, so they tested nothing" + advice;
   if (in.ok_after_healing == 0 || in.engine.has(quirk::late_clusters_pass)) return "";
