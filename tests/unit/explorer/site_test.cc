@@ -88,6 +88,18 @@ TEST_F(SiteTest, ServesScenariosAsUtf8AndNamesOtherEncodings) {
   EXPECT_EQ(get("/scenarios/latin.json").status, 422);
 }
 
+TEST_F(SiteTest, TheCourseHasAnEarlierVersionOfALessonButDoesNotListIt) {
+  const std::string lesson = test::read_text(test::source_dir() + "/scenarios/lessons/message.md");
+  fs::create_directory(folder_.path("scenarios/until_0_13"));
+  folder_.file("scenarios/until_0_13/a.md", lesson);
+  folder_.file("scenarios/b.md", lesson);
+  folder_.file("page/run.html", "<head></head>");
+  const std::string course = get("/course.html").body;
+  EXPECT_NE(course.find("\"until_0_13/a.md\""), std::string::npos);
+  EXPECT_EQ(course.find("](../until_0_13/a.md): "), std::string::npos);
+  EXPECT_NE(course.find("](../b.md): "), std::string::npos);
+}
+
 TEST_F(SiteTest, ServesTheCourseThatWritePublishes) {
   EXPECT_EQ(get("/course.html").status, 404) << "the one-file page is not built";
   folder_.file("page/run.html", "<head></head>");

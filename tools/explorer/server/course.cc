@@ -62,6 +62,7 @@ Course read_course(Shelf& shelf) {
 
 void list_lessons(Course& course) {
   for (auto& [file, lesson] : lessons_in(course)) {
+    if (file.starts_with("until_0_")) continue;  // an earlier version, which only links open
     std::string& list = course.files["lessons/README.md"];
     const std::string target =
         link_target(std::filesystem::path(file).lexically_relative("lessons").string());

@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
+import {kEngine, pack} from '../src/model/address';
 import {measure} from './legibility';
 import {barriers, downloaded, kProgram, kRoot, openDetails, Reader, settled, showPicture} from './browser';
 
@@ -122,14 +123,29 @@ it.each([
   await page.waitForURL(new RegExp(`part=${part}&`));
 });
 
-it('asks again if a released link has an option that no longer exists', async () => {
-  await go('#/lesson?file=lessons/election.md&part=4&answer4=5');
+it('opens the earlier version for a released link’s answer, and offers the same subject in the current one', async () => {
+  await go('#/lesson?file=lessons/election.md&part=4&answer4=5&engine=0.13');
+  await told(/^Incorrect\./);
+  await page.getByRole('note').getByRole('link', {name: 'Open the current version'}).click();
+  await button('Check').waitFor();
+  expect(page.url()).toContain('file=lessons/election.md&part=4&engine=');
+  expect(await page.getByRole('note').count()).toBe(0);
+});
+
+it('returns from a released link to a challenge to the version of its lesson', async () => {
+  const text = await pack(readFileSync(join(kRoot, 'tests/released/0.13/playground/continued.json'), 'utf8'));
+  await go(`#/play?lesson=lessons/election.md&text=${text}&engine=0.13`);
+  expect(await page.getByRole('link', {name: 'Back to the lesson'}).getAttribute('href')).toContain('file=until_0_13/election.md&part=8');
+});
+
+it('asks again if a link has an option that does not exist', async () => {
+  await go(`#/lesson?file=lessons/election.md&part=4&answer4=5&engine=${kEngine}`);
   await button('Check').waitFor();
 });
 
 it('keeps saved answers when a link without any is followed, until the reader starts over', async () => {
   const saved = () => page.evaluate(() => JSON.parse(localStorage.getItem('ordain-lessons')!)['lessons/multi_paxos.md'].address as string);
-  await go('#/lesson?file=lessons/multi_paxos.md&part=3&answer3=1');
+  await go(`#/lesson?file=lessons/multi_paxos.md&part=3&answer3=1&engine=${kEngine}`);
   await button('Next').click();
   await lesson('multi_paxos', 1);
   await button('Next').click();

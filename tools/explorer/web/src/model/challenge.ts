@@ -2,11 +2,10 @@
 // actions, which the lesson grades like any other answer.
 import type {Json} from '../core/protocol';
 import type {Core} from '../core/questions';
-import {readAddress} from './address';
 import {loadTexts} from './lesson.svelte';
-import {type LessonState, readLessonState, writeLessonState} from './lesson_attempts';
+import {type LessonState, writeLessonState} from './lesson_attempts';
 import type {Library} from './library';
-import {progress} from './progress';
+import {migrateProgress, savedAttempts} from './progress';
 
 export interface Challenge {
   title: string;
@@ -29,7 +28,8 @@ export async function loadChallenge(library: Library, file: string, core: Core):
   const part = parts.findIndex(({question}) => question?.kind === 'challenge');
   if (part < 0) throw new Error(`${file} has no challenge.`);
   const {title, text: goal, run, question} = parts[part], {scenario} = runs[run], {violates = '', hint = '', why = ''} = question!;
-  const {attempts, presenting} = lastLeft?.file === file ? lastLeft : readLessonState(readAddress(progress()[file]?.address ?? '').about);
+  await migrateProgress(file, library);
+  const {attempts, presenting}: LessonState = lastLeft?.file === file ? lastLeft : {file, attempts: savedAttempts(file)};
   const back: Challenge['back'] = solution => {
     const settings = solution && [...solution.events.map(event => `/events/-=${JSON.stringify(event)}`), `/duration=${Math.ceil(solution.time)}ns`];
     const link = links.indexOf(part);

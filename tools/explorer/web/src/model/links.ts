@@ -8,7 +8,7 @@ import type {Library} from './library';
 import {toStrictJson} from './scenario_json';
 
 export const kReplacedFolder = 'until_0_10/';
-const kUnmarked = '0.11'; // the last engine whose links did not name it
+export const kUnmarked = '0.11'; // the last engine whose links did not name it
 
 const setsWorkload = ({setting}: Change) => /^\/clients\/(?!(count|timeout)=)/.test(setting);
 const oldFileOf = ({file, packed}: Plan, library: Library) =>

@@ -4,13 +4,13 @@
   import {onDestroy, untrack} from 'svelte';
   import {startCore} from '../core/client';
   import type {Failed} from '../core/protocol';
-  import {readAddress} from '../model/address';
   import {asFailed} from '../model/experiment.svelte';
   import {Explorer} from '../model/explorer.svelte';
   import {recordAddress} from '../model/history';
   import {Reading} from '../model/lesson.svelte';
-  import {readLessonState, writeLessonState} from '../model/lesson_attempts';
-  import {progress, remember} from '../model/progress';
+  import {writeLessonState} from '../model/lesson_attempts';
+  import {stateOfLink} from '../model/lesson_versions';
+  import {migrateProgress, rememberWork} from '../model/progress';
   import Header from '../ui/Header.svelte';
   import {familyOf} from '../views';
   import type {PageProps} from './props';
@@ -32,9 +32,11 @@
     const mine = opens;
     reading = failed = null;
     try {
+      const state = await stateOfLink(asked, library);
+      await migrateProgress(state.file, library);
       const core = await startCore();
       if (mine !== opens) return core.close();
-      const opened = await Reading.open(readLessonState(asked), library, (explorer = new Explorer(core, familyOf)));
+      const opened = await Reading.open(state, library, (explorer = new Explorer(core, familyOf)));
       if (mine === opens) reading = opened;
     } catch (error) {
       if (mine === opens) failed = asFailed(error);
@@ -60,11 +62,7 @@
     return () => clearTimeout(later);
   });
   $effect(() => {
-    if (!reading?.touched) return;
-    const {file, part = 0, attempts} = reading.state;
-    // A link without answers, such as one on a slide, must not erase the reader's earlier ones.
-    const saved = readLessonState(readAddress(progress()[file]?.address ?? '').about).attempts;
-    remember(file, {part, done: reading.done, address: writeLessonState({file, part, attempts: {...saved, ...attempts}})});
+    if (reading?.touched) rememberWork(reading.state, reading.done);
   });
 </script>
 

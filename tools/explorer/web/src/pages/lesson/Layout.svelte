@@ -3,6 +3,8 @@
 <script lang="ts">
   import {onMount} from 'svelte';
   import type {Reading} from '../../model/lesson.svelte';
+  import {writeLessonState} from '../../model/lesson_attempts';
+  import {currentFileOf} from '../../model/lesson_versions';
   import type {Library} from '../../model/library';
   import {lessonsOf} from '../../model/shelf';
   import Header from '../../ui/Header.svelte';
@@ -20,7 +22,8 @@
   const showsAll = $derived(teaching && !presenting);
   let filling = $state<number>();
   onMount(fillWindow);
-  const following = $derived(lessonsOf(library).then(all => all.find((_, i) => all[i - 1]?.file === reading.file)));
+  const file = $derived(currentFileOf(reading.file));
+  const following = $derived(lessonsOf(library).then(all => all.find((_, i) => all[i - 1]?.file === file)));
 
   const turn = (by: number) => () => {
     if (lesson.parts[reading.part + by]) void reading.show(reading.part + by);
@@ -45,6 +48,12 @@
   <main>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <article tabindex="0">
+      {#if file !== reading.file}
+        <p role="note">
+          This is the earlier version of the lesson for which the link or the answers were saved.
+          <a href={writeLessonState({file, part: reading.state.part, attempts: {}})}>Open the current version</a>
+        </p>
+      {/if}
       {#if showsAll}<p class="aim">{lesson.idea} <b>{lesson.minutes} minutes.</b> {lesson.aim}</p>{/if}
       {#each lesson.parts as part, index (index)}
         {#if showsAll || index === reading.part}<Part {reading} {part} {index} />{/if}
@@ -65,6 +74,7 @@
   article { grid-area: text; position: relative; overflow-y: auto; padding: 12px 20px 8px var(--gap); outline-offset: -2px; }
   h1 { min-width: 0; font-size: 16px; font-weight: 600; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .aim { margin-bottom: 12px; font-size: 17px; line-height: 24px; color: var(--ink-2); }
+  [role='note'] { margin-bottom: 10px; padding: 6px 10px; border-radius: 7px; font-size: 16px; background: var(--sunken); }
   .page > :global(header) { min-height: 44px; }
 
   @media (max-width: 899px) {

@@ -5,6 +5,7 @@ import {engineOf, pack, type Place, readPlace, unpack, writePlace} from '../../m
 import {type Challenge, loadChallenge} from '../../model/challenge';
 import type {Plan} from '../../model/experiment.svelte';
 import type {Explorer} from '../../model/explorer.svelte';
+import {fileOfLink} from '../../model/lesson_versions';
 import type {Library} from '../../model/library';
 import {plansOfLink} from '../../model/links';
 import {playgroundFile} from '../../model/play/systems';
@@ -38,7 +39,10 @@ export async function visit(explorer: Explorer, page: string, asked: URLSearchPa
   const {experiment, editor, focus} = explorer, place = readPlace(asked), {onlyRun} = library;
   const text = onlyRun && await pack(onlyRun.text);
   if (onlyRun && place.text === text) Object.assign(place, {scenario: onlyRun.file, text: undefined});
-  const {seed, changes, text: packed, step, lesson} = place, out: Visit = {explorer, lesson, text};
+  const {seed, changes, text: packed, step} = place;
+  // The actions in a link continue the opening of its own version of the challenge.
+  const lesson = place.lesson && packed ? await fileOfLink(place.lesson, asked, library) : place.lesson;
+  const out: Visit = {explorer, lesson, text};
   const open = async (plan: Plan) => {
     if (!(await explorer.open(plan, step))) throw experiment.failed;
   };
