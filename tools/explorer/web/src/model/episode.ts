@@ -32,8 +32,9 @@ export const kHold = 2e9;
 const kFew = 16; // a fact that has been more frequent is routine
 const kSameTime = 1000; // ns; an entry takes effect just after its time
 
-export const isRequest = ({kind, weight, node, time_ns}: Moment, at: At): boolean =>
-  kind === 'log' && weight === 3 && !!at.requests?.some(one => one.node === node && one.since_ns === time_ns);
+// Says whether the moment reports the start of a request, or with 'end_ns' its result.
+export const isRequest = ({kind, weight, node, time_ns}: Moment, at: At, edge: 'since_ns' | 'end_ns' = 'since_ns'): boolean =>
+  kind === 'log' && weight === 3 && !!at.requests?.some(one => one.node === node && one[edge] === time_ns);
 // The story has a delivery only if its receiver rejects the message as forged.
 export const isRejection = ({kind}: Moment): boolean => kind === 'deliver';
 export const isFaultOrRecovery = ({kind}: Moment) => !['fact', 'log', 'send', 'deliver', 'violation', 'verdict'].includes(kind);

@@ -2,6 +2,7 @@
 // the list of events both read these.
 import type {Moment} from '../core/protocol';
 import {list} from './changes';
+import {groupBy} from './scenario_list';
 
 export interface Told {
   moment: Moment; // the first of those that it stands for
@@ -27,14 +28,8 @@ export function tell(moments: Moment[], hidden: string[]): Told[] {
 }
 
 // An item without a key is a group by itself.
-function groups<T>(items: T[], keyOf: (item: T) => string | false | undefined): T[][] {
-  const out = new Map<string | T, T[]>();
-  for (const item of items) {
-    const key = keyOf(item) || item;
-    if (!out.get(key)?.push(item)) out.set(key, [item]);
-  }
-  return [...out.values()];
-}
+const groups = <T>(items: T[], keyOf: (item: T) => string | false | undefined): T[][] =>
+  groupBy(items, item => keyOf(item) || item).map(([, group]) => group);
 const predicateOf = ({node = '', text}: Moment) => text.slice(node.length + 1);
 const withoutNames = (text: string, hidden: string[]) => text.replace(/, ([\w.]*\w)/g, (whole, name) => (hidden.includes(name) ? '' : whole));
 

@@ -3,7 +3,7 @@
 import {type At, kKinds, kNever, type Moment, type Violation} from '../core/protocol';
 import {seconds} from './changes';
 import {circumstances, faultText} from './circumstances';
-import {type Episode, episodeAt, isFaultOrRecovery, isRejection, type Scene} from './episode';
+import {type Episode, episodeAt, isFaultOrRecovery, isRejection, isRequest, type Scene} from './episode';
 import type {Said} from './family';
 import {endsFlight} from './flights';
 import {isDrawn, nodesText, tell, type Told} from './instants';
@@ -66,8 +66,7 @@ function latestInstant({run: {story}, at, unused, isLesson, isLive}: Scene, {sta
 }
 
 // A node's next request may have replaced the one whose result this is.
-const isOfRequest = ({kind, weight, node, time_ns}: Moment, {requests = []}: At) =>
-  kind === 'log' && weight === 3 && requests.some(one => one.node === node && [one.since_ns, one.end_ns].includes(time_ns));
+const isOfRequest = (moment: Moment, at: At) => isRequest(moment, at) || isRequest(moment, at, 'end_ns');
 
 // A fault comes first, then a request or its result, and then a fact by the rank that its protocol declares.
 function importance(moment: Moment, at: At): number {

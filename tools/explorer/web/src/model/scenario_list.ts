@@ -23,9 +23,12 @@ const kAliases = new Map(Object.entries({
 export const protocolTitle = (name: string) => kTitles.get(name) ?? title(name);
 export const folderTitle = (name: string) => kCollections.get(name) ?? protocolTitle(name);
 
-export function groupBy<T>(items: T[], keyOf: (item: T) => string): [key: string, items: T[]][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+export function groupBy<T, Key>(items: T[], keyOf: (item: T) => Key): [key: Key, items: T[]][] {
+  const groups = new Map<Key, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
   return [...groups];
 }
 
