@@ -164,6 +164,17 @@ TEST(LessonCheck, ARuleMustFireInItsRun) {
       InputError);
 }
 
+TEST(LessonCheck, ARuleMayHaveABlankLine) {
+  EXPECT_EQ(complaints("```json rules\n"
+                       R"([{"code": ["a", "", "b"], "when": {"fact": "heard"}}])"
+                       "\n```\n"),
+            "");
+}
+
+TEST(LessonCheck, AListOfRulesMayNotBeEmpty) {
+  EXPECT_THROW(complaints("```json rules\n[]\n```\n"), InputError);
+}
+
 TEST(LessonCheck, AMisspelledMessageIsNoEvidenceOfAbsence) {
   const auto never = [](const std::string& type) {
     return "```json holds\n[{\"unless\": {\"event\": \"deliver\", \"message\": \"" + type +

@@ -136,10 +136,7 @@ class Reader {
         read_condition(at.element(i), part.holds.emplace_back());
       }
     } else if (block.word == "rules") {
-      if (!codec::is_list(at, reading_)) return;
-      for (size_t i = 0; i < block.value.items.size(); ++i) {
-        read_rule(at.element(i), part.rules.emplace_back());
-      }
+      read_rules(block, part);
     } else if (const auto table = question_table(block.word)) {
       if (part.question)
         reading_.problem(block.place, "json " + block.word, "a part may have only one question");
@@ -151,21 +148,35 @@ class Reader {
     }
   }
 
+  void read_rules(const LiveBlock& block, LessonPart& part) {
+    const At at{block.value};
+    if (!codec::is_list(at, reading_)) return;
+    if (block.value.items.empty()) {
+      reading_.problem(block.place, "json rules", "the list of rules is empty",
+                       "add a rule, or remove the block");
+    }
+    for (size_t i = 0; i < block.value.items.size(); ++i) {
+      read_rule(at.element(i), part.rules.emplace_back());
+    }
+  }
+
   void read_rule(const At& at, LessonRule& out) {
     const size_t problems = reading_.problems().size();
     rule_table()->read(at, &out, reading_);
     out.place = at.value.place;
     if (reading_.problems().size() > problems) return;
     const auto is_line = [](const std::string& line) {
-      return line.find_first_not_of(' ') != line.npos && line.find('\n') == line.npos &&
-             line.size() <= kLongestLine;
+      return line.find('\n') == line.npos && line.size() <= kLongestLine;
     };
-    if (out.code.empty() || out.code.size() > kMostLines ||
+    const auto is_blank = [](const std::string& line) {
+      return line.find_first_not_of(' ') == line.npos;
+    };
+    if (std::all_of(out.code.begin(), out.code.end(), is_blank) || out.code.size() > kMostLines ||
         !std::all_of(out.code.begin(), out.code.end(), is_line)) {
       reading_.problem(out.place, "json rules", "this code cannot stand beside the run",
                        "write 1 to " + std::to_string(kMostLines) +
-                           " strings, each with one line of 1 to " + std::to_string(kLongestLine) +
-                           " bytes");
+                           " strings, not all blank, each with one line of at most " +
+                           std::to_string(kLongestLine) + " bytes");
     }
     if (out.when.find("nth") != nullptr || out.when.find("after") != nullptr) {
       reading_.problem(out.place, "json rules", "a rule fires at each match of its moment",

@@ -26,6 +26,6 @@
   li { padding: 2px 8px; border-left: 4px solid transparent; color: var(--ink-2); }
   li + li { border-top: 1px solid var(--line); }
   [aria-current] { border-left-color: var(--ink); background: var(--sunken); color: var(--ink); }
-  code { display: block; padding-left: 1em; text-indent: -1em; font: 15px/19px var(--font); }
+  code { display: block; min-height: 19px; padding-left: 1em; text-indent: -1em; font: 15px/19px var(--font); }
   [aria-current] code:first-child { font-weight: 600; }
 </style>
