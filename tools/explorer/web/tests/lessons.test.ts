@@ -124,9 +124,10 @@ it.each([
 });
 
 it('opens the earlier version for a released link’s answer, and offers the same subject in the current one', async () => {
-  await go('#/lesson?file=lessons/election.md&part=4&answer4=5&engine=0.13');
+  await go('#/lesson?file=lessons/election.md&part=4&answer4=5&engine=0.13', {width: 1024, height: 500});
   await told(/^Incorrect\./);
-  await page.getByRole('note').getByRole('link', {name: 'Open the current version'}).click();
+  expect(await inSight(page.getByRole('note'))).toBe(true);
+  await link('Open the current version').click();
   await button('Check').waitFor();
   expect(page.url()).toContain('file=lessons/election.md&part=4&engine=');
   expect(await page.getByRole('note').count()).toBe(0);

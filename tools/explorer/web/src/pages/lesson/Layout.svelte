@@ -75,6 +75,7 @@
   h1 { min-width: 0; font-size: 16px; font-weight: 600; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
   .aim { margin-bottom: 12px; font-size: 17px; line-height: 24px; color: var(--ink-2); }
   [role='note'] { margin-bottom: 10px; padding: 6px 10px; border-radius: 7px; font-size: 16px; background: var(--sunken); }
+  [role='note'] + :global(section) { scroll-margin-top: 100vh; } /* keeps the note in sight above a long part */
   .page > :global(header) { min-height: 44px; }
 
   @media (max-width: 899px) {
