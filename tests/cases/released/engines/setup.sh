@@ -7,7 +7,7 @@ fail() { echo "engine $engine: $*" >&2 && exit 1; }
 # release from FIRST on.
 in_each_release() {
   trap - ERR # the subshell's message must be the last line
-  for engine in 0.10 0.11 0.12 0.13; do
+  for engine in 0.10 0.11 0.12 0.13 0.14; do
     if [[ $engine < ${2-} ]]; then continue; fi
     mkdir "$engine"
     (
