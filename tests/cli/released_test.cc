@@ -116,7 +116,7 @@ TEST(ReleasedRepros, ShowTheirViolation) {
     EXPECT_EQ(replay.status, 0) << entry.path() << replay.out << replay.err;
     EXPECT_EQ(has(replay.out, "the digest was not compared"), inexact) << replay.out;
   }
-  EXPECT_GE(repros, 164);
+  EXPECT_GE(repros, 175);
 }
 
 TEST_F(Released, AResumeFileKeepsItsRunsAndTakesMore) {
