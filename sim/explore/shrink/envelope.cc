@@ -179,6 +179,7 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
       heals_(!result.core.empty()) {
   add_permitted(original, permitted_);
   add_byzantine_excess(start_, registry, result, permitted_);
+  add_untolerated_partitions(start_, registry, result, permitted_);
   const Cast cast = make_cast(make_run_spec(start_, registry));
   const bool diskless = std::none_of(cast.tables.begin(), cast.tables.end(),
                                      [](const auto& table) { return table->uses_disk(); });
@@ -331,6 +332,7 @@ bool Envelope::allows_time(const Scenario& candidate) const {
 bool Envelope::allows(const Scenario& candidate, const RunResult& result) const {
   Exposure exposure = exposure_of(candidate, result);
   add_byzantine_excess(candidate, registry_, result, exposure);
+  add_untolerated_partitions(candidate, registry_, result, exposure);
   const bool recovers = exposure.shortest_recovery >= permitted_.shortest_recovery &&
                         (permitted_.majority_down || !exposure.majority_down);
   return is_within(exposure.longest, permitted_.longest) &&

@@ -11,6 +11,10 @@ namespace {
 
 constexpr Time kNoEnd{std::numeric_limits<int64_t>::max()};
 
+Time end_of(const StruckFault& fault) {
+  return fault.lasts.ns > 0 ? fault.time + fault.lasts : kNoEnd;
+}
+
 // Returns the triggers that wait for a fact or a message, by the rule's id.
 std::map<uint32_t, const Trigger*> waiting_triggers(const Scenario& scenario) {
   std::map<uint32_t, const Trigger*> out;
@@ -93,7 +97,7 @@ class ExposureMeter {
     note_single_delay(fault.action, out_);
     if (!fault.action.lasts()) return;
     const std::string action(fault.action.text().name), kind = action + shape_of(fault.action);
-    const Time end = fault.lasts.ns > 0 ? fault.time + fault.lasts : kNoEnd;
+    const Time end = end_of(fault);
     for (const NodeId node : affected_nodes(fault)) {
       if (row.stops_node()) note_stop(fault, node);
       const bool covered = std::any_of(open_.begin(), open_.end(), [&](const Span& span) {
@@ -203,6 +207,28 @@ void add_byzantine_excess(const Scenario& scenario, const Registry& registry,
     note("excess Byzantine", servers.size());
     note("excess faulty", faulty[number].size());
     note("no tolerance", 1);  // such a cluster fails for trivial reasons
+  }
+}
+
+void add_untolerated_partitions(const Scenario& scenario, const Registry& registry,
+                                const RunResult& result, Exposure& exposure) {
+  const auto tolerates = [&](const ScenarioGroup& group) {
+    const Protocol& protocol = *registry.find(group.protocol);
+    Tolerance own = protocol.tolerates;
+    if (protocol.adjust_tolerance) protocol.adjust_tolerance(group.plan, own);
+    return own.partitions;
+  };
+  if (std::ranges::all_of(scenario.groups, tolerates)) return;
+  for (const StruckFault& fault : result.struck) {
+    if (fault.action.as<faults::Partition>() == nullptr) continue;
+    for (const NodeId node : affected_nodes(fault)) {
+      const auto outlasts_it = [&](const StruckFault& other) {
+        return row_of(other.action).crashes_node() && std::ranges::count(other.nodes, node) > 0 &&
+               other.time <= end_of(fault) && end_of(other) >= end_of(fault);
+      };
+      if (std::ranges::none_of(result.struck, outlasts_it))
+        exposure.at_once["untolerated partition"] = 1;
+    }
   }
 }
 

@@ -28,6 +28,11 @@ Exposure exposure_of(const Scenario& scenario, const RunResult& result);
 void add_byzantine_excess(const Scenario& scenario, const Registry& registry,
                           const RunResult& result, Exposure& exposure);
 
+// Notes a partition that the protocol does not tolerate, unless the separated nodes are down when
+// it ends. With such a crash, it only loses their last messages, as an interrupted broadcast does.
+void add_untolerated_partitions(const Scenario& scenario, const Registry& registry,
+                                const RunResult& result, Exposure& exposure);
+
 // Adds what the rules of the scenario and of its swarm permit, whether or not a run drew it.
 void add_permitted(const Scenario& scenario, Exposure& exposure);
 

@@ -99,6 +99,20 @@ TEST(Envelope, AllowsNoMoreNodesDownAndNoLongerOrNewFaults) {
   }
 }
 
+TEST(Envelope, KeepsTheCrashThatMakesAPartitionTolerable) {
+  const std::string faults = R"("faults": [
+      {"at": "10ms", "partition": {"one_way": {"from": "n1", "to": ["n2"]}}, "for": "50ms"},
+      {"at": "11ms", "crash": "n1", "for": "1s"}])";
+  const Original intolerant("three_phase_commit", faults, Timing::none);
+  const Original tolerant("raft", faults, Timing::none);
+  EXPECT_TRUE(intolerant.allows({"/faults/0/for=5ms", "/faults/1/for=10ms"}));
+  EXPECT_TRUE(intolerant.allows({"/faults"}));
+  for (const char* change : {"/faults/1/at=70ms", "/faults/1/for=10ms", "/faults/1/at=3s"}) {
+    EXPECT_FALSE(intolerant.allows({change})) << change;
+    EXPECT_TRUE(tolerant.allows({change})) << change;
+  }
+}
+
 // Servers of ping have no disk, and ping does not say that they are interchangeable.
 TEST(Envelope, LeavesDisklessServersTheirMajorityAndTheirTimeToRecover) {
   const Original original("ping", R"("faults": [{"at": "10ms", "crash": "n2", "for": "10ms"},
