@@ -14,6 +14,10 @@ namespace {
 
 using nlohmann::json;
 
+// So long that the shrinker's own budget ends its search. After --time alone it would get 5 s, and
+// the sizes would depend on the machine's speed and load.
+constexpr const char* kShrinkTime = "4m";
+
 struct Order {
   std::string mutant, scenario, strategy;
   uint64_t first_seed = 1;
@@ -52,7 +56,7 @@ json failures_of(const Order& order, const Plan& plan) {
                     "--strategy", order.strategy, "--seed", std::to_string(order.first_seed),
                     "--runs", std::to_string(plan.budget), "--time",
                     std::to_string(static_cast<uint64_t>(plan.seconds)) + "s", "--until-failure",
-                    "--format", "json", "--out", folder.path("out")});
+                    "--shrink-time", kShrinkTime, "--format", "json", "--out", folder.path("out")});
   json out = json::array();
   if (fuzz.status > 1) return json::array({{{"error", fuzz.err}}});
   json report = json::parse(fuzz.out);
@@ -88,6 +92,8 @@ void Tally::add(const Order& order, const json& found) {
       continue;
     }
     ++replayed;
+    if (failure.contains("part_of"))
+      continue;  // a further violation of a run that has been counted
     const json& size = failure["shrunk"].is_null() ? failure["original"] : failure["shrunk"];
     faults.push_back(size["faults"]);
     operations.push_back(size["operations"]);
