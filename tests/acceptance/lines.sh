@@ -42,12 +42,14 @@ skipped_tests() {
 
 # line WHAT COMMAND...: the last lines that the command prints are the figures.
 line() {
-  local what=$1 start=$SECONDS output skipped
+  local what=$1 start=$SECONDS output skipped log
   shift
   if output=$("$@" 2>&1); then
     printf 'ok      %5d s  %s\n%s\n' $((SECONDS - start)) "$what" "$(tail -n 8 <<<"$output")"
   else
     printf 'FAILED  %5d s  %s\n%s\n' $((SECONDS - start)) "$what" "$(tail -n 40 <<<"$output")"
+    log=build/accept-$(basename "$0" .sh)-${BASH_LINENO[-2]}.log # the cause may precede these lines
+    printf '%s\n' "$output" >"$log" && echo "all of its output is in $log"
     failed=1
   fi
   skipped=$(skipped_tests <<<"$output")
