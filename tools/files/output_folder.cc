@@ -14,6 +14,7 @@
 #include "tools/files/output_file.h"
 #include "tools/files/own_files.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/sorted_entries.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
 
@@ -31,15 +32,6 @@ void make_folder(const fs::path& path) {
   if (fs::is_directory(path, error)) return;
   throw InputError(kOption, {"", "\"" + path.string() + "\" is not a folder and cannot be created",
                              "choose a writable folder", ""});
-}
-
-std::vector<fs::path> sorted_entries(const fs::path& folder) {
-  std::vector<fs::path> out;
-  std::error_code error;
-  fs::directory_iterator entry(folder, error);
-  for (; !error && entry != fs::directory_iterator(); entry.increment(error)) out.push_back(*entry);
-  std::sort(out.begin(), out.end());
-  return out;
 }
 
 bool is_part_name(const fs::path& path) {

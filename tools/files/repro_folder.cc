@@ -7,21 +7,12 @@
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
+#include "tools/files/sorted_entries.h"
 #include "tools/files/warning_sink.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain {
 namespace {
-
-// Returns a folder's entries in the order of their names, or none if it cannot be read.
-std::vector<std::filesystem::path> sorted_entries(const std::filesystem::path& folder) {
-  std::error_code error;
-  std::vector<std::filesystem::path> out;
-  for (const auto& entry : std::filesystem::directory_iterator(folder, error))
-    out.push_back(entry.path());
-  std::sort(out.begin(), out.end());
-  return out;
-}
 
 // Throws InputError for a damaged file: skipping it would let --expect-pass miss a failure.
 bool is_repro_file(const std::filesystem::path& file) {
