@@ -1,3 +1,4 @@
+// Lists a folder in an order that does not depend on the file system.
 #pragma once
 
 #include <algorithm>
