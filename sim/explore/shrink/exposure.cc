@@ -218,15 +218,16 @@ void add_untolerated_partitions(const Scenario& scenario, const Registry& regist
     if (protocol.adjust_tolerance) protocol.adjust_tolerance(group.plan, own);
     return own.partitions;
   };
-  if (std::ranges::all_of(scenario.groups, tolerates)) return;
+  if (std::all_of(scenario.groups.begin(), scenario.groups.end(), tolerates)) return;
   for (const StruckFault& fault : result.struck) {
     if (fault.action.as<faults::Partition>() == nullptr) continue;
     for (const NodeId node : affected_nodes(fault)) {
       const auto outlasts_it = [&](const StruckFault& other) {
-        return row_of(other.action).crashes_node() && std::ranges::count(other.nodes, node) > 0 &&
+        return row_of(other.action).crashes_node() &&
+               std::count(other.nodes.begin(), other.nodes.end(), node) > 0 &&
                other.time <= end_of(fault) && end_of(other) >= end_of(fault);
       };
-      if (std::ranges::none_of(result.struck, outlasts_it))
+      if (std::none_of(result.struck.begin(), result.struck.end(), outlasts_it))
         exposure.at_once["untolerated partition"] = 1;
     }
   }
