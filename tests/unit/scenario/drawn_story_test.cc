@@ -5,6 +5,7 @@
 #include <set>
 
 #include "protocols/builtin.h"
+#include "protocols/libraft/server.h"
 #include "sim/explore/campaign/conclude.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/prepared_run.h"
@@ -45,6 +46,7 @@ Registry with_silent_transfer(bool is_strict) {
 TEST(DrawnStory, EachBundledProtocolRespondsToEachOfItsActions) {
   for (const Protocol& protocol : builtin_registry().protocols()) {
     if (protocol.runs_programs || protocol.role_only || all_actions(protocol).empty()) continue;
+    if (protocol.name == "libraft" && libraft::missing()) continue;  // the library is optional
     const Scenario swarm = swarm_of(protocol.name, builtin_registry());
     std::set<std::string> performed;
     for (uint64_t seed = 1; seed <= 20; ++seed) {
