@@ -158,8 +158,11 @@ class LockConvoys(Project):
         shutil.copytree(QUIRKS / "lock_convoys_last", self.folder, dirs_exist_ok=True)
 
     def test_contention_for_a_lock_takes_little_time(self):
-        for words in "2 40000 1", "8 4000 1", "16 4000 2":
+        for words in "2 40000 1", "8 4000 1", "16 4000 1":
             self.ordain(f"test --verify -- /usr/bin/python3 convoy.py {words}")
+
+    def test_a_convoy_of_many_threads_dissolves_with_every_seed(self):
+        self.ordain("test --runs 6 -j 1 -- /usr/bin/python3 convoy.py 16 4000 1")
 
     def test_a_saved_run_keeps_its_convoy(self):
         replay = "replay repro.json --lenient {} -- /usr/bin/python3 convoy.py 2 8000 0.25"

@@ -11,7 +11,9 @@ namespace ordain::runner {
 namespace {
 
 constexpr size_t kWakesOfContendedNap = 16, kNapsOfConvoy = 16;
-constexpr size_t kMostYieldsPerThread = 8;  // between two naps; more show that they do not help
+// More yields than these between two naps show that they do not help. Dissolving a convoy of 16
+// threads often takes over 8 for each, and giving up lets the convoy form again.
+constexpr size_t kMostYieldsPerThread = 32;
 // The first is as long as a random delay. Busy time makes each reading of the clock take longer.
 constexpr int64_t kYieldPerThread = 3 * kMillisecond, kBusyYield = 200 * kMillisecond;
 
