@@ -51,7 +51,7 @@ function pluralOf(predicate: string): string | undefined {
 }
 
 export function nodesText(names: string[]): string {
-  const nodes = names.toSorted((a, b) => a.localeCompare(b, 'en', {numeric: true}));
+  const nodes = [...names].sort((a, b) => a.localeCompare(b, 'en', {numeric: true}));
   const next = (name: string) => name.replace(/\d+$/, number => String(Number(number) + 1));
   const isRange = nodes.length >= kFewestInRange && nodes.slice(1).every((name, i) => name === next(nodes[i]));
   return isRange ? `${nodes[0]} to ${nodes.at(-1)}` : list(nodes);
