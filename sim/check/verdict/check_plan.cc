@@ -1,6 +1,7 @@
 #include "sim/check/verdict/check_plan.h"
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 
 namespace ordain::check::verdict {
 namespace {

@@ -1,5 +1,6 @@
 #include "sim/explore/shrink/shrunk_repro.h"
 
+#include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/repro.h"
