@@ -16,7 +16,7 @@ headers_alone() {
 compile() {
   local objects
   mapfile -t objects
-  [ ${#objects[@]} -gt 0 ] && ninja -C "$1" -j "$(tools/setup/jobs)" --quiet "${objects[@]}" &&
+  [ ${#objects[@]} -gt 0 ] && ninja -C "$1" -j "$(tools/setup/jobs)" -k 0 --quiet "${objects[@]}" &&
     echo "${#objects[@]} units"
 }
 
