@@ -42,6 +42,8 @@ install_for() {
     need "lib$(basename "$(readlink -f /usr/bin/python3)")-testsuite"
   elif [[ $1 == corpus || $1 == labs ]]; then
     need golang-go default-jdk-headless
+  elif [ "$1" = native ]; then
+    need iproute2 strace curl xfsprogs
   elif [ "$1" = arm64 ]; then
     need g++ "${library_needs[@]}" g++-aarch64-linux-gnu qemu-system-arm cpio golang-go
   fi

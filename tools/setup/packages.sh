@@ -60,6 +60,7 @@ available() {
     universal-ctags) command -v ctags-universal >/dev/null || [[ $(ctags --version 2>/dev/null) == Universal* ]] ;;
     procps) command -v ps >/dev/null ;;
     iproute2) command -v ip >/dev/null ;;
+    xfsprogs) PATH=$PATH:/usr/sbin:/sbin command -v mkfs.xfs >/dev/null ;;
     xz-utils) command -v xz >/dev/null ;;
     dpkg-dev) command -v dpkg-shlibdeps >/dev/null ;;
     *) command -v "$1" >/dev/null ;;
