@@ -1,5 +1,6 @@
 #include "sim/scenario/faults/maintenance_check.h"
 
+#include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/story/server_words.h"
