@@ -12,12 +12,22 @@ headers_alone() {
   [ ${#objects[@]} -gt 0 ] && ./dev build "${objects[@]}" && echo "${#objects[@]} headers"
 }
 
+# CMake delays a test's object files until the programs that it uses are linked, so one of them
+# would cost a whole build of Ordain. These checks link nothing, and need not wait.
+without_programs() {
+  sed -i -E '/^build cmake_object_order_depends_target_/{
+    :again
+    s/ (ordain|ordain_lib|tests\/consumer\/visits)( |$)/\2/
+    t again
+  }' "$1/build.ninja"
+}
+
 # compile FOLDER: builds the object files on standard input.
 compile() {
   local objects
   mapfile -t objects
-  [ ${#objects[@]} -gt 0 ] && ninja -C "$1" -j "$(tools/setup/jobs)" -k 0 --quiet "${objects[@]}" &&
-    echo "${#objects[@]} units"
+  [ ${#objects[@]} -gt 0 ] && without_programs "$1" &&
+    ninja -C "$1" -j "$(tools/setup/jobs)" -k 0 --quiet "${objects[@]}" && echo "${#objects[@]} units"
 }
 
 # An edited file leaves its unit, so it must not rely on the other files of that unit.
