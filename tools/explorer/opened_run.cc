@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/story/story.h"
+
 namespace ordain::explorer {
 namespace {
 
