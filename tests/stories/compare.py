@@ -54,16 +54,22 @@ class Comparison:
                            self.folder)
         return other.old.status != REFUSED and not other.differences
 
-    def report_change(self):
+    def report_changes(self):
+        """Returns the reasons that together explain all differences, or none."""
         if self.options.strict:
-            return None
-        return next((reason for reason, explains in REPORT_CHANGES.items() if explains(self)), None)
+            return []
+        explained = {reason: explains(self) & self.differences.keys()
+                     for reason, explains in REPORT_CHANGES.items()}
+        if self.differences.keys() - set().union(*explained.values()):
+            return []
+        return [reason for reason, paths in explained.items() if paths]
 
-    def intended_change(self):
+    def intended_changes(self):
         if self.options.strict or 'old_rules' in self.old.report:
-            return None
-        reason = next((reason for reason, explains in CHANGES.items() if explains(self)), None)
-        return reason and self.agrees_with(f'/fault_semantics="{self.options.engine}"') and reason
+            return []
+        reasons = [reason for reason, explains in CHANGES.items() if explains(self)]
+        old_rules = f'/fault_semantics="{self.options.engine}"'
+        return reasons if reasons and self.agrees_with(old_rules) else []
 
     def saved_runs(self):
         for text in self.old.repros[:2]:
@@ -99,8 +105,8 @@ def compare(options, command, folder, counts):
     if must_work and first.old.status == REFUSED:
         yield f'{command} is refused, so it compares no report: {first.old.errors}'
     if first.differences:
-        if reason := first.report_change() or first.intended_change():
-            counts['intended', reason] += 1
+        if reasons := first.report_changes() or first.intended_changes():
+            counts.update(('intended', reason) for reason in reasons)
         else:
             yield str(first)
             return
@@ -108,7 +114,7 @@ def compare(options, command, folder, counts):
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
         # A later engine rightly adds that the saved run has old rules.
         again = Comparison(options, saved, folder, options.strict and options.has_same_engine)
-        if again.differences and not again.report_change():
+        if again.differences and not again.report_changes():
             yield f'{command} in the baseline, and then {again}'
 
 

@@ -72,6 +72,14 @@ class Planted(unittest.TestCase):
             self.assertEqual(self.compare('run', DELAY_UNDER_NEW_RULES)[0], 0)
             self.assertEqual(self.compare('run', DELAY)[0], 1)
 
+    def test_a_listed_change_of_the_report_excuses_no_other(self):
+        changed = '"$real" "$@" | sed "s/^{{/{{{}/"; exit "${{PIPESTATUS[0]}}"'
+        listed = r'\"counts_by_type\":0,'
+        self.assertEqual(self.compare('run', changed.format(listed))[0], 0)
+        status, output = self.compare('run', changed.format(listed + r'\"other\":0,'))
+        self.assertEqual(status, 1, output)
+        self.assertIn('report/other is new', output)
+
     def test_each_kind_of_fault_is_generated(self):
         schema = json.loads((HERE.parents[1] / 'scenarios/scenario.schema.json').read_text())
         keys = list(schema['definitions']['faults_element']['properties'])
