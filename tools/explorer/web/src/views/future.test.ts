@@ -31,7 +31,9 @@ import {factsOf} from './picture/facts';
 vi.hoisted(() => vi.stubGlobal('addEventListener', () => {})); // a picture listens to the window from its import on
 
 const kThorough = !!process.env.ORDAIN_THOROUGH;
-const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? sampledSeeds(3) : 1, kLongest = kThorough ? 12_000 : 3_000; // events
+const kCuts = kThorough ? 10 : 4, kSeeds = kThorough ? sampledSeeds(3) : 1;
+// The core narrates no details of a run with over 10,000 events, so its beginning would show more than the whole.
+const kLongest = kThorough ? 9_500 : 3_000; // events
 const kRuns = [
   'raft/leader_crash', 'paxos/swarm', 'paxos/red_and_blue', 'multi_paxos/leader_crash', 'two_phase_commit/coordinator_crash',
   'three_phase_commit/coordinator_crash', 'ring_store/join_and_leave', 'sharded_store/one_move', 'mapreduce/lost_worker', 'rdd/lost_partition',
