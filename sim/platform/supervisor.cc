@@ -29,7 +29,7 @@ struct SharedState {
   uint64_t writes = 0, runs = 0;  // that have been shown
   bool has_found_failure = false, has_reported = false, has_finished = false;
   std::atomic<bool> has_repeated_crash = false;
-  std::optional<int> status;  // that main() has returned, if a leak check follows
+  std::optional<int> status;  // that main() has returned, once only a leak check is left
 };
 
 // A child inherits this.
@@ -40,8 +40,16 @@ struct Supervision {
   std::string crash_in_repetition;
   bool has_dead_child = false;
   bool has_ended = false;  // an earlier command's parents still wait for this process
+  SharedState* of_leak_check = nullptr;
+  std::optional<int> returned;  // by main()
 };
-Supervision supervision;
+Supervision& supervision = *new Supervision;  // is read after the static destructors
+
+// This runs after the program's destructors and exit handlers, so a failure of theirs keeps its own
+// status. The sanitizer has registered its leak check before them, so that runs later still.
+[[gnu::destructor]] void keep_status_during_leak_check() {
+  if (supervision.returned) supervision.of_leak_check->status = supervision.returned;
+}
 
 bool has_other_threads() {
   std::error_code none;
@@ -169,7 +177,10 @@ void finish_supervision() {
   if (!is_supervised()) return;
   supervision.shared->has_finished = true;
 #ifdef __GLIBC__
-  const auto keep = [](int status, void* to) { static_cast<SharedState*>(to)->status = status; };
+  const auto keep = [](int status, void* shared) {
+    supervision.of_leak_check = static_cast<SharedState*>(shared);
+    supervision.returned = status;
+  };
   if (::dlsym(RTLD_DEFAULT, "__lsan_do_leak_check") != nullptr) ::on_exit(keep, supervision.shared);
 #endif
   share_handler_record(nullptr);

@@ -49,6 +49,13 @@ TEST_F(UserProgram, ALeakIsReportedAndKeepsTheStatus) {
   expect_says("run s.json", 4, "LeakSanitizer: detected memory leaks");
 }
 
+TEST_F(UserProgram, AFailureBeforeTheLeakCheckKeepsItsOwnStatus) {
+  write(R"("does": "leak")");
+  before_each_command([] { std::atexit([] { _exit(9); }); });
+  exit_as_main_does();
+  output("run s.json", 9);
+}
+
 TEST_F(UserProgram, TheUsersOwnSanitizerOptionsWin) {
   write(R"("does": "overflow")");
   before_each_command([] { setenv("UBSAN_OPTIONS", "halt_on_error=0", 1); });
