@@ -6,8 +6,8 @@
 namespace ordain {
 
 // The values of a scenario's "fault_semantics". The first also stands for all earlier engines.
-inline constexpr auto kRuleVersions =
-    std::to_array<std::string_view>({"0.3", "0.4", "0.8", "0.10", "0.11", "0.12", "0.13", "0.14"});
+inline constexpr auto kRuleVersions = std::to_array<std::string_view>(
+    {"0.3", "0.4", "0.8", "0.10", "0.11", "0.12", "0.13", "0.14", "0.15"});
 using EngineRules = RulesAmong<kRuleVersions>;
 
 namespace quirk {

@@ -8,7 +8,7 @@
 
 namespace ordain {
 
-inline constexpr std::string_view kEngineVersion = "0.14";
+inline constexpr std::string_view kEngineVersion = "0.15";
 
 // Whether `version`, as a saved file gives it ("0.10"), is later than kEngineVersion.
 constexpr bool is_newer_engine(std::string_view version) {

@@ -232,8 +232,8 @@ void add_world(Table<Top>& table) {
              "later values: as in that engine; a saved run defaults to its engine's value")
       .with_schema(
           codec::choice_schema({kRuleVersions.begin(), kRuleVersions.end()}),
-          "`\"0.3\"`, `\"0.4\"`, `\"0.8\"`, `\"0.10\"`, `\"0.11\"`, `\"0.12\"`, `\"0.13\"` "
-          "or `\"0.14\"`");
+          "`\"0.3\"`, `\"0.4\"`, `\"0.8\"`, `\"0.10\"`, `\"0.11\"`, `\"0.12\"`, `\"0.13\"`, "
+          "`\"0.14\"` or `\"0.15\"`");
 }
 
 void add_run(Table<Top>& table) {

@@ -221,11 +221,11 @@ std::string with_rounded_durations(std::string text) {
 
 std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
   if (scenario.tree.find("fault_semantics") != nullptr || scenario.repro() != nullptr) return "";
-  return labelled(palette, "hint",
-                  "A scenario for an earlier release may need that release's rules: add the key "
-                  R"("fault_semantics" with "0.13" for Ordain 0.13, "0.12" for Ordain 0.12, )"
-                  R"("0.11" for Ordain 0.11, "0.10" for Ordain 0.10, "0.8" for Ordain 0.9, )"
-                  R"("0.4" for Ordain 0.4 to 0.8, or "0.3" for older ones.)");
+  return labelled(
+      palette, "hint",
+      "A scenario for an earlier release may need that release's rules: add the key "
+      R"("fault_semantics" with its engine, such as "0.14" for Ordain 0.14. That is )"
+      R"("0.8" for Ordain 0.9, "0.4" for Ordain 0.4 to 0.8, and "0.3" for older ones.)");
 }
 
 std::string old_rules_row(const Scenario& scenario, const Palette& palette) {

@@ -17,7 +17,8 @@ TEST(EngineRules, EachReleasedEngineHasItsRules) {
                                      {"0.11", "0.11"},
                                      {"0.12", "0.12"},
                                      {"0.13", "0.13"},
-                                     {"0.14", "0.14"}}) {
+                                     {"0.14", "0.14"},
+                                     {"0.15", "0.15"}}) {
     const EngineRules rules = EngineRules::of_engine(engine);
     EXPECT_EQ(rules.name(), name);
     EXPECT_EQ(rules.has(quirk::faults_end_together), rules.name() == "0.3");

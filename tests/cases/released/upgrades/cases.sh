@@ -117,7 +117,7 @@ case_replaced_only_if_meant() {
     if grep -q until_0_10 stderr; then fail "old file: $*"; fi
   }
   name=sharded_store/one_move
-  story 0 $name --seed 3 --set operations=20 --set fault_semantics=0.14
+  story 0 $name --seed 3 --set operations=20 --set fault_semantics=0.15
   story 2 $name --set clients.raeds=50%
   exits 0 "$ORDAIN" run $name --sweep operations=2,3 --runs 1
   (($(grep -c fault_semantics= stderr) == 1))

@@ -2,7 +2,7 @@
 // gets the link sees the same place in the same run. What is in no folder travels in the address itself.
 import {change, type Change, needed} from './changes';
 
-export const kEngine = '0.14'; // as in sim/run/engine_version.h; every address names it
+export const kEngine = '0.15'; // as in sim/run/engine_version.h; every address names it
 
 export function engineOf(about: URLSearchParams): string | undefined {
   return /^\d+(\.\d+)+/.exec(about.get('engine') ?? '')?.[0];
