@@ -46,7 +46,8 @@ it.each(savedLinks('0.11/more'))('keeps the playground %s of 0.11', async (file,
   await page.locator('output').getByText(digest).waitFor();
 });
 
-const kLinksFrom012 = ['0.12', '0.12/more', '0.13', '0.13/more', '0.14'].flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
+const kLinksFrom012 = ['0.12', '0.12/more', '0.13', '0.13/more', '0.14', '0.14/more']
+  .flatMap(folder => savedLinks(folder).map(line => [folder, ...line]));
 it.each(kLinksFrom012)('keeps the link of %s to %s', async (folder, file, digest, hash) => {
   await go(hash);
   const saved = JSON.parse(released(folder, file)), {events, continuation} = await download();
@@ -54,7 +55,8 @@ it.each(kLinksFrom012)('keeps the link of %s to %s', async (folder, file, digest
   await page.locator('output').getByText(digest).waitFor();
 });
 
-const kLessonLinks = released('0.14', 'lesson_links.txt').split('\n').map(line => line.split(/ (.*)/, 2));
+const kLessonLinks = ['0.14', '0.14/more'].flatMap(folder => released(folder, 'lesson_links.txt').split('\n'))
+  .map(line => line.split(/ (.*)/, 2));
 it.each(kLessonLinks)('keeps the subject of the link %s of 0.14', async (hash, title) => {
   await go(hash);
   await page.locator('section[aria-current=step]').getByRole('heading', {name: title}).waitFor();
