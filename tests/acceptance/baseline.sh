@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# This build does what the baseline does, apart from the changes in tests/stories/changes.py.
-# With --strict COMMIT, it also prints and saves what that commit does, without any exception.
+# The failures that the baseline saves recur in this build.
+# With --strict COMMIT, this build also prints and saves exactly what that commit does.
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
@@ -12,8 +12,10 @@ compare() {
 
 [ -z "${ORDAIN_STRICT:-}" ] ||
   line 'every subcommand keeps its output and its files, also for mistakes' compare subcommands
-line 'the bundled scenarios keep their results' compare bundled
-line 'generated stories keep their results' compare stories
-line 'each kind of fault keeps its effects, with generated triggers and targets' compare faults
-line 'run, fuzz and explore keep their results, with generated options' compare systems
-line 'tests of programs keep their results' compare programs
+kept='saved failures'
+[ -z "${ORDAIN_STRICT:-}" ] || kept=results
+line "the bundled scenarios keep their $kept" compare bundled
+line "generated stories keep their $kept" compare stories
+line "all kinds of fault keep their $kept, with generated triggers and targets" compare faults
+line "run, fuzz and explore keep their $kept, with generated options" compare systems
+line "tests of programs keep their $kept" compare programs

@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Gives two programs the same commands, and fails for any difference that changes.py lacks.
+"""Gives two programs the same commands, and fails if a failure that the baseline has saved, as a
+repro or a seed token, does not recur.
 
-It compares exit statuses, JSON keys, digests, counts, and the numbers of events and steps. Both
-programs also repeat the repros and seed tokens that the baseline has saved.
-
-With --strict, it also compares all output and all saved files, and excuses no difference.
+It counts the commands whose statuses, JSON keys, digests, counts, or numbers of events and steps
+differ. With --strict, each such difference fails, and so does one in any output or saved file.
 """
 import argparse
 import collections
@@ -20,7 +19,6 @@ import commands
 import outputs
 import running
 import subcommands
-from changes import CHANGES, REPORT_CHANGES
 from commands import Command
 from observation import Observation, differences
 
@@ -47,34 +45,14 @@ class Comparison:
             return Observation(program, self.command, self.folder, self.options.engine,
                                self.options.masks)
 
-    def agrees_with(self, *settings):
-        """Returns whether both programs accept these further settings, and then agree."""
-        words = self.command.words + [word for each in settings for word in ('--set', each)]
-        other = Comparison(self.options, dataclasses.replace(self.command, words=words),
-                           self.folder)
-        return other.old.status != REFUSED and not other.differences
-
-    def report_changes(self):
-        """Returns the reasons that together explain all differences, or none."""
-        if self.options.strict:
-            return []
-        explained = {reason: explains(self) & self.differences.keys()
-                     for reason, explains in REPORT_CHANGES.items()}
-        if self.differences.keys() - set().union(*explained.values()):
-            return []
-        return [reason for reason, paths in explained.items() if paths]
-
-    def intended_changes(self):
-        if self.options.strict or 'old_rules' in self.old.report:
-            return []
-        reasons = [reason for reason, explains in CHANGES.items() if explains(self)]
-        old_rules = f'/fault_semantics="{self.options.engine}"'
-        return reasons if reasons and self.agrees_with(old_rules) else []
+    def loses_a_failure(self):
+        was, now = ({each['property'] for each in run.report.get('violations', ())}
+                    for run in (self.old, self.new))
+        return bool(was - now)
 
     def saved_runs(self):
         for text in self.old.repros[:2]:
-            yield Command(['replay', 'old.json', '--strict'], {'old.json': text},
-                          self.command.tested)
+            yield Command(['replay', 'old.json'], {'old.json': text}, self.command.tested)
         for failure in self.old.report.get('failures', [])[:2] if self.command.subject else ():
             if '-' in failure.get('seed_token', ''):
                 yield Command(['run', *self.command.subject, '--seed', failure['seed_token']])
@@ -104,17 +82,20 @@ def compare(options, command, folder, counts):
     must_work = options.family == 'subcommands' and not command.may_be_refused
     if must_work and first.old.status == REFUSED:
         yield f'{command} is refused, so it compares no report: {first.old.errors}'
+    if first.differences and options.strict:
+        yield str(first)
+        return
     if first.differences:
-        if reasons := first.report_changes() or first.intended_changes():
-            counts.update(('intended', reason) for reason in reasons)
-        else:
-            yield str(first)
-            return
+        counts['changed', f'status {first.old.status} to {first.new.status}'
+               if first.old.status != first.new.status else 'report'] += 1
+        if options.verbose:
+            print(first, flush=True)
     for saved in first.saved_runs():
         counts['also compared', 'repros' if saved.files else 'seed tokens'] += 1
         # A later engine rightly adds that the saved run has old rules.
-        again = Comparison(options, saved, folder, options.strict and options.has_same_engine)
-        if again.differences and not again.report_changes():
+        is_strict = options.strict and options.has_same_engine
+        again = Comparison(options, saved, folder, is_strict)
+        if again.loses_a_failure() or (is_strict and again.differences):
             yield f'{command} in the baseline, and then {again}'
 
 

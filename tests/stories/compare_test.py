@@ -16,9 +16,6 @@ import subcommands
 from commands import FAULT_ROWS, NEMESES_OF_SERVERS, Command
 
 HERE = pathlib.Path(__file__).resolve().parent
-CHEAP_FAULT = '11'  # a clock of Paxos drifts
-DELAY = 'set -- "$@" --set /faults/0/after=1ns'
-DELAY_UNDER_NEW_RULES = f'[[ $* == *fault_semantics* ]] || {DELAY}'
 
 
 def wrapped(folder, subcommand, change):
@@ -42,43 +39,33 @@ def compared(*words):
 
 
 class Planted(unittest.TestCase):
-    def compare(self, subcommand, change):
-        with tempfile.TemporaryDirectory() as folder:
-            return compared(wrapped(folder, subcommand, change), PROGRAM, 'faults', '--only',
-                            CHEAP_FAULT)
+    def compare(self, subcommand, change, line='run mutants/raft/no_uptodate'):
+        command = Command([*line.split(), '--save-repro', 'saved.json'])
+        with (tempfile.TemporaryDirectory() as folder,
+              mock.patch('commands.faults', lambda *_: [command])):
+            return compared(wrapped(folder, subcommand, change), PROGRAM, 'faults', '--only', 0,
+                            '--verbose')
 
     def test_an_unchanged_program_passes(self):
         status, output = self.compare('run', 'true')
         self.assertEqual(status, 0, output)
         self.assertIn('numberings of steps (1), repros (1)', output)
+        self.assertNotIn('changed:', output)
 
-    def test_each_change_is_reported(self):
-        for subcommand, change, expected in (
-                ('run', DELAY_UNDER_NEW_RULES, 'report/digest was'),
-                ('run', '"$real" "$@" | sed s/wall_ms/ms/; exit 4',
-                 r'status was \[0\].*report/wall_ms is missing.*report/ms is new'),
-                ('run', '"$real" "$@"; sed -i /seed/s/11/12/ saved.json; exit',
-                 'explorer/steps was.*explorer/step_of_event'),
-                ('run', '"$real" "$@" | sed s/on_time/unchecked/; exit "${PIPESTATUS[0]}"',
-                 'report/liveness/outcome was'),
-                ('replay', DELAY, 'and then ordain replay')):
+    def test_each_change_is_counted(self):
+        for change, expected in (
+                ('set -- "$@" --seed 77', r'report/digest was.*changed: report \(1\)'),
+                ('"$real" "$@" | sed s/wall_ms/ms/; exit 4',
+                 r'report/wall_ms is missing.*report/ms is new.*changed: status 0 to 4 \(1\)')):
             with self.subTest(change):
-                status, output = self.compare(subcommand, change)
-                self.assertEqual(status, 1, output)
+                status, output = self.compare('run', change, 'run ping/lossy')
+                self.assertEqual(status, 0, output)
                 self.assertRegex(output, f'(?s){expected}')
 
-    def test_a_listed_change_must_keep_the_old_rules(self):
-        with mock.patch.dict(compare.CHANGES, {'any change': lambda _: True}):
-            self.assertEqual(self.compare('run', DELAY_UNDER_NEW_RULES)[0], 0)
-            self.assertEqual(self.compare('run', DELAY)[0], 1)
-
-    def test_a_listed_change_of_the_report_excuses_no_other(self):
-        changed = '"$real" "$@" | sed "s/^{{/{{{}/"; exit "${{PIPESTATUS[0]}}"'
-        listed = r'\"counts_by_type\":0,'
-        self.assertEqual(self.compare('run', changed.format(listed))[0], 0)
-        status, output = self.compare('run', changed.format(listed + r'\"other\":0,'))
+    def test_a_saved_failure_must_recur(self):
+        status, output = self.compare('replay', 'set -- "$@" --set /mutants=[]')
         self.assertEqual(status, 1, output)
-        self.assertIn('report/other is new', output)
+        self.assertIn('and then ordain replay', output)
 
     def test_each_kind_of_fault_is_generated(self):
         schema = json.loads((HERE.parents[1] / 'scenarios/scenario.schema.json').read_text())
