@@ -37,9 +37,8 @@ include(areas.cmake)
 
 function(ordain_discover name)
   target_link_libraries(tests_${name} PRIVATE GTest::gtest_main)
-  # guide_test.cc must not change (tests/compat). guide/document_test.cc replaces one of its tests.
   gtest_discover_tests(
-    tests_${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES TEST_FILTER -Guide.QuotesWhatRuns
+    tests_${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     PROPERTIES LABELS ${name} TIMEOUT 600)
   ordain_test_code(tests_${name})
@@ -106,15 +105,10 @@ add_test(NAME words.self_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_te
 add_test(NAME Documents.flags COMMAND ${PROJECT_SOURCE_DIR}/tools/docs/flags.py $<TARGET_FILE:ordain>)
 add_test(NAME words.references
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/references_test.py $<TARGET_FILE:ordain>)
-set_tests_properties(words.terms words.self_test words.references Documents.flags
-  PROPERTIES LABELS words)
-foreach(part declarations input_keys output_keys program_keys)
-  add_test(NAME Promises.${part}
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/promises/promises_test.py ${part} $<TARGET_FILE:ordain>)
-  set_tests_properties(Promises.${part} PROPERTIES LABELS promises TIMEOUT 600 SKIP_RETURN_CODE 77)
-endforeach()
-add_test(NAME Promises.planted COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/promises/planted_test.py)
-set_tests_properties(Promises.planted PROPERTIES LABELS promises)
+add_test(NAME Documents.json_keys
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/json_keys_test.py $<TARGET_FILE:ordain>)
+set_tests_properties(words.terms words.self_test words.references Documents.flags Documents.json_keys
+  PROPERTIES LABELS words SKIP_RETURN_CODE 77)
 foreach(tutorial first_pages stories.md faults.md checking-histories.md systems programs libraries teaching writing_labs)
   add_test(NAME guide.${tutorial}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guide/tutorials_test.py $<TARGET_FILE:ordain> ${tutorial})

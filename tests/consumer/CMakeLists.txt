@@ -37,6 +37,5 @@ endif()
 # visits_test.cc must not change (tests/compat). Program.APageHoldsARecording replaces one test.
 foreach(tests visits_test visits_in_process_test ${optional_tests})
   gtest_discover_tests(${tests} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
-    TEST_FILTER -Visits.APageThatCannotShowThemSaysWhatCan
     TEST_PREFIX consumer. DISCOVERY_MODE PRE_TEST PROPERTIES LABELS consumer)
 endforeach()

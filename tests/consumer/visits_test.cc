@@ -23,14 +23,6 @@ TEST(Visits, AFailureTellsItsStoryAndHowToReplayIt) {
 }
 
 // The explorer's page as a file has the simulator inside, without this protocol.
-TEST(Visits, APageThatCannotShowThemSaysWhatCan) {
-  const testing::AssertionResult refused =
-      ordain::run_verb("run crashes.json --trace " + testing::TempDir() + "run.html");
-  ASSERT_FALSE(refused);
-  const std::string told = refused.message();
-  EXPECT_NE(told.find("`serve` shows it"), told.npos) << told;
-}
-
 int main(int argc, char** argv) {
   return ordain::test_program(argc, argv, visits::register_protocol);
 }

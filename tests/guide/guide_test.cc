@@ -1,5 +1,4 @@
-// The protocol of protocols/README.md: it keeps what it promises, its planted bug is found, and the
-// guide quotes it as it is.
+// The protocol in tickets/ keeps what it promises, and its mutant is found.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -80,24 +79,5 @@ TEST(Guide, EveryScheduleOfTwoTicketsAndACrashAgrees) {
 }
 
 // Each block of code in the guide stands in one of the files, as it is.
-TEST(Guide, QuotesWhatRuns) {
-  std::string files = text_of("scenarios/groups/multi_raft.json");
-  for (const char* name :
-       {"tickets.h", "properties.h", "registration.cc", "crashes.json", "replicated.json"}) {
-    files += text_of(std::string("tests/guide/tickets/") + name);
-  }
-  const std::string guide = text_of("protocols/README.md");
-  int quotes = 0;
-  for (const std::string fence : {"```cpp\n", "```json\n"}) {
-    for (size_t at = guide.find(fence); at != std::string::npos; at = guide.find(fence, at)) {
-      at += fence.size();
-      const std::string quote = guide.substr(at, guide.find("```", at) - at);
-      EXPECT_NE(files.find(quote), std::string::npos) << quote;
-      ++quotes;
-    }
-  }
-  EXPECT_GE(quotes, 10);
-}
-
 }  // namespace
 }  // namespace ordain

@@ -57,7 +57,6 @@ available() {
     golang-go) command -v go >/dev/null ;;
     g++-aarch64-linux-gnu) command -v aarch64-linux-gnu-g++ >/dev/null ;;
     qemu-system-arm) command -v qemu-system-aarch64 >/dev/null ;;
-    universal-ctags) command -v ctags-universal >/dev/null || [[ $(ctags --version 2>/dev/null) == Universal* ]] ;;
     procps) command -v ps >/dev/null ;;
     iproute2) command -v ip >/dev/null ;;
     xfsprogs) PATH=$PATH:/usr/sbin:/sbin command -v mkfs.xfs >/dev/null ;;

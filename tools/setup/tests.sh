@@ -5,7 +5,7 @@
 slow_areas='slow|compat|consumer|fuzz'
 
 # The packages of the programs that tests start. CI hides all others; see .ci/plain_debian.
-test_programs=(g++ make xz-utils python3 python3-jsonschema procps golang-go nodejs gdb universal-ctags)
+test_programs=(g++ make xz-utils python3 python3-jsonschema procps golang-go nodejs gdb)
 test_extras=(iproute2) # the tests pass without these, but check less
 
 # tests/areas.cmake writes areas.txt, whose lines are "AREA TARGET".

@@ -1,10 +1,11 @@
 // What tickets must keep, as clients see it.
 #pragma once
 
+#include <ordain/property.h>
+
 #include <map>
 #include <string>
 
-#include "sim/check/hears.h"
 #include "tests/guide/tickets/tickets.h"
 
 namespace ordain::tickets {

@@ -1,11 +1,6 @@
 #include "tests/guide/tickets/registration.h"
 
 #include "protocols/replicated/registration.h"
-#include "sim/core/slip.h"
-#include "sim/scenario/add_nodes.h"
-#include "sim/scenario/mutants.h"
-#include "sim/scenario/probes.h"
-#include "sim/scenario/properties.h"
 #include "tests/guide/tickets/properties.h"
 
 namespace ordain::tickets {

@@ -1,7 +1,7 @@
 // Tells the scenario layer about tickets.
 #pragma once
 
-#include "sim/scenario/protocol.h"
+#include <ordain/protocol.h>
 
 namespace ordain::tickets {
 

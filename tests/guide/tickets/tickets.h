@@ -5,10 +5,9 @@
 // one before is then nobody's, which does no harm.
 #pragma once
 
-#include <variant>
+#include <ordain/node.h>
 
-#include "sim/core/context.h"
-#include "sim/core/durable.h"
+#include <variant>
 
 namespace ordain::tickets {
 
