@@ -144,6 +144,12 @@ add_test(NAME requests.own_timeouts
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/requests/networks_test.py $<TARGET_FILE:caller_project> --own)
 set_tests_properties(requests.oracle requests.networks requests.own_timeouts
   PROPERTIES LABELS requests TIMEOUT 600)
+add_executable(echo_project omissions/echo.cpp)
+target_link_libraries(echo_project PRIVATE tools_authoring ${unit_engines_links})
+ordain_area(omissions echo_project)
+add_test(NAME omissions.oracle COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/omissions/omissions_test.py
+  $<TARGET_FILE:ordain> $<TARGET_FILE:echo_project>)
+set_tests_properties(omissions.oracle PROPERTIES LABELS omissions TIMEOUT 600 SKIP_RETURN_CODE 77)
 foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})
