@@ -16,6 +16,8 @@ import running
 KEPT = Path(__file__).with_name("type_counts.txt")
 SYSTEMS = ("raft paxos 2pc 3pc hashing sharding mapreduce spark multi_paxos pbft fast_paxos "
            "cas_paxos paxos_commit placement ping").split()
+SWARMS = {"fast_paxos": "paxos/swarm_fast", "cas_paxos": "paxos/swarm_cas",
+          "placement": "hashing/swarm_placement", "ping": "ping"}
 # The seeds keep their settings and faults, so another schedule changes most counts only a little.
 # Rare types come in bursts, for which the slack allows.
 RUNS, FACTOR, SLACK = 20, 2, 100
@@ -25,8 +27,9 @@ Counts = dict[str, int]  # by "KIND NAME"
 
 def measure(program: Path, system: str) -> Counts:
     with tempfile.TemporaryDirectory() as folder:
-        report = running.ordain(program, "fuzz", system, "--runs", RUNS, "--strategy", "random",
-                                "--jobs", 1, "--no-shrink", "--format", "json", cwd=folder).report
+        report = running.ordain(program, "fuzz", SWARMS.get(system, f"{system}/swarm"), "--runs",
+                                RUNS, "--strategy", "random", "--jobs", 1, "--no-shrink",
+                                "--format", "json", cwd=folder).report
     return {f"{kind} {name}": count
             for kind, counts in report["counts_by_type"].items() for name, count in counts.items()}
 

@@ -174,6 +174,8 @@ def systems(baseline, number, _):
     elif verb == 'runs':
         yield Command(['run', *subject, *seed, '--runs', 3, '--jobs', 1])
     elif verb == 'fuzz':
+        if subject[0] == system and scenarios:  # the name would run all swarms
+            subject[0] = min(scenarios, key=len)
         strategy = pick([[], ['--strategy', pick(listed(baseline, 'strategies'))['name']]])
         shrinking = pick([['--no-shrink'], ['--no-shrink'], ['--shrink-replays', 10]])
         yield Command(['fuzz', *subject, *seed, '--runs', 6, *strategy, *shrinking, *CAMPAIGN],

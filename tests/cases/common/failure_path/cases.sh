@@ -43,7 +43,7 @@ case_passing_run_runs_once() {
 case_search_without_its_repro() { # slow
   exits 1 without_space "${story_bug[@]}"; says 'FAILED: match_truth.*Counterex.*cannot be written'
   exits 1 without_space "${model_bug[@]}"; says 'FAILED: vote_once.*Counterex.*cannot be written'
-  exits 1 without_space fuzz raft --mutant rf.revote --until-failure --jobs 1
+  exits 1 without_space fuzz raft/swarm --mutant rf.revote --until-failure --jobs 1
   says 'FAILED.*vote_once.*Counterex.*shrunk.*cannot be written'
   exits 2 without_space "${story_bug[@]}" --save-repro r.json; says 'FAILED.*error: --save-repro'
   exits 2 without_space "${model_bug[@]}" --save-repro r.json; says 'FAILED.*error: --save-repro'

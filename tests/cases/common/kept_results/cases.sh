@@ -93,7 +93,7 @@ case_repro_replaced() { # slow
 case_interrupt_names_resume() {
   stop() {
     : >stderr
-    ORDAIN_PROGRESS_MS=0 "$ORDAIN" fuzz 2pc --seed 1 --runs 100000000 "$@" >stdout 2>stderr &
+    ORDAIN_PROGRESS_MS=0 "$ORDAIN" fuzz 2pc/swarm --seed 1 --runs 100000000 "$@" >stdout 2>stderr &
     pid=$!
     await grep -q '[1-9][0-9]* \(of .*\)\?runs' stderr
     interrupt $pid

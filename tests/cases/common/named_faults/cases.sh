@@ -20,7 +20,7 @@ case_nemesis_warns() {
   warns 'partition had no effect in this run.*also injected .*shutdown.* --faults partition'
   exits 0 "$ORDAIN" run 2pc --seed 1 --nemesis none --format json
   warns 'also injected loss, duplicate.* --faults none'
-  exits 0 "$ORDAIN" fuzz raft --nemesis loss --duration 1s --runs 12 --jobs 2
+  exits 0 "$ORDAIN" fuzz raft/swarm --nemesis loss --duration 1s --runs 12 --jobs 2
   warns 'loss had no effect in [0-9]+ of 12 runs'
 }
 

@@ -282,7 +282,7 @@ case_changed_files_are_kept() { # slow
   [[ $(echo out/.*~) == 'out/.part-00000.~1~ out/.part-00002.~1~' ]]
   grep -q mine out/.part-00000.~1~
   fuzz() {
-    exits 1 "$ORDAIN" fuzz raft --mutant no_uptodate --runs 4 --jobs 1 --shrink-replays 5 \
+    exits 1 "$ORDAIN" fuzz raft/swarm --mutant no_uptodate --runs 4 --jobs 1 --shrink-replays 5 \
       --out found
   }
   fuzz

@@ -21,7 +21,7 @@ case_page_of_a_program() { # slow
 # replaces another file.
 case_pages_of_a_campaign() { # slow
   fuzz() {
-    exits "$1" "$ORDAIN" fuzz raft --runs 4 --shrink-replays 30 --shrink-time 1h \
+    exits "$1" "$ORDAIN" fuzz raft/swarm --runs 4 --shrink-replays 30 --shrink-time 1h \
       --out "a #b" "${@:2}"
   }
   fuzz 1 --mutant no_uptodate --jobs 1
@@ -45,7 +45,7 @@ case_pages_of_a_campaign() { # slow
 # A failure's page draws a server as a leader until it steps down or crashes, so two leaders
 # overlap.
 case_two_leaders_on_the_page() {
-  exits 1 "$ORDAIN" fuzz raft --mutant rf.revote --set '/properties=["election_safety"]' \
+  exits 1 "$ORDAIN" fuzz raft/swarm --mutant rf.revote --set '/properties=["election_safety"]' \
     --set '/reach=[]' --until-failure --jobs 1 --shrink-replays 100 --out found
   page=$(ls found/*.html | grep -v index.html | head -n 1)
   python3 two_leaders.py "$page"

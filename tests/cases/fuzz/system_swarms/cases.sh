@@ -181,7 +181,7 @@ case_random_seed_repeats_a_failure() { # slow cpu=30
 # A run with aimed faults that is given up at a limit ends at the same event when it is repeated.
 case_run_at_a_limit_repeats() { # slow
   for limit in messages=25 faults=3 waiting=60 events=3000; do
-    exits 4 "$ORDAIN" fuzz 2pc --seed 1 --runs 20 --jobs 1 --no-shrink --set "/limits/$limit"
+    exits 4 "$ORDAIN" fuzz 2pc/swarm --seed 1 --runs 20 --jobs 1 --no-shrink --set "/limits/$limit"
     [[ $(<stdout) != *'does not replay'* ]]
   done
 }

@@ -27,7 +27,7 @@ case_bug_on_a_slow_network() { # slow
 case_bug_beside_a_slow_network() { # slow cpu=30
   exits 1 "$ORDAIN" run 2pc --delay 100ms --mutant tp.no_resolution --seed 4
   ! grep -E '^(timeouts|passes)' stdout || fail 'the report blames the network'
-  exits 1 "$ORDAIN" fuzz 3pc --loss 0.001% --faults crash --mutant tp3.backup_aborts --runs 100 \
+  exits 1 "$ORDAIN" fuzz 3pc/swarm --loss 0.001% --faults crash --mutant tp3.backup_aborts --runs 100 \
     --until-failure --no-shrink --jobs 1
   ! grep '^network' stdout || fail 'the report blames a loss'
 }
