@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/scenario/systems.h"
 
 namespace ordain::cli {
@@ -34,6 +36,10 @@ constexpr IdleOptions kIdleOptions[] = {
     {"serve", "--port --listen --allow-host", true, "--write"},
 };
 
+// These ask for a check or change what is checked, so a command must not pass without them.
+constexpr const char* kCheckingOptions =
+    "--verify --strict --expect-pass --set --nodes --loss --delay --duration --mutant";
+
 // A campaign never starts from the scenario's seed.
 Warnings idle_seed_settings(const Command& command) {
   const bool has_seed =
@@ -55,7 +61,11 @@ Warnings idle_seed_settings(const Command& command) {
 Warnings ignored_options(const Command& command, const char* options, const std::string& reason) {
   Warnings out;
   for (const std::string& name : listed_words(options)) {
-    if (command.has(name)) out.push_back({(name + " is ignored ").append(reason)});
+    if (!command.has(name)) continue;
+    if (is_listed(name, listed_words(kCheckingOptions)))
+      throw InputError(name,
+                       Problem{"", "this option cannot take effect " + reason, "", "remove it"});
+    out.push_back({(name + " is ignored ").append(reason)});
   }
   return out;
 }

@@ -1,4 +1,5 @@
-// Warns of options that have no effect in a command. They are no errors, since scripts pass them.
+// Warns of options that have no effect in a command. They are no errors, since scripts pass them,
+// unless they ask for a check: both functions then throw InputError.
 #pragma once
 
 #include <string>

@@ -44,3 +44,14 @@ case_blocked_protocol() {
   exits 0 "$ORDAIN" run s.json --seed 1 --format json
   holds "r['reasons'][0]['rule'] == 'activity'"
 }
+
+# An option that asks for a check is refused where the command would not make that check.
+case_ignored_checks() {
+  exits 2 "$ORDAIN" run ping/happy --verify --state n1
+  grep -q -- '--verify' stderr
+  exits 0 "$ORDAIN" run ping/happy --why --state n1
+  recording=$SCENARIOS/../tests/released/0.14/recording
+  exits 2 "$ORDAIN" replay "$recording" --set /nodes=5
+  grep -q 'live recording' stderr
+  exits 0 "$ORDAIN" replay "$recording" --timeline
+}
