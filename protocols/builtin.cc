@@ -89,7 +89,7 @@ Registry with_trust_declared(const Registry& registry) {
       entry.needs_honest_servers = !is_listed(entry.name, kKeptWithByzantineServers);
       if (!entry.needs_honest_servers && !protocol.runs_programs) kept.insert(entry.name);
     }
-    protocol.strict_campaigns = !protocol.runs_programs;
+    protocol.strict_campaigns = true;  // also for the saved runs of older engines
     protocol.coverage_exceptions = coverage_exceptions_of(protocol.name);
     out.add(std::move(protocol));
   }

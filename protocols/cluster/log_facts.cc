@@ -17,6 +17,26 @@ namespace {
 
 using hosting::DeclaredField;
 
+// Stands beside an invariant, which checks nothing unless a line matches the pattern of its fact.
+class InvariantInput final : public PropertyOf<InvariantInput> {
+ public:
+  InvariantInput(std::string invariant, const FactType* fact)
+      : invariant_(std::move(invariant)), fact_(fact) {}
+  std::string_view name() const override { return invariant_; }
+  std::vector<const FactType*> facts() const override { return {fact_}; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override { has_input_ = true; }
+  void finish(Report& report) override {
+    report.note_input("no log line matched the pattern of the fact " + std::string(fact_->name) +
+                          ", which " + invariant_ + " checks",
+                      has_input_);
+  }
+
+ private:
+  std::string invariant_;
+  const FactType* fact_;
+  bool has_input_ = false;
+};
+
 std::optional<uint64_t> index_of_choice(const std::vector<std::string>& all,
                                         const std::string& text) {
   const auto found = std::find(all.begin(), all.end(), text);
@@ -177,6 +197,13 @@ Additions log_additions(const ClusterPlan& plan, const Layout& layout) {
     (server.has_faults ? servers : others).push_back(server.host.name);
   }
   Additions out = hosting::declared_additions(config.declarations, servers, others);
+  for (const hosting::Invariant& rule : config.declarations->invariants) {
+    if (rule.is_count() && (rule.is_goal() || rule.limit == 0)) continue;  // demands or forbids it
+    const auto make = [input = InvariantInput(rule.name, rule.type)](const ClusterPlan&) {
+      return input.clone();
+    };
+    out.properties.insert(out.properties.begin(), {rule.name, rule.about, PropertyKind::always, make});
+  }
   for (const FactType* fact : out.facts) {
     out.properties.push_back({std::string(fact->name), "a log line matches this fact's pattern",
                               PropertyKind::sometimes, [fact](const ClusterPlan&) {

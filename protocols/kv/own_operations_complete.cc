@@ -2,27 +2,50 @@
 
 #include <algorithm>
 
+#include "sim/base/quirks/protocols.h"
+
 namespace ordain::kv {
 namespace {
 
 // No client is excused because it has issued its share.
-ClientConfig endless_clients(ClientConfig config) {
-  config.operations = UINT64_MAX;
+ClientConfig endless_clients(const ClusterPlan& plan, bool must_invoke) {
+  ClientConfig config;
+  config.servers = plan.servers;
+  config.clients = plan.clients;
+  config.story_clients = plan.story_clients;
+  config.operations = must_invoke ? UINT64_MAX : 0;
   return config;
 }
 
 }  // namespace
 
-OwnOperationsComplete::OwnOperationsComplete(const ClientConfig& config)
-    : servers_(config.servers), inner_(endless_clients(config)) {
-  for (uint32_t i = 0; i + config.story_clients < config.clients; ++i)
-    clients_[NodeId(config.servers + i)] = {};
+OwnOperationsComplete::OwnOperationsComplete(const ClusterPlan& plan, Demand demand)
+    : servers_(plan.servers),
+      inner_(endless_clients(plan, demand != Demand::never)),
+      applies_(demand == Demand::always && plan.clients > plan.story_clients) {
+  for (uint32_t i = 0; i < plan.clients; ++i) {
+    const bool is_of_story = i + plan.story_clients >= plan.clients;
+    if (is_of_story && plan.rules().has(quirk::checks_on_request)) break;
+    clients_[NodeId(plan.servers + i)] = {is_of_story, !is_of_story && demand != Demand::never};
+  }
+}
+
+void OwnOperationsComplete::follow(const OpEvent& op, Progress& client) {
+  if (op.phase != OpPhase::invoke) {
+    client.open.erase(op.number);
+    client.overdue.erase(op.number);
+    return;
+  }
+  if (client.is_of_story) client.open = client.overdue = {};  // the story has given up on those
+  client.open.insert(op.number);
 }
 
 void OwnOperationsComplete::on_operation(const OpRecord& record, Report& report) {
   const auto found = clients_.find(record.client);
   if (found == clients_.end()) return;
   Progress& client = found->second;
+  applies_ = true;
+  if (!client.must_invoke) return follow(record.op, client);
   OpRecord marked = record;
   OpEvent& op = marked.op;
   if (op.phase == OpPhase::invoke) {
@@ -49,12 +72,18 @@ void OwnOperationsComplete::on_lifecycle(NodeId node, Lifecycle what, const Fact
     found->second.open.clear();
     found->second.fresh.clear();
   }
+  if (what == Lifecycle::crashed && found != clients_.end() && !found->second.must_invoke)
+    found->second.open = found->second.overdue = {};
   inner_.on_lifecycle(node, what, place, report);
 }
 
 void OwnOperationsComplete::on_heal(const std::vector<NodeId>& core) {
+  is_healed_ = true;
   for (const NodeId node : core) {
-    if (clients_.contains(node)) clients_[node].owes_response = true;
+    if (!clients_.contains(node)) continue;
+    Progress& client = clients_[node];
+    client.owes_response = client.must_invoke;
+    if (!client.must_invoke) client.overdue = client.open;
   }
   inner_.on_heal(core);
 }
@@ -75,6 +104,10 @@ OwnOperationsComplete::Stuck OwnOperationsComplete::stuck_client() const {
     return {node, name(node) + what, true};
   }
   for (const auto& [node, client] : clients_) {
+    if (!client.overdue.empty()) {
+      return {node, name(node) + "'s operation " + std::to_string(*client.overdue.begin()) +
+                        " was in flight at healing, and has not ended"};
+    }
     if (client.owes_response && client.has_failed) {
       return {node, name(node) +
                         "'s operations since healing have only failed; a refusal that is a real "

@@ -139,6 +139,10 @@ class Report {
     known_failures_[text] += times;
   }
   const std::map<std::string, uint64_t>& known_failures() const { return known_failures_; }
+  // Records whether a property had anything to check. If it has not in any run, `lack` is the reason
+  // why the campaign is undecided.
+  void note_input(const std::string& lack, bool has_input) { inputs_[lack] |= has_input ? 1 : 0; }
+  const std::map<std::string, uint64_t>& inputs() const { return inputs_; }
 
   const std::vector<Violation>& violations() const { return violations_; }
   const std::map<std::string, uint64_t>& probes() const { return probes_; }
@@ -152,7 +156,7 @@ class Report {
   std::map<std::string, uint64_t> probes_;
   std::map<std::string, Undecided, std::less<>> undecided_;  // by property
   std::vector<VerdictReason> objections_;
-  std::map<std::string, uint64_t> known_failures_;
+  std::map<std::string, uint64_t> known_failures_, inputs_;
   bool has_response_ = false;
   bool lacks_model_ = false;
 };

@@ -1,5 +1,5 @@
 // Finds the mistakes in a user's protocol that would let a run pass without checking what its
-// author meant. They become remarks on a pass, and change no status and no digest.
+// author meant: a wrong registration, a malformed history, and a property without input.
 #pragma once
 
 #include <array>
@@ -11,6 +11,10 @@
 #include <vector>
 
 #include "sim/check/property.h"
+
+namespace ordain {
+struct Protocol;
+}
 
 namespace ordain::detail {
 
@@ -34,7 +38,12 @@ struct Registration {
   std::set<std::string> mistakes{};
   std::set<std::string> wrong_entries{};  // mistakes that each Registry::add() finds anew
   Unregistered unregistered{};
+  void (*add_implied_checks)(Protocol&) = nullptr;  // Registry::add() calls it
+  std::vector<std::string> optional_facts{};        // no property needs them as its input
+  bool refuses_misuse = false;  // of a context; only a run's copy has it, unless its rules are old
 
+  bool has_own_clients() const { return is_reviewed && !has_bundled_clients; }
+  std::vector<std::string> all_mistakes() const;
   void begin_review();
   void note_entry(std::string_view name) const;  // of a property or a mutant
   void note_own_property(std::string_view name);
@@ -52,33 +61,36 @@ inline constexpr std::array kTypeCounts{&TypeCounts::facts, &TypeCounts::message
                                         &TypeCounts::timers, &TypeCounts::writes};
 
 struct Findings {
-  // Both maps count runs, by the text of a remark.
-  std::map<std::string, uint64_t> mistakes{};
-  std::map<std::string, uint64_t> inputs{};  // of a property; the remark applies if it had none
+  // The runs in which a property had its input, by the sentence that applies if there are none.
+  std::map<std::string, uint64_t> inputs{};
+  bool is_exhaustive = false;  // the run stands for all paths of a search
+  // For each type in a node's Records, the runs in which it was seen inside a message or a record.
+  std::map<std::string, uint64_t> carried_records{};
   // These count the runs with the like-named flags of RunNotes.
   uint64_t runs_without_liveness_property = 0, runs_ending_in_recovery = 0;
   TypeCounts by_type{};
 
   void add(const Findings& more);
+  std::map<std::string, uint64_t> records() const;  // how often each was written or carried
 };
 
-// Follows one group of one run. It is copied with the run, and the findings are not.
+// Returns the objection to the properties that had no input, with its remedy, or "".
+std::string missing_inputs_text(const std::map<std::string, uint64_t>& inputs, TestSubject subject);
+
+// Follows the inputs of one group's properties. It is copied with the run, and the findings are not.
 class Reviewer {
  public:
-  Reviewer(const Registration& registration, Findings& out);
   void watch(const Property& property, const Registration& registration, Findings& out);
 
   std::vector<const FactType*> facts() const;
   void on_input(const FactType* fact, Findings& out);  // null stands for an operation
-  void on_operation(const OpRecord& record, Findings& out);
-  // A crash loses the events that wait for the client's disk, and may reset its numbers.
-  void on_crash(NodeId node) { crashed_.insert(node); }
 
  private:
-  bool checks_history_;
   std::vector<std::pair<const FactType*, std::string>> awaited_;  // with a key of Findings::inputs
-  std::map<std::pair<NodeId, uint64_t>, bool> is_in_flight_;      // by client and number
-  std::set<NodeId> crashed_;
 };
+
+// The rules for the history of a user's own clients, on which every other check of it relies.
+inline constexpr std::string_view kWellFormed = "well_formed";
+std::unique_ptr<Property> well_formed_history(uint32_t servers);
 
 }  // namespace ordain::detail

@@ -12,7 +12,6 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -78,13 +77,6 @@ struct ChoiceRecord {
   uint64_t bound = 0;
   uint64_t value = 0;
 };
-
-namespace detail {
-// Handlers note their misuses of a context here, because an effect would change the run's digest.
-struct ContextNotes {
-  std::set<std::string> mistakes{};
-};
-}  // namespace detail
 
 class Choices {
  public:
@@ -163,8 +155,6 @@ class Choices {
 
   // As settle(), for a Byzantine server. A strategy answers only after delegate_buggify().
   uint64_t misbehaves(const Site& site, uint64_t bound, uint64_t drawn) const;
-
-  mutable detail::ContextNotes detail{};
 
  private:
   struct Buggify {

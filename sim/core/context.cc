@@ -1,5 +1,7 @@
 #include "sim/core/context.h"
 
+#include <stdexcept>
+
 #include "sim/core/crash_point.h"
 #include "sim/core/program_machine.h"
 
@@ -24,17 +26,18 @@ bool Ctx::fires(uint8_t point, std::string_view name) {
   return true;
 }
 
-void Ctx::note_reversed_bounds(std::string_view pick) const {
-  source_.choices->detail.mistakes.insert("pick(" + std::string(pick) +
-                                          ", low, high) was called with high below low");
+void Ctx::refuse_reversed_bounds(std::string_view pick) const {
+  if (!group_->refuses_misuse) return;
+  throw std::invalid_argument("pick(" + std::string(pick) +
+                              ", low, high) was called with high below low");
 }
 
 // The ids above a group's own stand for the nodes of the world, so with one group they wrap around.
-void Ctx::note_outside_receiver(NodeId to, const Payload& message) const {
-  if (source_.groups->size() > 1 || source_.choices == nullptr) return;
+void Ctx::check_outside_receiver(NodeId to, const Payload& message) const {
+  if (!group_->refuses_misuse || source_.groups->size() > 1) return;
   if (!group_->has(group_->outside(to))) return;  // the run fails, and names the id
-  source_.choices->detail.mistakes.insert("a handler sent " + std::string(message.name()) +
-                                          " to an id above those of the nodes");
+  throw std::invalid_argument("a handler sent " + std::string(message.name()) +
+                              " to an id above those of the nodes");
 }
 
 void Ctx::crash_point(const CrashPoint& point) {

@@ -65,7 +65,7 @@ class Ctx {
   void send_payload(NodeId to, Payload payload) {
     if (to.value < group_->parties) return send_to_party(to, payload);
     if (to.value >= group_->size) [[unlikely]]
-      note_outside_receiver(to, payload);
+      check_outside_receiver(to, payload);
     record(EffectKind::send, group_->outside(to)).payload = std::move(payload);
   }
 
@@ -220,7 +220,7 @@ class Ctx {
   template <class Pick>
   Duration pick(Pick name, Duration low, Duration high) {
     if (high < low) [[unlikely]] {
-      if constexpr (DescribedEnum<Pick>) note_reversed_bounds(enum_name(name));
+      if constexpr (DescribedEnum<Pick>) refuse_reversed_bounds(enum_name(name));
     }
     const auto span = static_cast<uint64_t>((high - low).ns) + 1;
     return low + Duration{static_cast<int64_t>(pick(name, span))};
@@ -251,8 +251,8 @@ class Ctx {
 
  private:
   bool fires(uint8_t point, std::string_view name);
-  void note_reversed_bounds(std::string_view pick) const;
-  void note_outside_receiver(NodeId to, const Payload& message) const;
+  void refuse_reversed_bounds(std::string_view pick) const;
+  void check_outside_receiver(NodeId to, const Payload& message) const;
   void send_to_party(NodeId party, const Payload& payload) {
     const Group& members = (*source_.groups)[static_cast<uint16_t>(party.value)];
     for (uint32_t i = 0; i < members.servers; ++i) {

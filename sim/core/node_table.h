@@ -103,6 +103,8 @@ class NodeTable {
   // Describes what write_json() writes. Ask the inner_table().
   virtual NodeShape shape() const { return {}; }
   virtual std::string area_name(uint8_t area) const { return std::to_string(area); }
+  // Returns the names of the types in its nodes' Records. Ask the inner_table().
+  virtual std::vector<std::string_view> record_names() const { return {}; }
   // Leaks the state of a node whose handler has crashed, and puts a placeholder there.
   virtual void abandon(uint32_t /*slot*/) {}
 
@@ -179,6 +181,14 @@ bool dispatch(N& node, const Payload& message, [[maybe_unused]] NodeId from, Con
 template <class... M>
 bool is_one_of([[maybe_unused]] const Payload& message, std::variant<M...>* /*types*/) {
   return (message.is<M>() || ...);
+}
+
+// A type with message_name() has no one name under which its writes are counted.
+template <class... R>
+std::vector<std::string_view> names_of_records(std::variant<R...>* /*types*/) {
+  std::vector<std::string_view> out;
+  ((body_namer<R>() == nullptr ? out.push_back(type_name<R>()) : void()), ...);
+  return out;
 }
 
 template <class N>
@@ -349,6 +359,11 @@ class TypedNodes final : public NodeTable {
       if (name != "?") return std::string(name);
     }
     return NodeTable::area_name(area);
+  }
+  std::vector<std::string_view> record_names() const override {
+    if constexpr (requires { typename N::Area; typename N::Records; })
+      return detail::names_of_records(static_cast<typename N::Records*>(nullptr));
+    return {};
   }
   void abandon(uint32_t slot) override {
     if constexpr (kHasConstructor) std::construct_at(nodes_.data() + slot, *config_, kNoNode);

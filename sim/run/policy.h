@@ -20,8 +20,8 @@ struct PolicyContext {
 
 class RunPolicy {
  public:
-  // A very long computation at one instant looks like a livelock, so only a protocol that has opted
-  // in loses its run to the suspicion.
+  // A very long computation at one instant looks like a livelock, so a protocol without
+  // `strict_campaigns` does not lose its run to the suspicion.
   enum class Livelocks : uint8_t { continue_unnamed, named_at_event_limit, given_up };
 
   struct Traits {

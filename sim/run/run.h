@@ -55,7 +55,7 @@ namespace detail {
 struct RunNotes {
   bool lacks_liveness_property = false;  // although its liveness phase is on
   bool ends_in_recovery = false;         // a running server has not reported its recovery fact
-  ContextNotes context{};
+  std::map<std::string, uint64_t> inputs{};  // see Report::note_input
 };
 }  // namespace detail
 

@@ -109,7 +109,7 @@ RunResult Run::finish() {
   check_bounds(monitor_, world_, limits_, out);
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
-  out.detail.context = world_.choices().detail;
+  out.detail.inputs = report().inputs();
   out.damage = world_.damage_counts();
   out.faults = listed_faults(world_.fault_counts(), out.damage);
   out.power_losses = world_.power_losses();

@@ -13,6 +13,7 @@ Cast make_cast(const RunSpec& spec) {
     GroupSize size{group.name, group.servers, 0, 0, group.of_groups, group.hosts, group.naming};
     size.subject = group.subject;
     size.tolerated_byzantine = group.tolerated_byzantine;
+    size.refuses_misuse = group.detail.refuses_misuse;
     uint32_t unbuilt = group.of_groups ? group.servers : 0;
     for (auto& table : group.build()) {
       if (unbuilt > 0) {
@@ -39,6 +40,7 @@ Groups number_nodes(const std::vector<GroupSize>& sizes) {
     group.naming = size.naming;
     group.subject = size.subject;
     group.tolerated_byzantine = size.tolerated_byzantine;
+    group.refuses_misuse = size.refuses_misuse;
     if (size.of_groups) {
       group.parties = size.servers;
       for (const Group& party : groups) group.party_begins.push_back(party.first);

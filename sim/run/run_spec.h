@@ -131,6 +131,7 @@ struct GroupSize {
   NodeNaming naming{};
   TestSubject subject = TestSubject::protocol;
   uint32_t tolerated_byzantine = 0;
+  bool refuses_misuse = false;
 };
 Groups number_nodes(const std::vector<GroupSize>& sizes);
 

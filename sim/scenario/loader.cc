@@ -159,6 +159,7 @@ void Loader::find_protocols(const At& root) {
     const bool known =
         std::find(protocols_.begin(), protocols_.end(), protocol) != protocols_.end();
     if (protocol != nullptr && !known) protocols_.push_back(protocol);
+    if (protocol != nullptr) check_registration(*protocol);
     if (protocol != nullptr || !reading_.clean()) continue;
     const At named{*root.value.find("protocol"), &root, "/protocol"};  // the group inherits it
     reading_.problem(named, "unknown protocol " + describe(named.value),
@@ -260,6 +261,7 @@ std::vector<std::string> Loader::names_of_properties() const {
   std::vector<std::string> out;
   for (const Protocol* protocol : protocols_) {
     for (std::string& name : names_of(protocol->properties)) out.push_back(std::move(name));
+    if (protocol->detail.has_own_clients()) out.emplace_back(detail::kWellFormed);
   }
   for (const ScenarioGroup& group : out_.groups) {
     for (const PropertyEntry& added : additions_of(group).properties) out.push_back(added.name);
@@ -308,7 +310,9 @@ void Loader::read_properties() {
     group.plan.checks_assertions = is_chosen("assertions");
     for (const PropertyEntry& property : protocol->properties) {
       if (!is_chosen(property.name)) continue;
-      if (property.on_request && !is_requested(property, *protocol, group.plan)) continue;
+      const bool is_optional =
+          property.on_request || (property.is_implied && out_.rules().has(quirk::checks_on_request));
+      if (is_optional && !is_requested(property, *protocol, group.plan)) continue;
       const bool probe = property.kind == PropertyKind::sometimes;
       if (probe && reading_.clean() && !property.make(group.plan)) continue;  // it is ruled out
       group.properties.push_back(property.name);

@@ -100,6 +100,12 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   out.naming = naming_of(protocol, group.plan);
   out.subject = protocol.subject();
   out.detail = protocol.detail;
+  out.detail.refuses_misuse =
+      out.detail.is_reviewed && !group.plan.rules().has(quirk::checks_on_request);
+  if (out.detail.refuses_misuse && out.detail.has_own_clients() && out.clients > 0) {
+    out.properties.emplace_back(
+        [servers = out.servers] { return detail::well_formed_history(servers); });
+  }
   if (protocol.runs_programs) {
     ClusterPlan cold = group.plan;
     cold.cold_start = true;
@@ -170,7 +176,7 @@ std::shared_ptr<const detail::RunPolicy> policy_of(const Scenario& scenario,
     const Protocol* protocol = registry.find(group.protocol);
     SIM_ASSERT(protocol != nullptr);
     if (protocol->run_policy && &group == &scenario.groups.front()) return protocol->run_policy;
-    if (!protocol->strict_campaigns || protocol->subject() != TestSubject::protocol) return nullptr;
+    if (!protocol->strict_campaigns.under(scenario.rules())) return nullptr;
   }
   return std::make_shared<detail::RunPolicy>(detail::RunPolicy::Livelocks::given_up);
 }

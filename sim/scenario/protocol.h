@@ -90,6 +90,7 @@ struct PropertyEntry {
   bool advises_healing = false;
   // It relies on the facts of every server, so it is switched off once one is Byzantine.
   bool needs_honest_servers = false;
+  bool is_implied = false;  // the protocol has it without asking for it
 };
 
 // A part that a protocol gives to some of a scenario's groups: a group of this name, with or
@@ -154,6 +155,21 @@ struct CoverageExceptions {
   std::vector<std::string> timers{};
   std::vector<std::string> facts{};
   std::vector<std::string> probes{};
+  std::vector<std::string> records{};
+};
+
+// A bool that is true by default. A saved run may need to know whether it was set.
+class Strictness {
+ public:
+  Strictness& operator=(bool is_on) {
+    choice_ = is_on;
+    return *this;
+  }
+  operator bool() const { return under({}); }  // NOLINT(google-explicit-constructor)
+  bool under(EngineRules rules) const;
+
+ private:
+  std::optional<bool> choice_;
 };
 
 struct Protocol {
@@ -274,12 +290,12 @@ struct Protocol {
   bool is_replaceable = false;
   std::shared_ptr<const detail::RunPolicy> run_policy{};  // internal: see RunSpec::policy
   detail::Registration detail{};
-  // A campaign must show that the system works. Without this, those checks only remark.
-  bool strict_campaigns = false;
+  // A campaign must show that the system works: actions get responses, and all features occur.
+  Strictness strict_campaigns{};
   // The faults that may stop its progress, but under which it stays safe: {&Tolerance::bit_rot}.
   // Some runs of the default swarm have them, and check only safety.
   std::vector<bool Tolerance::*> stays_safe_under{};
-  // With `strict_campaigns`, each other message, timer, fact and probe must occur in some run.
+  // Each other message, timer, fact, probe and record must occur in some run.
   CoverageExceptions coverage_exceptions{};
   // Its name stands for its files in the project's folder `scenarios`: swarm.json is the main
   // swarm, and a campaign also has the other swarms, and runs each remaining scenario once.
@@ -326,6 +342,9 @@ struct Protocol {
     turns = fact_types<F...>();
   }
 };
+
+// Throws InputError for the mistakes in a user's registration.
+void check_registration(const Protocol& protocol);
 
 // Of workloads, properties, mutants.
 template <class Entry>

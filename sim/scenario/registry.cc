@@ -1,6 +1,8 @@
 #include <algorithm>
 
 #include "sim/base/assert.h"
+#include "sim/base/error.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/user_code.h"
@@ -13,6 +15,7 @@ namespace {
 
 void review_registration(Protocol& protocol) {
   protocol.detail.unregistered.names->clear();
+  protocol.detail.optional_facts = protocol.coverage_exceptions.facts;
   std::set<std::string>& mistakes = protocol.detail.wrong_entries;
   mistakes.clear();
   const std::vector<std::string> properties = names_of(protocol.properties);
@@ -36,6 +39,17 @@ void review_registration(Protocol& protocol) {
 }
 
 }  // namespace
+
+void check_registration(const Protocol& protocol) {
+  std::vector<Problem> problems;
+  for (std::string& text : protocol.detail.all_mistakes())
+    problems.push_back({"", std::move(text), "", ""});
+  if (!problems.empty()) throw InputError("the registration of " + protocol.name, problems);
+}
+
+bool Strictness::under(EngineRules rules) const {
+  return choice_.value_or(!rules.has(quirk::checks_on_request));
+}
 
 void Protocol::declare_reporters(ReportedBy nodes, const std::vector<const FactType*>& types) {
   for (const FactType* type : types) {
@@ -98,6 +112,8 @@ void mark_user_code(Protocol& protocol) {
 }  // namespace
 
 void Registry::add(Protocol protocol) {
+  if (protocol.runs_programs) protocol.strict_campaigns = false;
+  if (protocol.detail.add_implied_checks != nullptr) protocol.detail.add_implied_checks(protocol);
   mark_user_code(protocol);
   const std::string called = protocol_called(*this, protocol.name);
   std::erase_if(protocols_, [&](const Protocol& known) {

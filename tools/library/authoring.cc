@@ -6,6 +6,7 @@
 #include "protocols/kv/client.h"
 #include "protocols/kv/own_operations_complete.h"
 #include "protocols/kv/voting_client.h"
+#include "sim/base/strings.h"
 #include "sim/check/eventual_invariant.h"
 
 namespace ordain {
@@ -17,12 +18,18 @@ StateInvariant invariant_for(const ClusterPlan& plan, const InvariantText& text,
           text.symmetric};
 }
 
-kv::ClientConfig client_counts(const ClusterPlan& plan) {
-  kv::ClientConfig config;
-  config.servers = plan.servers;
-  config.clients = plan.clients;
-  config.story_clients = plan.story_clients;
-  return config;
+using Completion = kv::OwnOperationsComplete;
+
+// The bundled clients bring their own property of that name, which is stricter.
+void add_completion_entry(Protocol& protocol, Completion::Demand demand) {
+  if (is_listed(Completion::kText.name, names_of(protocol.properties))) return;
+  PropertyEntry& entry = protocol.properties.emplace_back();
+  entry.name = Completion::kText.name;
+  entry.about = Completion::kText.about;
+  entry.kind = Completion::kText.kind;
+  entry.is_implied = demand != Completion::Demand::always;
+  entry.make = [demand](const ClusterPlan& plan) { return Completion(plan, demand).clone(); };
+  protocol.detail.note_entry(entry.name);
 }
 
 }  // namespace
@@ -39,14 +46,12 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
 }
 
 void add_completion_check(Protocol& protocol) {
-  const auto is_same = [](const PropertyEntry& entry) {
-    return entry.name == kv::OwnOperationsComplete::kText.name;
-  };
-  // The bundled clients bring their own, which is stricter.
-  if (std::any_of(protocol.properties.begin(), protocol.properties.end(), is_same)) return;
-  protocol.detail.note_entry(kv::OwnOperationsComplete::kText.name);
-  add_properties(property_rows<kv::ClientConfig, kv::OwnOperationsComplete>(), client_counts,
-                 protocol.properties);
+  add_completion_entry(protocol, Completion::Demand::always);
+}
+
+void detail::imply_completion_check(Protocol& protocol, bool has_liveness_hook) {
+  using enum Completion::Demand;
+  add_completion_entry(protocol, has_liveness_hook ? with_history : never);
 }
 
 void detail::reject_shared_config(const std::string& mutant) {

@@ -97,7 +97,7 @@ class HistoryCheck final : public PropertyOf<HistoryCheck> {
 
  private:
   void check_history(Report& report) const {
-    constexpr uint64_t kMostWithoutRead = 30;  // a short history may lack reads by chance
+    constexpr uint64_t kMostWithoutRead = 30;  // one short history may lack reads by chance
     verdict::Recording recording;
     for (const OpRecord& record : records_) recording.add(record);
     verdict::CheckRequest request = settings_->request;
@@ -106,7 +106,10 @@ class HistoryCheck final : public PropertyOf<HistoryCheck> {
     export_history(HistoryFormat::edn, records_, nodes, settings_->history, sink);
     const verdict::Judgement judged = judge_within_run(std::move(request));
     const bool is_too_short = judged.observed == 0 && judged.completed <= kMostWithoutRead;
-    if (judged.answer == verdict::Answer::Unknown && is_too_short) return;
+    const bool is_excused = judged.answer == verdict::Answer::Unknown && is_too_short;
+    report.note_input("no operation returned a value that " + settings_->name + " could check",
+                      !is_excused);
+    if (is_excused) return;
     verdict::Ruling ruling = verdict::cluster_consistency(judged);
     ruling.reason = reason_without_file(ruling, judged.history);
     recording.report(ruling, name(), report);

@@ -54,6 +54,9 @@ inline constexpr Quirk replicas_omit_no_op = ended_by("0.8");
 inline constexpr Quirk acks_outlive_removal = ended_by("0.10");
 // Raft behaves as its mutant snap_loop does, and no property objects.
 inline constexpr Quirk snapshot_loops = ended_by("0.10");
+// A user's protocol has `strict_campaigns` and the completion check only if it asks for them, and
+// the latter exempts a story's clients. A malformed history or a misused context ends no run.
+inline constexpr Quirk checks_on_request = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -21,7 +21,8 @@ class Activity::Observer final : public PropertyOf<Observer> {
       if (property->kind() == PropertyKind::sometimes) continue;
       activity.has_input_ |= property->as_state_invariant() != nullptr;
       checks_operations_ |= property->wants_operations();
-      if (checks_operations_ && group.clients > 0) {
+      // A user's own clients may report only facts.
+      if (checks_operations_ && group.clients > 0 && !group.detail.has_own_clients()) {
         // This saves a call for each fact. The counts of operations already show idle clients.
         activity.has_input_ = true;
         facts_.clear();
@@ -86,7 +87,7 @@ class Activity::Observer final : public PropertyOf<Observer> {
 
 class Activity::Review final : public PropertyOf<Review> {
  public:
-  Review(const GroupSpec& group, detail::Findings& out) : reviewer_(group.detail, out), out_(&out) {
+  Review(const GroupSpec& group, detail::Findings& out) : out_(&out) {
     for (const auto& make : group.properties) reviewer_.watch(*make(), group.detail, out);
   }
 
@@ -96,12 +97,8 @@ class Activity::Review final : public PropertyOf<Review> {
     reviewer_.on_input(event.fact.type, *out_);
   }
   bool wants_operations() const override { return true; }
-  void on_operation(const OpRecord& record, Report& /*report*/) override {
-    reviewer_.on_operation(record, *out_);
-  }
-  void on_lifecycle(NodeId node, Lifecycle change, const FactEvent& /*place*/,
-                    Report& /*report*/) override {
-    if (change == Lifecycle::crashed) reviewer_.on_crash(node);
+  void on_operation(const OpRecord& /*record*/, Report& /*report*/) override {
+    reviewer_.on_input(nullptr, *out_);
   }
 
  private:
@@ -115,15 +112,13 @@ void Activity::watch(RunSpec& spec) {
     watched_ = true;
     Observer observer(group, spec.groups.back().of_groups && !group.of_groups, *this);
     if (!spec.groups.back().of_groups) observer.watch_work(group);
-    if (group.detail.is_reviewed) {
-      is_reviewed_ = true;
+    if (group.detail.is_reviewed)
       group.properties.emplace_back([review = Review(group, findings_)] { return review.clone(); });
-    }
     group.properties.emplace_back([observer] { return observer.clone(); });
   }
 }
 
-Evidence Activity::evidence(const RunResult& result) const {
+Evidence Activity::evidence() const {
   Evidence evidence{.watched_runs = watched_ ? 1U : 0U, .runs_with_input = has_input_ ? 1U : 0U};
   evidence.runs_with_facts = has_fact_ ? 1 : 0;
   evidence.runs_with_elections = has_election_ ? 1 : 0;
@@ -131,9 +126,7 @@ Evidence Activity::evidence(const RunResult& result) const {
     evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
   for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;
   for (const auto& [name, ok] : group_work_) evidence.operations[name] += ok ? 1 : 0;
-  if (!is_reviewed_) return evidence;
   evidence.detail = findings_;
-  for (const std::string& text : result.detail.context.mistakes) evidence.detail.mistakes[text] = 1;
   return evidence;
 }
 

@@ -18,13 +18,13 @@ class Activity {
   // Adds an observer to each group, which does not change the run. This object must outlive the
   // runs of `spec`. Programs are left out, because their verdicts have rules for this.
   void watch(RunSpec& spec);
-  Evidence evidence(const RunResult& result) const;
+  Evidence evidence() const;
 
  private:
   class Observer;
   class Review;
 
-  bool watched_ = false, is_reviewed_ = false;
+  bool watched_ = false;
   bool has_input_ = false;  // a property received a fact or an operation
   bool has_fact_ = false, has_election_ = false;
   // Whether each invoked kind of operation succeeded. Calls go by the type of their argument.

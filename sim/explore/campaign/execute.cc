@@ -32,7 +32,7 @@ RunSpec& with_observers(RunSpec& spec, Activity& activity) {
 JudgedRun judged_run(const Scenario& sampled, RunResult result, const Activity& activity,
                      bool replaces_faults) {
   RunSummary summary = summarize(sampled, result, replaces_faults);
-  summary.evidence.add(activity.evidence(result));
+  summary.evidence.add(activity.evidence());
   return {std::move(result), std::move(summary)};
 }
 

@@ -46,6 +46,7 @@ std::vector<std::string> coverage_gaps(const Protocol& protocol, ScenarioOutcome
   add("the message ", sum.evidence.messages, exceptions.messages);
   add("the timer ", sum.evidence.timers, exceptions.timers);
   add("the fact ", sum.evidence.detail.by_type.facts, exceptions.facts);
+  add("the record ", sum.evidence.detail.records(), exceptions.records);
   add("the probe ", sum.probes, exceptions.probes);
   return out;
 }

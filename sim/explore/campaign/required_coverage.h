@@ -1,5 +1,5 @@
-// With Protocol::strict_campaigns, each declared message, timer, fact and probe must occur in some
-// run of a system's whole campaign.
+// Each declared message, timer, fact, record and probe must occur in some run of a system's whole
+// campaign, unless its protocol has turned `strict_campaigns` off.
 //
 // A campaign is whole if it has all of the system's swarms unchanged, each with at least its
 // default number of runs, under the default strategy. Any other campaign only lists what it missed.

@@ -5,6 +5,7 @@
 #include "sim/base/decimal.h"
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -14,6 +15,7 @@
 #include "sim/scenario/request/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
 #include "sim/scenario/story/playground.h"
+#include "sim/scenario/swarm/drawn_story.h"
 
 namespace ordain {
 namespace {
@@ -144,6 +146,11 @@ std::optional<Value> tree_of_token(const SeedToken& token, const Scenario& scena
   Value tree = tree_as_written(scenario, token.rules);
   const auto matches = [&] { return mark_of_tree(tree, token.rules) == token.scenario; };
   if (matches()) return tree;
+  if (token.rules.has(quirk::checks_on_request) && draws_story(tree)) {
+    Value lenient = tree;  // swarm_of_actions() adds these keys for `strict_campaigns`
+    for (const char* key : {"liveness", "clients"}) lenient.erase(key);
+    if (mark_of_tree(lenient, token.rules) == token.scenario) return lenient;
+  }
   // The key may have been added to keep the token's rules. A bundled playground names the newest.
   const bool may_differ = scenario.rules() == token.rules || tree.find("playground") != nullptr;
   if (!may_differ) return std::nullopt;

@@ -109,17 +109,6 @@ std::shared_ptr<StoryAccount> listed_account(const Scenario& scenario, const Run
   return out;
 }
 
-// A drawn story without faults excuses an expectation only if its protocol has not opted in.
-void note_unanswered(const StorySpec& story, const RunResult& result, Evidence& out) {
-  for (const StoryNote& note : result.story_notes) {
-    if (note.kind == StoryNote::Kind::held || !story.is_workload) continue;
-    out.detail.mistakes["the action " + story.entries[note.entry].call.name +
-                        " got no response without any fault (with strict_campaigns, that fails)"] =
-        1;
-    return;  // it may be the cause of the others
-  }
-}
-
 Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aimed) {
   Evidence out{.runs = 1, .invoked = result.operations.invoked, .ok = result.operations.ok};
   bool has_clients = out.invoked > 0;
@@ -148,10 +137,8 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   count_fault_rates(scenario, result, out);
   count_byzantine_runs(scenario, result, out);
   out.fault_kinds = observe_fault_kinds(scenario, result);
-  if (scenario.story && scenario.story->is_drawn) {  // no other run has its entries
-    if (scenario.swarm.empty()) note_unanswered(*scenario.story, result, out);
-    return out;
-  }
+  out.detail.inputs = result.detail.inputs;
+  if (scenario.story && scenario.story->is_drawn) return out;  // no other run has its entries
   const bool continues_story = scenario.story && scenario.story->first_added > 0U;
   if (can_be_workload(scenario) || continues_story)
     out.story = story_evidence_of(*scenario.story, result);

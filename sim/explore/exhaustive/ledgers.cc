@@ -39,8 +39,8 @@ void tell(Property& property, const LocalEffects::Seen& seen, Report& report) {
 
 Ledgers::Ledgers(const RunSpec& spec, Groups groups)
     : groups_(std::move(groups)),
-      leader_tag_(spec.group().leader.tag),
-      reviewer_(spec.group().detail, input_.detail) {
+      leader_tag_(spec.group().leader.tag) {
+  input_.detail.is_exhaustive = true;
   input_.has_election = spec.group().leader.type != nullptr;
   Ledger first;
   for (const auto& make : spec.group().properties) {
@@ -55,7 +55,7 @@ Ledgers::Ledgers(const RunSpec& spec, Groups groups)
     Kind& kind = kinds_.emplace_back();
     kind.facts = property->facts();
     kind.operations = property->wants_operations();
-    input_.checks_operations |= kind.operations && property->kind() == PropertyKind::always;
+    input_.checks_operations |= kind.operations && property->kind() == PropertyKind::always && property->name() != detail::kWellFormed;
     Encoder unused;
     kind.encodes = property->encode(unused);
     kind.fresh = std::move(property);
@@ -154,6 +154,7 @@ Ledgers::After Ledgers::hear_alone(Kind& kind, uint32_t page, uint32_t batch) {
   }
   if (heard && property->can_finish_at_any_step()) property->finish(report);
   for (const auto& [probe, times] : report.probes()) hit_.insert(probe);
+  for (const auto& [lack, runs] : report.inputs()) input_.detail.inputs[lack] |= runs;
   if (undecided_.empty()) undecided_ = report.undecided();
   After after{page, 0};
   if (!report.violations().empty()) {

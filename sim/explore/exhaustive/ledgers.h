@@ -111,7 +111,7 @@ class Ledgers {
   Groups groups_;
   uint64_t leader_tag_;
   ExploredInput input_;
-  detail::Reviewer reviewer_;  // it gets the events of all paths, so it checks no history
+  detail::Reviewer reviewer_;
   const JobGoal* job_ = nullptr;
   std::vector<Kind> kinds_;
   std::vector<std::unique_ptr<Property>> invariants_;

@@ -1,7 +1,10 @@
 #include "sim/explore/strategy/step_kinds.h"
 
+#include <bit>
+
 #include "sim/base/strings.h"
 #include "sim/core/causal_step.h"
+#include "sim/core/nested_payloads.h"
 #include "sim/scenario/story/message_pattern.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/world.h"
@@ -25,6 +28,15 @@ void count_picks(World& world, NodeId node, Evidence& out) {
     const bool occurred = point != points.end() ? point->second : world.picks_made(node, pick) > 0;
     out.picks[std::string(name)] |= occurred ? 1 : 0;
   }
+}
+
+std::set<std::string_view> declared_records(World& world) {
+  std::set<std::string_view> out;
+  for (NodeId node(0); node.value < world.size(); ++node.value) {
+    for (const std::string_view name : world.table(node).inner_table(node).record_names())
+      out.insert(name);
+  }
+  return out;
 }
 
 }  // namespace
@@ -57,6 +69,23 @@ void StepKinds::count_effects(const EffectList& effects) {
     const Payload& record = effect.payload;
     count(writes_, payload_tag(record), [&] { return record ? record.name() : "(truncation)"; });
   }
+}
+
+// Records also lists the types that other payloads carry, and which are never written themselves.
+void StepKinds::note_carried_types(const EffectList& effects) {
+  std::map<uint64_t, Payload> found;
+  for (const Effect& effect : effects.effects) {
+    if (effect.payload) add_nested_payloads(effect.payload, found);
+  }
+  for (const auto& [hash, payload] : found) carried_.insert(payload.type()->name);
+}
+
+bool StepKinds::is_looking_for_records(World& world, NodeId node) {
+  if (!world.groups()[world.groups().of(node)].refuses_misuse) return false;
+  if (!unseen_records_) unseen_records_ = declared_records(world);
+  for (const CountedType& written : writes_) unseen_records_->erase(written.name);
+  for (const std::string_view name : carried_) unseen_records_->erase(name);
+  return !unseen_records_->empty();
 }
 
 void StepKinds::on_step(World& world, const HandlerStep& step) {
@@ -94,6 +123,9 @@ void StepKinds::on_step(World& world, const HandlerStep& step) {
   CountedKind& kind = kinds_[place];
   ++kind.count;
   ++steps_;
+  // That search is slow, so it gets a sample. The bundled protocols list their carried types.
+  if (std::has_single_bit(kind.count) && is_looking_for_records(world, step.node))
+    note_carried_types(*step.effects);
   if ((sent | written) == 0) return;
   if (const uint32_t writes = written != 0 ? step.writes() : 0; writes > 0)
     ++kind.by_writes[writes];
@@ -141,6 +173,8 @@ Evidence StepKinds::evidence(World& world,
   for (const auto& [name, times] : by_type.timers) out.timers[name] = 1;
   for (const CountedType& type : facts_) by_type.facts[type.name] += type.count;
   for (const CountedType& type : writes_) by_type.writes[type.name] += type.count;
+  for (const std::string_view name : declared_records(world))
+    out.detail.carried_records.emplace(name, carried_.count(name));
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,8 @@ class StepKinds final : public StepObserver {
   };
 
   void count_effects(const EffectList& effects);
+  bool is_looking_for_records(World& world, NodeId node);
+  void note_carried_types(const EffectList& effects);
 
   Listener listener_;
   NumberMap places_;  // in `kinds_`, by hash
@@ -55,6 +58,8 @@ class StepKinds final : public StepObserver {
   std::vector<uint64_t> node_tags_;  // by node: of its type
   uint64_t steps_ = 0;
   std::vector<CountedType> facts_, writes_;  // so few that a linear search is the fastest
+  std::set<std::string_view> carried_;
+  std::optional<std::set<std::string_view>> unseen_records_;
 };
 
 // Is equal for two messages or records of the same type.

@@ -190,7 +190,7 @@ std::optional<Scenario> draw_story(const Scenario& scenario, const Registry& reg
   Value tree = scenario.tree;
   tree.find("swarm")->erase("actions");
   if (scenario.swarm.empty()) tree.erase("swarm");
-  if (!scenario.swarm.empty() || !protocol.strict_campaigns)
+  if (!scenario.swarm.empty() || !protocol.strict_campaigns.under(scenario.rules()))
     tree.set("disturbed", Value::boolean(true));
   const auto read = [&](const std::vector<Value>& entries) {
     tree.set("events", Value::array(entries));

@@ -67,7 +67,7 @@ std::string liveness_rows(const Evidence& evidence, const Palette& palette) {
   if (const uint64_t runs = evidence.detail.runs_without_liveness_property; runs > 0) {
     add("not checked: " + count(runs, "run") +
         " had no liveness property; select one in /properties, or add one with "
-        "add_eventual_invariant(), or with add_completion_check() and clients");
+        "add_eventual_invariant()");
   }
   if (const uint64_t runs = evidence.detail.runs_ending_in_recovery; runs > 0) {
     add(count(runs, "run") +

@@ -116,10 +116,11 @@
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
 //   uses_project_scenarios       `fuzz NAME` runs all its swarms and scenarios in scenarios/.
-//   strict_campaigns             `fuzz NAME` fails if an action gets no response without any fault,
-//                                and gives up a run that has a livelock.
-//   coverage_exceptions          With `strict_campaigns`, `fuzz NAME` is undecided if a message,
-//                                timer, fact or probe never occurs, except these: {.facts = {"x"}}.
+//   coverage_exceptions          `fuzz NAME` is undecided if a message, timer, fact, probe or record
+//                                never occurs, except these: {.facts = {"x"}}. A property needs no
+//                                such fact as its input either, so list one that is forbidden.
+//   strict_campaigns             If false, `fuzz NAME` accepts all such gaps and actions without a
+//                                response, and does not give up a run that has a livelock.
 //
 // A fact's own struct declares its sentence, kind, subject and peer (sim/core/fact_meaning.h).
 //
@@ -226,9 +227,18 @@ Protocol make_protocol(const std::string& name, const std::string& about) {
   return make_protocol<Server>(name, about, Table<typename Server::Config>(name));
 }
 
+namespace detail {
+void imply_completion_check(Protocol& protocol, bool has_liveness_hook);
+}
+
 // Adds clients of your own type; kv.h has ready-made ones. `config_of(plan)` returns their Config,
 // and is never called for a plan without clients. If that Config derives from Planted, it then gets
 // the scenario's mutants. Call this function once, after `build` is set.
+//
+// The protocol gets the liveness property `operations_complete`. After healing, each healthy client
+// must end the operations that are in flight, so it retries them. A client with on_liveness_phase()
+// must also invoke one more, unless it belongs to a story, and get a response to it: `ok`, or
+// `failed` with `.fresh = true` for a refusal that is a real answer.
 template <class Client, class ConfigOf>
 void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
   const std::type_info*& with_clients = protocol.detail.build_with_clients;
@@ -243,13 +253,13 @@ void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of)
     return nodes;
   };
   with_clients = &protocol.build.target_type();
+  protocol.detail.add_implied_checks = [](Protocol& registered) {
+    detail::imply_completion_check(registered, detail::HasOnLivenessPhase<Client>);
+  };
 }
 
-// Adds the liveness property `operations_complete` for your own clients. After healing, each
-// healthy client must invoke an operation and get a response to it: `ok`, or `failed` with
-// `.fresh = true` for a refusal that is a real answer. It must also end the operations that were in
-// flight at healing or at that response. The client therefore retries, and its on_liveness_phase()
-// makes sure that it issues one more operation. A story's clients are exempt.
+// Adds that property for clients that your own `build` makes. Each of them must invoke one more
+// operation, with or without on_liveness_phase().
 void add_completion_check(Protocol& protocol);
 
 // Adds a property (property.h). It is constructed from the ClusterPlan if it has such a

@@ -64,9 +64,6 @@ void register_protocol(ordain::Registry& registry) {
 
   // `fuzz my_protocol` runs the swarms and the other scenarios in scenarios/.
   protocol.uses_project_scenarios = true;
-  // Without faults, each action must then get a response. Each message, timer, fact and probe must
-  // occur in some run, unless coverage_exceptions names it.
-  protocol.strict_campaigns = true;
 
   registry.add(std::move(protocol));
 }
