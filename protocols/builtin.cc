@@ -63,11 +63,12 @@ CoverageExceptions unused_in_replica_groups() {
                 "forwarded",       "halted",           "handed_over",      "leader_yielded",
                 "lease_held",      "pre_vote_granted", "read_served",      "snapshot_installed",
                 "snapshot_loaded", "snapshot_taken",   "transfer_began",   "transfer_given_up"},
-      .probes = {"command_repeated", "server_halted"}};
+      .probes = {"command_repeated", "server_halted"},
+      .records = {"ConfigEntry", "Identity", "Snapshot", "Writes", "Written"}};
 }
 
 // A default campaign must pass with any first seed, so this names whatever occurs in fewer than
-// about 15 of its runs.
+// about 15 of its runs. It also names the records that only other payloads carry.
 CoverageExceptions coverage_exceptions_of(std::string_view protocol) {
   // Only a story's proposal to a named server is resent, and only after a timeout.
   if (protocol == "paxos" || protocol == "fast_paxos") return {.timers = {"resend"}};
@@ -75,7 +76,15 @@ CoverageExceptions coverage_exceptions_of(std::string_view protocol) {
   if (protocol == "two_phase_commit") return {.facts = {"halted"}};
   if (protocol == "three_phase_commit") return {.timers = {"repeat"}, .facts = {"halted"}};
   // Only a story's client retries, and the swarms' data is small.
-  if (protocol == "rdd") return {.timers = {"retry"}, .facts = {"data_limit_exceeded"}};
+  if (protocol == "rdd") {
+    return {.timers = {"retry"},
+            .facts = {"data_limit_exceeded"},
+            .records = {"Directory", "Submitted"}};
+  }
+  if (protocol == "multi_paxos") return {.records = {"Command", "Reconfiguration"}};
+  if (protocol == "cas_paxos") return {.records = {"State"}};
+  if (protocol == "mapreduce") return {.records = {"Located"}};
+  if (protocol == "ring_store") return {.records = {"Siblings"}};
   if (protocol == "sharded_store") return unused_in_replica_groups();
   return {};
 }

@@ -202,7 +202,8 @@ Additions log_additions(const ClusterPlan& plan, const Layout& layout) {
     const auto make = [input = InvariantInput(rule.name, rule.type)](const ClusterPlan&) {
       return input.clone();
     };
-    out.properties.insert(out.properties.begin(), {rule.name, rule.about, PropertyKind::always, make});
+    const PropertyKind kind = rule.is_goal() ? PropertyKind::eventually : PropertyKind::always;
+    out.properties.push_back({rule.name, rule.about, kind, make});
   }
   for (const FactType* fact : out.facts) {
     out.properties.push_back({std::string(fact->name), "a log line matches this fact's pattern",

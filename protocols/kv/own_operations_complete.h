@@ -39,9 +39,9 @@ class OwnOperationsComplete : public Hears<OwnOperationsComplete> {
     std::set<uint64_t> open{};                     // the numbers of its operations in flight
     std::map<uint64_t, std::string_view> fresh{};  // the functions of the fresh ones among them
     std::set<uint64_t> overdue{};  // those of them since before healing, unless it `must_invoke`
-    bool owes_response = false;  // it is healthy, and no fresh operation has had a response
-    bool has_invoked = false;    // since healing
-    bool has_failed = false;     // a fresh operation has failed without a response
+    bool owes_response = false;    // it is healthy, and no fresh operation has had a response
+    bool has_invoked = false;      // since healing
+    bool has_failed = false;       // a fresh operation has failed without a response
     bool is_pending() const { return owes_response || !fresh.empty() || !overdue.empty(); }
   };
   struct Stuck {

@@ -139,8 +139,8 @@ class Report {
     known_failures_[text] += times;
   }
   const std::map<std::string, uint64_t>& known_failures() const { return known_failures_; }
-  // Records whether a property had anything to check. If it has not in any run, `lack` is the reason
-  // why the campaign is undecided.
+  // Records whether a property had anything to check. If it has not in any run, `lack` is the
+  // reason why the campaign is undecided.
   void note_input(const std::string& lack, bool has_input) { inputs_[lack] |= has_input ? 1 : 0; }
   const std::map<std::string, uint64_t>& inputs() const { return inputs_; }
 

@@ -77,7 +77,8 @@ struct Findings {
 // Returns the objection to the properties that had no input, with its remedy, or "".
 std::string missing_inputs_text(const std::map<std::string, uint64_t>& inputs, TestSubject subject);
 
-// Follows the inputs of one group's properties. It is copied with the run, and the findings are not.
+// Follows the inputs of one group's properties. It is copied with the run, and the findings are
+// not.
 class Reviewer {
  public:
   void watch(const Property& property, const Registration& registration, Findings& out);

@@ -56,7 +56,7 @@ struct Group {
   NodeNaming naming{};
   TestSubject subject = TestSubject::protocol;
   uint32_t tolerated_byzantine = 0;  // known in a Cast and in a world
-  bool refuses_misuse = false;  // likewise; a handler that misuses its context fails the run
+  bool refuses_misuse = false;       // likewise; a handler that misuses its context fails the run
 
   bool has(NodeId node) const { return node.value - first < size; }
   // The group's number for a node of the world, and the node that it calls so (of a party, its

@@ -361,7 +361,10 @@ class TypedNodes final : public NodeTable {
     return NodeTable::area_name(area);
   }
   std::vector<std::string_view> record_names() const override {
-    if constexpr (requires { typename N::Area; typename N::Records; })
+    if constexpr (requires {
+                    typename N::Area;
+                    typename N::Records;
+                  })
       return detail::names_of_records(static_cast<typename N::Records*>(nullptr));
     return {};
   }

@@ -53,8 +53,8 @@ struct RunOptions {
 
 namespace detail {
 struct RunNotes {
-  bool lacks_liveness_property = false;  // although its liveness phase is on
-  bool ends_in_recovery = false;         // a running server has not reported its recovery fact
+  bool lacks_liveness_property = false;      // although its liveness phase is on
+  bool ends_in_recovery = false;             // a running server has not reported its recovery fact
   std::map<std::string, uint64_t> inputs{};  // see Report::note_input
 };
 }  // namespace detail

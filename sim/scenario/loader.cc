@@ -310,8 +310,8 @@ void Loader::read_properties() {
     group.plan.checks_assertions = is_chosen("assertions");
     for (const PropertyEntry& property : protocol->properties) {
       if (!is_chosen(property.name)) continue;
-      const bool is_optional =
-          property.on_request || (property.is_implied && out_.rules().has(quirk::checks_on_request));
+      const bool is_optional = property.on_request ||
+                               (property.is_implied && out_.rules().has(quirk::checks_on_request));
       if (is_optional && !is_requested(property, *protocol, group.plan)) continue;
       const bool probe = property.kind == PropertyKind::sometimes;
       if (probe && reading_.clean() && !property.make(group.plan)) continue;  // it is ruled out

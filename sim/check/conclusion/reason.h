@@ -15,7 +15,7 @@ BOOST_DEFINE_ENUM_CLASS(VerdictRule, determinism, completion, properties, expect
                         servers_answer, updates, every_function, changing_cas, closing_operations,
                         old_keys, final_reads, recovery, updates_recover, responses, disk_faults,
                         after_healing, before_healing, reach, damage, progress, every_kind, input,
-                        time_scales, activity, faults, story, account)
+                        time_scales, property_input, activity, faults, story, account)
 
 struct VerdictReason {
   VerdictRule rule = VerdictRule::properties;

@@ -151,15 +151,11 @@ std::string little_activity(const RuleInput& in) {
   return in.takes_clients ? "no client ran an operation" : "no message was sent";
 }
 
-std::string activity(const RuleInput& in) {
-  std::vector<std::string> texts;
-  if (std::string text = little_activity(in); !text.empty()) texts.push_back(std::move(text));
+std::string property_input(const RuleInput& in) {
   const detail::Findings& found = in.evidence->detail;
-  for (const auto& [text, runs] : found.mistakes) texts.push_back(text);
-  if (!in.may_be_blocked || in.story_has_checks) {
-    for (std::string& text : never_counted(found.inputs)) texts.push_back(std::move(text));
-  }
-  return join(texts, "; ");
+  if (!in.needs_inputs && !found.is_exhaustive) return "";
+  if (in.may_be_blocked && !in.story_has_checks) return "";
+  return detail::missing_inputs_text(found.inputs, in.subject);
 }
 
 std::string faults(const RuleInput& in) {
@@ -254,7 +250,8 @@ constexpr RuleRow kRules[] = {
     {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind, engine_0_10},
     {Id::input, undecided, At::campaign, protocol, Lack::results, missing_input, engine_0_11},
     {Id::time_scales, undecided, At::campaign, protocol, Lack::nothing, time_scales},
-    {Id::activity, passed, At::campaign, all, Lack::nothing, activity},
+    {Id::property_input, undecided, At::campaign, all, Lack::results, property_input},
+    {Id::activity, passed, At::campaign, all, Lack::nothing, little_activity},
     {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
     {Id::story, undecided, At::campaign, all, Lack::results, story},
     {Id::account, passed, At::campaign, all, Lack::nothing, account},

@@ -42,6 +42,7 @@ struct RuleInput {
   std::string time_beyond_faults{};  // a setting that no fault can outlast
   bool must_outlast_time = false;    // the default swarm would have, but for the cost
   bool has_continuation = false;
+  bool needs_inputs = false;  // each of the user's properties must have had something to check
 };
 
 struct RuleRow {

@@ -36,15 +36,6 @@ std::string with_failed_start(const ScenarioOutcome& outcome, const std::string&
   return has_started ? summary : "the cluster did not start (" + summary + ")";
 }
 
-// A mistake, such as a malformed history, may be the cause of a failure.
-std::string with_mistakes(const Conclusion& conclusion, std::string summary) {
-  if (conclusion.status() != api::Status::failed) return summary;
-  for (const auto& [text, runs] : conclusion.evidence.detail.mistakes) {
-    if (summary.find(text) == std::string::npos) summary += "; " + text;
-  }
-  return summary;
-}
-
 Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrupted,
                         std::span<const detail::SingleRun> single_runs = {}) {
   Conclusion out;
@@ -88,7 +79,7 @@ Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrup
   if (interrupted && runs > 0 && text.empty() && out.status() == api::Status::undecided)
     text = "; " + all + " without a violation";
   text += out.remarks();
-  text = with_mistakes(out, text.empty() ? out.summary : text.substr(2));
+  text = text.empty() ? out.summary : text.substr(2);
   if (outcomes.size() == 1) text = with_failed_start(outcomes.front(), text);
   if (interrupted) out.add({VerdictRule::completion, "interrupted after " + all});
   out.summary = (interrupted ? "partial results: " : "") + text;
@@ -137,7 +128,7 @@ Conclusion conclude(const Scenario& scenario, const RunSummary& run) {
                                     ? run.undecided.substr(0, run.undecided.find('\n'))
                                     : "no property is violated";
   const std::string verdict = verdict_text(scenario.expect, run.verdict, run.violations, otherwise);
-  out.summary = with_mistakes(out, with_failed_start(outcome, verdict) + out.remarks());
+  out.summary = with_failed_start(outcome, verdict) + out.remarks();
   return out;
 }
 

@@ -29,6 +29,25 @@ void settle_system(std::span<ScenarioOutcome> outcomes) {
   }
 }
 
+// A property needs its input in only one of a campaign's scenarios.
+void share_inputs(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
+  detail::Findings all;
+  for (const ScenarioOutcome& each : outcome.scenarios) all.add(each.evidence.detail);
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    ScenarioOutcome& each = outcome.scenarios[i];
+    const auto found =
+        std::find_if(each.objections.begin(), each.objections.end(),
+                     [](const auto& reason) { return reason.rule == VerdictRule::property_input; });
+    if (found == each.objections.end()) continue;
+    std::map<std::string, uint64_t> inputs = each.evidence.detail.inputs;
+    for (auto& [lack, runs] : inputs) runs = all.inputs[lack];
+    found->text = detail::missing_inputs_text(inputs, scenarios[i].scenario.nodes.subject());
+    if (!found->text.empty()) continue;
+    each.objections.erase(found);
+    each.as_expected = each.objections.empty();
+  }
+}
+
 void note_storms(std::span<ScenarioOutcome> outcomes) {
   uint64_t storms = 0;
   ScenarioOutcome* last = nullptr;
@@ -73,6 +92,7 @@ bool ends_system(const ScenarioOutcome& outcome, const CampaignOptions& options)
 }
 
 void settle_systems(const std::vector<CampaignScenario>& scenarios, CampaignOutcome& outcome) {
+  share_inputs(scenarios, outcome);
   for (const SystemRange& range : system_ranges(scenarios)) {
     const auto outcomes = std::span(outcome.scenarios).subspan(range.first, range.size());
     if (range.size() > 1) settle_system(outcomes);

@@ -124,6 +124,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   input_.has_continuation = has_continuation(scenario.tree);
   input_.story_only_waits = scenario.story && scenario.story->only_waits();
   input_.may_be_blocked |= input_.story_has_checks;
+  input_.needs_inputs =
+      input_.subject == TestSubject::cluster ? scenario.repro() == nullptr : kind == Kind::search;
   if (kind != Kind::search) return;
   reach_ = scenario.reach;
   if (const SettingTime* time = setting_beyond_faults(scenario)) {

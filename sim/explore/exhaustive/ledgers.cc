@@ -38,8 +38,7 @@ void tell(Property& property, const LocalEffects::Seen& seen, Report& report) {
 }  // namespace
 
 Ledgers::Ledgers(const RunSpec& spec, Groups groups)
-    : groups_(std::move(groups)),
-      leader_tag_(spec.group().leader.tag) {
+    : groups_(std::move(groups)), leader_tag_(spec.group().leader.tag) {
   input_.detail.is_exhaustive = true;
   input_.has_election = spec.group().leader.type != nullptr;
   Ledger first;
@@ -55,7 +54,8 @@ Ledgers::Ledgers(const RunSpec& spec, Groups groups)
     Kind& kind = kinds_.emplace_back();
     kind.facts = property->facts();
     kind.operations = property->wants_operations();
-    input_.checks_operations |= kind.operations && property->kind() == PropertyKind::always && property->name() != detail::kWellFormed;
+    input_.checks_operations |= kind.operations && property->kind() == PropertyKind::always &&
+                                property->name() != detail::kWellFormed;
     Encoder unused;
     kind.encodes = property->encode(unused);
     kind.fresh = std::move(property);

@@ -13,8 +13,8 @@ std::vector<std::string> served_keys(const Scenario& drawn, const Registry& regi
   if (drawn.liveness.grace.ns == 0) return {};  // a deadline was not chosen for further requests
   const Protocol& protocol = *registry.find(group.protocol);
   const WorkloadEntry* workload = find_entry(protocol.workloads, group.plan.workload);
-  if (!protocol.strict_campaigns.under(drawn.rules()) || workload == nullptr || !workload->options ||
-      workload->options->find(kSetting) == nullptr)
+  if (!protocol.strict_campaigns.under(drawn.rules()) || workload == nullptr ||
+      !workload->options || workload->options->find(kSetting) == nullptr)
     return {};
   // These are all the keys of a default workload.
   return {std::string("/clients/") + kSetting + "=8"};

@@ -116,7 +116,8 @@
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
 //   uses_project_scenarios       `fuzz NAME` runs all its swarms and scenarios in scenarios/.
-//   coverage_exceptions          `fuzz NAME` is undecided if a message, timer, fact, probe or record
+//   coverage_exceptions          `fuzz NAME` is undecided if a message, timer, fact, probe or
+//   record
 //                                never occurs, except these: {.facts = {"x"}}. A property needs no
 //                                such fact as its input either, so list one that is forbidden.
 //   strict_campaigns             If false, `fuzz NAME` accepts all such gaps and actions without a
