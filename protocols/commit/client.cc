@@ -132,6 +132,11 @@ Client Client::recover(const Config& config, NodeId id, const Durable& disk) {
   return out;
 }
 
+void Client::encode(Encoder& out) const {
+  ordain::encode(out, static_cast<const kv::Client&>(*this));
+  ordain::encode(out, liveness_check);
+}
+
 void Client::on_start(Ctx& ctx) {
   kv::Client::Ctx inner(ctx);
   kv::Client::on_start(inner);

@@ -71,6 +71,8 @@ struct Client : kv::Client {
 
   Client(const Config& config, NodeId id) : kv::Client(config, id) {}
   static Client recover(const Config& config, NodeId id, const Durable& disk);
+  // The compiler can check a description only for a class that has all its members itself.
+  void encode(Encoder& out) const;
 
   void on_start(Ctx& ctx);
   void on(const kv::Reply& reply, NodeId from, Ctx& ctx);

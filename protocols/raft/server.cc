@@ -31,8 +31,10 @@ Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
 void Server::read_identity(const Config& config, const Durable& disk) {
   if (!config.membership.identity || config.broken(Mutant::member_reborn)) return;
   if (disk.find<Identity>(Area::identity) != nullptr) return;
-  lacks_identity = disk.unused() && !config.rules().has(quirk::unused_disk_counts_as_lost);
-  if (lacks_identity) return;
+  if (disk.unused() && !config.rules().has(quirk::unused_disk_counts_as_lost)) {
+    leftover = Leftover::unused_disk;
+    return;
+  }
   halted = true;
   halt = {HaltReason::lost_disk, 0};
 }
@@ -104,6 +106,8 @@ void Server::read_log(const Durable& disk) {
 }
 
 void Server::on_start(Ctx& ctx) {
+  const bool lacks_identity = leftover == Leftover::unused_disk;
+  if (lacks_identity) leftover = Leftover::none;
   if (halted) return ctx.fact(halt);
   if (recovered) {
     heard_from_leader(ctx);  // perhaps, just before the crash: the promise of 4.2.3 still stands
@@ -117,7 +121,7 @@ void Server::on_start(Ctx& ctx) {
   }
   const auto& config = ctx.config();
   const MembershipConfig& membership = config.membership;
-  if (membership.identity && (!recovered || std::exchange(lacks_identity, false)))
+  if (membership.identity && (!recovered || lacks_identity))
     ctx.put(Area::identity, Identity{self});
   configuration = configuration_at(log.last_index(), configuration_index, ctx);
   const bool may_change = !membership.voters.empty() || !config.admin.empty();

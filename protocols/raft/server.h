@@ -45,7 +45,8 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(ServerPick, uint8_t, election_timeout, short_batch
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerArea, uint8_t, hard_state, log, snapshot, identity)
 
 // What a crash between the writing of a snapshot and the cutting of the log left of the latter.
-BOOST_DEFINE_FIXED_ENUM_CLASS(Leftover, uint8_t, none, prefix, whole_log)
+// A crash before the first write leaves an `unused_disk`, which gets its identity at the start.
+BOOST_DEFINE_FIXED_ENUM_CLASS(Leftover, uint8_t, none, prefix, whole_log, unused_disk)
 
 // Why a server stands for election.
 enum class Cause : uint8_t { timeout, transfer };
@@ -160,8 +161,7 @@ struct Server {
 
   // Of a server that recovers.
   bool recovered = false;
-  bool lacks_identity = false;  // only from recover() to on_start(), and so not described
-  uint64_t torn = 0;            // torn entries at the end of the disk's log, to be cut
+  uint64_t torn = 0;  // torn entries at the end of the disk's log, to be cut
   Leftover leftover = Leftover::none;
   bool halted = false;
   Halted halt;

@@ -6,9 +6,10 @@
 //
 // (or BOOST_DESCRIBE_STRUCT outside of the class). Encoding, JSON and diff are then written over
 // `for_each_field`. A field that is forgotten would be forgotten everywhere, so it does not
-// compile: what is encoded has no room beside its described fields (`describes_all`).
+// compile: what is encoded has no member beside its described fields (`describes_all`).
 #pragma once
 
+#include <array>
 #include <boost/describe/class.hpp>
 #include <boost/describe/enum.hpp>
 #include <boost/describe/enumerators.hpp>
@@ -18,8 +19,6 @@
 #include <string_view>
 #include <type_traits>
 #include <utility>
-
-#include "sim/base/compiler_warning.h"
 
 namespace ordain {
 
@@ -53,48 +52,73 @@ constexpr size_t described_end(List<Field...>, size_t end = 0) {
   return end;
 }
 
-ORDAIN_DEFINE_WARNING(FieldUndescribed,
-                      "a field is missing from this type's description, so it is not hashed, "
-                      "compared or printed; list every field, in the order of declaration");
+// For a static_assert that must fail only when it is instantiated, and name these types.
+template <class...>
+inline constexpr bool kIsCorrect = false;
 
-// Initializers for an aggregate's elements: any element, or only a base class of T.
-template <class>
-struct AnyElement {
-  template <class Element>
-  operator Element() const {
-    __builtin_unreachable();
+template <size_t kCount>
+using MemberCount = std::integral_constant<size_t, kCount>;
+
+// A structured binding is the only way to count the members of a class with a constructor. A wrong
+// count is always the compiler's own error, so the line that it quotes has to give the advice.
+// There is an overload for each count that Boost.Describe supports.
+// clang-format off
+#define ORDAIN_COUNT(count, ...)                                                                   \
+  template <class T>                                                                               \
+  constexpr bool description_lists_every_member(const T* object, MemberCount<(count)>) {           \
+    if (object == nullptr) return true;                                                            \
+    [[maybe_unused]] const auto&                                                                   \
+    [__VA_ARGS__] = *object; /* describe every member; use no private ones, and none of a base */  \
+    return true;                                                                                   \
   }
-};
-template <class T>
-struct AnyBase {
-  template <class Base>
-  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T>) operator Base() const {
-    __builtin_unreachable();
+#define ORDAIN_EIGHT(x) x##1, x##2, x##3, x##4, x##5, x##6, x##7, x##8
+#define ORDAIN_COUNTS(count, ...)                                                                  \
+  ORDAIN_COUNT((count) + 1, __VA_ARGS__)                                                           \
+  ORDAIN_COUNT((count) + 2, __VA_ARGS__, b)                                                        \
+  ORDAIN_COUNT((count) + 3, __VA_ARGS__, b, c)                                                     \
+  ORDAIN_COUNT((count) + 4, __VA_ARGS__, b, c, d)                                                  \
+  ORDAIN_COUNT((count) + 5, __VA_ARGS__, b, c, d, e)                                               \
+  ORDAIN_COUNT((count) + 6, __VA_ARGS__, b, c, d, e, f)                                            \
+  ORDAIN_COUNT((count) + 7, __VA_ARGS__, b, c, d, e, f, g)                                         \
+  ORDAIN_COUNT((count) + 8, __VA_ARGS__, b, c, d, e, f, g, h)
+#define ORDAIN_SIXTEEN(x) ORDAIN_EIGHT(x##1), ORDAIN_EIGHT(x##2)
+ORDAIN_COUNTS(0, a)
+ORDAIN_COUNTS(8, a, ORDAIN_EIGHT(i))
+ORDAIN_COUNTS(16, a, ORDAIN_SIXTEEN(j))
+ORDAIN_COUNTS(24, a, ORDAIN_SIXTEEN(j), ORDAIN_EIGHT(i))
+ORDAIN_COUNTS(32, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k))
+ORDAIN_COUNTS(40, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_EIGHT(i))
+ORDAIN_COUNTS(48, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_SIXTEEN(l))
+ORDAIN_COUNTS(56, a, ORDAIN_SIXTEEN(j), ORDAIN_SIXTEEN(k), ORDAIN_SIXTEEN(l), ORDAIN_EIGHT(i))
+// clang-format on
+#undef ORDAIN_COUNT
+#undef ORDAIN_COUNTS
+#undef ORDAIN_EIGHT
+#undef ORDAIN_SIXTEEN
+
+template <size_t kCount>
+constexpr bool are_distinct(const std::array<std::string_view, kCount>& names) {
+  for (size_t i = 0; i < kCount; ++i) {
+    for (size_t j = 0; j < i; ++j) {
+      if (names[i] == names[j]) return false;
+    }
   }
-};
+  return true;
+}
 
-// The bytes that follow a T go into its tail padding, unless T is plain old data.
-template <class T, size_t kBytes>
-struct WithTail {
-  [[no_unique_address]] T object;
-  char tail[kBytes];  // NOLINT(modernize-avoid-c-arrays)
-};
-
-// Whether an undescribed member lies where the described ones leave padding. An aggregate then
-// takes one more initializer. In other types, only a member that moves the end of the data shows.
+// Does not compile unless the fields, in any order, are all the members of T after its first
+// kStart bytes. It always returns true, so that a static_assert can ask for it.
 template <class T, size_t kStart = 0, template <class...> class List, class... Field>
-constexpr bool hides_field(List<Field...>) {
-  constexpr size_t kEnd = described_end<T>(List<Field...>{}, kStart);
-  if constexpr ((sizeof(FieldType<T, Field>) + ... + 0) == sizeof(T) || std::is_empty_v<T> ||
-                (std::is_array_v<FieldType<T, Field>> || ...)) {
-    return false;
-  } else if constexpr (std::is_aggregate_v<T>) {
-    return requires { T{AnyElement<Field>{}..., AnyElement<void>{}}; }
-    &&!requires { T{AnyBase<T>{}, AnyElement<Field>{}...}; };
-  } else if constexpr (kEnd < sizeof(T) && !std::is_trivial_v<T>) {
-    return sizeof(WithTail<T, sizeof(T) - kEnd>) > sizeof(T);
+constexpr bool require_every_member(List<Field...>) {
+  static_assert(are_distinct<sizeof...(Field)>({Field::name...}),
+                "this type's description lists a field twice");
+  if constexpr (std::is_empty_v<T> || (sizeof(FieldType<T, Field>) + ... + kStart) == sizeof(T)) {
+    return true;
+  } else if constexpr (sizeof...(Field) == 0) {
+    static_assert(kIsCorrect<T>, "this type's description is empty: list every field");
+    return true;
   } else {
-    return false;
+    return description_lists_every_member<T>(nullptr, MemberCount<sizeof...(Field)>{});
   }
 }
 
@@ -113,10 +137,6 @@ struct Each<List<Description...>> {
     return name;
   }
 };
-
-ORDAIN_DEFINE_WARNING(EnumeratorUndescribed,
-                      "an enumerator is missing from this enum's description, so it has no name in "
-                      "reports and scenarios; list every enumerator");
 
 // The compiler prints an enumerator by its name, and any other value as a number or character.
 template <auto kValue>
@@ -146,17 +166,15 @@ constexpr bool omits_enumerator() {
 
 }  // namespace detail
 
-// Whether the fields, laid out one by one, fill the object. A forgotten field that fits into
-// padding gets a compiler warning instead, where it can be detected.
+// Whether the fields, laid out one by one, fill the object. If they do, a forgotten field that
+// fits into their padding does not compile.
 template <DescribedStruct T>
 consteval bool describes_all() {
   constexpr size_t kEnd = detail::described_end<T>(FieldsOf<T>{});
   if constexpr (detail::aligned(kEnd == 0 ? 1 : kEnd, alignof(T)) != sizeof(T)) {
     return false;
   } else {
-    if constexpr (detail::hides_field<T>(FieldsOf<T>{}))
-      detail::warn<detail::FieldUndescribed, T>();
-    return true;
+    return detail::require_every_member<T>(FieldsOf<T>{});
   }
 }
 
@@ -169,8 +187,9 @@ constexpr void for_each_field(T& object, Visit&& visit) {
 // The enumerator's name, or "?" for a value outside of the description.
 template <DescribedEnum E>
 constexpr std::string_view enum_name(E value) {
-  if constexpr (detail::omits_enumerator<E, 0>() || detail::omits_enumerator<E, 1>())
-    detail::warn<detail::EnumeratorUndescribed, E>();
+  static_assert(!detail::omits_enumerator<E, 0>() && !detail::omits_enumerator<E, 1>(),
+                "an enumerator is missing from this enum's description, so it has no name in "
+                "reports and scenarios: list every enumerator, even one that only counts them");
   return detail::Each<boost::describe::describe_enumerators<E>>::name_of(value);
 }
 

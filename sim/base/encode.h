@@ -251,6 +251,7 @@ struct PutWords {
       std::memcpy(at, &word, sizeof word);
       at += sizeof word;
     } else {
+      static_assert(require_every_member<T>(FieldsOf<T>{}));
       for_each_field(value, *this);
     }
   }

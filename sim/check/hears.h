@@ -64,15 +64,6 @@ class Hears : public PropertyOf<P> {
 
 namespace detail {
 
-ORDAIN_DEFINE_WARNING(StateUndescribed,
-                      "a member is missing from this property's description, so the model checker "
-                      "can miss its violations; list every member as a public one, in the order of "
-                      "declaration, or override encode()");
-ORDAIN_DEFINE_WARNING(PendingUnasked,
-                      "pending() is never called; give kText the kind PropertyKind::eventually");
-ORDAIN_DEFINE_WARNING(PendingMissing,
-                      "this liveness property always holds; add std::string pending() const");
-
 // Accepts only a member function that a property has not overridden.
 template <class Function, class P, class... Facts>
 void member_of_hears(Function Hears<P, Facts...>::*);
@@ -84,15 +75,19 @@ concept IsDeclaredEventual = requires {
   requires P::kText.kind == PropertyKind::eventually;
 };
 
-// Emits the warnings of add_property(). The bundled properties leave their settings undescribed.
+// The checks of add_property(). The bundled properties leave their settings undescribed.
 template <class P>
 constexpr void check_added_property() {
   if constexpr (DescribedStruct<P> && !IsDeclaredEventual<P> &&
                 requires { member_of_hears(&P::encode); }) {
     constexpr size_t kEnd = described_end<P>(FieldsOf<P>{}, sizeof(Property));
-    if constexpr (aligned(kEnd, alignof(P)) != sizeof(P) ||
-                  hides_field<P, sizeof(Property)>(FieldsOf<P>{}))
-      warn<StateUndescribed, P>();
+    constexpr bool kIsFilled = aligned(kEnd, alignof(P)) == sizeof(P);
+    static_assert(kIsFilled,
+                  "a member is missing from this property's description, so the model checker "
+                  "could miss its violations: list every member as a public one, in the order of "
+                  "declaration, or override encode()");
+    if constexpr (kIsFilled)
+      static_assert(require_every_member<P, sizeof(Property)>(FieldsOf<P>{}));
   }
   if constexpr (requires {
                   member_of_hears(&P::kind);
@@ -103,8 +98,12 @@ constexpr void check_added_property() {
     constexpr bool kHasPending = std::is_member_function_pointer_v<Pending> &&
                                  !std::is_same_v<Pending, decltype(&Property::pending)>;
     constexpr bool kIsLiveness = P::kText.kind == PropertyKind::eventually;
-    if constexpr (kHasPending && !kIsLiveness) warn<PendingUnasked, P>();
-    if constexpr (kIsLiveness && !kHasPending) warn<PendingMissing, P>();
+    static_assert(kIsLiveness || !kHasPending,
+                  "pending() is never called: give kText the kind PropertyKind::eventually, or "
+                  "rename the function");
+    static_assert(kHasPending || !kIsLiveness,
+                  "this liveness property would always hold: add std::string pending() const, or "
+                  "give kText another kind");
   }
 }
 

@@ -1,21 +1,23 @@
-// Warnings about members of a property that look like one of its hooks (property.h) but are never
+// Errors about members of a property that look like one of its hooks (property.h) but are never
 // called.
 #pragma once
 
 #include <type_traits>
 
-#include "sim/base/compiler_warning.h"
 #include "sim/check/property.h"
 #include "sim/core/unlisted_handlers.h"
 
 namespace ordain::detail {
 
-ORDAIN_DEFINE_WARNING(FactUnlisted,
-                      "the handler on(const Fact&, const FactEvent&, Report&) is never called; "
-                      "add this fact type to the property's Hears<...>");
-ORDAIN_DEFINE_WARNING(OperationsUnwanted,
-                      "on_operation is never called; add "
-                      "bool wants_operations() const override { return true; }");
+struct FactUnlisted {
+  template <class P, class F>
+  static constexpr void refuse() {
+    static_assert(kIsCorrect<P, F>,
+                  "the handler on(const Fact&, const FactEvent&, Report&) is never called: add "
+                  "this fact type to the property's Hears<...>, or rename the function if the "
+                  "property calls it");
+  }
+};
 
 // Whether a member function has the name of a hook without overriding it.
 template <class Member, class Hook>
@@ -23,28 +25,6 @@ inline constexpr bool kHidesHook = false;
 template <class Function, class Owner, class Hook>
 inline constexpr bool kHidesHook<Function Owner::*, Hook Property::*> =
     std::is_function_v<Function> && !std::is_convertible_v<Function Owner::*, Hook Owner::*>;
-
-// Defines the warning for a hook, and check_NAME<P>(), which emits it.
-#define ORDAIN_PROPERTY_HOOK(name, signature)                                           \
-  ORDAIN_DEFINE_WARNING(Ignored_##name, #name " is never called; expected " signature); \
-  template <class P>                                                                    \
-  constexpr void check_##name() {                                                       \
-    if constexpr (requires {                                                            \
-                    requires kHidesHook<decltype(&P::name), decltype(&Property::name)>; \
-                  }) {                                                                  \
-      warn<Ignored_##name, P>();                                                        \
-    }                                                                                   \
-  }
-ORDAIN_PROPERTY_HOOK(wants_operations, "bool wants_operations() const")
-ORDAIN_PROPERTY_HOOK(on_operation, "void on_operation(const OpRecord&, Report&)")
-ORDAIN_PROPERTY_HOOK(on_lifecycle,
-                     "void on_lifecycle(NodeId, Lifecycle, const FactEvent&, Report&)")
-ORDAIN_PROPERTY_HOOK(on_heal, "void on_heal(const std::vector<NodeId>&)")
-ORDAIN_PROPERTY_HOOK(core_suffices, "bool core_suffices(const std::vector<NodeId>&) const")
-ORDAIN_PROPERTY_HOOK(pending, "std::string pending() const")
-ORDAIN_PROPERTY_HOOK(reached, "bool reached() const")
-ORDAIN_PROPERTY_HOOK(finish, "void finish(Report&)")
-#undef ORDAIN_PROPERTY_HOOK
 
 template <class P>
 concept IgnoresItsOperations =
@@ -58,21 +38,31 @@ template <class P>
 concept AdvisesHealing =
     !std::is_same_v<decltype(&P::core_suffices), decltype(&Property::core_suffices)>;
 
-// Emits every warning that applies to the property P, which subscribes to these facts.
+#define ORDAIN_CHECK_HOOK(name, signature)                                               \
+  static_assert(                                                                         \
+      !requires { requires kHidesHook<decltype(&P::name), decltype(&Property::name)>; }, \
+      #name " is never called: make it " signature ", or rename it")
+
+// Checks the property P, which subscribes to these facts.
 template <class P, class... Facts>
 constexpr void check_property_hooks() {
-  check_wants_operations<P>();
-  check_on_operation<P>();
-  check_on_lifecycle<P>();
-  check_on_heal<P>();
-  check_core_suffices<P>();
-  check_pending<P>();
-  check_reached<P>();
-  check_finish<P>();
-  if constexpr (IgnoresItsOperations<P>) warn<OperationsUnwanted, P>();
+  ORDAIN_CHECK_HOOK(wants_operations, "bool wants_operations() const");
+  ORDAIN_CHECK_HOOK(on_operation, "void on_operation(const OpRecord&, Report&)");
+  ORDAIN_CHECK_HOOK(on_lifecycle,
+                    "void on_lifecycle(NodeId, Lifecycle, const FactEvent&, Report&)");
+  ORDAIN_CHECK_HOOK(on_heal, "void on_heal(const std::vector<NodeId>&)");
+  ORDAIN_CHECK_HOOK(core_suffices, "bool core_suffices(const std::vector<NodeId>&) const");
+  ORDAIN_CHECK_HOOK(pending, "std::string pending() const");
+  ORDAIN_CHECK_HOOK(reached, "bool reached() const");
+  ORDAIN_CHECK_HOOK(finish, "void finish(Report&)");
+  static_assert(!IgnoresItsOperations<P>,
+                "on_operation is never called: add "
+                "bool wants_operations() const override { return true; }");
   if constexpr (sizeof...(Facts) > 0) {
     check_handlers<FactUnlisted, P, const FactEvent&, Report&, Facts...>();
   }
 }
+
+#undef ORDAIN_CHECK_HOOK
 
 }  // namespace ordain::detail

@@ -232,10 +232,6 @@ constexpr FactType fields_of_fact() {
   return type;
 }
 
-ORDAIN_DEFINE_WARNING(PlaceholderUnknown,
-                      "a placeholder in this fact's sentence names no field; the member b of a "
-                      "struct a is {a_b}");
-
 // The key that a specialization of write_fact() adds to the fields. A sentence may use it too.
 template <class F>
 inline constexpr std::string_view kAddedFactKey{};
@@ -301,8 +297,9 @@ constexpr FactType describe_fact(List<Field...>) {
     static_assert((meaning.key.empty() || ... || (meaning.key == Field::name)),
                   "the key of a fact must name one of its members");
     if constexpr (kFits) {
-      if constexpr (has_unknown_placeholder<F>(meaning.sentence, fields_of_fact<F, Field...>()))
-        warn<PlaceholderUnknown, F>();
+      static_assert(!has_unknown_placeholder<F>(meaning.sentence, fields_of_fact<F, Field...>()),
+                    "a placeholder in this fact's sentence names no field: the member b of a "
+                    "struct a is {a_b}, and a sentence has no other braces");
     }
     out.meaning = meaning;
   }

@@ -9,6 +9,22 @@
 
 namespace ordain::detail {
 
+// Initializers for an aggregate's elements: any element, or only a base class of T.
+template <class>
+struct AnyElement {
+  template <class Element>
+  operator Element() const {  // NOLINT(google-explicit-constructor)
+    __builtin_unreachable();
+  }
+};
+template <class T>
+struct AnyBase {
+  template <class Base>
+  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T>) operator Base()
+      const {  // NOLINT(google-explicit-constructor)
+    __builtin_unreachable();
+  }
+};
 template <class T>
 struct AnyBaseWithMembers {
   template <class Base>
@@ -23,30 +39,30 @@ constexpr bool is_inherited(Member Owner::* /*member*/) {
   return !std::is_same_v<T, Owner>;
 }
 
+template <class T, class... Initializer>
+concept TakesInitializers = requires {
+  T{Initializer{}...};
+};
+
 // Returns whether T certainly has a member that its description lacks. Unlike describes_all(), this
 // accepts the members in any order, because a fact is copied member by member.
 template <class T, template <class...> class List, class... Field>
-constexpr bool omits_member([[maybe_unused]] List<Field...> fields) {
+constexpr bool omits_member(List<Field...>) {
   constexpr size_t kMostBytes = (aligned(sizeof(FieldType<T, Field>), alignof(T)) + ... + 0);
   if constexpr (std::is_empty_v<T> || std::is_polymorphic_v<T>) {
     return false;
   } else if constexpr (sizeof(T) > kMostBytes) {
     return true;
   } else if constexpr (!std::is_aggregate_v<T>) {
-    // Its size cannot tell an omitted member from another order.
-    if constexpr (!describes_all<T>()) warn<FieldUndescribed, T>();
-    return false;
+    return false;  // its size cannot tell an omitted member from another order
   } else if constexpr (requires { T{AnyBaseWithMembers<T>{}}; }) {
     return !(is_inherited<T>(Field::pointer) || ...);
   } else {
-    return hides_field<T>(fields);
+    return TakesInitializers<T, AnyElement<Field>..., AnyElement<void>> &&
+           !TakesInitializers<T, AnyBase<T>, AnyElement<Field>...>;
   }
 }
 
-template <class T, class... Initializer>
-concept TakesInitializers = requires {
-  T{Initializer{}...};
-};
 template <class T>
 concept HasOneMember = (std::is_aggregate_v<T> && !TakesInitializers<T, AnyBase<T>> &&
                         !TakesInitializers<T, AnyElement<T>, AnyElement<T>>) ||
@@ -86,6 +102,8 @@ constexpr size_t count_words(List<Field...> fields) {
   static_assert(!omits_member<T>(decltype(fields){}),
                 "a member is missing from the description of this fact, or of a struct inside it, "
                 "so no property would receive it: list every member, and use no base class");
+  if constexpr (!std::is_aggregate_v<T> && !omits_member<T>(decltype(fields){}))
+    static_assert(require_every_member<T>(decltype(fields){}));
   return (kWordsOf<FieldType<T, Field>> + ... + 0);
 }
 

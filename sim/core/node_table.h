@@ -23,7 +23,7 @@
 //     BOOST_DESCRIBE_CLASS(N, (), (fields...), (), ())
 //   };
 //
-// The hooks are public. A member that only resembles one gets a compiler warning (node_hooks.h).
+// The hooks are public. A member that only resembles one does not compile (node_hooks.h).
 #pragma once
 
 #include <algorithm>

@@ -2,7 +2,6 @@
 // and compares the diagnostics with the comments in those files.
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <sstream>
 
 #include "tests/support/paths.h"
@@ -20,6 +19,15 @@ std::vector<std::string> lines_with(const std::string& text, const std::string& 
   return out;
 }
 
+std::vector<std::string> split_at(const std::string& text, const std::string& mark) {
+  std::vector<std::string> out;
+  for (size_t from = 0, to = 0; to != std::string::npos; from = to + 1) {
+    to = text.find(mark, from);
+    out.push_back(text.substr(from, to - from));
+  }
+  return out;
+}
+
 std::string sample_path(const std::string& name) {
   return source_dir() + "/tests/authoring/" + name;
 }
@@ -27,9 +35,10 @@ std::string sample_path(const std::string& name) {
 class CompilerMessages : public testing::TestWithParam<const char*> {
  protected:
   static Finished compile(const std::string& name) {
+    const char* no_limit = GetParam()[0] == 'g' ? "-fmax-errors=0" : "-ferror-limit=0";
     return run_process({"/usr/bin/env", GetParam(), "-std=c++20", "-fsyntax-only", "-Werror",
-                        "-isystem", source_dir(), "-isystem", source_dir() + "/tools/library", "-x",
-                        "c++", sample_path(name)});
+                        no_limit, "-isystem", source_dir(), "-isystem",
+                        source_dir() + "/tools/library", "-x", "c++", sample_path(name)});
   }
 
   void SetUp() override {
@@ -39,10 +48,10 @@ class CompilerMessages : public testing::TestWithParam<const char*> {
   }
 };
 
-TEST_P(CompilerMessages, EachNearMissGetsAWarningThatNamesItsType) {
+TEST_P(CompilerMessages, EachNearMissGetsAnErrorThatNamesItsType) {
   const Finished compiled = compile("near_misses.txt");
-  ASSERT_EQ(compiled.status, 0) << compiled.err;
-  const std::string marker = "// warning: ";
+  const std::vector<std::string> parts = split_at(compiled.err, ": error: ");
+  const std::string marker = "// error: ";
   std::istringstream sample(read_text(sample_path("near_misses.txt")));
   size_t expected = 0;
   for (std::string line; std::getline(sample, line);) {
@@ -50,15 +59,17 @@ TEST_P(CompilerMessages, EachNearMissGetsAWarningThatNamesItsType) {
     std::string keyword;
     std::string type;
     sample >> keyword >> type;
-    const std::vector<std::string> warnings = lines_with(compiled.err, line.substr(marker.size()));
-    const auto names_type = [&](const std::string& warning) {
-      return warning.find(type) < warning.find(" is deprecated: Ordain: ");
-    };
-    EXPECT_TRUE(std::any_of(warnings.begin(), warnings.end(), names_type)) << type << ": " << line;
+    bool is_found = false;
+    for (size_t i = 1; i < parts.size(); ++i) {
+      // GCC names the type before the error, and Clang after it.
+      is_found |= parts[i].find(line.substr(marker.size())) != std::string::npos &&
+                  (parts[i - 1] + parts[i]).find(type) != std::string::npos;
+    }
+    EXPECT_TRUE(is_found) << type << ": " << line;
     ++expected;
   }
-  // One node has two unlisted handlers. No other type may get a warning.
-  EXPECT_EQ(lines_with(compiled.err, ": warning: ").size(), expected + 1) << compiled.err;
+  // One node has two unlisted handlers. No other type may get an error.
+  EXPECT_EQ(parts.size() - 1, expected + 1) << compiled.err;
 }
 
 TEST_P(CompilerMessages, EachMistakeThatCannotCompileGetsOneError) {

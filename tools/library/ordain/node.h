@@ -37,9 +37,9 @@
 //   void on_kill(Ctx&)
 //       Optional. Runs after the fault `kill`. The node then gets messages, but no timers.
 //
-// Handlers are public. The compiler warns about one that is never called, such as one with a wrong
-// signature. ORDAIN_STRICT_WARNINGS lets -Werror apply to these warnings, and ORDAIN_NO_WARNINGS
-// turns them off.
+// Handlers are public. One that is never called does not compile: it has a wrong signature, an
+// unlisted message, or a name that only resembles a handler's, such as on_timeout() in a node
+// without a Timer. If such a function is a helper, rename it.
 //
 // A crash discards the node's members, its timers, its messages to itself and the effects that wait
 // for its disk, however soon it restarts. Its messages to other nodes stay in flight.

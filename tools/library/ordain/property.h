@@ -28,8 +28,8 @@
 //
 // Hears<P, Facts...> requires one handler for each fact type. The description must list all state
 // on which later verdicts depend, because the model checker merges states that are equal in it.
-// Except in a liveness property, add_property() warns of an omitted member, within the limits of
-// state.h. To leave one out on purpose, override `bool encode(Encoder& out) const`: call
+// Except in a liveness property, an omitted member is a compiler error in add_property(). To leave
+// one out on purpose, override `bool encode(Encoder& out) const`: call
 // ordain::encode(out, member) for each of the others, and return true.
 //
 // FactEvent has the reporting `node`, the true `time` and the `event` number.
@@ -38,8 +38,8 @@
 // of the run's events to copies of the property, in a child process. To name them yourself, put
 // their `event` numbers into Violation::witnesses and call report.add().
 //
-// The third member of PropertyText is the PropertyKind. The compiler warns of `eventually` without
-// pending(), and of pending() with another kind.
+// The third member of PropertyText is the PropertyKind. The compiler refuses `eventually` without
+// pending(), and pending() with another kind.
 //
 //   always       The default: an invariant, which calls report.violated().
 //   sometimes    A coverage probe, which calls report.probe(name()). It never fails a run.

@@ -10,12 +10,12 @@
 //   BOOST_DEFINE_ENUM_CLASS(Role, follower, leader)
 //
 // A description lists every data member in the order of declaration, and the members are public.
-// Use members in place of base classes. An omitted member is a compiler error, or a warning if it
-// fits into padding; in a type with a constructor, a small member before a larger one can escape
-// both. The model checker treats states with equal descriptions as one.
+// Use members in place of base classes. An omitted member is a compiler error, because the model
+// checker treats states with equal descriptions as one. If the member fits into padding, the error
+// is about the number of names in a structured binding.
 //
-// An enumerator that BOOST_DESCRIBE_ENUM omits prints as "?". It gets a warning if the enum is
-// scoped, and counts from 0 or 1.
+// An enumerator that BOOST_DESCRIBE_ENUM omits is a compiler error if the enum is scoped, and
+// counts from 0 or 1. Otherwise it prints as "?".
 //
 // A member may be a bool, an integer, a described enum or struct, a std::string, one of the types
 // below, or a std::optional, pair, variant, array, vector, deque, set or map of these. Floating
