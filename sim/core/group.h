@@ -57,6 +57,8 @@ struct Group {
   TestSubject subject = TestSubject::protocol;
   uint32_t tolerated_byzantine = 0;  // known in a Cast and in a world
   bool refuses_misuse = false;       // likewise; a handler that misuses its context fails the run
+  uint32_t mortal_clients =
+      0;  // likewise: so many of its first clients can die, if they have no disk
 
   bool has(NodeId node) const { return node.value - first < size; }
   // The group's number for a node of the world, and the node that it calls so (of a party, its
@@ -70,6 +72,7 @@ struct Group {
     return NodeId(parties == 0 ? number.value - size : party_begins[number.value]);
   }
   uint32_t own_servers() const { return servers - parties; }
+  bool is_mortal(NodeId node) const { return node.value - first - own_servers() < mortal_clients; }
 
   NodeId outsider(NodeId node) const;
 };

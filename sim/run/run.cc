@@ -229,6 +229,9 @@ void Run::begin_recovery() {
   result_.core = std::move(healed.core);
   no_progress_ = std::move(healed.no_progress);
   damaged_quorum_ = std::move(healed.damaged_quorum);
+  for (const NodeId client : world_.groups().clients()) {
+    if (world_.is_dead(client)) needs_response_ = false;  // the others may have no request
+  }
   world_.heal(result_.core);
   policy_->follow_recovery(context());
   observe();

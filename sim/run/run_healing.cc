@@ -131,12 +131,14 @@ std::vector<NodeId> CoreChooser::choose_core(uint16_t group) {
   widen_to_max_down(group, core);
   std::vector<NodeId> healthy = sound;
   std::erase_if(healthy, [&](NodeId id) { return std::count(core.begin(), core.end(), id) == 0; });
-  // Clients are in it. A node behind them, such as an operator, is in it if a property needs it.
+  // Living clients are in it, and a node behind them, such as an operator, if a property needs it.
   const uint32_t clients = needs_[group].clients;
   const uint32_t nodes = std::min(members.size, world_.size() - members.first);
   const bool all_stay = clients == 0 || !members.naming.services.empty();
   const uint32_t end = all_stay ? members.parties + nodes : members.servers + clients;
-  for (uint32_t i = members.servers; i < end; ++i) core.push_back(NodeId(i));
+  for (NodeId node(members.servers); node.value < end; ++node.value) {
+    if (!world_.is_dead(members.outside(node))) core.push_back(node);
+  }
   for (NodeId node(end); node.value < members.parties + nodes; ++node.value) {
     if (monitor_.of(group).needs_after_healing(node, healthy)) core.push_back(node);
   }

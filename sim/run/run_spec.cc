@@ -1,5 +1,7 @@
 #include "sim/run/run_spec.h"
 
+#include <algorithm>
+
 #include "sim/base/text.h"
 
 namespace ordain {
@@ -25,6 +27,7 @@ Cast make_cast(const RunSpec& spec) {
     }
     size.clients = size.size - (group.of_groups ? 0 : group.servers);
     size.clients -= static_cast<uint32_t>(group.naming.services.size());
+    size.mortal_clients = std::min(group.mortal_clients, size.clients);
     sizes.push_back(std::move(size));
   }
   out.groups = number_nodes(sizes);
@@ -41,6 +44,7 @@ Groups number_nodes(const std::vector<GroupSize>& sizes) {
     group.subject = size.subject;
     group.tolerated_byzantine = size.tolerated_byzantine;
     group.refuses_misuse = size.refuses_misuse;
+    group.mortal_clients = size.mortal_clients;
     if (size.of_groups) {
       group.parties = size.servers;
       for (const Group& party : groups) group.party_begins.push_back(party.first);

@@ -80,6 +80,7 @@ struct GroupSpec {
   uint32_t tolerated_byzantine = 0;
   std::vector<std::string> need_honest_servers{};  // names of `properties`
   detail::Registration detail{};
+  uint32_t mortal_clients = 0;  // see Group
   bool runs_programs() const { return subject != TestSubject::protocol; }
 };
 
@@ -132,6 +133,7 @@ struct GroupSize {
   TestSubject subject = TestSubject::protocol;
   uint32_t tolerated_byzantine = 0;
   bool refuses_misuse = false;
+  uint32_t mortal_clients = 0;
 };
 Groups number_nodes(const std::vector<GroupSize>& sizes);
 

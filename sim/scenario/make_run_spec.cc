@@ -4,6 +4,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/base/quirks/protocols.h"
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/strings.h"
 #include "sim/check/healing_adviser.h"
 #include "sim/run/policy.h"
@@ -24,6 +25,14 @@
 
 namespace ordain {
 namespace {
+
+// With `diskless_client_crashes`, a client restarts instead.
+bool clients_can_die(const Protocol& protocol, const ClusterPlan& plan) {
+  if (protocol.runs_programs || plan.rules().has(quirk::clients_never_die)) return false;
+  Tolerance own = protocol.tolerates;
+  if (protocol.adjust_tolerance) protocol.adjust_tolerance(plan, own);
+  return own.crashes && own.client_crashes && !own.diskless_client_crashes;
+}
 
 // The entries of all_properties(), without the cost of copying the protocol's for each run.
 class PropertyEntries {
@@ -84,6 +93,7 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   out.clients = group.plan.clients;
   out.quorum = protocol.quorum(group.plan);
   out.tolerated_byzantine = protocol.tolerated_byzantine(group.plan);
+  out.mortal_clients = clients_can_die(protocol, group.plan) ? group.plan.clients : 0;
   out.of_groups = group.of_groups;
   out.hosts = group.hosts;
   out.leader = additions_to(protocol, group.plan).leader.value_or(protocol.leader);

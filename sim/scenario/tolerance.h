@@ -51,11 +51,11 @@ struct Tolerance {
   // How long progress may take after healing. Unset: a scenario's default.
   std::optional<Duration> liveness_bound{};
 
-  bool client_pauses = true;   // only together with `pauses`
-  bool client_crashes = true;  // only together with `crashes`, and if the clients have disks
-  bool workloads = true;       // other numbers of clients, and idle and busy ones
-  bool cluster_sizes = true;   // one or two more servers than the scenario has
-  bool diskless_client_crashes = false;  // clients may crash even if they have no disks
+  bool client_pauses = true;             // only together with `pauses`
+  bool client_crashes = true;            // only together with `crashes`; those without a disk die
+  bool workloads = true;                 // other numbers of clients, and idle and busy ones
+  bool cluster_sizes = true;             // one or two more servers than the scenario has
+  bool diskless_client_crashes = false;  // clients without a disk restart instead of dying
   // The work takes only a few message delays, so further faults are placed at the start. A scenario
   // without clients always gets these.
   bool short_work = false;

@@ -171,6 +171,11 @@ class World {
   bool is_damaged(NodeId node) const { return disks_.is_damaged(node); }
   // Whether a server counts against WorldSpec::max_down: it is down or recovering.
   bool is_unavailable(NodeId node) const;
+  // A client without a disk would number its requests from the beginning again, so a crash without
+  // an end is its death: healing does not restart it.
+  bool can_die(NodeId node) const;
+  bool is_dead(NodeId node) const;
+  uint32_t running_clients(uint16_t group) const;
   // How many more servers of the group max_down allows to stop.
   uint32_t room_to_stop(uint16_t group) const;
   // The ids of the rules whose crashes spared a target because of max_down.

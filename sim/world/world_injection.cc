@@ -11,6 +11,19 @@
 #include "sim/world/world_observer.h"
 
 namespace ordain {
+namespace {
+
+// A liveness property may need some client, so a sampled death spares a group's last one.
+bool kills_last_client(const World& world, const FaultRule& rule, const Action& sampled) {
+  const auto* crash = rule.action.as<faults::Crash>();
+  if (crash == nullptr || crash->target.kind != TargetKind::any_client || rule.for_high.ns > 0)
+    return false;
+  const std::vector<NodeId>& nodes = sampled.target()->nodes;
+  return nodes.size() == 1 && world.can_die(nodes[0]) &&
+         world.running_clients(world.group(nodes[0])) == 1;
+}
+
+}  // namespace
 
 Action World::drawn(const Action& action, StrikeId id, NodeId reporter) const {
   return with_sampled_targets(*this, action, id, reporter);
@@ -29,6 +42,7 @@ bool World::inject(const FaultRule& rule, StrikeId id, NodeId reporter, bool obe
   if (env_.choices.overridden(skip, 0) != 0) return true;
   if (!message_faults_ && involves_messages(rule)) watch_messages();
   Action fault = drawn(rule.action, id, reporter);
+  if (kills_last_client(*this, rule, fault)) return false;
   if (const faults::Stall* stall = fault.stall()) {
     request_stalls(id, *stall);
     return true;

@@ -253,6 +253,22 @@ bool World::is_unavailable(NodeId node) const {
          down_limit_.is_recovering(group(node), node, is_damaged(node), now());
 }
 
+bool World::can_die(NodeId node) const {
+  return groups()[group(node)].is_mortal(node) && disks_.of(node) == nullptr;
+}
+
+bool World::is_dead(NodeId node) const {
+  return can_die(node) && active_.has_permanent_layer(LayerKind::crash, node);
+}
+
+uint32_t World::running_clients(uint16_t group) const {
+  const Group& members = groups()[group];
+  uint32_t out = 0;
+  for (uint32_t i = 0; i < members.mortal_clients; ++i)
+    out += is_up(NodeId(members.first + members.own_servers() + i)) ? 1 : 0;
+  return out;
+}
+
 uint32_t World::room_to_stop(uint16_t group) const {
   return down_limit_.room(groups()[group], [&](NodeId node) { return is_unavailable(node); });
 }

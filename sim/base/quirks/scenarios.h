@@ -34,6 +34,8 @@ inline constexpr Quirk status_hides_later_value = ended_by("0.12");
 // A story's "where" compares the stored numbers, as that of "faults" does, and its "node" may be
 // one that cannot report the fact.
 inline constexpr Quirk untyped_conditions = ended_by("0.12");
+// The default swarm crashes no client without a disk, and healing restarts every client.
+inline constexpr Quirk clients_never_die = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

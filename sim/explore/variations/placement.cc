@@ -11,6 +11,7 @@ constexpr Duration kInstant = nanoseconds(1);
 FaultRule server_rule(const Placement& fault, Duration length, uint32_t id) {
   const Target server{TargetKind::nodes, {fault.node}};
   if (fault.kind == PlacementKind::restart) length = kInstant;
+  if (fault.kind == PlacementKind::client_death) length = {};
   FaultRule out{id, "", {}, faults::Crash{server}, length, length};
   if (fault.kind == PlacementKind::pause) out.action = faults::Pause{server};
   if (fault.kind == PlacementKind::isolate) out.action = faults::Partition{server};
@@ -53,6 +54,8 @@ std::string predicate_of(PlacementKind kind, const std::string& length) {
       return "is paused for " + length;
     case PlacementKind::restart:
       return "crashes and restarts at once";
+    case PlacementKind::client_death:
+      return "crashes, and never restarts";
     case PlacementKind::crash:
       break;
   }

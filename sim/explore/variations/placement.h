@@ -7,6 +7,8 @@
 //   a server's handler that writes to a disk without latency, during these writes
 //   a server's handler that sends a message to itself, before that arrives
 //       crash, restart
+//   1 ns after each such instant of a client that can die, while another client is running
+//       client_death
 //
 // A crash or restart has one placement for each number of unsynced writes that it can lose. A
 // further fault is placed in the run that has the earlier ones, at a later point.
@@ -24,7 +26,7 @@ namespace ordain::variations {
 
 // A restart is a crash of 1 ns. The other faults that last have one common length.
 BOOST_DEFINE_ENUM_CLASS(PlacementKind, drop, duplicate, delay, late_duplicate, isolate, pause,
-                        restart, crash)
+                        restart, crash, client_death)
 
 constexpr bool is_message_fault(PlacementKind kind) { return kind < PlacementKind::isolate; }
 
@@ -36,7 +38,7 @@ struct RunPoint {
 
 struct Placement {
   RunPoint point{};
-  NodeId node{};       // the server, or the message's sender
+  NodeId node{};       // the server or client, or the message's sender
   std::string name{};  // of the message or handler; empty after an instant
   uint64_t nth = 0;    // message on its link, or match of the handler's trigger
   NodeId receiver{};

@@ -123,27 +123,38 @@ void PlacementFinder::follow(World& world) {
     add(std::move(here), PlacementKind::drop, PlacementKind::late_duplicate);
   }
   trace.forget_events();
-  for (auto& [server, state] : active_) {
-    const Barrier* unit = world.barrier(server);
-    state = {world.is_up(server), is_within_max_down(world, server),
-             unit != nullptr && !has_programs(world) ? unit->disk.unsynced() : 0};
+  for (auto& [node, state] : active_) {
+    const Barrier* unit = world.barrier(node);
+    const bool is_client = world.can_die(node);
+    state = {world.is_up(node),
+             is_client ? leaves_a_client(world, node) : is_within_max_down(world, node),
+             unit != nullptr && !has_programs(world) ? unit->disk.unsynced() : 0, is_client};
   }
 }
 
 void PlacementFinder::note_event(const World& world, const TraceEvent& event) {
   if (event.kind == EventKind::crash && event.detail == 0) ++disk_crashes_[event.node];
-  if (is_activity(event.kind) && world.groups().is_server(event.node))
+  if (is_activity(event.kind) &&
+      (world.groups().is_server(event.node) || world.can_die(event.node)))
     active_.try_emplace(event.node);
 }
 
 bool PlacementFinder::is_within_max_down(const World& world, NodeId server) const {
   const auto takes_room = [&](NodeId other) {
     return after_ && world.now() == after_->time && world.group(other) == world.group(server) &&
-           !world.is_unavailable(other);
+           !world.is_unavailable(other) && !world.can_die(other);
   };
   const auto taken = std::count_if(crashing_.begin(), crashing_.end(), takes_room);
   return world.is_unavailable(server) ||
          world.room_to_stop(world.group(server)) > static_cast<uint32_t>(taken);
+}
+
+bool PlacementFinder::leaves_a_client(const World& world, NodeId client) const {
+  const auto is_dying = [&](NodeId other) {
+    return world.group(other) == world.group(client) && world.can_die(other) && world.is_up(other);
+  };
+  const auto dying = std::count_if(crashing_.begin(), crashing_.end(), is_dying);
+  return world.running_clients(world.group(client)) > static_cast<uint32_t>(dying) + 1;
 }
 
 std::optional<uint64_t> PlacementFinder::steps_before_latest() const {
@@ -151,10 +162,14 @@ std::optional<uint64_t> PlacementFinder::steps_before_latest() const {
 }
 
 void PlacementFinder::end_instant() {
-  for (const auto& [server, state] : active_) {
+  for (const auto& [node, state] : active_) {
     if (!state.is_running) continue;
-    Placement here{{instant_, order_of_end(server)}, server};
+    Placement here{{instant_, order_of_end(node)}, node};
     here.shared_steps = steps_before_latest();
+    if (state.is_client) {
+      if (state.may_crash) add(here, PlacementKind::client_death, PlacementKind::client_death);
+      continue;
+    }
     add(here, PlacementKind::isolate, PlacementKind::pause);
     if (state.may_crash) add_crashes(here, state.unsynced);
   }

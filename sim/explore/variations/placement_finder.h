@@ -19,9 +19,10 @@ class PlacementFinder final : private StepObserver {
   std::vector<Placement> take() { return std::move(found_); }
 
  private:
-  struct ServerState {
+  struct NodeState {
     bool is_running = false, may_crash = false;
     uint64_t unsynced = 0;
+    bool is_client = false;
   };
   // A handler's server and name, and the writes that its trigger requires.
   using HandlerKey = std::tuple<NodeId, std::string, uint32_t>;
@@ -30,6 +31,7 @@ class PlacementFinder final : private StepObserver {
   void follow(World& world);
   void note_event(const World& world, const TraceEvent& event);
   bool is_within_max_down(const World& world, NodeId server) const;
+  bool leaves_a_client(const World& world, NodeId client) const;
   std::optional<uint64_t> steps_before_latest() const;
   void end_instant();
   void add_crashes(Placement fault, uint64_t unsynced);
@@ -42,7 +44,7 @@ class PlacementFinder final : private StepObserver {
   Time instant_;
   uint64_t steps_ = 0;  // that follow() has seen; the start counts as one
   bool has_ended_ = false;
-  std::map<NodeId, ServerState> active_;  // in this instant
+  std::map<NodeId, NodeState> active_;  // in this instant
   std::map<NodeId, uint64_t> disk_crashes_;
   std::map<HandlerKey, uint64_t> matches_;
 };

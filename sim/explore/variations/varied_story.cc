@@ -61,6 +61,7 @@ std::vector<PlacementKind> tolerated_kinds(const Tolerance& tolerates) {
   if (tolerates.partitions) out.push_back(PlacementKind::isolate);
   if (tolerates.pauses) out.push_back(PlacementKind::pause);
   if (tolerates.crashes) out.insert(out.end(), {PlacementKind::restart, PlacementKind::crash});
+  if (tolerates.crashes && tolerates.client_crashes) out.push_back(PlacementKind::client_death);
   return out;
 }
 

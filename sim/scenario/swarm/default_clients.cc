@@ -45,4 +45,13 @@ void add_clients(Value& tree, const Registry& registry) {
   tree.set("clients", clients);
 }
 
+std::vector<NodeId> diskless_clients(const Scenario& scenario, const Cast& cast) {
+  std::vector<bool> has_disk;  // by node
+  for (const auto& table : cast.tables)
+    has_disk.insert(has_disk.end(), table->size(), table->uses_disk());
+  std::vector<NodeId> out = scenario.nodes.clients();
+  std::erase_if(out, [&](NodeId id) { return id.value < has_disk.size() && has_disk[id.value]; });
+  return out;
+}
+
 }  // namespace ordain::default_swarm

@@ -119,6 +119,10 @@ inline constexpr RuleRow kRules[] = {
      R"("crash": "any_client")"},
 };
 
+// The death of one client that cannot restart. It comes early, while the client still has work.
+inline constexpr RuleRow kClientDeath{
+    &Tolerance::client_crashes, Needs::clients, {20, 1500}, {0, 0}, R"("crash": "any_client")"};
+
 // Faults for work that would end before the rules above begin. Each fires kEarlyFaults times, and
 // `every` counts message delays.
 inline constexpr int64_t kEarlyFaults = 3;

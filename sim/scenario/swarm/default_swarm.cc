@@ -99,15 +99,11 @@ class Expansion {
       leader_ = leader_ || (protocol.has_leader() && !protocol.runs_programs);
       common_.kinds.partial_broadcasts &= !protocol.runs_programs;  // these have crash points
     }
-    std::vector<bool> has_disk;  // by node
-    for (const auto& table : make_cast(make_run_spec(scenario, registry)).tables) {
-      disks_ = disks_ || table->uses_disk();
-      has_disk.insert(has_disk.end(), table->size(), table->uses_disk());
-    }
-    // A client without a disk would number its requests from the beginning again.
-    for (const NodeId client : scenario.nodes.clients()) {
-      common_.kinds.client_crashes &= common_.kinds.diskless_client_crashes ||
-                                      (client.value < has_disk.size() && has_disk[client.value]);
+    const Cast cast = make_cast(make_run_spec(scenario, registry));
+    for (const auto& table : cast.tables) disks_ = disks_ || table->uses_disk();
+    for (const NodeId client : diskless_clients(scenario, cast)) {
+      clients_die_ = clients_die_ || cast.groups[cast.groups.of(client)].is_mortal(client);
+      common_.kinds.client_crashes &= clients_die_ || common_.kinds.diskless_client_crashes;
     }
   }
 
@@ -312,6 +308,8 @@ class Expansion {
   Value rules(TimeScale scale) const {
     Value out = Value::array();
     Value usual = usual_rules(scale);
+    if (clients_die_ && applies(kClientDeath.kind, kClientDeath.needs))
+      usual.items.push_back(rule(kClientDeath, scale).with("times", Value::number(1)));
     for (Value& each : usual.items) {
       if (kills_ && each.find("crash") != nullptr) {
         if (cuts_power_) out.items.push_back(each);
@@ -331,7 +329,8 @@ class Expansion {
   Value usual_rules(TimeScale scale) const {
     Value out = Value::array();
     for (const RuleRow& row : kRules) {
-      if (!applies(row.kind, row.needs)) continue;
+      if (!applies(row.kind, row.needs) || (clients_die_ && row.kind == kClientDeath.kind))
+        continue;
       Value each = rule(row, scale);
       if (drift_.confine(each, common_.kinds.clock_skew)) out.items.push_back(std::move(each));
     }
@@ -432,8 +431,7 @@ class Expansion {
   std::optional<ExactSwarm> exact_;
   std::vector<bool Tolerance::*> only_safe_;  // for every group
   std::vector<detail::SwarmVariants::Scale> other_rules_;
-  bool leader_ = false;
-  bool disks_ = false;
+  bool leader_ = false, disks_ = false, clients_die_ = false;
   bool kills_ = false, cuts_power_ = true;
 };
 

@@ -63,6 +63,12 @@ bool ActiveFaults::remove_layer(const Environment& env, LayerKind kind, NodeId n
   return true;
 }
 
+bool ActiveFaults::has_permanent_layer(LayerKind kind, NodeId node) const {
+  const std::vector<FaultLayer>& layers = layers_.of(kind, node);
+  return std::any_of(layers.begin(), layers.end(),
+                     [](const FaultLayer& layer) { return layer.until == Time::max(); });
+}
+
 bool ActiveFaults::has_layer(LayerKind kind, uint32_t index) const {
   for (const NodeId node : faults_[index].nodes) {
     for (const FaultLayer& layer : layers_.of(kind, node)) {

@@ -33,6 +33,7 @@ class ActiveFaults {
   void remove_all_layers() { layers_.clear(); }
   bool affects(LayerKind kind, NodeId node) const { return layers_.any(kind, node); }
   bool has_layer(LayerKind kind, uint32_t index) const;
+  bool has_permanent_layer(LayerKind kind, NodeId node) const;
 
   // These combine the node's layers.
   DiskConfig disk_config(NodeId node, DiskConfig sound) const;

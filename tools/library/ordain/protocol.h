@@ -98,9 +98,9 @@
 //                                servers that are down at once, by default to those that a quorum
 //                                can spare. `liveness_bound` is the time allowed after healing.
 //                                `client_pauses`, `client_crashes`, `workloads` and
-//                                `cluster_sizes` are on, but a client without a disk crashes only
-//                                with `diskless_client_crashes`. `short_work` adds early faults.
-//                                `settings`, `long_runs` and `buggify` are on too.
+//                                `cluster_sizes` are on. A client without a disk never restarts,
+//                                except with `diskless_client_crashes`. `short_work` adds early
+//                                faults. `settings`, `long_runs` and `buggify` are on too.
 //   tolerates.byzantine          The number f of servers that may lie, such as
 //                                FaultyServers::under_one_in(3) or at_most(1). `core` is then all
 //                                but f by default. tolerated_byzantine(plan) returns f.
