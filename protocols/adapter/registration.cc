@@ -112,13 +112,7 @@ Protocol raft_protocol(const Library& library, Factory factory) {
     return std::find(kRaftProperties.begin(), kRaftProperties.end(), row.text.name) ==
            kRaftProperties.end();
   });
-  for (PropertyRow<raft::Setting>& row : rows) {
-    if (row.text.name == "match_monotonic" || row.text.name == "next_gt_match") row.text.since = 9;
-  }
   add_properties(rows, raft_setting, out.properties);
-  for (PropertyEntry& entry : out.properties) {
-    if (entry.name == "match_monotonic" || entry.name == "next_gt_match") entry.since = 9;
-  }
   add_properties(property_rows<raft::Setting, LibraryConverges>(), raft_setting, out.properties);
   for (PropertyEntry& entry : kv::properties()) out.properties.push_back(std::move(entry));
   out.workloads = kv::workloads();

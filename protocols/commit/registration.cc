@@ -44,7 +44,7 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
          [make = row.make, core](const ClusterPlan& plan) {
            return make({plan.servers, core(plan), kv::client_config(plan).liveness_keys > 0});
          },
-         row.text.since});
+         row.text.needs_simulator});
   }
   add_probes(
       {{"distributed", "a transaction spanned several sites", &kFactType<VotesRequested>,
@@ -118,7 +118,7 @@ void add_incarnation_check(Protocol& protocol) {
   add_monotonic_check(protocol,
                       {.name = "incarnation_increases",
                        .about = "each restart of a site has a higher incarnation number",
-                       .since = 13},
+                       .needs_simulator = true},
                       &Recovered::incarnation)
       .strictly();
 }

@@ -283,7 +283,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   add_monotonic_check(out,
                       {.name = "round_monotonic",
                        .about = "the master never returns to an earlier round, even after a crash",
-                       .since = 13},
+                       .needs_simulator = true},
                       &TaskStarted::round, &RoundEnded::round, &MasterRecovered::round);
   add_idle_check(out, is_ping, CheckedWhen::on_request);
   out.mutants = mutant_entries(mutants(), "mapreduce");

@@ -112,7 +112,7 @@ void add_ballot_check(Protocol& protocol) {
   add_monotonic_check(protocol,
                       {.name = "ballot_increases",
                        .about = "a proposer never reuses a ballot, even across crashes (2.5)",
-                       .since = 13},
+                       .needs_simulator = true},
                       &BallotBegun::ballot)
       .strictly();
 }

@@ -33,18 +33,18 @@ void add_counter_checks(Protocol& protocol) {
   add_monotonic_check(protocol,
                       {.name = "view_monotonic",
                        .about = "an honest replica never returns to an earlier view",
-                       .since = 13},
+                       .needs_simulator = true},
                       &ViewChangeStarted::view, &BecamePrimary::view, &BecameBackup::view);
   add_monotonic_check(protocol,
                       {.name = "checkpoint_increases",
                        .about = "an honest replica's stable checkpoint only advances",
-                       .since = 13},
+                       .needs_simulator = true},
                       &CheckpointStable::sequence)
       .strictly();
   add_monotonic_check(protocol,
                       {.name = "executed_in_order",
                        .about = "between restarts, an honest replica executes increasing numbers",
-                       .since = 13},
+                       .needs_simulator = true},
                       &Executed::sequence)
       .strictly()
       .until_restart();
@@ -59,20 +59,20 @@ void add_fact_checks(Protocol& protocol) {
   add_quorum_check(protocol,
                    {.name = "commit_certificate",
                     .about = "a committed request has prepared at a quorum, Byzantine or honest",
-                    .since = 13},
+                    .needs_simulator = true},
                    &ordered_request<Committed>, &ordered_request<Prepared>)
       .of(&replica_quorum<Committed>);
   add_quorum_check(protocol,
                    {.name = "checkpoint_quorum",
                     .about = "a checkpoint is stable only after a quorum has taken it",
-                    .since = 13},
+                    .needs_simulator = true},
                    &CheckpointStable::sequence, &CheckpointTaken::sequence)
       .of(&replica_quorum<CheckpointStable>);
   add_quorum_check(
       protocol,
       {.name = "view_quorum",
        .about = "an honest primary starts its view only after a quorum has asked for it",
-       .since = 13},
+       .needs_simulator = true},
       &BecamePrimary::view, &ViewChangeStarted::view)
       .of(view_quorum);
 }

@@ -345,13 +345,13 @@ void add_fact_checks(Protocol& raft) {
       raft,
       {.name = "elected_by_votes",
        .about = "each vote that a leader has counted was cast for it in its term (5.2)",
-       .since = 13},
+       .needs_simulator = true},
       won, voted)
       .of([](const Elected& fact) { return RequiredQuorum::all_of(fact.voters); });
   add_monotonic_check(raft,
                       {.name = "applied_increases",
                        .about = "lastApplied only increases, except at a restart (Figure 2)",
-                       .since = 13},
+                       .needs_simulator = true},
                       &Applied::index, &SnapshotInstalled::index, &SnapshotLoaded::index)
       .strictly()
       .until_restart();

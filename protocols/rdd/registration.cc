@@ -249,7 +249,7 @@ void add_life_check(Protocol& protocol) {
   add_monotonic_check(protocol,
                       {.name = "life_increases",
                        .about = "each start of the driver has a higher life number",
-                       .since = 13},
+                       .needs_simulator = true},
                       &ProgramStarted::life)
       .strictly();
 }

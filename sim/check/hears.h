@@ -28,7 +28,7 @@ struct PropertyText {
   std::string_view name;
   std::string_view about;
   PropertyKind kind = PropertyKind::always;
-  uint32_t since = 0;  // see PropertyEntry::since
+  bool needs_simulator = false;  // see PropertyEntry
 };
 
 template <class P, class... Facts>

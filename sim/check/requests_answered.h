@@ -11,7 +11,7 @@ class RequestsAnswered : public Hears<RequestsAnswered> {
  public:
   static constexpr PropertyText kText{"requests_answered",
                                       "until the first fault, every request gets a response",
-                                      PropertyKind::always, 12};
+                                      PropertyKind::always};
   bool wants_operations() const override { return true; }
   bool asks_for_progress() const override { return true; }
   bool measures_time() const override { return true; }

@@ -58,6 +58,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
       limits_(effective_limits(spec, world_.size())),
       engine_(spec.rules()),
       long_settings_(spec.long_settings),
+      expected_violation_(spec.expected_violation),
       needs_response_(!engine_.has(quirk::liveness_without_requests)),
       is_disturbed_(!swarm_.on.empty()) {
   result_.seed = seed;
@@ -129,7 +130,7 @@ bool Run::step_before_end() {
   if (phases_.is_healed()) call_work_watchers(monitor_, world_, previous_step);
   pacer_.after_step(world_, phases_, monitor_.report());
   if (policy_->traits().follows_steps) follow_policy();
-  if (options_.stop_at_violation && !report().violations().empty()) end_early();
+  if (!report().violations().empty() && ends_at_violations()) end_early();
   if (may_exceed_limit(limits_, world_, ++steps_)) check_limits();
 }
 
@@ -215,7 +216,7 @@ bool Run::is_livelock() {
 void Run::end_phase() {
   if (policy_->traits().follows_steps) {
     policy_->on_time(context());
-    if (options_.stop_at_violation && !report().violations().empty()) return end_early();
+    if (!report().violations().empty() && ends_at_violations()) return end_early();
   }
   if (phases_.is(State::recovery)) return reach_deadline();
   if (!phases_.is_healed()) pacer_.end_story(world_, monitor_.report());
@@ -298,6 +299,14 @@ void Run::cancel_liveness() {
   result_.set_undecided(exceeded_memory(error));
   abandoned_ = true;
   end_early();
+}
+
+[[gnu::noinline]] bool Run::ends_at_violations() const {
+  const auto is_final = [this](const Violation& each) {
+    return expected_violation_.empty() || each.property == expected_violation_;
+  };
+  return options_.stop_at_violation &&
+         std::any_of(report().violations().begin(), report().violations().end(), is_final);
 }
 
 // Ends the run for a violation or a limit, unless the same step has already ended it.

@@ -173,6 +173,7 @@ class Run {
   Duration next_grace() const;
   bool ends_alike_after_grace(const Report& at_bound, Duration grace) const;
   bool is_unanswered() const;
+  bool ends_at_violations() const;
   void apply_run_rules();
   void note_unchecked_recovery();
 
@@ -187,6 +188,7 @@ class Run {
   RunLimits limits_;
   EngineRules engine_;
   std::vector<SettingTime> long_settings_;
+  std::string expected_violation_;
   RunResult result_;
   uint64_t steps_ = 0;
   uint64_t last_advance_ = 0;  // the latest step that is known to have brought progress, or time

@@ -102,6 +102,9 @@ RunResult Run::finish() {
   RunResult out = std::move(result_);
   out.digest = world_.final_digest();
   out.conclude(monitor_);
+  std::stable_partition(
+      out.violations.begin(), out.violations.end(),
+      [this](const Violation& each) { return each.property == expected_violation_; });
   if (auto other = policy_->violation_of_rerun(); other && out.violations.empty())
     fail_at_end(std::move(*other), world_, out);
   out.virtual_time = world_.now();

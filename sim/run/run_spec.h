@@ -111,6 +111,8 @@ struct RunSpec {
   // protocols.
   std::shared_ptr<const detail::RunPolicy> policy{};
   bool shutdowns = true;  // false: the liveness core has every healthy server
+  // The run continues past violations of other properties, and lists this one first. Empty: none.
+  std::string expected_violation{};
 };
 
 // The nodes of a run, group after group, and who belongs together.

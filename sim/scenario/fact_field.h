@@ -119,7 +119,7 @@ void add_rule_entry(Protocol& protocol, const PropertyText& text,
   protocol.detail.note_own_property(text.name);
   const auto make = [rule](const ClusterPlan& plan) { return make_as<Property, P>(rule, plan); };
   protocol.properties.push_back(
-      {std::string(text.name), std::string(text.about), PropertyKind::always, make, text.since});
+      {std::string(text.name), std::string(text.about), PropertyKind::always, make, text.needs_simulator});
 }
 
 }  // namespace ordain::detail

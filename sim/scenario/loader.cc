@@ -17,7 +17,6 @@
 #include "sim/scenario/group_list_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/key_advice.h"
-#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
 #include "sim/scenario/release_number.h"
@@ -31,6 +30,7 @@
 #include "sim/scenario/swarm/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
+#include "sim/base/quirks/scenarios.h"
 
 namespace ordain {
 namespace {
@@ -308,9 +308,11 @@ void Loader::read_properties() {
     const Protocol* protocol = registry_.find(group.protocol);
     if (protocol == nullptr) continue;
     group.plan.checks_assertions = is_chosen("assertions");
+    const bool lacks_checks = out_.rules().has(
+        group.plan.mutants.empty() ? quirk::no_fact_checks : quirk::mutants_hide_fact_checks);
     for (const PropertyEntry& property : protocol->properties) {
       if (!is_chosen(property.name)) continue;
-      const bool is_optional = property.on_request ||
+      const bool is_optional = property.on_request || (property.needs_simulator && lacks_checks) ||
                                (property.is_implied && out_.rules().has(quirk::checks_on_request));
       if (is_optional && !is_requested(property, *protocol, group.plan)) continue;
       const bool probe = property.kind == PropertyKind::sometimes;
@@ -328,7 +330,6 @@ void Loader::read_properties() {
       if (is_new && is_chosen(added.name)) group.properties.push_back(added.name);
     }
   }
-  withhold_newer_properties(out_, registry_, out_.rules());
 }
 
 void Loader::read_property(const At& at) {
@@ -365,18 +366,13 @@ void Loader::read_expect() {
     return;
   }
   const At violates{*at.value.find("violates"), &at, "/violates"};
-  if (out_.story && *text.violates == kStoryProperty) {
-    out_.expect = {Verdict::violation, kStoryProperty};
-    return;
-  }
+  out_.expect = {Verdict::violation, *text.violates};
+  if (out_.story && *text.violates == kStoryProperty) return;
   if (!known_property(violates, *text.violates)) return;
   if (!is_always_checked(*text.violates) && !is_chosen(*text.violates)) {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
                                    ", so its violation cannot be detected");
   }
-  out_.expect = {Verdict::violation, *text.violates,
-                 newer_properties(*text.violates, protocols_, top_.properties.value)};
-  if (out_.story) out_.expect.tolerated.emplace_back(kStoryProperty);
 }
 
 void Loader::read_choices() {

@@ -11,7 +11,6 @@
 #include "sim/run/run_bound.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/faults/byzantine_properties.h"
-#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
@@ -271,6 +270,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   if (const Value* shutdowns = scenario.tree.find("shutdowns")) out.shutdowns = shutdowns->flag;
   out.long_settings = scenario.long_settings;
   out.limits = scenario.limits;
+  out.expected_violation = scenario.expect.violates;
   out.max_down = with_declared_recovery(scenario, registry);
   out.fault_semantics = scenario.fault_semantics;
   if (!scenario.overrides.empty()) {
@@ -281,7 +281,6 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
 
 PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint64_t seed) {
   std::optional<Scenario> drawn = draw_ranges(scenario, registry, seed);
-  if (drawn) withhold_as_in(scenario, *drawn, registry);
   if (auto story = draw_story(drawn ? *drawn : scenario, registry, seed)) drawn = std::move(story);
   PreparedRun out{drawn ? std::move(*drawn) : Scenario(scenario), {}};
   out.scenario.seed = seed;

@@ -17,7 +17,7 @@ void add_properties(const std::vector<PropertyRow<Setting>>& rows,
     to.push_back(
         {std::string(row.text.name), std::string(row.text.about), row.text.kind,
          [make = row.make, setting_of](const ClusterPlan& plan) { return make(setting_of(plan)); },
-         row.text.since, false, row.advises_healing});
+         row.text.needs_simulator, false, row.advises_healing});
   }
 }
 

@@ -81,9 +81,9 @@ struct PropertyEntry {
   std::string about;
   PropertyKind kind = PropertyKind::always;
   std::function<std::unique_ptr<Property>(const ClusterPlan&)> make;
-  // The release that added the property to an existing protocol: 4 for 0.4. Its violation does not
-  // fail a scenario that expects, and gets, the violation of an older property.
-  uint32_t since = 0;
+  // It relies on knowing each lost disk, or on the facts of every write that survives a crash, so
+  // a live run does not check it.
+  bool needs_simulator = false;
   // It is checked only if "properties" or "expect" names it, or an enabled mutant violates it.
   bool on_request = false;
   // It overrides core_suffices(), which healing asks even if the property is switched off.

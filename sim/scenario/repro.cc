@@ -89,6 +89,8 @@ Value expectation_of(const RunResult& result, const Scenario& scenario) {
   Value expect = Value::object();
   if (result.violations.empty()) {
     expect.set("verdict", Value::string(std::string(enum_name(result.verdict))));
+  } else if (!scenario.expect.violates.empty()) {  // it has decided where the run ends
+    expect.set("violates", Value::string(scenario.expect.violates));
   } else if (result.violations.size() == 1 &&
              can_be_expected(result.violations.front(), scenario)) {
     expect.set("violates", Value::string(result.violations.front().property));

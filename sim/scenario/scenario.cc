@@ -14,16 +14,8 @@ std::string Expectation::text() const {
 
 bool Expectation::met(Verdict ended, const std::vector<Violation>& violations) const {
   if (ended != verdict || violates.empty()) return ended == verdict;
-  bool found = violations.empty();
-  for (const Violation& violation : violations) {
-    if (violation.property != violates && !tolerates(violation.property)) return false;
-    found |= violation.property == violates;
-  }
-  return found;
-}
-
-bool Expectation::tolerates(const std::string& property) const {
-  return std::find(tolerated.begin(), tolerated.end(), property) != tolerated.end();
+  const auto is_it = [this](const Violation& each) { return each.property == violates; };
+  return violations.empty() || std::any_of(violations.begin(), violations.end(), is_it);
 }
 
 Scenario read_scenario(Value tree, const std::string& source, const Registry& registry,

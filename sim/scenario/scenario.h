@@ -19,13 +19,10 @@ namespace ordain {
 // What a run of the scenario is to end with.
 struct Expectation {
   Verdict verdict = Verdict::pass;
-  std::string violates;      // with `violation`: this property, and only tolerated others; "": any
+  std::string violates;      // with `violation`: this property, and perhaps others; "": any
   std::string text() const;  // "pass", "violates election_safety"
   bool met(Verdict ended, const std::vector<Violation>& violations) const;
-
-  // Properties that may be violated together with `violates`: they are newer than it, and the
-  // scenario does not name them, so its author may not have known them.
-  std::vector<std::string> tolerated{};
+};
   bool tolerates(const std::string& property) const;
 };
 

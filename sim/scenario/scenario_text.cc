@@ -301,7 +301,7 @@ std::shared_ptr<const Table<Expect>> expect_table() {
       Table<Expect>("expect")
           .field("verdict", &Expect::verdict, "the expected verdict")
           .field("violates", &Expect::violates,
-                 "the property that must be violated; only newer ones may be violated too")
+                 "the property that must be violated; the run continues past other violations")
           .field("blocked", &Expect::blocked,
                  "a campaign may pass with no success before healing, or none of some kind")
           .share();

@@ -6,11 +6,8 @@
 namespace ordain {
 namespace {
 
-constexpr uint32_t kWorkChecksRelease = 12;
-
 void add_work_entry(Protocol& protocol, PropertyEntry entry, CheckedWhen when) {
   protocol.detail.note_entry(entry.name);
-  entry.since = kWorkChecksRelease;
   entry.on_request = when == CheckedWhen::on_request;
   protocol.properties.push_back(std::move(entry));
 }

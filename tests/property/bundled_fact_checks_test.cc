@@ -1,10 +1,9 @@
-// Each one-line invariant of the bundled protocols can fail, and is withheld from older scenarios.
+// Each one-line invariant of the bundled protocols can fail, and only old rules leave it out.
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
-#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/request/request.h"
 #include "tests/support/scenarios.h"
@@ -118,7 +117,7 @@ bool is_violated(const Example& example) {
   const auto& entries = builtin_registry().find(scenario.group().protocol)->properties;
   const auto entry = std::ranges::find(entries, example.property, &PropertyEntry::name);
   SIM_ASSERT(entry != entries.end());
-  EXPECT_EQ(entry->since, 13U);
+  EXPECT_TRUE(entry->needs_simulator);
   const std::unique_ptr<Property> property = entry->make(scenario.group().plan);
   const std::vector<const FactType*> types = property->facts();
   Report report;
@@ -142,45 +141,19 @@ TEST(BundledFactChecks, HoldAtTheirBoundariesAndFailBeyondThem) {
   }
 }
 
-TEST(BundledFactChecks, AMutantKeepsItsDeclaredPropertyUnlessTheScenarioAsksForANewerOne) {
-  const auto violated = [](const std::vector<std::string>& settings) {
-    const Scenario scenario =
-        test::load(test::scenario_path("mutants/raft/stale_vote_resp"), settings);
-    return prepare_run(scenario, builtin_registry()).run().violations.at(0).property;
+TEST(BundledFactChecks, AreLeftOutOnlyByOldRules) {
+  const auto is_checked = [](const std::string& keys) {
+    const std::string text = R"({"protocol": "raft", "nodes": 3, )" + keys + "}";
+    const Scenario scenario = load_scenario(text, "s.json", builtin_registry());
+    return is_listed("elected_by_votes", scenario.group().properties);
   };
-  EXPECT_EQ(violated({}), "election_safety");
-  EXPECT_EQ(violated({"/expect/violates=\"elected_by_votes\""}), "elected_by_votes");
-}
-
-TEST(BundledFactChecks, AreWithheldFromWhatPredatesThem) {
-  const auto is_checked = [](const std::string& keys, std::string_view campaign = "0.13") {
-    ScenarioRequest request;
-    request.saved_rules = EngineRules::of_engine(campaign);
-    const std::string text =
-        R"({"protocol": "raft", "nodes": 3, "swarm": {"config": {"/nodes": [3, 5]}})" + keys + "}";
-    const Scenario swarm = resolve_request(read_json(text, "s.json"), "s.json", builtin_registry(),
-                                           request, nullptr, nullptr);
-    const Scenario drawn = prepare_run(swarm, builtin_registry(), 1).scenario;
-    EXPECT_TRUE(is_listed("leader_stickiness", drawn.group().properties));  // of 0.10
-    return is_listed("elected_by_votes", drawn.group().properties);
-  };
-  EXPECT_TRUE(is_checked(""));
-  EXPECT_TRUE(is_checked(R"(, "expect": {"violates": "applied_increases"})"));
-  EXPECT_FALSE(is_checked("", "0.12"));
-  for (const std::string older :
-       {R"(, "fault_semantics": "0.12")", R"(, "fault_semantics": "0.4")",
-        R"(, "mutants": ["rf.revote"])", R"(, "expect": {"violates": "vote_once"})"}) {
+  EXPECT_TRUE(is_checked(R"("mutants": ["rf.revote"], "expect": {"violates": "vote_once"})"));
+  EXPECT_TRUE(is_checked(R"("fault_semantics": "0.13")"));
+  for (const std::string older : {R"("fault_semantics": "0.12")",
+                                  R"("fault_semantics": "0.14", "mutants": ["rf.revote"])"}) {
     EXPECT_FALSE(is_checked(older)) << older;
     EXPECT_TRUE(is_checked(older + R"(, "properties": ["all", "elected_by_votes"])")) << older;
   }
-}
-
-TEST(BundledFactChecks, AreWithheldFromLiveRuns) {
-  Scenario scenario = load_scenario(cluster("pbft", 4), "test", builtin_registry());
-  EXPECT_TRUE(is_listed("commit_certificate", scenario.group().properties));
-  withhold_from_live_run(scenario, builtin_registry());
-  EXPECT_FALSE(is_listed("commit_certificate", scenario.group().properties));
-  EXPECT_TRUE(is_listed("commit_quorum", scenario.group().properties));
 }
 
 }  // namespace

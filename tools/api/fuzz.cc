@@ -17,7 +17,6 @@
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/swarm/cluster_size.h"
 #include "tools/api/loading/given_inputs.h"
-#include "tools/api/loading/replaced_scenarios.h"
 #include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
@@ -54,8 +53,7 @@ Scenarios read_scenarios(const Registry& registry, const std::vector<std::string
         out.back().arguments = shell_word(path) + shell_text(request_arguments(request, inputs));
       }
       const bool may_differ =
-          request.saved_rules.are_old() && (has_two_versions(out.back().scenario.source) ||
-                                            out.back().scenario.tree.find("playground") != nullptr);
+          request.saved_rules.are_old() && out.back().scenario.tree.find("playground") != nullptr;
       out.back().is_as_given = decoding == Decoding::text && !may_differ;
       prepare_groups(out.back().scenario, registry);
       const size_t main = out.size() - 1;

@@ -60,26 +60,10 @@ std::string outputs_text(const std::map<std::string, Bytes>& files) {
 // Returns what to do about a simulated run that lacks the violation which its scenario expects.
 std::string missing_violation_text(const RunReport& report, const Palette& palette) {
   const Expectation& expect = report.scenario.expect;
-  const std::vector<Violation>& violations = report.result.violations;
   if (expect.verdict != Verdict::violation || report.expected() || report.live ||
+      report.scenario.story ||
       !report.headline.empty() || report.result.verdict == Verdict::undecided) {
     return "";
-  }
-  for (const Violation& violation : violations) {
-    if (violation.property == expect.violates) return "";
-  }
-  if (report.scenario.story) {
-    if (violations.empty() || violations.front().property == kStoryProperty) return "";
-    return labelled(palette, "hint",
-                    "A run ends at its first violation. To go on, add \"properties\": [\"-" +
-                        violations.front().property + "\"].");
-  }
-  if (!violations.empty() && expect.tolerates(violations.front().property)) {
-    const std::string& newer = violations.front().property;
-    return labelled(palette, "hint",
-                    newer + " is a newer property than " + expect.violates +
-                        ", and may have ended the run early. To leave it out, add \"-" + newer +
-                        R"(" to "properties".)");
   }
   return labelled(palette, "hint",
                   "A seed may give another run after a change to the protocol or to Ordain. If the "

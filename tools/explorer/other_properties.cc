@@ -4,7 +4,6 @@
 
 #include "sim/base/strings.h"
 #include "sim/scenario/additions.h"
-#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/story/story.h"
 
@@ -16,8 +15,7 @@ RunSpec spec_with_other_properties(Scenario scenario, const Registry& registry) 
     std::vector<std::string> others;
     for (const PropertyEntry& one : all_properties(*registry.find(group.protocol), group.plan)) {
       if (one.kind == PropertyKind::always && !one.on_request &&
-          !is_listed(one.name, group.properties) &&
-          !is_withheld(one, scenario, registry, scenario.rules()))
+          !is_listed(one.name, group.properties))
         others.push_back(one.name);
     }
     group.properties = std::move(others);

@@ -97,14 +97,14 @@ void add_fact_checks(Protocol& protocol) {
   add_quorum_check(protocol,
                    {.name = "proposed_by_promises",
                     .about = "a ballot above 0 is accepted only after a quorum has promised it",
-                    .since = 13},
+                    .needs_simulator = true},
                    &takeover_ballot<Accepted>, &takeover_ballot<Promised>)
       .of(&acceptor_quorum<Accepted>);
   add_quorum_check(
       protocol,
       {.name = "chosen_by_quorum",
        .about = "a leader announces an outcome only after a quorum has accepted its ballot",
-       .since = 13},
+       .needs_simulator = true},
       &takeover_ballot<Chosen>, &takeover_ballot<Accepted>)
       .of(&acceptor_quorum<Chosen>);
   commit::add_incarnation_check(protocol);

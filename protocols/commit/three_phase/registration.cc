@@ -79,7 +79,7 @@ void add_fact_checks(Protocol& protocol) {
   add_quorum_check(protocol,
                    {.name = "precommit_validity",
                     .about = "a site pre-commits only after all participants have voted yes",
-                    .since = 13},
+                    .needs_simulator = true},
                    &PreCommitted::txn, yes_vote)
       .of(
           [](const commit::VotesRequested& fact) {
@@ -90,7 +90,7 @@ void add_fact_checks(Protocol& protocol) {
       protocol,
       {.name = "precommit_quorum",
        .about = "with quorum termination, a commit needs a majority of pre-committed participants",
-       .since = 13},
+       .needs_simulator = true},
       commit_decision, &PreCommitted::txn)
       .of(precommit_quorum, &commit::VotesRequested::txn);
   commit::add_incarnation_check(protocol);

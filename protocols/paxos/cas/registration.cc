@@ -123,7 +123,7 @@ void add_promise_check(Protocol& cas) {
   add_quorum_check(cas,
                    {.name = "proposed_by_promises",
                     .about = "a state is proposed only after a quorum has promised its ballot",
-                    .since = 13},
+                    .needs_simulator = true},
                    &key_ballot<Proposed>, &key_ballot<Promised>)
       .of([](const Proposed& /*fact*/, NodeId /*proposer*/, const ClusterPlan& plan) {
         return RequiredQuorum{paxos::planned_quorums<Config>(plan).q1,

@@ -240,20 +240,20 @@ void add_fact_checks(Protocol& multi) {
   add_quorum_check(multi,
                    {.name = "elected_by_promises",
                     .about = "each promise that a leader has counted was made for its ballot",
-                    .since = 13},
+                    .needs_simulator = true},
                    &Elected::ballot, &Promised::ballot, &Recovered::ballot, &Rejoined::ballot)
       .of([](const Elected& fact) { return RequiredQuorum::all_of(fact.voters); });
   add_monotonic_check(multi,
                       {.name = "ballot_increases",
                        .about = "a server never reuses a ballot, unless it has lost its disk",
-                       .since = 13},
+                       .needs_simulator = true},
                       &ScoutSpawned::round)
       .strictly();
   add_monotonic_check(
       multi,
       {.name = "life_increases",
        .about = "while the members are fixed, a server rejoins with a higher life each time",
-       .since = 13},
+       .needs_simulator = true},
       life_among_fixed_members)
       .strictly()
       .despite_disk_loss();

@@ -16,7 +16,7 @@ class AdminCompletes
  public:
   static constexpr PropertyText kText{
       "admin_completes", "after healing, the operator's last unfinished request completes",
-      PropertyKind::eventually, 10};
+      PropertyKind::eventually};
   explicit AdminCompletes(const Setting& setting);
   void on(const AdminAsked& asked, const FactEvent& at, Report& report);
   void on(const AdminEnded& ended, const FactEvent& at, Report& report);

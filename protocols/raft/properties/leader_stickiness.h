@@ -15,7 +15,7 @@ class LeaderStickiness : public Hears<LeaderStickiness, LeaderYielded> {
   static constexpr PropertyText kText{
       "leader_stickiness",
       "with PreVote or stickiness, a leader in contact with a quorum supports no other candidate",
-      PropertyKind::always, 10};
+      PropertyKind::always};
   explicit LeaderStickiness(const Setting& setting) : timeout_(setting.config->election_low) {}
   bool encode(Encoder& /*out*/) const override { return true; }  // it has no state
 

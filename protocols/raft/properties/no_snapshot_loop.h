@@ -16,7 +16,7 @@ struct NoSnapshotLoop
       "no_snapshot_loop",
       "a follower does not install 20 snapshots in a row from one leader without appending an "
       "entry",
-      PropertyKind::always, 10};
+      PropertyKind::always};
   // A correct leader doubles the distance between such snapshots, so this many would need a
   // follower that falls half a million entries behind.
   static constexpr uint32_t kLoop = 20;

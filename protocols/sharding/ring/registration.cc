@@ -227,13 +227,13 @@ void add_fact_checks(Protocol& protocol) {
       protocol,
       {.name = "ring_monotonic",
        .about = "a server never returns to an earlier ring, unless it has lost its disk",
-       .since = 13},
+       .needs_simulator = true},
       &RingAdopted::ring);
   add_quorum_check(
       protocol,
       {.name = "takeover_quorum",
        .about = "a server takes over its keys only when no write quorum of the old ring remains",
-       .since = 13},
+       .needs_simulator = true},
       &TookOver::ring, &RingAdopted::ring)
       .of(
           [](const RingAdopted& old, NodeId /*server*/, const ClusterPlan& plan) {
@@ -243,7 +243,7 @@ void add_fact_checks(Protocol& protocol) {
   add_quorum_check(protocol,
                    {.name = "settled_quorum",
                     .about = "a ring is settled only when no read quorum of the old ring remains",
-                    .since = 13},
+                    .needs_simulator = true},
                    &RingSettled::ring, &RingAdopted::ring)
       .of(
           [](const RingAdopted& old, NodeId /*server*/, const ClusterPlan& plan) {
@@ -254,7 +254,7 @@ void add_fact_checks(Protocol& protocol) {
       protocol,
       {.name = "settled_by_members",
        .about = "a ring is settled only after all its members have taken over their keys",
-       .since = 13},
+       .needs_simulator = true},
       &RingSettled::ring, &TookOver::ring)
       .of([](const RingAnnounced& fact) { return RequiredQuorum::all_of(fact.members); },
           &RingAnnounced::ring);

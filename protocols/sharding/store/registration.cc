@@ -171,12 +171,12 @@ void add_fact_checks(Protocol& protocol) {
       protocol,
       {.name = "controller_monotonic",
        .about = "the controller never returns to an earlier configuration, even after a crash",
-       .since = 13},
+       .needs_simulator = true},
       &ConfigurationMade::number, &ConfigurationSettled::number);
   add_quorum_check(protocol,
                    {.name = "settled_by_groups",
                     .about = "a configuration is settled only after every group has adopted it",
-                    .since = 13},
+                    .needs_simulator = true},
                    &ConfigurationSettled::number, &ConfigurationTakenUp::number)
       .of(all_groups);
   commit::add_incarnation_check(protocol);

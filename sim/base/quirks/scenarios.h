@@ -21,10 +21,10 @@ inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
 inline constexpr Quirk stories_ignore_written_defaults = ended_by("0.12");
 // A fault whose spelling has two readings gets no warning.
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
-// Seven bundled names stand for the files in scenarios/until_0_10.
-inline constexpr Quirk scenarios_before_stories = ended_by("0.11");
-// No setting selects one of those files in place of its story.
-inline constexpr Quirk replaced_scenarios_unused = ended_by("0.12");
+// The invariants with `needs_simulator` are checked only on request, so they end no run.
+inline constexpr Quirk no_fact_checks = ended_by("0.13");
+// The same holds in a group with a mutant.
+inline constexpr Quirk mutants_hide_fact_checks = ended_by("0.15");
 // A seed token's hash of its scenario depends on the order of keys and the spelling of values.
 inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");
 // A story's keys "7", "007" and "k7" are the same, and its results call that key "k7".

@@ -138,11 +138,11 @@ std::string verdict_text(const Expectation& expect, Verdict verdict,
   std::string out = undecided || violations.empty() ? otherwise : violated_text(violations);
   if (expect.verdict == Verdict::pass) return out;
   if (expect.met(verdict, violations)) {
-    std::vector<Violation> newer = violations;
-    std::erase_if(newer, [&](const Violation& each) { return !expect.tolerates(each.property); });
-    if (!newer.empty()) {
-      return expect.violates + " is violated, as the scenario expects; the newer " +
-             violated_text(newer) + " too";
+    std::vector<Violation> others = violations;
+    std::erase_if(others, [&](const Violation& each) { return each.property == expect.violates; });
+    if (!expect.violates.empty() && !others.empty()) {
+      return expect.violates + " is violated, as the scenario expects; " + violated_text(others) +
+             " too";
     }
     return undecided ? "the run is undecided, as the scenario expects: " + out
                      : out + ", as the scenario expects";
@@ -150,7 +150,7 @@ std::string verdict_text(const Expectation& expect, Verdict verdict,
   out += undecided ? "; the scenario expects " : ", but the scenario expects ";
   if (expect.verdict == Verdict::undecided) return out + "an undecided run";
   if (expect.violates.empty()) return out + "a violation";
-  return out + (violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
+  return out + "a violation of " + expect.violates;
 }
 
 }  // namespace ordain

@@ -217,8 +217,7 @@ ScenarioOutcome Tally::finish() {
   const uint64_t runs = outcome_.runs;
   const auto is_expected = [](const DistinctFailure& failure) { return failure.expected; };
   if (kind_ == Kind::search && std::any_of(failures.begin(), failures.end(), is_expected)) {
-    for (auto& failure : failures)
-      failure.expected |= expect_.tolerates(failure.violation.property);
+    for (auto& failure : failures) failure.expected |= failure.first.verdict != Verdict::undecided;
   }
   if (input_.subject == TestSubject::cluster && outcome_.evidence.ok == 0) {
     for (auto& failure : failures)

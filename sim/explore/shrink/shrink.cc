@@ -22,12 +22,12 @@
 #include "sim/platform/run_ahead.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/faults/byzantine_text.h"
-#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/request/stated_bounds.h"
 #include "sim/scenario/story/continuation.h"
 #include "sim/story/story.h"
+#include "sim/base/strings.h"
 
 namespace ordain {
 namespace {
@@ -381,12 +381,13 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   const Timing timing = timing_of(spec, !found.core.empty());
   ExplicitRun start =
       explicit_run(failing, registry, wanted, found, timing == Timing::deadline || wanted.is_late);
-  // Candidates have no "expect", so a property that it withheld can end their runs first.
-  const std::string& first_violated = start.trial.violation.property;
-  if (start.trial.ending == Ending::other &&
-      lacks_recent_property(failing, first_violated, registry)) {
+  // Candidates have no "expect", so a violation that the run has continued past would end them.
+  const Violation& first_violated = start.trial.violation;
+  if (start.trial.ending == Ending::other && !failing.expect.violates.empty() &&
+      first_violated.property != violation->property &&
+      is_listed(first_violated.property, failing.groups[first_violated.group].properties)) {
     Value tree = failing.tree;
-    exclude_properties(tree, {first_violated});
+    exclude_properties(tree, {first_violated.property});
     return shrink_instead(std::move(tree));
   }
   if (start.trial.ending != Ending::same) {

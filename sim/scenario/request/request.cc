@@ -4,7 +4,6 @@
 
 #include "sim/base/quirks/playgrounds.h"
 #include "sim/scenario/loader.h"
-#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/release_number.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/request/requested_faults.h"
@@ -160,7 +159,6 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   }
   // Only the decoded groups tell which protocol a mutant belongs to.
   for (const std::string& mutant : request.mutants) out = with_named_mutant(out, mutant, registry);
-  if (request.saved_rules.are_old()) withhold_newer_properties(out, registry, request.saved_rules);
   return out;
 }
 

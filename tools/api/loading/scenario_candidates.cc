@@ -6,7 +6,6 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/systems.h"
-#include "tools/api/loading/replaced_scenarios.h"
 #include "tools/api/loading/scenario_names.h"
 #include "tools/api/loading/starter_scenario.h"
 #include "tools/files/scenario_files.h"
@@ -88,9 +87,8 @@ std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
   if (!named.text.empty()) return {{word, named.text}};
   if (named.files.empty()) {
     refuse_unknown_name(registry, word);
-    return versions_to_try(registry, shipped_file(word), request);
+    return {{shipped_file(word)}};
   }
-  if (has_two_versions(named.files[0])) return versions_to_try(registry, named.files[0], request);
   const Protocol* system = registry.find(protocol_called(registry, word));
   Value starter = system != nullptr ? starter_scenario(*system) : Value();
   bool has_mutants = !request.mutants.empty(), has_inputs = false, pins = false;

@@ -6,7 +6,6 @@
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/systems.h"
-#include "tools/api/loading/replaced_scenarios.h"
 #include "tools/api/loading/starter_scenario.h"
 #include "tools/api/loading/system_folder.h"
 #include "tools/files/scenario_files.h"

@@ -15,6 +15,9 @@
 
 namespace ordain {
 
+// It has the earlier versions of seven bundled stories, for saved links and seed tokens.
+inline constexpr const char* kReplacedFolder = "until_0_10/";
+
 struct NamedScenario {
   // The first file is the scenario. The others are the system's further swarms.
   std::vector<std::string> files{};

@@ -13,7 +13,6 @@
 #include "sim/base/text_encoding.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/faults/byzantine_text.h"
-#include "sim/scenario/newer_properties.h"
 #include "tools/api/requests.h"
 #include "tools/cli/options.h"
 #include "tools/cli/options/program_options.h"
@@ -233,7 +232,11 @@ LiveJob::LiveJob(LiveCommand& parsed, Printer& to) : JobOf(parsed, to) {
   if (repeatable_.path != source.path) loaded = api::load(registry, repeatable_.path);
   seed_ = command.seed.value_or(loaded.seed);
   loaded_ = api::prepare(builtin_registry(), loaded, seed_).scenario;
-  withhold_from_live_run(loaded_, builtin_registry());
+  for (ScenarioGroup& group : loaded_.groups) {
+    for (const PropertyEntry& property : builtin_registry().find(group.protocol)->properties) {
+      if (property.needs_simulator) std::erase(group.properties, property.name);
+    }
+  }
 }
 
 }  // namespace

@@ -277,7 +277,7 @@ void add_property(Protocol& protocol) {
     }
   };
   protocol.properties.push_back({std::string(P::kText.name), std::string(P::kText.about),
-                                 P::kText.kind, make, P::kText.since, false,
+                                 P::kText.kind, make, P::kText.needs_simulator, false,
                                  detail::AdvisesHealing<P>});
 }
 
