@@ -157,8 +157,11 @@ std::optional<Value> tree_of_token(const SeedToken& token, const Scenario& scena
   const auto matches_with_its_rules = [&] {
     tree.erase("fault_semantics");
     if (matches()) return true;
+    if (!token.rules.are_old()) return false;
     tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
-    return token.rules.are_old() && matches();
+    if (matches()) return true;
+    tree.set("fault_semantics", Value::string("0.11"));  // of unmarked playgrounds, up to 0.14
+    return matches();
   };
   if (matches_with_its_rules()) return tree;
   tree = without_spare(std::move(tree));  // Raft's playground was released without one

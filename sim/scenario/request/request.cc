@@ -35,17 +35,25 @@ void require_scenario_tree(const Value& tree, const std::string& source) {
   }
 }
 
+// Engine 0.11 did not record itself in the playgrounds that it saved.
+bool looks_like_old_download(const Value& tree) {
+  const auto has = [&](const char* key) { return tree.find(key) != nullptr; };
+  return has("name") && has("about") && has("seed") && has("duration") && !has("$schema");
+}
+
 // A run that was saved by an earlier engine keeps that engine's rules. The choice goes
 // into the tree, so that it survives when the run is shrunk or saved again. Every playground
-// thus names its rules, and so do the links and downloads that are made from it.
+// thus names its rules, and so do the downloads that are made from it.
 void keep_old_semantics(Value& tree) {
-  constexpr std::string_view kUnmarkedPlaygrounds = "0.11";  // that engine did not record itself
-  const Value* engine = tree.at_pointer("/repro/engine");
   if (tree.find("fault_semantics") != nullptr) return;
-  if (engine == nullptr && tree.find("playground") == nullptr) return;
-  const EngineRules rules =
-      EngineRules::of_engine(engine != nullptr ? engine->text : kUnmarkedPlaygrounds);
-  if (rules.are_old() || tree.find("playground") != nullptr)
+  const bool is_playground = tree.find("playground") != nullptr;
+  EngineRules rules;
+  if (const Value* engine = tree.at_pointer("/repro/engine")) {
+    rules = EngineRules::of_engine(engine->text);
+  } else if (is_playground && looks_like_old_download(tree)) {
+    rules = EngineRules::of_engine("0.11");
+  }
+  if (rules.are_old() || is_playground)
     tree.set("fault_semantics", Value::string(std::string(rules.name())));
 }
 
@@ -137,6 +145,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   const FaultSelection faults = request.selected_faults();
   std::vector<Ambiguity> ambiguities;
   to_standard_form(tree, source, registry, ambiguities);
+  keep_old_semantics(tree);  // before the settings, which could make it look like a download
   refuse_faults_of_programs(tree, faults, registry);
   select_swarm_faults(tree, faults);
   for (const TreeSetting& setting : request.settings) {
@@ -147,7 +156,6 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   restore_playground_rules(tree, request.saved_rules);
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
-  keep_old_semantics(tree);
   if (warnings != nullptr) *warnings = ambiguity_warnings(tree, request.settings, ambiguities);
   enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
   enable_host_setting(tree, registry, "stalls", mentions_thread_fault);

@@ -106,7 +106,6 @@ Value default_playground(const std::string& protocol, const Registry& registry) 
                         protocol);
   out.set("name", Value::string(protocol));
   out.set("protocol", Value::string(protocol));
-  out.set("fault_semantics", Value::string(std::string(EngineRules().name())));
   if (const Protocol* known = registry.find(protocol))
     out.set("nodes", Value::number(playground_servers(*known)));
   const Protocol& found = *registry.find(read_scenario(out, protocol, registry).protocol);

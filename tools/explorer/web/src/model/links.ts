@@ -1,5 +1,5 @@
 // Finds the run that a link of an earlier engine showed: under that engine's rules, and from the file
-// that its scenario's name then stood for. tools/api/loading/replaced_scenarios.h does the latter for commands.
+// that its scenario's name then stood for.
 import type {Core} from '../core/questions';
 import {kEngine} from './address';
 import {type Change, change, kRules} from './changes';
@@ -13,7 +13,6 @@ export const kUnmarked = '0.11'; // the last engine whose links did not name it
 const setsWorkload = ({setting}: Change) => /^\/clients\/(?!(count|timeout)=)/.test(setting);
 const oldFileOf = ({file, packed}: Plan, library: Library) =>
   packed ? undefined : library.entries.find(entry => entry.file === kReplacedFolder + file)?.file;
-export const selectsOldFile = (plan: Plan, library: Library) => !!oldFileOf(plan, library) && plan.changes.some(setsWorkload);
 
 const run = (core: Core, {scenario, seed, changes}: Plan) =>
   core.ask({do: 'open', scenario, seed, settings: changes.map(c => c.setting)}).catch(() => undefined);
@@ -28,9 +27,14 @@ function treeOf({scenario}: Plan): Record<string, unknown> {
 
 function selectsRules(plan: Plan): boolean {
   if (plan.seed?.includes('-') || plan.changes.some(c => c.setting.startsWith(kRules))) return true; // a token names its engine
-  const {fault_semantics: rules, repro, playground} = treeOf(plan);
-  if (playground && rules === kEngine && !plan.packed) return false; // a bundled playground always names the newest rules
-  return !!(rules ?? repro ?? playground);
+  const {fault_semantics: rules, repro} = treeOf(plan);
+  return !!(rules ?? repro);
+}
+
+// Before engine 0.15, a playground that named no rules had those of 0.11. A bundled one then named its engine's.
+function withImpliedRules(plan: Plan, engine = kUnmarked): Plan {
+  const isOld = plan.packed && engine.localeCompare('0.15', 'en', {numeric: true}) < 0;
+  return isOld && treeOf(plan).playground && !selectsRules(plan) ? {...plan, changes: [change(kRules + kUnmarked), ...plan.changes]} : plan;
 }
 
 // A playground without a duration waits at its last entry, but the run page of 0.11 showed its whole run.
@@ -53,8 +57,9 @@ async function underRules(core: Core, plan: Plan, engine: string): Promise<{plan
 
 // Returns the plan to open, followed by another one if the link fits both.
 export async function plansOfLink(
-  plan: Plan, link: {engine?: string; step?: number}, library: Library, startCore: () => Promise<Core>,
+  linked: Plan, link: {engine?: string; step?: number}, library: Library, startCore: () => Promise<Core>,
 ): Promise<Plan[]> {
+  const plan = withImpliedRules(linked, link.engine);
   // Every copied link has a step. One without it names a scenario and a seed, as a command does.
   const engine = link.engine ?? (link.step === undefined ? kEngine : kUnmarked);
   const file = link.engine ? undefined : oldFileOf(plan, library);
@@ -64,7 +69,7 @@ export async function plansOfLink(
     const all = [await underRules(core, plan, engine)];
     if (needsEnd(plan, engine)) return [await withEnd(core, all[0].plan)];
     if (file) all.push(await underRules(core, {...plan, file, scenario: await library.text(file)}, '0.10'));
-    if (selectsOldFile(plan, library)) all.reverse();
+    if (plan.changes.some(setsWorkload)) all.reverse();
     const step = Math.min(link.step ?? 0, Math.max(...all.map(({steps}) => steps)));
     return all.filter(({steps}) => steps >= step).map(one => one.plan);
   } finally {

@@ -3,7 +3,6 @@
   import {command, pipedCommand} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
-  import {selectsOldFile} from '../../model/links';
   import Copy from '../../ui/Copy.svelte';
 
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
@@ -13,7 +12,7 @@
   const program = $derived(nodes.map(node => kOptions[node.protocol]).find(Boolean) ?? '');
   const known = $derived(program && library.program?.options);
   const varied = $derived(changes.length ? resolved : undefined); // `run` refuses a token with other settings
-  const inFile = $derived(file && !packed && !varied && !selectsOldFile(explorer.experiment.plan!, library) ? library.path(file) : undefined);
+  const inFile = $derived(file && !packed && !varied ? library.path(file) : undefined);
 
   const line = () =>
     (varied ? pipedCommand(varied, seed, changes.filter(({setting}) => setting.startsWith('/continuation/until')))
