@@ -16,17 +16,23 @@ bool ignores_argument(const JobEntry& entry) {
          entry.make == static_cast<decltype(entry.make)>(join) || entry.make == mean_length;
 }
 
-void read_into_plan(const Config& config, std::vector<InputFile> files, Plan& plan) {
+void read_into_plan(const Config& config, std::vector<InputFile> files, EngineRules rules,
+                    Plan& plan) {
   const JobEntry& entry = *find_job(config);
+  // With generated text, a swarm samples the job and its argument independently.
+  if (!config.argument.empty() && ignores_argument(entry) &&
+      !rules.has(quirk::doubtful_inputs_read)) {
+    throw InputError("job", {"/argument", "the job \"" + entry.name + "\" takes no argument",
+                             "remove \"argument\"", ""});
+  }
   std::vector<JobInput> named;
   for (const InputFile& file : files) {
     if (file.source.input >= named.size()) named.resize(file.source.input + 1);
     named[file.source.input] = {file.input_name, entry.by_fields, may_read_numbers(entry)};
   }
-  JobFiles read = read_tables(std::move(files), named, config.table, config.tables);
+  JobFiles read = read_tables(std::move(files), named, config.table, config.tables, rules);
   plan.files = std::move(read.files);
   plan.tables = read.tables;
-  plan.warnings = std::move(read.warnings);
   if (entry.name == "join" && entry.by_fields && !join_matches(plan.files)) {
     plan.warnings.push_back({"/job",
                              "the join matches nothing: its inputs have no first field in common",
@@ -43,7 +49,7 @@ const JobEntry* find_job(const Config& config) {
   return nullptr;
 }
 
-void prepare(const Config& config, std::vector<InputFile> files) {
+void prepare(const Config& config, std::vector<InputFile> files, EngineRules rules) {
   const JobEntry& entry = *find_job(config);
   auto plan = std::make_shared<Plan>();
   plan->program = entry.make(config.argument);
@@ -51,11 +57,7 @@ void prepare(const Config& config, std::vector<InputFile> files) {
   if (files.empty()) {
     plan->files = make_up(config.text);
   } else {
-    read_into_plan(config, std::move(files), *plan);
-  }
-  if (!config.argument.empty() && ignores_argument(entry)) {
-    plan->warnings.push_back({"/argument", "the job \"" + entry.name + "\" ignores its argument",
-                              "remove \"argument\"", ""});
+    read_into_plan(config, std::move(files), rules, *plan);
   }
   plan->blocks = cut(plan->files, config.block, false);
   plan->reduces = config.reduces;

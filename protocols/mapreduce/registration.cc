@@ -115,7 +115,7 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
 
 void prepare_once(const ClusterPlan& plan) {
   const auto& config = plan.config_as<Config>();
-  if (!config.prepared) prepare(config, files_of(job_inputs(plan)));
+  if (!config.prepared) prepare(config, files_of(job_inputs(plan)), plan.rules());
   config.prepared = true;
 }
 
@@ -135,7 +135,7 @@ Config config_of_nodes(const ClusterPlan& plan) {
   config.workers = plan.servers - 1;
   if (config.plan != nullptr) return config;
   config.compare = false;
-  prepare(config, files_of(job_inputs(plan)));
+  prepare(config, files_of(job_inputs(plan)), plan.rules());
   config.compare = shared.compare;
   shared.plan = config.plan;
   return config;
@@ -275,9 +275,10 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.paper = "Dean and Ghemawat, MapReduce: Simplified Data Processing on Large Clusters, 2004";
   add_submit_action(out, names_of(jobs));
   out.config = config_table(std::move(jobs));
-  out.cluster_settings = {"job",       "argument", "text",    "reduces", "block",   "replicas",
-                          "clones",    "slots",    "backups", "compare", "within",  "identity",
-                          "separator", "header",   "decimal", "skip",    "columns", "tables"};
+  out.cluster_settings = {"job",      "argument", "text",      "reduces", "block",
+                          "replicas", "clones",   "slots",     "backups", "compare",
+                          "within",   "identity", "separator", "header",  "decimal",
+                          "skip",     "columns",  "tables",    "total"};
   out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/reduces"}};
   out.properties = property_entries();
   add_monotonic_check(out,
@@ -343,7 +344,11 @@ Table<TableFormat> table_format_keys() {
              "the field separator of a table: comma, semicolon, tab, pipe, space or one character; "
              "empty: detected")
       .field("header", &TableFormat::header,
-             "whether a table's first row names its columns; not set: detected")
+             "whether a table's first row names its columns; not set: it does, but a table whose "
+             "first row may be data is refused")
+      .field("total", &TableFormat::total,
+             "whether a table's last row is a total, which is left out; not set: a table that may "
+             "end with one is refused")
       .field("decimal", &TableFormat::decimal,
              "the decimal mark in a table; not set: a point, or a comma that is detected between "
              "semicolons")

@@ -88,23 +88,22 @@ class RecordSearch {
 
 enum class Severity : uint8_t { none, warning, error };
 
-Severity severity_of(const Screening& found, bool others_fit) {
+Severity severity_of(const Screening& found, bool others_fit, bool is_filter) {
   switch (found.fit) {
     case Fit::fits:
       return Severity::none;
     case Fit::idle:
       return others_fit ? Severity::none : Severity::warning;
     case Fit::text:
-      return others_fit ? Severity::warning : Severity::none;
+      return others_fit ? Severity::error : Severity::none;
     case Fit::suspect:
       if (others_fit) return Severity::error;
       return found.advice.empty() ? Severity::none : Severity::warning;
     case Fit::skipped:
-      return others_fit ? Severity::warning : Severity::error;
-    case Fit::dropped:
-      return Severity::warning;
+      return others_fit && is_filter ? Severity::none : Severity::error;
     case Fit::barren:
       return others_fit ? Severity::none : Severity::error;
+    case Fit::dropped:
     case Fit::wrong:
       break;
   }
@@ -129,7 +128,7 @@ Problem problem_of(const Program& program, const mapreduce::JobFiles& read, uint
   Problem out{"", call + ": " + found.message, found.advice, ""};
   if (found.fit == Fit::idle || found.fit == Fit::barren) return out;
   const std::optional<InputRecord> record = RecordSearch(program, read, site, found).run();
-  if (found.text.empty() || found.text == mapreduce::kEmptyField ||
+  if (found.fit == Fit::text || found.text.empty() || found.text == mapreduce::kEmptyField ||
       mapreduce::is_placeholder(found.text)) {
     out.suggestion = missing_number_advice(record ? record->text : "", found.text);
   }
@@ -147,19 +146,6 @@ Problem problem_of(const Program& program, const mapreduce::JobFiles& read, uint
   } else if (found.text.find(',') != std::string::npos &&
              out.allowed.find("\"separator\"") == std::string::npos) {
     out.suggestion = R"(the line is split at spaces; set "separator" to "comma" if it is CSV)";
-  }
-  return out;
-}
-
-std::string dropped_rows_text(std::set<std::string> texts, const std::string& first) {
-  constexpr size_t kMostListed = 10;
-  texts.erase(first);
-  std::string out = ", so rows with it are dropped";
-  size_t listed = 0;
-  for (const std::string& text : texts) {
-    if (listed == kMostListed)
-      return out + " and " + std::to_string(texts.size() - listed) + " more";
-    out += (listed++ == 0 ? ", as are those with " : ", ") + quoted_field(text);
   }
   return out;
 }
@@ -211,19 +197,17 @@ std::vector<Problem> report_findings(const Findings& findings, const Program& pr
   std::vector<Problem> warnings;
   std::set<std::string> reported;  // a loop repeats its calls
   for (const auto& [site, at_site] : findings) {
+    const bool is_filter =
+        site < program.datasets.size() && program.datasets[site].operation == Operation::filter;
     for (const auto& [fit, found] : at_site.first) {
-      const Severity severity = severity_of(found, at_site.first.count(Fit::fits) > 0);
+      const Severity severity = severity_of(found, at_site.first.count(Fit::fits) > 0, is_filter);
       if (severity == Severity::error)
         throw InputError("program", problem_of(program, read, site, at_site.call, found));
-      if (severity == Severity::none) continue;
-      const bool loses_data = fit == Fit::skipped || fit == Fit::dropped;
-      if (warnings.size() >= kMostDataWarnings && !loses_data) continue;
+      if (severity == Severity::none || warnings.size() >= kMostDataWarnings) continue;
       if (!reported.insert(at_site.call + found.message).second) continue;
       Problem& warning =
           warnings.emplace_back(problem_of(program, read, site, at_site.call, found));
       warning.place = "/program";
-      if (fit == Fit::skipped) warning.message += "; such elements are skipped";
-      if (fit == Fit::dropped) warning.message += dropped_rows_text(at_site.dropped, found.text);
     }
   }
   return warnings;

@@ -19,7 +19,8 @@ Program parse_configured(const Config& config, const ProgramInputs& inputs, uint
 
 // Only the parsed program says which inputs are read by fields. It is parsed again if that changes
 // a file.
-Program parse_with_tables(const Config& config, ProgramInputs& inputs, mapreduce::JobFiles& read) {
+Program parse_with_tables(const Config& config, ProgramInputs& inputs, mapreduce::JobFiles& read,
+                          EngineRules rules) {
   if (inputs.files.empty()) {
     inputs.files = make_up(config.text);
     inputs.names.clear();
@@ -30,7 +31,7 @@ Program parse_with_tables(const Config& config, ProgramInputs& inputs, mapreduce
   std::vector<mapreduce::JobInput> named;
   for (const bool by_fields : inputs_read_by_fields(out, inputs.names.size()))
     named.push_back({inputs.names[named.size()], by_fields, false});
-  read = read_tables(inputs.files, named, config.table, config.tables);
+  read = read_tables(inputs.files, named, config.table, config.tables, rules);
   convert_number_columns(out, static_cast<uint32_t>(named.size()), read);
   bool changed = false;
   for (size_t i = 0; i < inputs.files.size(); ++i)
@@ -38,47 +39,42 @@ Program parse_with_tables(const Config& config, ProgramInputs& inputs, mapreduce
   inputs.files = read.files;
   if (changed) out = parse_configured(config, inputs, config.partitions);
   out.tables = read.tables;
-  out.warnings.insert(out.warnings.end(), read.warnings.begin(), read.warnings.end());
   return out;
 }
 
-// Throws TooMuchData, and InputError for data that a function cannot read.
+// Throws InputError for too much data, and for data that a function cannot read.
 Reference evaluate_and_check(const Config& config, ProgramInputs inputs,
-                             const mapreduce::JobFiles& read) {
+                             const mapreduce::JobFiles& read, EngineRules rules) try {
   inputs.block = ~uint64_t{0};
   const Program whole = parse_configured(config, inputs, 1);
   Reference out = run_serially(whole);
-  if (config.random_program == 0) config.data_warnings = report_findings(out.findings, whole, read);
+  if (config.random_program == 0 && !rules.has(quirk::doubtful_inputs_read))
+    config.data_warnings = report_findings(out.findings, whole, read);
   return out;
+} catch (const TooMuchData& error) {
+  throw InputError("program",
+                   {"", error.what(),
+                    "at most " + std::to_string(config.plan->most_bytes) + " bytes in one task",
+                    "look for a join or a union that is repeated"});
 }
 
 }  // namespace
 
-void prepare(const Config& config, ProgramInputs inputs) {
+void prepare(const Config& config, ProgramInputs inputs, EngineRules rules) {
   mapreduce::JobFiles read;
-  config.plan = std::make_shared<const Program>(parse_with_tables(config, inputs, read));
+  config.plan = std::make_shared<const Program>(parse_with_tables(config, inputs, read, rules));
   if (!config.compare) return;
-  try {
-    config.expected =
-        std::make_shared<const Reference>(evaluate_and_check(config, std::move(inputs), read));
-  } catch (const TooMuchData& error) {
-    throw InputError("program",
-                     {"", error.what(),
-                      "at most " + std::to_string(config.plan->most_bytes) + " bytes in one task",
-                      "look for a join or a union that is repeated"});
-  }
+  config.expected =
+      std::make_shared<const Reference>(evaluate_and_check(config, std::move(inputs), read, rules));
 }
 
-void check_uncompared(const Config& config, ProgramInputs inputs) {
-  if (config.compare || config.random_program != 0 || !has_data_checks(*config.plan)) return;
+void check_uncompared(const Config& config, ProgramInputs inputs, EngineRules rules) {
+  if (config.compare || config.random_program != 0 || !has_data_checks(*config.plan) ||
+      rules.has(quirk::doubtful_inputs_read))
+    return;
   mapreduce::JobFiles read;
-  parse_with_tables(config, inputs, read);
-  try {
-    evaluate_and_check(config, std::move(inputs), read);
-  } catch (const TooMuchData&) {
-    config.data_warnings = {{"/program", "the program's data is too large to be checked",
-                             "elements that a function cannot read are skipped", ""}};
-  }
+  parse_with_tables(config, inputs, read, rules);
+  evaluate_and_check(config, std::move(inputs), read, rules);
 }
 
 }  // namespace ordain::rdd

@@ -122,15 +122,15 @@ std::vector<Problem> problems_of_program(const ClusterPlan& plan, Work work) {
 void prepare_once(const ClusterPlan& plan) {
   const auto& config = plan.config_as<Config>();
   if (config.prepared) return;
-  prepare(config, inputs_of(mapreduce::job_inputs(plan)));
-  check_uncompared(config, inputs_of(mapreduce::job_inputs(plan)));
+  prepare(config, inputs_of(mapreduce::job_inputs(plan)), plan.rules());
+  check_uncompared(config, inputs_of(mapreduce::job_inputs(plan)), plan.rules());
   config.prepared = true;
 }
 
 // Parses the program, and does not evaluate it.
-std::shared_ptr<const Program> program_of(Config config, ProgramInputs inputs) {
+std::shared_ptr<const Program> program_of(Config config, ProgramInputs inputs, EngineRules rules) {
   config.compare = false;
-  prepare(config, std::move(inputs));
+  prepare(config, std::move(inputs), rules);
   return config.plan;
 }
 
@@ -138,14 +138,14 @@ std::shared_ptr<const Program> program_of(Config config, ProgramInputs inputs) {
 void check_with_stand_in(Config config, uint64_t blocks) {
   config.text.lines = static_cast<uint32_t>(blocks);
   config.block = 1;
-  program_of(std::move(config), {});
+  program_of(std::move(config), {}, {});
 }
 
 // The nodes need no reference, and the loader builds them to learn their names.
 Config config_of_nodes(const ClusterPlan& plan) {
   const auto& shared = plan.config_as<Config>();
   if (shared.plan == nullptr)
-    shared.plan = program_of(shared, inputs_of(mapreduce::job_inputs(plan)));
+    shared.plan = program_of(shared, inputs_of(mapreduce::job_inputs(plan)), plan.rules());
   Config config = shared;
   config.executors = plan.servers - 1;
   plan.rules().store_in(config);
@@ -178,7 +178,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
     if (mapreduce::job_inputs(plan).empty() && config.text.lines > kLinesWorthGenerating) {
       return check_with_stand_in(config, blocks);
     }
-    config.plan = program_of(config, inputs_of(mapreduce::job_inputs(plan)));
+    config.plan = program_of(config, inputs_of(mapreduce::job_inputs(plan)), plan.rules());
   });
 }
 
@@ -272,7 +272,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.cluster_settings = {"program",     "random_program", "identity", "text",      "partitions",
                           "block",       "replicas",       "slots",    "jobs",      "sharing",
                           "speculation", "compare",        "within",   "separator", "header",
-                          "decimal",     "skip",           "columns",  "tables"};
+                          "decimal",     "skip",           "columns",  "tables",    "total"};
   out.shrinkable = {{"/text/lines", true},
                     {"/text/files", true},
                     {"/partitions"},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/quirks/scenarios.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
@@ -30,7 +31,6 @@
 #include "sim/scenario/swarm/story_swarm.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/systems.h"
-#include "sim/base/quirks/scenarios.h"
 
 namespace ordain {
 namespace {

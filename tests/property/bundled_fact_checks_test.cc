@@ -149,8 +149,8 @@ TEST(BundledFactChecks, AreLeftOutOnlyByOldRules) {
   };
   EXPECT_TRUE(is_checked(R"("mutants": ["rf.revote"], "expect": {"violates": "vote_once"})"));
   EXPECT_TRUE(is_checked(R"("fault_semantics": "0.13")"));
-  for (const std::string older : {R"("fault_semantics": "0.12")",
-                                  R"("fault_semantics": "0.14", "mutants": ["rf.revote"])"}) {
+  for (const std::string older :
+       {R"("fault_semantics": "0.12")", R"("fault_semantics": "0.14", "mutants": ["rf.revote"])"}) {
     EXPECT_FALSE(is_checked(older)) << older;
     EXPECT_TRUE(is_checked(older + R"(, "properties": ["all", "elected_by_votes"])")) << older;
   }

@@ -30,8 +30,7 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"rules() ==", {kTokenReader}},
     {"rules() !="},
     // A property declares its release, as a quirk's row does.
-    {"is_earlier_engine(",
-     {"sim/run/engine_version.h", "sim/scenario/loader.cc"}},
+    {"is_earlier_engine(", {"sim/run/engine_version.h", "sim/scenario/loader.cc"}},
     // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
      {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",

@@ -61,8 +61,8 @@ std::string outputs_text(const std::map<std::string, Bytes>& files) {
 std::string missing_violation_text(const RunReport& report, const Palette& palette) {
   const Expectation& expect = report.scenario.expect;
   if (expect.verdict != Verdict::violation || report.expected() || report.live ||
-      report.scenario.story ||
-      !report.headline.empty() || report.result.verdict == Verdict::undecided) {
+      report.scenario.story || !report.headline.empty() ||
+      report.result.verdict == Verdict::undecided) {
     return "";
   }
   return labelled(palette, "hint",

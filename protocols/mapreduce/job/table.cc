@@ -14,8 +14,6 @@
 namespace ordain::mapreduce {
 namespace {
 
-constexpr size_t kMostTableWarnings = 5;
-
 void replace_in_file(Bytes& file, std::string_view from, std::string_view to) {
   if (file.view().find(from) != from.npos) file = Bytes(replace_all(file.view(), from, to));
 }
@@ -60,6 +58,7 @@ TableFormat format_of_input(const std::string& input, TableFormat out,
     if (own.input != input) continue;
     if (!own.separator.empty()) out.separator = own.separator;
     if (own.header) out.header = own.header;
+    if (own.total) out.total = own.total;
     if (own.decimal) out.decimal = own.decimal;
     if (own.skip) out.skip = own.skip;
     if (!own.columns.empty()) out.columns = own.columns;
@@ -69,7 +68,7 @@ TableFormat format_of_input(const std::string& input, TableFormat out,
 
 bool has_table_setting(const TableFormat& format) {
   return !format.separator.empty() || format.header.value_or(false) || format.decimal ||
-         format.skip || !format.columns.empty();
+         format.total.value_or(false) || format.skip || !format.columns.empty();
 }
 
 void require_rows(const JobFiles& read, size_t inputs) {
@@ -91,7 +90,8 @@ uint64_t JobFiles::line_of(size_t file, uint64_t record) const {
 }
 
 JobFiles read_tables(std::vector<InputFile> files, const std::vector<JobInput>& inputs,
-                     const TableFormat& common, const std::vector<TableFormat>& by_input) {
+                     const TableFormat& common, const std::vector<TableFormat>& by_input,
+                     EngineRules rules) {
   check_input_names(inputs, by_input);
   JobFiles out;
   out.files = std::move(files);
@@ -104,7 +104,7 @@ JobFiles read_tables(std::vector<InputFile> files, const std::vector<JobInput>& 
     const TableFormat format = format_of_input(input.name, common, by_input);
     if (!input.by_fields && !has_table_setting(format)) continue;
     if (std::optional<std::string> records =
-            read_table(file, format, headers[file.source.input], origin, out.warnings)) {
+            read_table(file, format, headers[file.source.input], origin, rules)) {
       file.text = Bytes(std::move(*records));
       out.tables = origin.converted = true;
     } else if (input.by_fields) {
@@ -114,11 +114,6 @@ JobFiles read_tables(std::vector<InputFile> files, const std::vector<JobInput>& 
   require_rows(out, inputs.size());
   for (uint32_t input = 0; input < inputs.size(); ++input) {
     if (inputs[input].numbers) convert_decimal_commas(out, input, nullptr);
-  }
-  if (out.warnings.size() > kMostTableWarnings) {
-    const size_t more = out.warnings.size() - kMostTableWarnings + 1;
-    out.warnings.resize(kMostTableWarnings);
-    out.warnings.back() = {"", std::to_string(more) + " more warnings about tables", "", ""};
   }
   return out;
 }

@@ -9,16 +9,18 @@
 
 #include "protocols/mapreduce/job/plan.h"
 #include "sim/base/error.h"
+#include "sim/base/rule_versions.h"
 
 namespace ordain::mapreduce {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(DecimalMark, uint8_t, point, comma)
 
-// A scenario's settings for tables. Whatever is not set is detected.
+// A scenario's settings for tables.
 struct TableFormat {
   std::string input;  // the one that it applies to; empty: all
   std::string separator;
   std::optional<bool> header;
+  std::optional<bool> total;  // the last row is one, and is left out
   std::optional<DecimalMark> decimal;
   std::optional<uint32_t> skip;      // lines above the table
   std::vector<std::string> columns;  // to keep, by name or number
@@ -43,8 +45,7 @@ struct JobFiles {
   };
   std::vector<InputFile> files;
   std::vector<Origin> origins;  // by file
-  std::vector<Problem> warnings;
-  bool tables = false;  // some file was converted
+  bool tables = false;          // some file was converted
 
   // Returns the line on which a record, counted from 0, starts in the user's file.
   uint64_t line_of(size_t file, uint64_t record) const;
@@ -52,7 +53,8 @@ struct JobFiles {
 
 // `inputs` is indexed by Source::input. Throws InputError, with the setting as its place.
 JobFiles read_tables(std::vector<InputFile> files, const std::vector<JobInput>& inputs,
-                     const TableFormat& common, const std::vector<TableFormat>& by_input);
+                     const TableFormat& common, const std::vector<TableFormat>& by_input,
+                     EngineRules rules = {});
 
 // Returns a job's output as valid UTF-8, and with the fields of tables in readable form.
 Bytes output_text(const Bytes& lines, bool tables);

@@ -1,7 +1,6 @@
 #include "protocols/mapreduce/job/table_guess.h"
 
 #include <algorithm>
-#include <iterator>
 #include <string>
 
 #include "protocols/mapreduce/job/number.h"
@@ -13,48 +12,8 @@ namespace {
 
 constexpr size_t kSampledRows = 200;
 
-constexpr std::string_view kUsualColumnNames =
-    " account address age amount author balance category city code comment cost count country"
-    " customer date department description email firstname from id item key label lastname link"
-    " name note number order page phone price product qty quantity region score sku source status"
-    " surname target text time timestamp title to total type url user username value year ";
-
 bool is_digit_run(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789") == text.npos;
-}
-
-std::string_view field_at(const Row& row, size_t column) {
-  return column < row.fields.size() ? std::string_view(row.fields[column]) : std::string_view();
-}
-
-bool is_named_like_table(std::string_view file) {
-  std::string name = ascii_lower(file);
-  if (name.ends_with(".gz")) name.resize(name.size() - 3);
-  return name.ends_with(".csv") || name.ends_with(".tsv") || name.ends_with(".tab") ||
-         name.ends_with(".psv");
-}
-
-// Looks at the last word: "Customer ID" and "first_name" are usual names.
-bool is_usual_name(std::string_view field) {
-  const std::string word = ascii_lower(field.substr(field.find_last_of(" _") + 1));
-  return !word.empty() && kUsualColumnNames.find(" " + word + " ") != kUsualColumnNames.npos;
-}
-
-bool may_be_name(std::string_view field) {
-  bool numeric = false;
-  for_each_word(field, [&](std::string_view word) { numeric = numeric || looks_numeric(word); });
-  const bool digit_first = is_digit_run(field.substr(0, 1));
-  return !field.empty() && !numeric && !digit_first && !is_placeholder(field);
-}
-
-bool is_numeric_column(std::span<const Row> rows, size_t column) {
-  size_t filled = 0, numeric = 0;
-  for (const Row& row : rows) {
-    const std::string_view field = field_at(row, column);
-    filled += !field.empty() && !is_placeholder(field);
-    numeric += looks_numeric(field);
-  }
-  return numeric * 2 > filled;
 }
 
 // How well one separator fits the first rows.
@@ -92,7 +51,7 @@ bool has_field_unlike_word(const std::vector<Row>& rows) {
 }
 
 bool is_clearly_table(const SeparatorFit& fit) {
-  if (fit.regular && guess_header(fit.rows) >= HeaderGuess::probably_yes) return true;
+  if (fit.regular && has_text_above_numbers(fit.rows)) return true;
   if (fit.separator == '\t') return fit.regular && has_field_unlike_word(fit.rows);
   return (fit.regular && fit.unspaced > 0) || fit.unspaced * 2 > fit.rows.size();
 }
@@ -114,20 +73,6 @@ SeparatorGuess best_separator(std::vector<SeparatorFit> fits) {
   if (fits.size() == 1 || !fits[1].regular || best.separator == '\t') return {best.separator};
   if (fits[1].separator == ',' && has_commas_only_in_numbers(best.rows)) return {best.separator};
   return {best.separator, fits[1].separator};
-}
-
-// Whether the first row may be what pandas writes for columns without names: ",0" or "0,1". A list
-// of edges may start with "0,1" too, but has whole numbers below.
-bool has_numbered_columns(const Row& first, std::span<const Row> data) {
-  const size_t from = field_at(first, 0).empty() ? 1 : 0;
-  bool unlike_data = from == 1;
-  for (size_t column = from; column < first.width(); ++column) {
-    if (first.fields[column] != std::to_string(column - from)) return false;
-    unlike_data = unlike_data || std::none_of(data.begin(), data.end(), [&](const Row& row) {
-                    return is_digit_run(field_at(row, column));
-                  });
-  }
-  return unlike_data && first.width() > 1 && !data.empty();
 }
 
 // Returns 0 for a text that is no number. Sums of these may wrap around.
@@ -168,46 +113,19 @@ SeparatorGuess guess_separator(std::string_view text, std::string_view file) {
   return {';'};  // a single column, in which a comma separates nothing
 }
 
-HeaderGuess guess_header(std::span<const Row> rows) {
-  const Row& first = rows.front();
-  const std::span<const Row> data = rows.subspan(1);
-  const auto is_copy = [&](const Row& row) { return row.fields == first.fields; };
-  if (std::any_of(data.begin(), data.end(), is_copy)) {  // files may have been concatenated
-    std::vector<Row> once{first};
-    std::remove_copy_if(data.begin(), data.end(), std::back_inserter(once), is_copy);
-    const HeaderGuess guess = guess_header(once);
-    return guess >= HeaderGuess::ambiguous ? guess : HeaderGuess::no;
-  }
-  if (has_numbered_columns(first, data)) return HeaderGuess::ambiguous;
-  const auto repeats = [&](const Row& row) { return field_at(row, 0) == field_at(first, 0); };
-  if (std::any_of(data.begin(), data.end(), repeats)) return HeaderGuess::no;
-  size_t numbers = 0, usual = 0, numeric_columns = 0, names_above_numbers = 0;
-  bool usual_above_numbers = false;
-  for (size_t column = 0; column < first.width(); ++column) {
-    const std::string& field = first.fields[column];
-    const bool numeric = is_numeric_column(data, column);
-    numbers += looks_numeric(field);
-    usual += is_usual_name(field);
-    numeric_columns += numeric;
-    names_above_numbers += numeric && may_be_name(field);
-    usual_above_numbers = usual_above_numbers || (numeric && is_usual_name(field));
-  }
-  const std::string_view key = field_at(first, 0);
-  const bool usual_key = is_usual_name(key);
-  if (numbers > 0) {  // "name,2023,2024"
-    const auto is_year = [](const std::string& field) {
-      return field.size() >= 4 && (field.starts_with("19") || field.starts_with("20"));
-    };
-    const bool years = std::any_of(first.fields.begin(), first.fields.end(), is_year);
-    return usual_key && years ? HeaderGuess::ambiguous : HeaderGuess::no;
-  }
-  if (names_above_numbers > 0) {  // one may also be a bad number in a row of data
-    const bool sure = names_above_numbers > 1 || usual_above_numbers || usual_key;
-    return sure ? HeaderGuess::yes : HeaderGuess::probably_yes;
-  }
-  if (usual * 2 > first.width() && usual_key) return HeaderGuess::yes;
-  if (numeric_columns > 0) return HeaderGuess::no;
-  return usual_key ? HeaderGuess::probably_yes : HeaderGuess::probably_no;
+bool has_number(const Row& row) {
+  return std::any_of(row.fields.begin(), row.fields.end(), looks_numeric);
+}
+
+bool has_text_above_numbers(std::span<const Row> rows) {
+  return std::any_of(rows.begin(), rows.end(), has_number) && !has_number(rows.front());
+}
+
+bool is_named_like_table(std::string_view file) {
+  std::string name = ascii_lower(file);
+  if (name.ends_with(".gz")) name.resize(name.size() - 3);
+  return name.ends_with(".csv") || name.ends_with(".tsv") || name.ends_with(".tab") ||
+         name.ends_with(".psv");
 }
 
 std::string with_decimal_point(std::string_view text) {

@@ -1,4 +1,4 @@
-// Detects a table's separator and header row from its first rows, and a row of totals.
+// Detects a table's separator from its first rows, and a row of totals.
 #pragma once
 
 #include <cstdint>
@@ -21,9 +21,12 @@ struct SeparatorGuess {
 // hard to mistake for words between spaces.
 SeparatorGuess guess_separator(std::string_view text, std::string_view file);
 
-enum class HeaderGuess : uint8_t { no, probably_no, ambiguous, probably_yes, yes };
-// Requires a row.
-HeaderGuess guess_header(std::span<const Row> rows);
+// Whether a field looks like a number, a date or an amount.
+bool has_number(const Row& row);
+// Whether the first row has no number, and a later one has.
+bool has_text_above_numbers(std::span<const Row> rows);
+// Whether the file's ending, such as ".csv", says that it is a table.
+bool is_named_like_table(std::string_view file);
 
 // Returns "1234.5" for "1234,5" and "1.234,5", and "" for a text that is no such number.
 std::string with_decimal_point(std::string_view text);

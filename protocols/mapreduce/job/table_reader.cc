@@ -9,6 +9,7 @@
 #include "protocols/mapreduce/job/number.h"
 #include "protocols/mapreduce/job/records.h"
 #include "protocols/mapreduce/job/table_guess.h"
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/text.h"
 
 namespace ordain::mapreduce {
@@ -20,7 +21,6 @@ constexpr std::array<std::pair<std::string_view, char>, 6> kSeparatorNames{{{"co
                                                                             {"\\t", '\t'},
                                                                             {"pipe", '|'},
                                                                             {"space", ' '}}};
-constexpr const char* kSetHeader = "set \"header\" to true or false";
 
 std::string separator_name(char separator) {
   for (const auto& [name, each] : kSeparatorNames) {
@@ -71,13 +71,18 @@ bool ends_with_total(const std::string& label, std::string_view records, char se
 class TableReader {
  public:
   TableReader(const InputFile& file, const TableFormat& format, FirstHeader& header,
-              JobFiles::Origin& origin, std::vector<Problem>& warnings)
-      : file_(file), format_(format), first_header_(header), origin_(origin), warnings_(warnings) {}
+              JobFiles::Origin& origin, EngineRules rules)
+      : file_(file),
+        format_(format),
+        first_header_(header),
+        origin_(origin),
+        reads_doubtful_(rules.has(quirk::doubtful_inputs_read)) {}
 
   std::optional<std::string> run() {
     choose_separator(skip_preamble());
     const bool reshaped = format_.header.value_or(false) || format_.skip.value_or(0) > 0 ||
-                          format_.decimal == DecimalMark::comma || !format_.columns.empty();
+                          format_.total.value_or(false) || format_.decimal == DecimalMark::comma ||
+                          !format_.columns.empty();
     if (separator_ == ' ' && !reshaped) return std::nullopt;
     sample_ = sample_rows(text_, separator_, first_line_);
     if (sample_.empty()) return "";
@@ -94,14 +99,14 @@ class TableReader {
   }
 
  private:
-  Problem problem_at(uint64_t line, const std::string& setting, const std::string& message,
-                     const std::string& remedy) const {
-    return {setting.empty() ? "" : "/" + setting,
-            origin_.name + ", line " + std::to_string(line) + ": " + message, remedy, ""};
-  }
   [[noreturn]] void refuse(uint64_t line, const std::string& setting, const std::string& message,
                            const std::string& remedy) const {
-    throw InputError("table", problem_at(line, setting, message, remedy));
+    const std::string place = origin_.name + ", line " + std::to_string(line);
+    throw InputError("table", {"/" + setting, place + ": " + message, remedy, ""});
+  }
+  void doubt(uint64_t line, const std::string& setting, const std::string& message,
+             const std::string& remedy) const {
+    if (!reads_doubtful_) refuse(line, setting, message, remedy);
   }
 
   // Skips comments and the lines that "skip" names. Returns the separator of a "sep=;" line, or 0.
@@ -127,9 +132,7 @@ class TableReader {
     if (guess.rival == 0) return;
     const std::string remedy =
         "set \"separator\" to " + separator_name(guess.rival) + " or " + separator_name(separator_);
-    if (separator_ != ' ') refuse(first_line_, "separator", "two separators fit all rows", remedy);
-    warnings_.push_back(problem_at(first_line_, "separator",
-                                   "the lines are split at spaces, but may be a table", remedy));
+    doubt(first_line_, "separator", "two separators fit all rows", remedy);
   }
 
   void check_quotes(const Row& row) const {
@@ -142,33 +145,43 @@ class TableReader {
   // Whether the second row has the column names, so that the first is a title or groups them.
   bool starts_with_title() const {
     if (sample_.size() < 3 || separator_ == ' ') return false;
+    const Row &first = sample_[0], &second = sample_[1];
+    if (first.width() == 1) return second.width() > 1;
+    const auto gaps = [&](const Row& row) {
+      return width_ - row.width() +
+             static_cast<size_t>(
+                 std::count(row.fields.begin(), row.fields.begin() + row.width(), ""));
+    };
+    return gaps(first) > gaps(second) && has_text_above_numbers(std::span(sample_).subspan(1));
+  }
+
+  // Returns why the first row may be data, or "".
+  std::string sign_of_data() const {
     const Row& first = sample_[0];
-    const bool lone = first.width() == 1 && sample_[1].width() > 1;
-    if (lone && sample_[1].line > first.line + 1) return true;
-    const HeaderGuess second = guess_header(std::span(sample_).subspan(1));
-    return second == HeaderGuess::yes || (lone && second == HeaderGuess::probably_yes);
+    if (has_number(first)) return "it has a number";
+    for (const Row& row : std::span(sample_).subspan(1)) {
+      if (row.fields[0] == first.fields[0] && !row.fields[0].empty() && row.fields != first.fields)
+        return "line " + std::to_string(row.line) + " begins with the same field";
+    }
+    const bool is_declared = reads_doubtful_ || is_named_like_table(file_.source.file);
+    return is_declared || has_text_above_numbers(sample_) ? "" : "all rows are text";
   }
 
   void choose_header() {
     const Row& first = sample_[0];
-    if (!format_.header && !format_.skip && starts_with_title()) {
-      refuse(first.line, "skip",
-             quoted_row(first, separator_) + " looks like a title above the table",
-             "set \"skip\" to " + std::to_string(sample_[1].line - 1) + ", or to 0 if it is not");
+    if (!format_.skip && format_.header != false && starts_with_title()) {
+      doubt(first.line, "skip", quoted_row(first, separator_) + " may be a title above the table",
+            "set \"skip\" to " + std::to_string(sample_[1].line - 1) + ", or to 0 if it is not");
     }
     has_header_ = format_.header.value_or(
         std::any_of(format_.columns.begin(), format_.columns.end(), is_column_name));
     if (format_.header || has_header_ || separator_ == ' ') return;
-    const HeaderGuess guess = guess_header(sample_);
-    if (guess == HeaderGuess::ambiguous)
-      refuse(first.line, "header", quoted_row(first, separator_) + " may be a header or data",
-             kSetHeader);
-    has_header_ = guess >= HeaderGuess::probably_yes;
-    if (guess == HeaderGuess::yes || guess == HeaderGuess::no) return;
-    warnings_.push_back(problem_at(first.line, "header",
-                                   quoted_row(first, separator_) + " is read as " +
-                                       (has_header_ ? "a header" : "data") + ", which is a guess",
-                                   kSetHeader));
+    const std::string sign = sign_of_data();
+    has_header_ = sign.empty();
+    if (has_header_) return;
+    doubt(first.line, "header",
+          quoted_row(first, separator_) + " may be a header or data, because " + sign,
+          "set \"header\" to true or false");
   }
 
   size_t find_column(const std::string& column) const {
@@ -218,10 +231,8 @@ class TableReader {
         "the header " + quoted_row(row, separator_) + " differs from that of " + first_header_.file;
     const std::string remedy = "set \"columns\" to names that all files have";
     if (moved) refuse(row.line, "columns", message, remedy);
-    if (renamed) {
-      warnings_.push_back(
-          problem_at(row.line, "columns", message + "; columns are matched by position", remedy));
-    }
+    if (renamed && format_.columns.empty())
+      doubt(row.line, "columns", message, remedy + ", or to their numbers");
     return {};
   }
 
@@ -240,32 +251,17 @@ class TableReader {
     if (chosen.empty()) columns_ = std::move(order);
   }
 
-  // Concatenated files repeat their header.
-  bool skip_repeated_header(const Row& row) {
-    if (!has_header_ || width_ < 2 || row.fields != sample_[0].fields) return false;
-    if (!std::exchange(warned_of_header_, true)) {
-      warnings_.push_back(problem_at(row.line, "header", "the header is repeated, and left out",
-                                     R"(set "header" to false if the row is data)"));
-    }
-    return true;
-  }
-
   // An unquoted separator in a field moves the following fields to other columns.
-  void check_width(const Row& row) {
+  void check_width(const Row& row) const {
     const Row& first = sample_[0];
     const bool fits = row.width() <= first.fields.size() && row.fields.size() >= first.width();
-    if (fits || separator_ == ' ' || warned_of_width_) return;
-    const std::string message = "the row has " + fields_text(row.fields.size()) + ", but line " +
-                                std::to_string(first.line) + " has " + fields_text(first.width());
-    const std::string remedy =
-        "quote a field that contains the separator; if rows may differ, set ";
-    if (has_header_) {
-      refuse(row.line, "header", message,
-             remedy + R"("header" to false and "skip" to )" + std::to_string(first.line));
-    }
-    if (format_.header) return;
-    warnings_.push_back(problem_at(row.line, "header", message, remedy + "\"header\" to false"));
-    warned_of_width_ = true;
+    if (fits || separator_ == ' ' || !has_header_) return;
+    refuse(row.line, "header",
+           "the row has " + fields_text(row.fields.size()) + ", but line " +
+               std::to_string(first.line) + " has " + fields_text(first.width()),
+           "quote a field that contains the separator; if rows may differ, set "
+           R"("header" to false and "skip" to )" +
+               std::to_string(first.line));
   }
 
   static void append_column(const Row& row, size_t column, std::string& out) {
@@ -277,13 +273,16 @@ class TableReader {
 
   std::string convert() {
     std::string out, last_key;
+    size_t last_record = 0;
     RowReader reader(text_, separator_, first_line_);
     Row row;
     if (has_header_) reader.next(row);
     while (reader.next(row)) {
       check_quotes(row);
-      if (skip_repeated_header(row)) continue;
+      // Concatenated files repeat their header.
+      if (has_header_ && width_ > 1 && row.fields == sample_[0].fields) continue;
       check_width(row);
+      last_record = out.size();
       for (const size_t column : columns_) append_column(row, column, out);
       const size_t width = std::max(row.width(), std::min(width_, row.fields.size()));
       for (size_t i = 0; columns_.empty() && i < width; ++i) append_column(row, i, out);
@@ -292,10 +291,13 @@ class TableReader {
       origin_.lines.push_back(row.line);
       last_key = row.fields[0];
     }
-    if (ends_with_total(ascii_lower(last_key), out, separator_)) {
-      warnings_.push_back(problem_at(origin_.lines.back(), "",
-                                     "the last row looks like a total, and is read as data",
-                                     "remove it if it is one"));
+    if (out.empty()) return out;
+    if (format_.total.value_or(false)) {
+      out.resize(last_record);
+      origin_.lines.pop_back();
+    } else if (!format_.total && ends_with_total(ascii_lower(last_key), out, separator_)) {
+      doubt(origin_.lines.back(), "total", "the last row may be a total of the others",
+            R"(set "total" to true to leave it out, or to false if it is data)");
     }
     return out;
   }
@@ -304,15 +306,13 @@ class TableReader {
   const TableFormat& format_;
   FirstHeader& first_header_;
   JobFiles::Origin& origin_;
-  std::vector<Problem>& warnings_;
+  bool reads_doubtful_;
   std::string_view text_ = file_.text.view();  // from the first row on
   uint64_t first_line_ = 1;
   char separator_ = ' ';
   std::vector<Row> sample_;
   size_t width_ = 0;  // without the last columns if they are empty in the whole sample
   bool has_header_ = false;
-  bool warned_of_width_ = false;
-  bool warned_of_header_ = false;
   std::vector<size_t> columns_;  // empty: all
 };
 
@@ -320,8 +320,8 @@ class TableReader {
 
 std::optional<std::string> read_table(const InputFile& file, const TableFormat& format,
                                       FirstHeader& header, JobFiles::Origin& origin,
-                                      std::vector<Problem>& warnings) {
-  return TableReader(file, format, header, origin, warnings).run();
+                                      EngineRules rules) {
+  return TableReader(file, format, header, origin, rules).run();
 }
 
 }  // namespace ordain::mapreduce

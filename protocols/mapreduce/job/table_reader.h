@@ -17,6 +17,6 @@ struct FirstHeader {
 // Returns nullopt if the text is no table. Fills in `origin.lines`. Throws InputError.
 std::optional<std::string> read_table(const InputFile& file, const TableFormat& format,
                                       FirstHeader& header, JobFiles::Origin& origin,
-                                      std::vector<Problem>& warnings);
+                                      EngineRules rules);
 
 }  // namespace ordain::mapreduce

@@ -136,7 +136,8 @@ Screening check_fields(const Element& element, const Arguments& arguments) {
   return {Fit::skipped, std::string(element.key),
           quoted_field(element.key) + " has only " + std::to_string(fields) +
               (fields == 1 ? " field" : " fields"),
-          fields == 1 ? "set \"separator\" if the input is a table" : ""};
+          "to leave out such rows, write filter(field " + std::to_string(highest) + ") first" +
+              (fields == 1 ? "; set \"separator\" if the input is a table" : "")};
 }
 
 Screening check_pair(const Element& element, const Arguments& arguments) {

@@ -57,7 +57,6 @@ void add_findings(const Findings& more, Findings& to) {
   for (const auto& [site, found] : more) {
     to[site].call = found.call;
     to[site].first.insert(found.first.begin(), found.first.end());
-    to[site].dropped.insert(found.dropped.begin(), found.dropped.end());
   }
 }
 
@@ -78,7 +77,6 @@ Bytes screened(const Bytes& elements, const Call& call, const Arguments& argumen
     if (mapreduce::trim_blanks(element.key).empty() && element.value.empty()) return;
     const Screening result = call.check(of_value ? Element{element.value, ""} : element, arguments);
     found.first.try_emplace(result.fit, result);
-    if (result.fit == Fit::dropped) found.dropped.insert(result.text);
     if (result.fit == Fit::wrong || result.fit == Fit::skipped) return;
     if (!result.shortest.empty()) (of_value ? element.value : element.key) = result.shortest;
     out.emit(element);

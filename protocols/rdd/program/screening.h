@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -16,7 +15,6 @@ namespace ordain::rdd {
 struct SiteFindings {
   std::string call;  // "field 3"
   std::map<Fit, Screening> first;
-  std::set<std::string> dropped{};  // the texts with Fit::dropped
 };
 // By site: the number of a dataset or its output_site(), or action_site() of an action.
 using Findings = std::map<uint32_t, SiteFindings>;

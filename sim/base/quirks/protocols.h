@@ -57,6 +57,9 @@ inline constexpr Quirk snapshot_loops = ended_by("0.10");
 // A user's protocol has `strict_campaigns` and the completion check only if it asks for them, and
 // the latter exempts a story's clients. A malformed history or a misused context ends no run.
 inline constexpr Quirk checks_on_request = ended_by("0.15");
+// A job reads an input although it is in doubt. A table's first or last row that may be data is
+// read as data, and an RDD function skips the elements that it cannot read.
+inline constexpr Quirk doubtful_inputs_read = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/interrupted.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -27,7 +28,6 @@
 #include "sim/scenario/request/stated_bounds.h"
 #include "sim/scenario/story/continuation.h"
 #include "sim/story/story.h"
-#include "sim/base/strings.h"
 
 namespace ordain {
 namespace {

@@ -48,11 +48,11 @@ TEST_P(HiddenMutant, TheShrunkRunPassesOnceTheBugIsFixed) {
       << write_scenario(outcome.scenario);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Families, HiddenMutant,
-    testing::Values("mapreduce/map_output_lost", "raft/no_checkquorum",
-                    "raft/stale_vote_resp",  // breaks another property first
-                    "raft/vote_volatile", "three_phase_commit/termination_wrong"));
+INSTANTIATE_TEST_SUITE_P(Families, HiddenMutant,
+                         testing::Values("mapreduce/map_output_lost", "raft/no_checkquorum",
+                                         "raft/stale_vote_resp",  // breaks another property first
+                                         "raft/vote_volatile",
+                                         "three_phase_commit/termination_wrong"));
 
 // A protocol with several failures of one property. Its exception differs in a small cluster, and
 // its goal has no signature.

@@ -9,6 +9,7 @@
 #include "sim/scenario/key_advice.h"
 #include "sim/scenario/request/setting_names.h"
 #include "sim/scenario/saved_inputs.h"
+#include "tools/api/loading/saved_tables.h"
 #include "tools/api/loading/scenario_candidates.h"
 #include "tools/api/loading/scenario_guide.h"
 #include "tools/api/loading/scenario_names.h"
@@ -236,6 +237,7 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   try {
     resolved.settings = resolve_setting_names(resolved.settings, tree, registry_);
     Source source(*this, tree, path, kind, resolved.settings);
+    restore_table_headers(tree, registry_, source);
     try {
       out = resolve_with_advice(tree, path, registry_, resolved, &source, &warnings);
     } catch (ScenarioError& error) {
