@@ -23,8 +23,6 @@ struct Expectation {
   std::string text() const;  // "pass", "violates election_safety"
   bool met(Verdict ended, const std::vector<Violation>& violations) const;
 };
-bool tolerates(const std::string& property) const;
-};
 
 // A configuration that some servers of a group have instead of the group's.
 struct ServerConfig {
