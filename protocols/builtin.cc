@@ -64,14 +64,15 @@ CoverageExceptions unused_in_replica_groups() {
                 "lease_held",      "pre_vote_granted", "read_served",      "snapshot_installed",
                 "snapshot_loaded", "snapshot_taken",   "transfer_began",   "transfer_given_up"},
       .probes = {"command_repeated", "server_halted"},
-      .records = {"ConfigEntry", "Identity", "Snapshot", "Writes", "Written"}};
+      .records = {"CollectingRecord", "ConfigEntry", "Identity", "Snapshot", "Writes", "Written"}};
 }
 
 // A default campaign must pass with any first seed, so this names whatever occurs in fewer than
 // about 15 of its runs. It also names the records that only other payloads carry.
 CoverageExceptions coverage_exceptions_of(std::string_view protocol) {
   // Only a story's proposal to a named server is resent, and only after a timeout.
-  if (protocol == "paxos" || protocol == "fast_paxos") return {.timers = {"resend"}};
+  if (protocol == "paxos" || protocol == "fast_paxos")
+    return {.timers = {"resend"}, .records = {"State"}};
   // A site halts if its log is corrupt. The timer belongs to the other commit protocols.
   if (protocol == "two_phase_commit") return {.facts = {"halted"}};
   if (protocol == "three_phase_commit") return {.timers = {"repeat"}, .facts = {"halted"}};
