@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/quirks/protocols.h"
 #include "sim/base/quirks/scenarios.h"
 #include "sim/base/quirks/simulator.h"
 #include "sim/base/strings.h"
