@@ -62,8 +62,7 @@ struct Config {
   bool shuffle_threads = true;
   Reports reports = Reports::none;  // the facts whose liveness goals apply
   hosting::HostSettings host{};
-  // Saved scenarios and labs depend on version 1. README.md lists the additions of version 2.
-  uint32_t workload_version = 1;
+  uint32_t workload_version = 1;  // only quirk::first_workloads keeps it
   std::vector<std::string> node_names{};
   bool counter = false;                                         // unique-ids
   bool test_and_set = false;                                    // lin-kv

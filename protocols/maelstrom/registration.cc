@@ -202,9 +202,8 @@ std::shared_ptr<const AnyTable> config_table() {
              "whether the seed orders and preempts a program's threads")
       .field("reports", &Config::reports,
              "the protocol whose facts the programs report; adds its liveness properties")
-      .field("workload_version", &Config::workload_version,
-             "2 reads old keys again, adds operations after healing, and enforces Maelstrom's "
-             "schemas in full; `ordain test` sets it")
+      .field("workload_version", &Config::workload_version, "")
+      .retired()
       .at_least(1)
       .at_most(2)
       .field("final_timeout", &Config::final_timeout, "the least timeout of requests after healing")
@@ -263,6 +262,7 @@ Settings settings_of(const ClusterPlan& plan) {
   out.is_scripted = plan.story && plan.operations == 0 &&
                     (plan.story_clients > 0 || is_playground(plan) || plan.story->has_checks());
   out.host.rules = plan.rules();
+  if (!plan.rules().has(quirk::first_workloads)) out.workload_version = 2;
   if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
     out.start = options->start;
     out.only = {options->only.begin(), options->only.end()};

@@ -171,6 +171,7 @@ std::shared_ptr<const void> AnyTable::parse(const At& at, Reading& reading) cons
 Value AnyTable::schema_properties() const {
   Value out = Value::object();
   for (const Field& field : fields_) {
+    if (field.is_retired) continue;
     Value schema = field.schema ? field.schema(field.limits) : field.nested->schema();
     if (field.nested && field.nested_as == NestedAs::list) {
       schema =

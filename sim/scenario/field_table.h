@@ -49,6 +49,7 @@ struct Field {
   std::function<Value(const Limits&)> schema;      // its type in JSON Schema; null where nested
   std::optional<Variation> variation{};
   bool is_time_scale = true;  // if it holds a duration (setting_times.h)
+  bool is_retired = false;    // saved files may have it, but no reference lists it
 };
 
 // One that holds what a table describes; how it is read is still to be said.
@@ -212,6 +213,10 @@ class Table : public AnyTable {
   // bound or a deadline of the test.
   Table& no_time_scale() {
     fields_.back().is_time_scale = false;
+    return *this;
+  }
+  Table& retired() {
+    fields_.back().is_retired = true;
     return *this;
   }
   Table& required() {

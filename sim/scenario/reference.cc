@@ -97,6 +97,7 @@ class ReferencePage {
 ReferenceRows key_rows(const AnyTable& table) {
   ReferenceRows out;
   for (const Field& field : table.fields()) {
+    if (field.is_retired) continue;
     out.emplace_back(field.key, cell(field.words + limits_of(field)) + " | " +
                                     cell(fallback_of(field)) + " | " + cell(field.about) +
                                     (field.variation ? "; the default swarm varies it" : ""));

@@ -29,6 +29,7 @@ void add_row(Value& rows, std::string_view name, const std::string& about) {
 
 void add_settings(Value& rows, const AnyTable& table, const std::string& prefix = "") {
   for (const Field& field : table.fields()) {
+    if (field.is_retired) continue;
     const bool has_default = !field.fallback.is(Value::Kind::null);
     add_row(rows, prefix + field.key,
             field.about +

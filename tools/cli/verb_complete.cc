@@ -83,7 +83,7 @@ Candidates places_of(const std::vector<std::string>& words) {
     const Protocol* protocol = protocol_in(tree);
     if (protocol == nullptr || !protocol->config) continue;
     for (const Field& field : protocol->config->fields()) {
-      out.push_back({"/config/" + field.key + "=", field.about});
+      if (!field.is_retired) out.push_back({"/config/" + field.key + "=", field.about});
     }
   }
   return out;

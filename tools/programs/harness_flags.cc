@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
@@ -151,7 +152,8 @@ Value network_of(const TestFlags& flags) {
 }
 
 Value config_of(const TestFlags& flags, const std::vector<std::string>& names) {
-  Value out = Value::object().with("workload_version", whole_number(2));
+  Value out = Value::object();
+  if (flags.rules.has(quirk::first_workloads)) out.set("workload_version", whole_number(2));
   if (names != numbered_nodes(0, names.size())) out.set("node_names", Value::strings(names));
   if ((flags.workload == "kafka" || flags.workload.starts_with("txn-")) &&
       parse_count(flags.key_count) > uint64_t{16}) {
@@ -405,7 +407,11 @@ FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* fi
 
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
                             const std::vector<std::string>& settings) {
-  return load_generated(registry, test_tree(*registry.find("maelstrom"), flags), settings);
+  Scenario out = load_generated(registry, test_tree(*registry.find("maelstrom"), flags), settings);
+  if (flags.rules.are_old() || !out.rules().are_old()) return out;
+  TestFlags older = flags;  // a setting has selected the test of that engine
+  older.rules = out.rules();
+  return load_test_scenario(registry, older, settings);
 }
 
 Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,

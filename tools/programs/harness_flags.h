@@ -32,7 +32,7 @@ struct TestFlags {
   std::string faults_from = "ready";
   std::string date{};
   Duration ready{};     // not a flag: the result of measure_startup()
-  EngineRules rules{};  // not a flag: an old lab keeps the faults of its engine
+  EngineRules rules{};  // not a flag: an old lab or token keeps the test of its engine
   FaultOption fault_option = FaultOption::nemesis;  // which has given the words of `nemesis`
 };
 

@@ -48,6 +48,8 @@ inline constexpr Quirk labs_assume_startup = ended_by("0.11");
 inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
 // A cluster without faults passes although its first success comes after the time limit.
 inline constexpr Quirk late_clusters_pass = ended_by("0.14");
+// A scenario without "workload_version": 2 has the first workloads, with no closing operations.
+inline constexpr Quirk first_workloads = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

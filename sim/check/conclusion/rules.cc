@@ -231,15 +231,15 @@ constexpr RuleRow kRules[] = {
     {Id::operations, undecided, At::input, programs, Lack::results, operations},
     {Id::some_success, undecided, At::input, programs, Lack::results, some_success},
     {Id::timely_lines, undecided, At::input, cluster, Lack::results, timely_lines},
-    {Id::servers_answer, undecided, At::history, workload, Lack::recovery, silence, workload_2},
+    {Id::servers_answer, undecided, At::history, workload, Lack::recovery, silence},
     {Id::updates, undecided, At::history, programs, Lack::results, updates},
     {Id::every_function, undecided, At::history, programs, Lack::results, every_function},
-    {Id::changing_cas, undecided, At::history, workload, Lack::results, changing_cas, workload_2},
-    {Id::closing_operations, undecided, At::history, workload, Lack::recovery, closing, workload_2},
-    {Id::old_keys, undecided, At::history, workload, Lack::recovery, old_keys, workload_2},
+    {Id::changing_cas, undecided, At::history, workload, Lack::results, changing_cas},
+    {Id::closing_operations, undecided, At::history, workload, Lack::recovery, closing},
+    {Id::old_keys, undecided, At::history, workload, Lack::recovery, old_keys},
     {Id::final_reads, undecided, At::history, programs, Lack::recovery, final_reads},
     {Id::recovery, undecided, At::reported, cluster, Lack::recovery},
-    {Id::updates_recover, undecided, At::recovery, workload, Lack::recovery, read_only, workload_2},
+    {Id::updates_recover, undecided, At::recovery, workload, Lack::recovery, read_only},
     {Id::responses, undecided, At::run, all, Lack::results, responses, engine_0_8},
     {Id::disk_faults, undecided, At::run, programs, Lack::results, disk_faults},
     {Id::after_healing, undecided, At::run, cluster, Lack::recovery, after_healing},
@@ -259,7 +259,6 @@ constexpr RuleRow kRules[] = {
 
 bool applies(const RuleRow& row, const RuleInput& in) {
   if ((row.subjects >> static_cast<int>(in.subject) & 1) == 0) return false;
-  if (row.since == workload_2) return in.plan->version >= 2;
   if (row.since == engine_0_10) return !in.engine.has(quirk::liveness_of_writes_and_reads);
   if (row.since == engine_0_11) return !in.engine.has(quirk::passes_without_input);
   return row.since == always || !in.engine.has(quirk::idle_tests_pass);

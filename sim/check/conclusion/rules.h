@@ -47,7 +47,7 @@ struct RuleInput {
 
 struct RuleRow {
   enum Subjects : uint8_t { protocol = 1, workload = 2, cluster = 4, programs = 6, all = 7 };
-  enum Since : uint8_t { always, workload_2, engine_0_8, engine_0_10, engine_0_11 };
+  enum Since : uint8_t { always, engine_0_8, engine_0_10, engine_0_11 };
 
   VerdictRule rule;
   api::Status status;

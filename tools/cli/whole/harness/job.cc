@@ -48,7 +48,9 @@ programs::TestPlan bind_test(JobOf<TestCommand>& job) {
   resolve_date(command);
   programs::TestPlan out{command.flags, command.settings, job.cluster};
   if (is_seed_token(command.seed.text) && !command.is_campaign()) {
-    out.seed = read_seed_token(command.seed.text).seed;
+    const SeedToken token = read_seed_token(command.seed.text);
+    out.seed = token.seed;
+    out.flags.rules = token.rules;
   } else if (command.seed) {
     out.seed = *command.seed;
   }
