@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "protocols/maelstrom/requests.h"
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "sim/check/packed_list.h"
 #include "sim/core/node_error.h"
@@ -144,6 +145,10 @@ void Client::invoke_closing(Ctx& ctx) {
   const bool is_needed =
       has_failed_ || (workload != Workload::echo && workload != Workload::unique_ids);
   std::optional<check::NamedCall> call = closing_call(ctx.config(), closing_);
+  if (!call) {
+    call = closing_read(ctx.config(), closing_);
+    if (call && !moves_to_next_server(ctx)) call.reset();
+  }
   if (!call || !is_needed || uptime_of(ctx) > closing_ends_) return await_convergence(ctx);
   call->is_final = true;
   invoke(std::move(*call), ctx);
@@ -152,6 +157,8 @@ void Client::invoke_closing(Ctx& ctx) {
 // Retries back off to about 3 s, at random, so that conflicting clients do not stay in step.
 void Client::continue_closing(OpPhase phase, Ctx& ctx) {
   if (!call_.is_final) return invoke_closing(ctx);
+  // A follower may refuse every request, so a further server gets one attempt.
+  if (story_.finished_servers > 0) return ctx.set_timer(Timer::closing_call, milliseconds(1));
   if (phase == OpPhase::ok) {
     ++closing_.done;
     closing_.failures = 0;
@@ -230,6 +237,7 @@ void Client::invoke_final(Ctx& ctx) {
 
 void Client::assign_locally(check::NamedCall call, Ctx& ctx) {
   call_ = std::move(call);
+  call_.thread = story_.finished_servers;
   offsets_ = assigned_offsets(call_.value, {}, {});
   ++number_;
   record(OpPhase::invoke, ctx);
@@ -240,8 +248,10 @@ void Client::invoke(check::NamedCall call, Ctx& ctx) {
   call_ = std::move(call);
   polled_ = {};
   ++number_;
-  // An operation that may go to another server is a session of its own.
-  if (action_ || story_.finished_servers > 0) call_.thread = number_;
+  // An operation that may go to another server is a session of its own, except that polls share
+  // that of their `assign`.
+  if (action_ || story_.finished_servers > 0)
+    call_.thread = !action_ && call_.f == "poll" ? story_.finished_servers : number_;
   record(OpPhase::invoke, ctx);
   request_call(ctx);
 }
@@ -337,20 +347,37 @@ void Client::record(OpPhase phase, Ctx& ctx) {
 // A final read is repeated until it succeeds, and a final poll until it finds nothing new.
 void Client::continue_final_reads(OpPhase phase, Ctx& ctx) {
   const bool ok = phase == OpPhase::ok;
-  if (ok && call_.f == "read") return finish_server(ctx);
+  if (ok && call_.f == "read") return finish_server(true, ctx);
   const bool progressed = ok && !highest_offsets(polled_).empty();
   fruitless_reads_ = progressed ? 0 : fruitless_reads_ + 1;
-  if (++final_reads_ == kMostFinalPolls || fruitless_reads_ == kFinalAttempts)
-    return finish_server(ctx);
+  // The pauses at the first server have given the further ones their time too.
+  const uint32_t attempts = ok && story_.finished_servers > 0 ? 1 : kFinalAttempts;
+  if (++final_reads_ == kMostFinalPolls || fruitless_reads_ >= attempts)
+    return finish_server(ok, ctx);
   const Duration pause = ok && ctx.config().is_thorough() ? kEmptyPollPause : kFinalRetryPause;
   ctx.set_timer(Timer::final_read, progressed ? Duration{} : pause);
 }
 
-// A story may have fewer clients than servers, so each reads a set or a counter at all of them.
-void Client::finish_server(Ctx& ctx) {
-  const bool reads_all = ctx.config().is_story_client(ctx.self()) && call_.f == "read";
-  if (!reads_all || ++story_.finished_servers == ctx.servers()) return finish(ctx);
-  fruitless_reads_ = 0;
+// The workload's clients share the servers that have no client. Each client of a story reads a set
+// or a counter at all servers.
+bool Client::moves_to_next_server(Ctx& ctx) {
+  const Settings& settings = ctx.config();
+  if (settings.is_story_client(ctx.self()))
+    return call_.f == "read" && ++story_.finished_servers < ctx.servers();
+  if (settings.host.rules.has(quirk::clients_read_one_server)) return false;
+  const uint32_t distance =
+      story_.finished_servers + settings.roster.clients - settings.story_clients;
+  if (ctx.self().value - ctx.servers() + distance >= ctx.servers()) return false;
+  story_.finished_servers = distance;
+  return true;
+}
+
+// One unread server leaves a workload undecided, and waiting for more could exceed the liveness
+// bound.
+void Client::finish_server(bool has_answered, Ctx& ctx) {
+  const bool continues = has_answered || ctx.config().is_story_client(ctx.self());
+  if (!continues || !moves_to_next_server(ctx)) return finish(ctx);
+  final_reads_ = fruitless_reads_ = 0;
   ctx.set_timer(Timer::final_read, {});
 }
 

@@ -1,5 +1,5 @@
 // A client of any workload. It has one operation open at a time, and keeps to one server except
-// for the actions of a story.
+// for the actions of a story and the final reads.
 #pragma once
 
 #include <map>
@@ -34,7 +34,7 @@ BOOST_DESCRIBE_STRUCT(FaultCue, (), (at_start))
 // What a client remembers for a story.
 struct StoryMemory {
   int64_t first_attempt = 0;      // the msg_id of the current action's first request
-  uint32_t finished_servers = 0;  // whose final reads are done
+  uint32_t finished_servers = 0;  // from its own server to the one that it reads
   std::set<Datum> logs{};         // to which its actions have sent
 };
 
@@ -84,7 +84,8 @@ class Client {
   void complete(OpPhase phase, Ctx& ctx, const Datum& result = {});
   void record(OpPhase phase, Ctx& ctx);
   void continue_final_reads(OpPhase phase, Ctx& ctx);
-  void finish_server(Ctx& ctx);
+  bool moves_to_next_server(Ctx& ctx);
+  void finish_server(bool has_answered, Ctx& ctx);
   void finish(Ctx& ctx);
 
   // These are in client_story.cc.

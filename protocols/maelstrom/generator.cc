@@ -266,6 +266,11 @@ std::optional<check::NamedCall> closing_call(const Settings& settings, const Clo
   return std::nullopt;
 }
 
+std::optional<check::NamedCall> closing_read(const Settings& settings, ClosingStep step) {
+  step.done = settings.workload == Workload::lin_kv ? 2 : 1;
+  return closing_call(settings, step);
+}
+
 std::vector<Datum> kafka_keys_before(const Settings& settings, uint64_t round) {
   const uint64_t slots = round * settings.roster.clients, count = count_old_keys(settings, slots);
   std::vector<Datum> out;

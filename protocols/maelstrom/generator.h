@@ -41,6 +41,8 @@ struct ClosingStep {
 };
 // Returns nullopt after the last operation. Sets and counters have none.
 std::optional<check::NamedCall> closing_call(const Settings& settings, const ClosingStep& step);
+// Returns the first of those operations that only reads, if there is one.
+std::optional<check::NamedCall> closing_read(const Settings& settings, ClosingStep step);
 
 // Returns every log that a kafka client may have used before this round.
 std::vector<Datum> kafka_keys_before(const Settings& settings, uint64_t round);

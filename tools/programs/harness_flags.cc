@@ -219,9 +219,6 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
   const uint64_t nodes = names.size();
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
   const uint64_t operations = count_of_operations(flags.rate, time_limit);
-  if (count_of_clients(flags.concurrency, nodes) < nodes) {
-    report_warning("--concurrency: some nodes get no client, so their data is never read");
-  }
   // Other seeds get twice the measured start-up; clients wait for 50 ms in any case. Ten latencies
   // more let the nodes finish the exchanges that init has begun.
   const Duration start = milliseconds(std::max<int64_t>(flags.ready.ns / 500'000 - 50, 0)) +

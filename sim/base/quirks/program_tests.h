@@ -50,6 +50,8 @@ inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
 inline constexpr Quirk late_clusters_pass = ended_by("0.14");
 // A scenario without "workload_version": 2 has the first workloads, with no closing operations.
 inline constexpr Quirk first_workloads = ended_by("0.15");
+// Only a story's clients read at other servers than their own.
+inline constexpr Quirk clients_read_one_server = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

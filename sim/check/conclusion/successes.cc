@@ -327,22 +327,24 @@ std::string old_keys(const RuleInput& in) {
   return "";
 }
 
-// A cluster needs one successful final read, and a workload one at each server that has a client.
+// A cluster needs one successful final read, and a workload one at each server that it reads.
 std::string final_reads(const RuleInput& in) {
   const std::vector<Operation>& ops = in.history->operations;
   std::optional<uint32_t> last;
-  std::set<std::string> answered;
+  std::set<std::string> asked, answered;
   for (uint32_t i = 0; i < ops.size(); ++i) {
     if (!ops[i].is_final || is_local(in, ops[i])) continue;
     if (is_cluster(in) ? is_ordinary_refusal(ops[i]) : is_closing(ops[i], *in.plan)) continue;
     last = i;
+    asked.insert(in.history->server(i));
     if (has_succeeded(ops[i])) answered.insert(in.history->server(i));
   }
   if (!last) return "";
   if (is_cluster(in))
     return answered.empty() ? "no final read succeeded" + error_of(in, *last) : "";
-  for (uint32_t i = 0; i < std::min(in.plan->servers, in.plan->clients); ++i) {
+  for (uint32_t i = 0; i < in.plan->servers; ++i) {
     const std::string server = in.plan->server_name(i);
+    if (i >= in.plan->clients && !asked.contains(server)) continue;
     if (!answered.contains(server)) return "no final read at " + server + " succeeded";
   }
   return "";
