@@ -48,6 +48,7 @@ class Server {
   void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
   std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
   const Interference& interference() const { return interference_; }
+  std::string lack_of_tests() const { return command_output_.lack_of_tests(); }
   bool has_usual_delays() const { return delays_ == ThreadDelays::usual; }
 
  private:

@@ -3,12 +3,16 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/check/property.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
+
+// Begins the name of a probe. The rest is the line of the command's output that says so.
+inline constexpr std::string_view kRanNoTest = "ran no test: ";
 
 bool is_lone_command(const Scenario& scenario);
 bool is_switch(const FaultRule& rule);

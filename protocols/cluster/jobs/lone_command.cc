@@ -45,6 +45,7 @@ void CommandOutput::take(const std::string& line) {
   const std::string plain = shortened(without_colours(line), kReadLineBytes);
   if (goroutines_.take(plain)) return;
   tests_.take(plain);
+  test_count_.take(plain);
   if (lines_.size() == kQuotedLines) lines_.pop_front();
   lines_.push_back(shortened(plain, kQuotedLineBytes));
   ++count_;

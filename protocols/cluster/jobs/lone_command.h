@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "protocols/cluster/jobs/goroutine_dump.h"
+#include "protocols/cluster/jobs/test_count.h"
 #include "protocols/cluster/jobs/test_output.h"
 #include "sim/base/rule_versions.h"
 #include "sim/base/time.h"
@@ -42,6 +43,7 @@ class CommandOutput {
   // Returns whether it is the first charge.
   bool add_busy_time(Duration time);
   void add_switches(const RecentSwitches& more);
+  std::string lack_of_tests() const { return test_count_.lack_of_tests(); }
 
   // Each of these ends the output. The first two return the violation of kExitsWith0.
   NodeError failed_exit(const ProgramOutput& end, Duration runtime, EngineRules rules);
@@ -53,6 +55,7 @@ class CommandOutput {
   std::string text(std::vector<FailingTest> tests) const;
 
   TestOutput tests_;
+  TestCount test_count_;
   GoroutineDump goroutines_;
   std::deque<std::string> lines_;
   uint64_t count_ = 0;

@@ -88,7 +88,9 @@ void Server::handle_deadline_of_job(Ctx& ctx) {
 void Server::handle_exit_with_job(const ProgramOutput& output, Ctx& ctx) {
   if (ctx.config().layout->is_lone_command) {
     const Duration runtime = ctx.monotonic() - started_at_;
-    if (output.exit_status != 0)
+    constexpr int kNoTestsCollected = 5;  // the status of pytest, and of unittest from Python 3.12
+    const bool lacks_tests = output.exit_status == kNoTestsCollected && !lack_of_tests().empty();
+    if (output.exit_status != 0 && !lacks_tests)
       throw command_output_.failed_exit(output, runtime, ctx.config().host.rules);
     host_.stay_idle();
     ctx.fact_urgent(JobEnded{});

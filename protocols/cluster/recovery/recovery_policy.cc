@@ -401,6 +401,8 @@ void RecoveryPolicy::judge_interference(const PolicyContext& run) const {
   const Interference& changes = command->interference();
   Report& report = run.monitor.report();
   if (changes.skips_leak_check()) report.probe(kLeaksUnchecked);
+  if (const std::string line = command->lack_of_tests(); !line.empty())
+    report.probe(std::string(kRanNoTest) + line);
   if (!has_only_failed_exit(report)) return;
   if (is_busy_command_) return excuse_busy_command(reruns_, report, run.result);
   if (changes.has_long_delays() && !reruns_.spec->rules().has(quirk::delays_excuse_nothing))

@@ -10,6 +10,7 @@
 #include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/undecided_label.h"
+#include "sim/scenario/lone_command.h"
 #include "sim/scenario/story/continuation.h"
 #include "sim/scenario/swarm/drawn_story.h"
 #include "sim/scenario/swarm/setting_times.h"
@@ -63,6 +64,22 @@ void add_variant(DistinctFailure::Variant added, DistinctFailure& failure) {
 bool excuses(Tally::Kind kind, VerdictRule rule) {
   if (kind == Tally::Kind::guessed) return rule != VerdictRule::limits;
   return kind == Tally::Kind::shrunk && row_of(rule).lack != RunLack::nothing;
+}
+
+// A test may skip itself by chance, so one run with a test is enough.
+void require_some_test(ScenarioOutcome& outcome) {
+  std::string line;
+  uint64_t idle_runs = 0;
+  for (const auto& [name, runs] : outcome.probes) {
+    if (!name.starts_with(kRanNoTest)) continue;
+    line = name.substr(kRanNoTest.size());
+    idle_runs += runs;
+  }
+  if (idle_runs == 0 || idle_runs < outcome.runs || !outcome.failures.empty()) return;
+  outcome.objections.push_back(
+      {VerdictRule::results, "the command ran no test: it printed " + to_json(line) +
+                                 "; check its filter, and pass the variables that its tests need "
+                                 "with --env, or in a Procfile's .env"});
 }
 
 bool lacks_results(const RunSummary& undecided) {
@@ -248,6 +265,7 @@ ScenarioOutcome Tally::finish() {
     if (const std::string gaps = account_remark(*story.account); !gaps.empty())
       objections.push_back({VerdictRule::account, gaps});
   }
+  require_some_test(outcome_);
   check_reach();
   for (const VerdictReason& reason : objections) {
     outcome_.as_expected &= row_of(reason.rule).status == api::Status::passed;

@@ -324,10 +324,10 @@ cluster::Layout layout_for_all_engines(const std::shared_ptr<const ClusterFile>&
   return out;
 }
 
-std::optional<std::string> output_of_job(const ClusterFile& on_host) {
+std::optional<std::string> output_of_job(const ClusterFile& on_host, std::string_view until) {
   const auto file = std::make_shared<const ClusterFile>(with_fixed_paths(on_host));
   const auto launcher = programs::make_cluster_launcher(commands_of(on_host), {}, {}, {});
-  return output_of_node({file->servers.data(), 1}, layout_of(file, launcher, {}));
+  return output_of_node({file->servers.data(), 1}, layout_of(file, launcher, {}), until);
 }
 
 programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,

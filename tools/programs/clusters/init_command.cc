@@ -24,29 +24,32 @@ ProgramStart start_of_init(Node node, const cluster::Layout& layout) {
           .network = std::make_shared<const ProgramNetwork>(std::move(network))};
 }
 
-// Passes each output to `take`, with whether it is the last one, and returns that one.
+// Passes each output to `take`, with whether it is the last one, and returns that one. `take`
+// returns whether to continue.
 ProgramOutput run_alone(const ProgramStart& how, ProgramLauncher& launcher,
-                        const std::function<void(const ProgramOutput&, bool)>& take) {
+                        const std::function<bool(const ProgramOutput&, bool)>& take) {
   auto [program, output] = launcher.start(how);
   for (;; output = program->step({output.wake_at, how.wall_offset})) {
     if (interrupted()) throw Interrupted{};
     const bool is_last = output.end != ProgramEnd::running || output.wake_at > kLongestInit.ns;
-    take(output, is_last);
-    if (is_last) return output;
+    if (!take(output, is_last) || is_last) return output;
   }
 }
 
 }  // namespace
 
-std::optional<std::string> output_of_node(Node node, const cluster::Layout& layout) {
+std::optional<std::string> output_of_node(Node node, const cluster::Layout& layout,
+                                          std::string_view until) {
   constexpr size_t kMostKeptBytes = size_t{16} << 20;
   ProgramStart how = start_of_init(node, layout);
   how.node = node.name();
   std::string text;
   const ProgramOutput end = run_alone(how, *layout.launcher, [&](const ProgramOutput& step, bool) {
-    if (text.size() > kMostKeptBytes) return;
+    if (text.size() > kMostKeptBytes) return true;
+    const size_t known = text.size();
     for (const ProgramOutput::Piece& piece : step.pieces) text += piece.text;
     text += step.log;
+    return until.empty() || text.find(until, known) == text.npos;
   });
   return end.exit_status == 0 ? std::optional(text) : std::nullopt;
 }
@@ -66,6 +69,7 @@ std::shared_ptr<const FileImage> run_init(const ClusterFile& file, Node node, co
       has_sent = has_sent || !piece.packets.empty();
     }
     log.take(step.log, is_last);
+    return true;
   };
   const ProgramOutput output = run_alone(how, *layout.launcher, take);
   if (output.exit_status == 0) return folder;

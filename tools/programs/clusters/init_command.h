@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "tools/programs/clusters/placeholders.h"
 
@@ -15,6 +16,8 @@ std::shared_ptr<const FileImage> run_init(const ClusterFile& file, Node node, co
                                           const cluster::Layout& layout, EngineRules rules);
 
 // Runs the node's own command in the same way. Returns all that it prints, if it exits with 0.
-std::optional<std::string> output_of_node(Node node, const cluster::Layout& layout);
+// Unless `until` is empty, a step that prints that text is the last one.
+std::optional<std::string> output_of_node(Node node, const cluster::Layout& layout,
+                                          std::string_view until);
 
 }  // namespace ordain::clusters

@@ -224,10 +224,9 @@ class ProcfileTranslator {
     }
     if (name == "build") return add_build(command, place);
     if (name == "job" && shell->hides_go_test) {
-      report_warning(
-          path_ + ":" + std::to_string(line.number) +
-          ": this line needs a shell, so Go compiles in every run, and a pattern that "
-          "selects no test passes; write `go test` alone, with patterns in single quotes");
+      report_warning(path_ + ":" + std::to_string(line.number) +
+                     ": this line needs a shell, so Go compiles in every run; write `go test` "
+                     "alone, with patterns in single quotes");
     }
     Value role = invocation_of(*shell, place);
     if (name != "client" && name != "setup") port_ += kPortsPerLine;

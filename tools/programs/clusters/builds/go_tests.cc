@@ -321,7 +321,7 @@ bool GoTest::may_select_test(const Binary& binary, ClusterFile file, const JobRu
   const auto output_with = [&](Words flags) {
     flags.insert(flags.end(), arguments_.begin(), arguments_.end());
     set_command(file, {binary}, flags);
-    return run(file);
+    return run(file, "");
   };
   const std::optional<std::string> listing = output_with({"-test.list=."});
   if (!listing) return true;  // the runs will show why it fails
@@ -340,12 +340,27 @@ bool GoTest::may_select_test(const Binary& binary, ClusterFile file, const JobRu
          output.find("PASS\n") != output.rfind("PASS\n");
 }
 
+// Go reports a skipped test only with -v. That flag would bury a failure among the passing tests,
+// so it is added only if a trial has skipped them all.
+GoTest::Words GoTest::arguments_that_show_skips(const std::vector<Binary>& binaries,
+                                                ClusterFile file, const JobRunner& run) const {
+  constexpr std::string_view kPassed = "--- PASS: ";
+  if (!needs_tests_ || is_listed("-test.v", arguments_)) return arguments_;
+  Words verbose = arguments_;
+  verbose.insert(verbose.begin() + kDefaultGoArguments.size(), "-test.v");
+  set_command(file, binaries, verbose);
+  const std::string output = run(file, kPassed).value_or("");
+  const bool skips_all =
+      output.find(kPassed) == output.npos && output.find("--- SKIP: ") != output.npos;
+  return skips_all ? verbose : arguments_;
+}
+
 void GoTest::replace_command(ClusterFile& file, const JobRunner& run) const {
   const std::vector<Binary> binaries = built_binaries(file);
   Words all_tests;
   for (const Binary& binary : binaries) {
     if (!needs_tests_ || may_select_test(binary, file, run, all_tests))
-      return set_command(file, binaries, arguments_);
+      return set_command(file, binaries, arguments_that_show_skips(binaries, file, run));
   }
   if (binaries.empty() || pattern_.empty()) {
     refuse_go_test(

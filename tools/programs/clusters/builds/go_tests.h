@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/programs/clusters/cluster_file.h"
@@ -13,8 +14,9 @@ namespace ordain::clusters {
 
 class GoTest {
  public:
-  // Runs the file's job once, and returns its output if it exits with 0.
-  using JobRunner = std::function<std::optional<std::string>(const ClusterFile&)>;
+  // Runs the file's job once, as output_of_node() does.
+  using JobRunner =
+      std::function<std::optional<std::string>(const ClusterFile&, std::string_view until)>;
 
   // Returns nothing for any other command. Throws InputError for a flag that cannot work here.
   static std::optional<GoTest> of(const ClusterFile& file);
@@ -44,6 +46,8 @@ class GoTest {
                           const Words& arguments);
   bool may_select_test(const Binary& binary, ClusterFile file, const JobRunner& run,
                        Words& all_tests) const;
+  Words arguments_that_show_skips(const std::vector<Binary>& binaries, ClusterFile file,
+                                  const JobRunner& run) const;
 
   std::string go_;
   Words packages_, build_flags_;
