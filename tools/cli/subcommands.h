@@ -26,7 +26,7 @@ struct WholeProgram {
   void (*add_test)(Parser& parser);
   void (*add_labs_and_sockets)(Parser& parser);
   Protocol (*bind_program)(const std::string& path, const Words& arguments,
-                           const Words& environment);
+                           const Words& environment, const SavedProgram& saved);
   Protocol (*bind_driver)(const Protocol& program, const std::string& path);
   programs::BoundCluster (*bind_cluster)(const std::string& path, const Words& variables,
                                          const SavedProgram& saved);

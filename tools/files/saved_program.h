@@ -16,6 +16,9 @@ struct SavedProgram {
   std::map<std::string, std::string> versions{};  // by package
   std::string shard_group{};
   EngineRules rules{};
+
+  // A saved run keeps arguments that a new test refuses.
+  bool exists() const { return is_repro || rules.are_old(); }
 };
 
 // The files whose runs a command repeats or continues.

@@ -6,9 +6,9 @@
 
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "tools/files/typed_command.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/executable.h"
 #include "tools/programs/launcher.h"
 
@@ -36,12 +36,14 @@ std::string assignment_of(const std::string& variable) {
 }
 
 // Word processors and web pages replace hyphens with dashes, which turns a flag into an argument.
-void warn_of_dashes(const std::string& argument) {
-  for (const char* dash : {"\u2010", "\u2011", "\u2012", "\u2013", "\u2014", "\u2015", "\u2212"}) {
+void refuse_dashes(const std::string& argument) {
+  for (const std::string_view dash :
+       {"\u2010", "\u2011", "\u2012", "\u2013", "\u2014", "\u2015", "\u2212"}) {
     if (!argument.starts_with(dash)) continue;
-    report_warning("\"" + argument +
-                   "\" begins with a typographic dash, so it is passed to the program; if it is a "
-                   "flag, type it with two hyphens");
+    const char next = argument[dash.size()];
+    if (next != '-' && (next < 'a' || next > 'z')) continue;
+    throw InputError("", Problem{"", '"' + argument + "\" begins with a typographic dash", "",
+                                 "type a flag with hyphens"});
   }
 }
 
@@ -81,10 +83,27 @@ ProgramCommand program_command(const std::string& bin, const std::vector<std::st
   return command;
 }
 
+// A shell's script may set the variables too, so the arguments count.
+void refuse_leak_check(const ProgramCommand& command) {
+  for (const auto* words : {&command.environment, &command.arguments}) {
+    for (const std::string& word : *words) {
+      const size_t variable = word.find("SAN_OPTIONS="), flag = word.rfind("detect_leaks=");
+      if (variable == word.npos || flag == word.npos || flag < variable) continue;
+      const std::string option = word.substr(flag, word.find_first_of(" ,:;'\"", flag) - flag);
+      if (!is_listed(option, {"detect_leaks=1", "detect_leaks=true", "detect_leaks=yes"})) continue;
+      throw InputError(option, Problem{"", "LeakSanitizer cannot run under Ordain", "",
+                                       "remove that option, and check for leaks outside Ordain"});
+    }
+  }
+}
+
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
-                      const std::vector<std::string>& variables) {
-  for (const std::string& argument : arguments) warn_of_dashes(argument);
+                      const std::vector<std::string>& variables, const SavedProgram& saved) {
   const ProgramCommand command = program_command(bin, arguments, variables);
+  if (!saved.exists()) {
+    for (const std::string& argument : arguments) refuse_dashes(argument);
+    refuse_leak_check(command);
+  }
   Protocol out = maelstrom::protocol(make_launcher(command));
   out.start_script = std::bind_front(start_script_of, command);
   return out;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/scenario/protocol.h"
+#include "tools/files/saved_program.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::programs {
@@ -14,8 +15,11 @@ namespace ordain::programs {
 ProgramCommand program_command(const std::string& bin, const std::vector<std::string>& arguments,
                                const std::vector<std::string>& variables);
 
+// Throws InputError if the command asks for the leak checker, which needs ptrace.
+void refuse_leak_check(const ProgramCommand& command);
+
 // Returns the protocol "maelstrom" with that command as its servers. Throws InputError.
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
-                      const std::vector<std::string>& variables);
+                      const std::vector<std::string>& variables, const SavedProgram& saved = {});
 
 }  // namespace ordain::programs

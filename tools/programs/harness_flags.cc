@@ -83,8 +83,7 @@ std::vector<std::string> names_of_nodes(const TestFlags& flags, const Protocol& 
   }
   const std::string problem = problem_with_names(names, protocol.naming.services);
   if (problem.empty()) return names;
-  report_warning("--nodes: " + problem + "; the nodes are named n0, n1, ... instead");
-  return numbered_nodes(0, names.size());
+  throw InputError("--nodes", Problem{"", problem, "", "choose other names, or use --node-count"});
 }
 
 uint64_t count_of_clients(const std::string& text, uint64_t nodes) {
@@ -157,7 +156,7 @@ Value config_of(const TestFlags& flags, const std::vector<std::string>& names) {
   if (names != numbered_nodes(0, names.size())) out.set("node_names", Value::strings(names));
   if ((flags.workload == "kafka" || flags.workload.starts_with("txn-")) &&
       parse_count(flags.key_count) > uint64_t{16}) {
-    report_warning("--key-count: this workload uses at most 16 keys at a time");
+    refuse_flag("--key-count", flags.key_count, "at most 16 for this workload");
   }
   for (const auto& [key, text] : {std::pair{"rate", &flags.rate},
                                   {"topology", &flags.topology},

@@ -190,8 +190,10 @@ class NemesisRules {
   }
 
   void add_switches() {
-    if (const std::string why = runner::why_no_code_sites(); !why.empty())
-      report_warning("no thread can be switched, because " + why + "; try --faults stall");
+    if (const std::string why = runner::why_no_code_sites(); !why.empty()) {
+      throw InputError(named_.flag() + " switch",
+                       Problem{"", "no thread can be switched, because " + why, "", "use stall"});
+    }
     add_rule(Value::object().with("at", duration_value(start_)),
              Value::object().with("switch", Value::string("all")));
   }
@@ -331,7 +333,10 @@ void add_long_faults(const Nemesis& nemesis, NemesisRules& rules) {
 void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rules) {
   const FaultSelection& selection = nemesis.faults;
   if (selection.has(NemesisKind::partition) && nemesis.nodes < 2) {
-    if (!selection.is_exact()) report_warning("--nemesis partition has no effect on a single node");
+    if (!nemesis.rules.are_old()) {  // an older lab still opens
+      throw InputError("", Problem{"", "a partition has no effect on a single node", "",
+                                   "add nodes, or name only other faults with --faults"});
+    }
   } else if (selection.has(NemesisKind::partition)) {
     rules.add(
         Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),

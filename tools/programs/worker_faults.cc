@@ -5,7 +5,6 @@
 #include "protocols/cluster/jobs/job.h"
 #include "sim/base/error.h"
 #include "sim/fault/fault_table.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/job_span.h"
 #include "tools/programs/prepared_cluster.h"
 
@@ -47,16 +46,12 @@ bool applies_to_workers(const SelectedFault& fault) {
          kind == NemesisKind::pause || kind == NemesisKind::process_kill;
 }
 
-void check_worker_faults(const FaultSelection& faults, bool has_others) {
+void check_worker_faults(const FaultSelection& faults) {
   for (const SelectedFault& fault : faults.all()) {
     if (applies_to_workers(fault)) continue;
-    const std::string flag = faults.flag() + " " + fault.word;
-    const std::string problem = "this fault cannot hit workers that share a machine";
-    if (!has_others) {
-      throw InputError(
-          flag, Problem{"", problem, "", R"(use pause or kill, or set "shared_machine": false)"});
-    }
-    report_warning(flag + ": " + problem);
+    throw InputError(faults.flag() + " " + fault.word,
+                     Problem{"", "this fault cannot hit workers that share a machine", "",
+                             R"(use pause or kill, or set "shared_machine": false)"});
   }
 }
 
@@ -81,7 +76,7 @@ std::vector<std::string> worker_faults_among(const std::vector<std::string>& wor
 void add_worker_faults(Value& scenario, const Nemesis& nemesis) {
   const bool pauses = nemesis.faults.has_any({NemesisKind::automatic, NemesisKind::pause});
   const bool kills = nemesis.faults.has_any({NemesisKind::automatic, NemesisKind::process_kill});
-  check_worker_faults(nemesis.faults, pauses || kills);
+  check_worker_faults(nemesis.faults);
   // Each kind selects about two writes of a run, from its own end of the samples.
   const auto writes = static_cast<int64_t>(nemesis.cluster->worker_writes);
   const int64_t all = WorkerWrites::kSamples, selected = 2 * all / std::max<int64_t>(writes, 4);

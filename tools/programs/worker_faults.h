@@ -12,8 +12,7 @@ namespace ordain::programs {
 // Returns those words of --nemesis that such a job accepts.
 std::vector<std::string> worker_faults_among(const std::vector<std::string>& words);
 
-// Sets the scenario's "faults", and warns of those that need separate machines. Throws InputError
-// if there are no others.
+// Sets the scenario's "faults". Throws InputError for one that needs separate machines.
 void add_worker_faults(Value& scenario, const Nemesis& nemesis);
 
 // Throws InputError if the scenario has a fault that cannot hit such workers.

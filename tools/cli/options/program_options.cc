@@ -169,8 +169,8 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
     make_unusable(registry, *cluster, mismatch_of(*cluster, options));
   }
   if (options.bin.empty()) return std::nullopt;
-  Protocol bound =
-      whole_program().bind_program(options.bin, options.arguments, options.environment);
+  Protocol bound = whole_program().bind_program(options.bin, options.arguments, options.environment,
+                                                read_saved_program(saved));
   if (!options.driver.empty()) {
     bound = whole_program().bind_driver(bound, options.driver);
   }

@@ -352,6 +352,10 @@ programs::BoundCluster bind_file(const std::shared_ptr<ClusterFile>& file,
   }
   if (go_test) go_test->replace_command(*file, output_of_job);
   check_programs(*file);
+  for (const Role& role : file->servers) {
+    if (!saved.exists())
+      programs::refuse_leak_check(command_of_node(*file, {.node = Node{&role, 1}.name()}));
+  }
   identify_software(*file);
   const auto launcher =
       programs::make_cluster_launcher(commands_of(*file), file->hashes, selection_of(*file), {});
@@ -431,6 +435,7 @@ void check_cluster(const std::string& path, const std::vector<std::string>& vari
   ClusterFile file = read_cluster_file(path, variables);
   file.build_folder = "/(build)";
   check_placeholders(file);
+  if (file.is_lone_command()) require_thread_faults(file);
   GoTest::of(file);
   if (!file.build_command.empty()) expand(file.build_command, file, {});
   const bool fetches = std::any_of(file.packages.begin(), file.packages.end(),

@@ -150,7 +150,6 @@ class FileReader {
     set_recovery_deadline(top.recovery_deadline);
     read_variables(top.variables);
     read_lists(top);
-    if (out_.is_lone_command()) keep_only_thread_faults(out_);
     if (const std::string why = obstacle_to_shared_machine(out_);
         out_.shares_machine == true && !why.empty())
       reading_.problem(root, "the lines cannot share a machine, because " + why, "",

@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "protocols/cluster/jobs/lone_command.h"
+#include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "tools/files/warnings.h"
 
 namespace ordain::clusters {
 namespace {
@@ -36,19 +36,14 @@ void make_lone_command(ClusterFile& file, bool has_time_limit) {
   if (file.has_procfile_rules) file.project = file.folder;
 }
 
-void keep_only_thread_faults(ClusterFile& file) {
-  std::erase_if(file.defaults.nemesis, [&](const std::string& word) {
-    if (is_listed(word, programs::kFaultsOfCommand)) return false;
-    // A pass would suggest that the job survives these, so a test that keeps them is refused.
-    const bool stays =
-        is_listed(word, {"kill", "process-kill", "power-loss", "terminate", "rolling-restart"});
-    if (!file.is_of_engine_0_11) {
-      report_warning(file.path + ": the fault " + to_json(shortened(word, 60)) +
-                     (stays ? " cannot be injected" : " is ignored") +
-                     R"(, because a job without "output" gets only switches and stalls)");
-    }
-    return !stays;
-  });
+void require_thread_faults(const ClusterFile& file) {
+  for (const std::string& word : file.defaults.nemesis) {
+    if (is_listed(word, programs::kFaultsOfCommand)) continue;
+    throw InputError(
+        file.path,
+        Problem{"/nemesis", "the fault " + to_json(shortened(word, 60)) + " cannot be injected", "",
+                R"(a job without "output" gets only switches and stalls)"});
+  }
 }
 
 // A test may crash its children on purpose. Its HOME is private, so Python needs a variable to find

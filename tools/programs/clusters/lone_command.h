@@ -8,9 +8,8 @@ namespace ordain::clusters {
 
 void make_lone_command(ClusterFile& file, bool has_time_limit);
 
-// Drops the file's other faults with a warning, because earlier releases accepted them. Those that
-// end a process stay, and the test refuses them.
-void keep_only_thread_faults(ClusterFile& file);
+// Throws InputError if the file lists another fault. Reading it does not, so its repros replay.
+void require_thread_faults(const ClusterFile& file);
 
 void adapt_to_lone_command(const ClusterFile& file, const ProgramStart& how,
                            programs::ProgramCommand& command);

@@ -164,11 +164,8 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                       each.server + (each.answered ? " still refuses " : " still ignores ") +
                           failure + (each.served_before ? "; it served such requests before" : ""));
     } else {
-      warnings += labelled(palette, "warning",
-                           each.server +
-                               " may not have recovered, because no client returned to "
-                               "it after a failed " +
-                               failure);
+      out += labelled(palette, std::exchange(label, ""),
+                      each.server + " is not retried after a failed " + failure);
     }
   }
   if (is_cluster) return out + warnings;

@@ -289,21 +289,6 @@ std::string BuildInputs::change_missed_by(const BuildInputs& later) const {
   return "";
 }
 
-// The work consists of programs, sources and intermediate files, but not of translated messages.
-bool BuildInputs::lacks_only_tools(const BuildInputs& shorter) const {
-  const auto has_failed = [](const FileUser& each) { return each->has_failed; };
-  const auto is_rejected = [&](const auto& entry) {
-    const auto& [path, file] = entry;
-    const bool is_program = (file.state.mode & S_IXUSR) != 0;
-    const File* other = shorter.find(path);
-    return file.use != FileUse::lookup &&
-           (is_program || file.is_written || lies_in(project_, path)) &&
-           (other == nullptr || other->readers.empty()) &&
-           std::any_of(file.readers.begin(), file.readers.end(), has_failed);
-  };
-  return is_complete_ && std::none_of(files_.begin(), files_.end(), is_rejected);
-}
-
 bool BuildInputs::has_sources_of(const BuildInputs& later, const std::string& folder,
                                  bool has_new_results) const {
   const auto is_unchanged = [](const auto& entry) {

@@ -37,10 +37,6 @@ class BuildInputs {
   // Returns whether each file that the build has only read still has its contents.
   bool has_unchanged_sources() const;
 
-  // Returns whether this build has failed before any tool could reject the work that `shorter` has
-  // left out, as it does if the compiler is missing.
-  bool lacks_only_tools(const BuildInputs& shorter) const;
-
   // Returns whether the sources still have their contents, and `later` has no new one. `folder` is
   // that of the cluster file. A new file that was only listed, such as a saved failure, counts only
   // if the later build has made new files too.

@@ -242,6 +242,11 @@ std::string GoTest::read_goflags(const ClusterFile& file) {
     const std::string name = parts_of_go_flag(word).name;
     const std::optional<GoFlag> flag = find_go_flag(name);
     if (flag && flag->use == GoFlagUse::binary) inherited.read_flag({word}, 0, file);
+    if (name == "exec" || name == "fuzz") {  // the others do not change what is tested
+      refuse_go_test(file,
+                     "Ordain starts the tests itself, so -" + name + " in GOFLAGS cannot work",
+                     "remove that flag");
+    }
     if (flag && flag->use == GoFlagUse::refused) {
       report_warning("Ordain starts the tests itself, so it ignores -" + name + " in GOFLAGS");
     }

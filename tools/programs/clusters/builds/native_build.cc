@@ -111,8 +111,8 @@ class Builder {
     if (!is_incremental_) build_from_scratch();
     made_.files = file_.has_procfile_rules ? snapshot_of_copy(folder(), file_.folder, last_.files)
                                            : take_snapshot(folder(), last_.files);
-    if (!uses_native_results_) save();  // otherwise the next build tries again
-    last_ = {};                         // later snapshots reuse its memory
+    save();
+    last_ = {};  // later snapshots reuse its memory
     return made_;
   }
 
@@ -207,30 +207,15 @@ class Builder {
 
   // A machine may have a project's binaries, but not the tools that make them.
   void build_from_scratch() {
-    const auto reset = [&] {
-      entry_.clear();
-      begin();
-      copy_sources({});
-    };
-    reset();
+    entry_.clear();
+    begin();
+    copy_sources({});
     const bool has_binaries = backdate_binaries(folder(), {}, made_.sources);
     const CommandEnd end = run();
     if (end == CommandEnd::succeeded) return;
-    if (!has_binaries || end == CommandEnd::killed) refuse("");
-    const BuildInputs remake = std::move(made_.inputs);
-    const std::string log = entry_.folder() + ".log";
-    std::ostringstream output;
-    output << std::ifstream(log).rdbuf();
-    reset();
-    if (run() != CommandEnd::succeeded) refuse("");
-    if (!remake.lacks_only_tools(made_.inputs)) {
-      std::ofstream(log) << output.str();
-      refuse("to test the project's binaries as they are, remove the line `build:`");
-    }
-    uses_native_results_ = true;
-    report_warning(
-        "the build lacks a tool to remake the project's binaries, so they are tested as they "
-        "are; remove them to see its error");
+    refuse(has_binaries && end != CommandEnd::killed
+               ? "to test the project's binaries as they are, remove the line `build:`"
+               : "");
   }
 
   void save() const {
@@ -250,7 +235,6 @@ class Builder {
   std::vector<std::string> words_, variables_;
   bool has_warned_ = false;
   bool is_incremental_ = false;  // the command has worked on top of its own results
-  bool uses_native_results_ = false;
   Build last_, made_;
 };
 
