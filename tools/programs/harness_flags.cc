@@ -176,7 +176,7 @@ Value config_of(const TestFlags& flags, const std::vector<std::string>& names) {
   if (faults.has_any({NemesisKind::process_kill, NemesisKind::power_loss, NemesisKind::disk_error,
                       NemesisKind::disk_full, NemesisKind::disk_stuck, NemesisKind::bitflip,
                       NemesisKind::truncate, NemesisKind::wipe}) ||
-      (flags.workload == "lin-kv" && timeout > seconds(1))) {
+      !flags.state.stored.empty() || (flags.workload == "lin-kv" && timeout > seconds(1))) {
     out.set("timeout", duration_value(std::max(timeout, seconds(1))));
   }
   return out;
@@ -202,7 +202,9 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
           .time_limit = time_limit,
           .nodes = nodes,
           .cluster = file,
-          .requires_availability = !flags.availability.empty()};
+          .requires_availability = !flags.availability.empty(),
+          .rules = flags.rules,
+          .state = flags.state};
 }
 
 void warn_of_capped_interval(const Nemesis& nemesis) {
@@ -343,7 +345,6 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
            Value::object().with("bound", duration_value(file.recovery + kRecoveryBound)));
   Nemesis nemesis = nemesis_of(flags, time_limit, file.servers, &file);
   if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
-  nemesis.rules = given.rules;
   nemesis.start = start;
   if (file.is_lone_command()) {
     add_command_faults(
@@ -399,6 +400,11 @@ FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* fi
   if (words.empty() && flags.fault_option == FaultOption::faults) words.emplace_back();  // an error
   if (file == nullptr) return {words, TestSubject::workload, {}, flags.fault_option};
   return {words, TestSubject::cluster, defined_fault_words(*file), flags.fault_option};
+}
+
+bool needs_stored_state(const TestFlags& flags, const ClusterDefaults* file) {
+  return needs_stored_state(
+      nemesis_of(file != nullptr ? with_cluster_defaults(flags, *file) : flags, {}, 0, file));
 }
 
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,

@@ -7,6 +7,7 @@
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/scenario.h"
 #include "tools/programs/prepared_cluster.h"
+#include "tools/programs/stored_state.h"
 
 namespace ordain::programs {
 
@@ -34,6 +35,7 @@ struct TestFlags {
   Duration ready{};     // not a flag: the result of measure_startup()
   EngineRules rules{};  // not a flag: an old lab or token keeps the test of its engine
   FaultOption fault_option = FaultOption::nemesis;  // which has given the words of `nemesis`
+  StoredState state{};  // not a flag: the result of observe_stored_state()
 };
 
 // Returns flags that override nothing in a cluster file.
@@ -45,6 +47,9 @@ inline TestFlags flags_of_cluster_file() {
 
 // `file` is null for a Maelstrom program. Throws InputError.
 FaultSelection selected_faults(const TestFlags& flags, const ClusterDefaults* file);
+
+// Returns whether the test's faults depend on TestFlags::state.
+bool needs_stored_state(const TestFlags& flags, const ClusterDefaults* file);
 
 // Returns the scenario, with `settings` applied as by --set. Throws InputError, which names the
 // flag.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks/program_tests.h"
 #include "sim/base/text.h"
 #include "tools/files/path_claims.h"
 #include "tools/programs/aimed_search.h"
@@ -12,6 +13,29 @@
 #include "tools/programs/startup.h"
 
 namespace ordain::programs {
+namespace {
+
+// Loads the plan, with the kills and power losses that "auto" derives from a trial run.
+Scenario load_with_stored_state(TestPlan plan, const Registry& registry,
+                                const api::Control& control) {
+  constexpr Duration kLongestWork = seconds(12);  // outlasts a timer of 10 s that saves the state
+  Scenario loaded = plan.load(registry);
+  if (plan.flags.rules.has(quirk::auto_ignores_files) ||
+      loaded.rules().has(quirk::auto_ignores_files) ||
+      !needs_stored_state(plan.flags, plan.cluster ? &*plan.cluster : nullptr))
+    return loaded;
+  const Duration ready = std::min(plan.flags.ready, loaded.duration);
+  const Duration killed = ready + std::min((loaded.duration - ready) * 9 / 10, kLongestWork);
+  TestPlan trial = plan;
+  trial.settings.push_back(R"(/faults=[{"kill": "all", "for": "1ms", "at": )" +
+                           to_json(format_duration(killed)) + "}]");
+  // A recovery takes longer than the first start.
+  plan.flags.state =
+      observe_stored_state(registry, trial.load(registry), killed, ready * 2 + seconds(3), control);
+  return plan.load(registry);
+}
+
+}  // namespace
 
 Scenario TestPlan::load(const Registry& registry) const {
   Scenario out = cluster ? load_cluster_scenario(registry, *cluster, flags, settings)
@@ -33,14 +57,14 @@ std::optional<Scenario> TestPlan::settle(const Registry& registry, const Scenari
     if (flags.time_limit.empty()) measured.flags.time_limit = format_duration(span.end - from);
     return measured.load(registry);
   }
-  if (flags.faults_from != "ready") return loaded;
+  if (flags.faults_from != "ready") return load_with_stored_state(*this, registry, control);
   const auto readiness = cluster ? Readiness{"clients_started"}
                                  : Readiness{"initialized", loaded.group().plan.servers};
   const auto ready = measure_startup(registry, loaded, readiness, control, results);
   if (!ready) return std::nullopt;
   TestPlan measured = *this;
   measured.flags.ready = *ready;
-  return measured.load(registry);
+  return load_with_stored_state(measured, registry, control);
 }
 
 api::PreparedTest prepare_test(Protocol protocol, TestPlan plan, const api::TestSetup& setup) {

@@ -47,6 +47,11 @@ class NemesisRules {
              action);
   }
 
+  // Restricts the rules of this kind that are added from now on to these servers.
+  void restrict_to(const std::string& kind, const std::vector<std::string>& servers) {
+    restrictions_[kind] = servers;
+  }
+
   // Stops one node at a time, and less often the nodes of `many`. `extra` has further keys.
   void add_stops(const char* kind, const char* many, const Value& extra = Value::object()) {
     add(joined(stop(kind, "any", tenths(1, 5)), extra), 5, 16);
@@ -275,7 +280,13 @@ class NemesisRules {
   Value within(int64_t count) const {
     return Value::object().with("within", duration_value(tenth_ * count));
   }
-  void add_rule(Value trigger, const Value& action) {
+  void add_rule(Value trigger, Value action) {
+    for (const auto& [kind, servers] : restrictions_) {
+      Value* target = action.find(kind);
+      if (target == nullptr) continue;
+      *target = target->text == "all" ? Value::strings(servers)
+                                      : Value::string(servers[next_server_++ % servers.size()]);
+    }
     if (is_sampled_ || (is_for_job_ && !is_exact()))
       trigger.set("share_of_runs", Value::string("60%"));
     // A job's run lasts much longer than its time limit.
@@ -289,6 +300,8 @@ class NemesisRules {
   bool counts_bytes_, is_for_job_;
   const FaultSelection& named_;
   bool is_sampled_ = false;
+  std::map<std::string, std::vector<std::string>> restrictions_;
+  size_t next_server_ = 0;
   Value rules_ = Value::array();
 };
 
@@ -384,21 +397,31 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   }
 }
 
-// These faults only delay a program or lose its messages. A correct server may keep its data in
-// memory, so it is restarted only if its cluster file asks for that.
-std::vector<std::string> faults_of_auto(const Nemesis& nemesis) {
+bool file_lists(const Nemesis& nemesis, NemesisKind kind) {
+  return nemesis.cluster != nullptr &&
+         FaultSelection(nemesis.cluster->nemesis, TestSubject::cluster,
+                        defined_fault_words(*nemesis.cluster))
+             .has(kind);
+}
+
+// Most of these faults only delay a program or lose its messages. A correct server may keep its
+// data in memory, so it is restarted only if it stores its state, or its cluster file asks for
+// that.
+std::vector<std::string> faults_of_auto(const Nemesis& nemesis, NemesisRules& rules) {
   std::vector<std::string> out;
   if (nemesis.nodes > 1) out.emplace_back("partition");
   if (nemesis.requires_availability) return out;
   out.insert(out.end(), {"pause", "delay", "stall"});
-  if (nemesis.cluster == nullptr) return out;
-  out.emplace_back("reset");
-  const FaultSelection of_file(nemesis.cluster->nemesis, TestSubject::cluster,
-                               defined_fault_words(*nemesis.cluster));
-  for (const SelectedFault& fault : of_file.all()) {
-    if (fault.row->kind == NemesisKind::process_kill || fault.row->kind == NemesisKind::power_loss)
-      out.push_back(fault.word);
-  }
+  if (nemesis.cluster != nullptr) out.emplace_back("reset");
+  const auto add = [&](NemesisKind kind, const char* action,
+                       const std::vector<std::string>& names) {
+    const bool is_for_all = file_lists(nemesis, kind) || names.size() == nemesis.nodes;
+    if (nemesis.faults.has(kind) || (!is_for_all && names.empty())) return;
+    out.emplace_back(kind == NemesisKind::power_loss ? "power-loss" : "process-kill");
+    if (!is_for_all) rules.restrict_to(action, names);
+  };
+  add(NemesisKind::process_kill, "kill", nemesis.state.stored);
+  add(NemesisKind::power_loss, "crash", nemesis.state.synced);
   return out;
 }
 
@@ -432,11 +455,19 @@ Value range_value(Duration lowest, Duration highest) {
   return Value::array({duration_value(lowest), duration_value(highest)});
 }
 
+bool needs_stored_state(const Nemesis& nemesis) {
+  const auto is_open = [&](NemesisKind kind) {
+    return !nemesis.faults.has(kind) && !file_lists(nemesis, kind);
+  };
+  return nemesis.faults.has(NemesisKind::automatic) && !nemesis.requires_availability &&
+         (is_open(NemesisKind::process_kill) || is_open(NemesisKind::power_loss));
+}
+
 void add_nemesis(Value& scenario, const Nemesis& nemesis) {
   NemesisRules rules(nemesis);
   add_named_faults(scenario, nemesis, rules);
   if (nemesis.faults.has(NemesisKind::automatic)) {
-    std::vector<std::string> words = faults_of_auto(nemesis);
+    std::vector<std::string> words = faults_of_auto(nemesis, rules);
     std::erase_if(words, [&](const std::string& word) {
       if (!nemesis.faults.is_exact()) return nemesis.faults.has_word(word);
       return nemesis.faults.has(FaultSelection({word}, TestSubject::cluster).all()[0].row->kind);

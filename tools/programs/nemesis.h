@@ -9,6 +9,7 @@
 #include "sim/base/time.h"
 #include "sim/scenario/faults/named_faults.h"
 #include "sim/scenario/scenario.h"
+#include "tools/programs/stored_state.h"
 
 namespace ordain::programs {
 
@@ -25,6 +26,7 @@ struct Nemesis {
   const ClusterDefaults* cluster = nullptr;  // null: it has no maintenance faults
   bool requires_availability = false;  // "auto" then leaves out the faults that make requests fail
   EngineRules rules{};                 // of the lab that has the test
+  StoredState state{};
 };
 
 // Returns the words for the file's versions and tasks, such as "admin=compact".
@@ -33,6 +35,9 @@ std::vector<std::string> defined_fault_words(const ClusterDefaults& file);
 // Returns the words whose faults no run has had. `injected` is the Evidence::faults of the runs.
 std::vector<std::string> untried_faults(const Scenario& scenario,
                                         const std::map<std::string, uint64_t>& injected);
+
+// Returns whether the faults of "auto" depend on Nemesis::state.
+bool needs_stored_state(const Nemesis& nemesis);
 
 // Sets the scenario's "faults", and the "disk" and "clocks" that they need.
 void add_nemesis(Value& scenario, const Nemesis& nemesis);

@@ -52,6 +52,8 @@ inline constexpr Quirk late_clusters_pass = ended_by("0.14");
 inline constexpr Quirk first_workloads = ended_by("0.15");
 // Only a story's clients read at other servers than their own.
 inline constexpr Quirk clients_read_one_server = ended_by("0.15");
+// --faults auto kills a server only if its cluster file lists that fault.
+inline constexpr Quirk auto_ignores_files = ended_by("0.15");
 
 }  // namespace ordain::quirk
 // NOLINTEND(readability-identifier-naming)

@@ -30,7 +30,8 @@ std::string fault_choices() {
   std::vector<std::string> further = fault_words(TestSubject::cluster, true);
   for (const std::string& word : common) std::erase(further, word);
   return join(common, ", ") + "; with --cluster also " + join(further, ", ") +
-         ". auto samples those that any correct server survives";
+         ". auto samples those that any correct server survives, and restarts one that stores its "
+         "state";
 }
 
 // Jepsen's options for real machines.

@@ -1,6 +1,7 @@
 // Shows the system calls of programs on their own files. Watching changes no run.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <utility>
@@ -11,6 +12,8 @@ struct FileCall {
   std::string node;
   std::string text;      // openat("wal", O_WRONLY|O_APPEND) = 3
   bool is_send = false;  // a write of a message, which shows its order among the file calls
+  // The numbers of the node's files that it reads or maps, and writes; 0: none.
+  uint64_t read_inode = 0, written_inode = 0;
 };
 
 // While one exists, the programs of this thread start cold, and report their calls to its listener.

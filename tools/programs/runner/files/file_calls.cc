@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -113,7 +114,9 @@ class FileCallText {
     if (result && *result >= 0) text += " = " + std::to_string(*result);
     if (result && *result < 0) text.append(" fails: ").append(std::strerror(int(-*result)));
     if (!call_.process.guest.empty()) text += " (by " + call_.process.guest + ')';
-    FileCallWatch::report({call_.machine.node, std::move(text), is_send_});
+    FileCallWatch::report({call_.machine.node, std::move(text), is_send_,
+                           use_ == FileUse::read || call_.number == SYS_mmap ? inode_ : 0,
+                           use_ == FileUse::write ? inode_ : 0});
   }
 
  private:
@@ -136,6 +139,9 @@ class FileCallText {
   void add_descriptor(int descriptor) {
     const std::string path = own_path(descriptor);
     is_listed_ = is_listed_ || !path.empty();
+    if (struct stat status{};
+        !path.empty() && stat(proc_file("fd/", descriptor).c_str(), &status) == 0)
+      inode_ = call_.machine.folder.number_of(status);
     const std::string other = is_socket() ? " socket" : "";
     parts_.push_back(std::to_string(descriptor) + (path.empty() ? other : " " + quoted(path)));
   }
@@ -203,7 +209,7 @@ class FileCallText {
   std::vector<std::string> parts_;
   int directory_ = AT_FDCWD;
   int64_t offset_ = -1;
-  uint64_t size_ = 0;
+  uint64_t size_ = 0, inode_ = 0;
   std::optional<long> kernel_result_;
 };
 
