@@ -65,11 +65,7 @@ class TracedProcesses {
     return by_thread_[thread] = process;
   }
 
-  void end_thread(pid_t thread, int status) {
-    constexpr int kCommandNotFound = 127;
-    of_thread(thread)->has_failed = status != 0 && WEXITSTATUS(status) != kCommandNotFound;
-    by_thread_.erase(thread);
-  }
+  void end_thread(pid_t thread) { by_thread_.erase(thread); }
 
   bool has_own_output_file(pid_t thread) const {
     const auto file = output_file_of(thread);
@@ -344,7 +340,7 @@ std::optional<int> trace_files(pid_t child, const std::function<void()>& release
     return info.stop != SyscallInfo::kEntry ||
            TracedCall(thread, info, processes, observer).report();
   };
-  events.on_end = [&](pid_t thread, int status) { processes.end_thread(thread, status); };
+  events.on_end = [&](pid_t thread, int) { processes.end_thread(thread); };
   return trace_threads(child, release, events);
 }
 

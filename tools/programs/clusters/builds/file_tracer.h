@@ -24,7 +24,6 @@ enum class FileUse : uint8_t {
 struct TracedProcess {
   std::shared_ptr<const TracedProcess> parent;
   bool has_written = false;  // to a file, which may be its redirected output
-  bool has_failed = false;   // other than with the status for a missing command
 };
 using FileUser = std::shared_ptr<const TracedProcess>;
 
