@@ -57,8 +57,7 @@ struct Group {
   TestSubject subject = TestSubject::protocol;
   uint32_t tolerated_byzantine = 0;  // known in a Cast and in a world
   bool refuses_misuse = false;       // likewise; a handler that misuses its context fails the run
-  uint32_t mortal_clients =
-      0;  // likewise: so many of its first clients can die, if they have no disk
+  uint32_t mortal_clients = 0;       // likewise; its first clients, which die if they lack a disk
 
   bool has(NodeId node) const { return node.value - first < size; }
   // The group's number for a node of the world, and the node that it calls so (of a party, its
