@@ -6,7 +6,7 @@
 //
 // A run that passed has no property and no fingerprint. One that took its process along (it hung,
 // say) has no digest, but "limits": {"time": "60s", "memory_mb": 2048}, beyond which it was lost.
-// Further members are kept and not read.
+// repro_origin.h has "search" and "unshrunk". Further members are kept and not read.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,7 @@
 // keeps its tree, so that a repro is the same file with some members changed (write_scenario).
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -99,6 +100,8 @@ struct Scenario {
   bool leaves_out_swarm = false;             // see story_swarm.h
 
   ordain::detail::ScenarioSwarm detail{};  // internal
+  // Of a repro from a file: loads another tree with the same options (repro_origin.h). May be null.
+  std::function<Scenario(Value, const Registry&)> load_alike{};
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

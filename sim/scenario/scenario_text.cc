@@ -263,7 +263,8 @@ void add_run(Table<Top>& table) {
       .later("expect", &Top::expect, NestedAs::object, expect_table(),
              "the expected result; default: {\"verdict\": \"pass\"}")
       .field("repro", &Top::repro,
-             "metadata of a saved failure: fingerprint, digest, version, sizes")
+             "metadata of a saved failure: fingerprint, digest, version, sizes, the `search` that "
+             "found it, and the keys in which the `unshrunk` run differs")
       .with_schema(object_schema(), "object");
 }
 

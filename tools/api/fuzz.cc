@@ -184,6 +184,7 @@ void warn_of_unused_swarms(const FuzzOutcome& outcome) {
 void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
                        Duration time, FuzzOutcome& out) {
   repros.workers = out.options.workers;
+  repros.strategy = out.options.strategy;
   if (out.options.report.empty()) {
     warn_of_unused_swarms(out);
     check_coverage(out.scenarios, registry, out.campaign, out.options.strategy);
@@ -253,6 +254,7 @@ FuzzOutcome fuzz_loaded(const Registry& registry, LoadedCampaign loaded, FuzzOpt
   FuzzOutcome out{{}, std::move(loaded.scenarios), campaign, {}, {}};
   ReproOptions repros = options.repros;
   repros.workers = campaign.workers;
+  repros.strategy = campaign.strategy;
   EarlyRepros early(registry, std::move(repros));
   std::vector<ordain::detail::SingleRun> single_runs;
   if (campaign.report.empty())

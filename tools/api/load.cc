@@ -32,6 +32,7 @@ Scenario load_request(const Registry& registry, const std::string& path,
 ArgumentList request_arguments(const ScenarioRequest& request,
                                const std::vector<std::string>& inputs) {
   ArgumentList out;
+  if (request.unshrunk) out.push_back({"--unshrunk"});
   for (const std::string& mutant : request.mutants) out.push_back({"--mutant", mutant});
   if (!request.faults.empty())
     out.push_back({flag_of(request.fault_option), join(request.faults, ",")});

@@ -36,13 +36,19 @@ bool recurs_exactly(const Repro& repro, const RunOutcome& run) {
          (!repro.fingerprint || std::any_of(found.begin(), found.end(), is_saved));
 }
 
-void warn_of_processor(const std::string& saved, ReplayMode mode) {
+void warn_of_processor(const std::string& saved) {
   report_warning("this run was saved on " + saved + ", and this machine is " + own_processor() +
                  ". The program makes other system calls here, so expect another digest. A "
-                 "failure that depends on threads, random numbers or exact timing may not recur; " +
-                 (mode == ReplayMode::expect_pass
-                      ? "check that the program fails here without the fix"
-                      : "then replay it on " + saved + ", or search again here"));
+                 "failure that depends on threads, random numbers or exact timing may not recur; "
+                 "then replay it on " +
+                 saved + ", or search again here");
+}
+
+void warn_of_missed_faults(const RunOutcome& run) {
+  for (const auto& [position, reason] : faults_not_injected(run)) {
+    report_warning("a fault was not injected as saved: " + reason + "\n" +
+                   write_value_inline(run.scenario.tree.find("faults")->items[position]));
+  }
 }
 
 }  // namespace
@@ -72,11 +78,11 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
   const PreparedRun prepared = prepare(registry, repro);
   const Repro saved = read_repro(prepared.scenario);
   const std::string processor = other_processor(registry, prepared.scenario);
-  if (!processor.empty()) warn_of_processor(processor, options.mode);
   ProgramLauncher* launcher = launcher_of(registry, prepared.scenario.protocol);
   if (launcher != nullptr) warn_of_other_selection(prepared.scenario, *launcher);
   const bool has_other_digest = saved.engine != kEngineVersion || !processor.empty();
   if (options.mode == ReplayMode::expect_pass) return judge_fix(registry, prepared, saved, options);
+  if (!processor.empty()) warn_of_processor(processor);
   const bool lenient = options.mode == ReplayMode::automatic ? has_other_digest
                                                              : options.mode == ReplayMode::lenient;
   const bool in_worker = is_lost(saved);

@@ -1,18 +1,22 @@
-// Checks a fix with the saved schedule, the unshrunk repro and nearby schedules.
+// Checks a fix with the saved schedule, nearby schedules, the unshrunk run and a new search.
 #include <algorithm>
 
+#include "sim/base/text.h"
+#include "sim/base/typed_number.h"
 #include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/series.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/inputs.h"
+#include "sim/scenario/lone_command.h"
+#include "sim/scenario/repro_origin.h"
 #include "sim/scenario/request/stated_bounds.h"
 #include "sim/world/driver_node.h"
 #include "tools/api/replay_nearby.h"
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
-#include "tools/files/warnings.h"
+#include "tools/files/write_repro.h"
 
 namespace ordain::api {
 namespace {
@@ -52,27 +56,11 @@ RunOutcome run_until_decided(const Registry& registry, PreparedRun prepared,
   return longer.conclusion.passed() ? longer : out;
 }
 
-bool has_recurred(const ReplayOutcome& out) {
-  if (out.trials.empty() || !out.trials.back().violation) return false;
-  return out.trials.back().violation->property == out.repro.property;
-}
-
-void note_trial(FixTrial trial, const RunResult& result, ReplayOutcome& out) {
-  for (const Violation& violation : result.violations) {
-    trial.violation = violation;
-    if (violation.property != out.repro.property) continue;
-    out.same_verdict = has_same_verdict(out.repro, result);
-    break;
-  }
-  out.trials.push_back(std::move(trial));
-}
-
-// Adds the schedules to the outcome, until one violates the saved property. Returns their events.
-uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_original,
-                       const std::vector<std::vector<std::string>>& schedules,
-                       const Control& control, Progress& progress, Evidence& tried,
-                       ReplayOutcome& out) {
-  if (has_recurred(out)) return 0;
+// Adds the schedules to the outcome, until one violates a property.
+void try_schedules(const Registry& registry, Scenario repro, bool is_original,
+                   const std::vector<std::vector<std::string>>& schedules, const Control& control,
+                   Progress& progress, Evidence& tried, ReplayOutcome& out) {
+  if (out.status == Status::failed) return;
   repro.expect = {};
   if (has_bounds(repro)) repro.tree = without_bounds(std::move(repro.tree));
   const bool is_guessed = !schedules.front().empty();
@@ -90,23 +78,25 @@ uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_origina
     auto [result, summary] =
         execute(prepared.scenario, std::move(prepared.spec), {.stop = control.stop});
     const Verdict verdict = alone.is_failure(summary) ? result.verdict : Verdict::pass;
-    note_trial(
-        {is_original, schedules[i], verdict, {}, tally.is_failure(summary) ? result.undecided : ""},
-        result, out);
+    out.trials.push_back({is_original,
+                          schedules[i],
+                          verdict,
+                          {},
+                          tally.is_failure(summary) ? result.undecided : ""});
+    note_violation(result, out);
     return SeriesRun{std::move(summary)};
   };
-  series.is_done = [&] { return has_recurred(out); };
+  series.is_done = [&] { return out.trials.back().violation.has_value(); };
   repeat(series, tally);
   const ScenarioOutcome sum = tally.finish();
   tried.add(sum.evidence);
   const Conclusion found = conclude(sum);
-  if (found.passed()) return sum.events;
+  if (found.passed()) return;
   for (const VerdictReason& reason : found.reasons) add_reason(out, reason);
   if (!is_guessed && found.status() == Status::undecided) {  // also by a campaign's rule
     out.trials.back().verdict = Verdict::undecided;
     out.trials.back().undecided = found.reasons.front().text;
   }
-  return sum.events;
 }
 
 bool lacks_success(const Evidence& tried, const ReplayOutcome& out) {
@@ -124,47 +114,93 @@ void try_calm_schedules(const Registry& registry, const Control& control, Eviden
     settings.push_back("/seed=" + std::to_string(repro.seed + i));
     try_schedules(registry, repro, false, {settings}, control, progress, tried, out);
   }
+  if (!lacks_success(tried, out)) return;
+  add_reason(out, {VerdictRule::progress,
+                   "no operation succeeded in any schedule that was tried, so the fix is not "
+                   "confirmed"});
+}
+
+// A shrunk run names messages by their numbers and ends with its violation, so further messages
+// shift it. No fix of the 50 repros in scenarios/regressions adds a tenth to their events.
+bool has_further_events(const RunOutcome& run) {
+  const Value* saved = run.scenario.tree.at_pointer("/repro/shrunk/events");
+  const std::optional<uint64_t> events = saved != nullptr ? parse_count(saved->text) : std::nullopt;
+  return events && !run.scenario.liveness.on && run.result.events > *events + *events / 10;
+}
+
+// Without the unshrunk run, only the saved schedule leads to the bug, and only while it fits.
+void require_fitting_schedule(bool of_programs, ReplayOutcome& out) {
+  std::string change;
+  if (!of_programs && has_further_events(out.run)) change = "it has further events";
+  if (is_lone_command(out.run.scenario)) change = "any edit shifts a command's calls";
+  if (!out.missed_faults.empty()) change = faults_not_injected(out.run).begin()->second;
+  if (change.empty() || !out.conclusion.passed()) return;
+  add_reason(out, {VerdictRule::progress,
+                   "the saved schedule passes, but no longer fits (" + change +
+                       "), and this repro lacks its unshrunk run; put " +
+                       original_of(out.run.scenario.source) +
+                       " beside it, or find the failure again in the code without the fix"});
 }
 
 // A change may hide the bug from the saved schedule even if all of its faults occur.
-void try_other_schedules(const Registry& registry, const ReplayOptions& how, bool of_programs,
-                         Evidence& tried, ReplayOutcome& out) {
-  constexpr size_t kOfShrunk = 8, kOfOriginal = 3;
-  constexpr uint64_t kNativeEvents = 20'000, kMostNativeFactor = 10;
+void try_other_runs(const Registry& registry, const Scenario& given, const ReplayOptions& how,
+                    Evidence& tried, ReplayOutcome& out) {
   const Control& control = how.run.control;
-  const auto nearby = [&](const Scenario& repro, bool is_original, size_t runs, uint64_t events) {
-    if (!of_programs)
-      runs *= std::clamp<uint64_t>(kNativeEvents / (events + 1), 1, kMostNativeFactor);
-    return nearby_schedules(repro, of_programs && !is_original, out.missed_faults, runs);
-  };
+  const bool of_programs = registry.find(given.protocol)->runs_programs;
+  // Outside a worker, another schedule of a run that crashed or hung could end this process.
+  const bool is_safe = !is_lost(out.repro) && !is_bound(out.repro.property, given.nodes);
   if (how.on_saved_pass) how.on_saved_pass();
-  const auto of_shrunk = nearby(out.run.scenario, false, kOfShrunk, out.run.result.events);
-  std::vector<std::vector<std::string>> of_original(how.original ? 1 : 0);
-  if (how.original) {  // the length of this run decides how many follow
-    Progress first{"unshrunk run", 0, 0, "trying the unshrunk run"};
-    const uint64_t events =
-        try_schedules(registry, *how.original, true, of_original, control, first, tried, out);
-    of_original = nearby(*how.original, true, kOfOriginal, events);
+  if (of_programs && is_safe) {
+    const auto nearby = nearby_schedules(out.run.scenario, out.missed_faults);
+    Progress progress{"similar runs", 0, nearby.size()};
+    try_schedules(registry, out.run.scenario, false, nearby, control, progress, tried, out);
   }
-  Progress progress{"similar runs", 0, of_shrunk.size() + of_original.size()};
-  try_schedules(registry, out.run.scenario, false, of_shrunk, control, progress, tried, out);
-  if (how.original)
-    try_schedules(registry, *how.original, true, of_original, control, progress, tried, out);
+  if (out.status == Status::failed) return;
+  std::optional<Scenario> unshrunk;
+  if (std::optional<Value> tree = find_unshrunk(given.tree, given.source)) {
+    unshrunk = load_like(registry, given, std::move(*tree));
+    Progress progress{"unshrunk run", 0, 0, "trying the unshrunk run"};
+    try_schedules(registry, *unshrunk, true, {std::vector<std::string>()}, control, progress, tried,
+                  out);
+  }
+  if (is_safe) try_calm_schedules(registry, control, tried, out);
+  const bool lacks_unshrunk = !unshrunk && is_shrunk(given);
+  if (out.conclusion.passed() && !(lacks_unshrunk && of_programs))
+    search_for_failure(registry, given, unshrunk ? *unshrunk : given, how, out);
+  if (lacks_unshrunk) require_fitting_schedule(of_programs, out);
 }
 
 }  // namespace
 
-std::vector<uint32_t> warn_of_missed_faults(const RunOutcome& run) {
-  std::vector<uint32_t> out;
-  if (run.violation() != nullptr || run.result.events == 0) return out;
-  for (const auto& [position, reason] : missed_faults(run.scenario, run.result)) {
-    const Value* fault = run.scenario.tree.at_pointer("/faults/" + std::to_string(position));
-    if (fault == nullptr) continue;
-    report_warning("a fault was not injected as saved: " + reason + "\n" +
-                   write_value_inline(*fault));
-    out.push_back(position);
-  }
+std::map<uint32_t, std::string> faults_not_injected(const RunOutcome& run) {
+  if (run.violation() != nullptr || run.result.events == 0) return {};
+  std::map<uint32_t, std::string> out = missed_faults(run.scenario, run.result);
+  std::erase_if(out, [&](const auto& fault) {
+    return run.scenario.tree.at_pointer("/faults/" + std::to_string(fault.first)) == nullptr;
+  });
   return out;
+}
+
+Scenario load_like(const Registry& registry, const Scenario& repro, Value tree) {
+  try {
+    return repro.load_alike ? repro.load_alike(std::move(tree), registry)
+                            : read_scenario(std::move(tree), repro.source, registry);
+  } catch (const InputError& error) {
+    std::vector<Problem> problems = error.problems();
+    for (Problem& problem : problems)
+      problem.message =
+          "the check of a fix needs the run as it was found, where " + problem.message;
+    throw InputError(error.source(), std::move(problems));
+  }
+}
+
+void note_violation(const RunResult& result, ReplayOutcome& out) {
+  for (const Violation& violation : result.violations) {
+    out.trials.back().violation = violation;
+    if (violation.property != out.repro.property) continue;
+    out.same_verdict = has_same_verdict(out.repro, result);
+    break;
+  }
 }
 
 ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Repro& saved,
@@ -178,20 +214,16 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   out.in_worker = out.run.violation() != nullptr;
   if (!out.in_worker) out.run = run_until_decided(registry, prepared, options);
   out.same_verdict = has_same_verdict(saved, out.run.result);
-  out.missed_faults = warn_of_missed_faults(out.run);
+  for (const auto& fault : faults_not_injected(out.run)) out.missed_faults.push_back(fault.first);
   set_conclusion(out, out.run.conclusion);
-  if (is_bound(saved.property, out.run.scenario.nodes)) return out;  // it fits only this schedule
+  const bool is_of_bound = is_bound(saved.property, out.run.scenario.nodes);
+  // A lab states its bounds for single seeds.
+  if (is_of_bound && prepared.scenario.repro()->find("search") == nullptr) return out;
   Evidence tried = out.conclusion.evidence;
-  // Another schedule of a run that crashed or hung its process could end this one.
-  if (out.conclusion.passed() && saved.fingerprint && !is_lost(saved)) {
-    try_other_schedules(registry, how, prepared.spec.group().runs_programs(), tried, out);
-  }
-  if (!is_lost(saved)) try_calm_schedules(registry, options.control, tried, out);
-  if (lacks_success(tried, out)) {
-    std::string text = "no operation succeeded in any schedule that was tried";
-    if (!how.original && is_shrunk(out.run.scenario))
-      text += ", and the unshrunk repro (.original.json) is missing";
-    add_reason(out, {VerdictRule::progress, text + ", so the fix is not confirmed"});
+  if (out.conclusion.passed() && saved.fingerprint) {
+    try_other_runs(registry, prepared.scenario, how, tried, out);
+  } else if (!is_lost(saved)) {
+    try_calm_schedules(registry, options.control, tried, out);
   }
   return out;
 }

@@ -73,15 +73,12 @@ std::vector<std::string> fault_settings(const Scenario& repro, const std::vector
 
 }  // namespace
 
-std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro, bool of_programs,
-                                                       const std::vector<uint32_t>& missed,
-                                                       size_t count) {
+std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro,
+                                                       const std::vector<uint32_t>& missed) {
   std::vector<std::vector<std::string>> out;
   uint64_t seed = repro.seed;
-  for (size_t i = 0; out.size() < count; ++i) {
-    const ScheduleChange& change = kScheduleChanges[i % kScheduleChanges.size()];
-    std::vector<std::string> settings;
-    if (of_programs) settings = fault_settings(repro, missed, change);
+  for (const ScheduleChange& change : kScheduleChanges) {
+    std::vector<std::string> settings = fault_settings(repro, missed, change);
     if (change.has_new_seed) settings.push_back("/seed=" + std::to_string(++seed));
     if (settings.empty() || std::find(out.begin(), out.end(), settings) != out.end()) continue;
     out.push_back(std::move(settings));

@@ -8,12 +8,10 @@
 
 namespace ordain::api {
 
-// Returns `count` different schedules, the nearest first, each as values of --set. All but a
-// program's differ only in their seeds. `missed` has the positions of the faults that did not
-// occur.
-std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro, bool of_programs,
-                                                       const std::vector<uint32_t>& missed,
-                                                       size_t count);
+// Returns schedules with moved faults or other seeds, the nearest first, each as values of --set.
+// `missed` has the positions of the faults that did not occur.
+std::vector<std::vector<std::string>> nearby_schedules(const Scenario& repro,
+                                                       const std::vector<uint32_t>& missed);
 
 // Returns the settings for a longer run of the repro, with all its operations and without its fault
 // rules and overrides.

@@ -11,8 +11,18 @@ bool has_same_verdict(const Repro& repro, const RunResult& result);
 RunOutcome replay_in_worker(const Registry& registry, const PreparedRun& prepared,
                             const Repro& repro, const Control& control);
 
-// Names the saved faults that a run without a violation did not inject. Returns their positions.
-std::vector<uint32_t> warn_of_missed_faults(const RunOutcome& run);
+// Returns why a run without a violation did not inject saved faults, by their position in "faults".
+std::map<uint32_t, std::string> faults_not_injected(const RunOutcome& run);
+
+// Loads a tree with the options, such as --set, with which `repro` was loaded. Throws InputError.
+Scenario load_like(const Registry& registry, const Scenario& repro, Value tree);
+
+// Gives the outcome's last trial the violation of its run: the saved property's, if there is one.
+void note_violation(const RunResult& result, ReplayOutcome& out);
+
+// Repeats the search that led to the repro `given`, whose unshrunk run is `found`.
+void search_for_failure(const Registry& registry, const Scenario& given, const Scenario& found,
+                        const ReplayOptions& how, ReplayOutcome& out);
 
 // Implements ReplayMode::expect_pass.
 ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Repro& saved,

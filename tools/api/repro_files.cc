@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "sim/scenario/repro_origin.h"
 #include "tools/files/command_line.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/folder_lock.h"
@@ -22,8 +23,7 @@ ReproFiles::ReproFiles(const Registry& registry, ReproPlace place, Value found, 
       place_(std::move(place)),
       found_(std::move(found)),
       saved_(saved),
-      folder_(resolved_path(place_.path).parent_path()),
-      original_(original_of(place_.path)) {
+      folder_(resolved_path(place_.path).parent_path()) {
   std::error_code missing;
   is_stream_ =
       named_descriptor(place_.path) >= 0 || std::filesystem::is_other(place_.path, missing);
@@ -32,17 +32,15 @@ ReproFiles::ReproFiles(const Registry& registry, ReproPlace place, Value found, 
 void ReproFiles::save_found() {
   if (is_stream_ || !saved_.repro.empty()) return;
   const FolderLock lock(folder_);
-  const bool has_original = holds_same_run(original_, found_);
-  const std::string& path = has_original && place_.keeps_shrunk ? original_ : place_.path;
+  const std::string& path = place_.path;
   try {
-    if (!holds_same_run(path, found_)) {
+    if (!holds_same_run(path, found_) && !is_shrunk_already()) {
       if (place_.is_in_folder && peek_json(path).keys.empty()) vacate_path(path);
       write_unchecked(path, found_);
     }
     std::error_code ignored;  // the new time tells the file's writer that it is cited here too
     std::filesystem::last_write_time(path, std::filesystem::file_time_type::clock::now(), ignored);
-    if (has_original && path != original_) remove_if_own(original_);  // `path` has the same run
-    set_repro(saved_.original_repro = path);
+    set_repro(path);
   } catch (const InputError& error) {
     saved_.trouble = error.problems().front().text();
   }
@@ -55,11 +53,7 @@ std::string ReproFiles::replay_found() {
     std::string why = write_repro(file, found_, place_.source, registry_);
     const FolderLock lock(folder_);
     // Another command may have found the same run, and shrunk it meanwhile.
-    if (holds_same_run(original_, found_) && !holds_same_run(saved_.repro, found_)) {
-      set_repro(saved_.original_repro = original_);
-    } else {
-      close(file);
-    }
+    if (!is_shrunk_already()) close(file);
     if (!why.empty()) saved_.trouble = "the repro does not replay: " + why;
     return why;
   } catch (const InputError& error) {
@@ -69,13 +63,15 @@ std::string ReproFiles::replay_found() {
 }
 
 bool ReproFiles::save_shrunk(const ShrinkOutcome& outcome, const Scenario& /*run*/) {
-  if (is_stream_) write_stream(outcome.scenario);
+  Value shrunk = outcome.scenario;
+  keep_unshrunk(shrunk, found_);  // exactly this tree, so that a later command recognises its run
+  if (is_stream_) write_stream(shrunk);
   if (is_stream_ || saved_.repro.empty()) return true;
   try {
     OutputFile file = open(place_.path);
-    const std::string why = write_repro(file, outcome.scenario, place_.source, registry_);
+    const std::string why = write_repro(file, shrunk, place_.source, registry_);
     if (why.empty()) {
-      replace_found(file, outcome.scenario);
+      replace_found(file, shrunk);
       if (const auto& story = outcome.shrunk_story)
         saved_.shrunk_story = save_shrunk_story(place_.path, *story, place_.source, registry_);
       return true;
@@ -94,10 +90,11 @@ void ReproFiles::keep_found() {
 void ReproFiles::replace_found(OutputFile& file, const Value& shrunk) {
   const FolderLock lock(folder_);
   if (!holds_same_run(place_.path, found_)) back_up_other_repro(place_.path, shrunk);
-  if (!holds_same_run(original_, found_)) write_unchecked(original_, found_);
-  saved_.original_repro = original_;
   close(file);
-  set_repro(place_.path);
+}
+
+bool ReproFiles::is_shrunk_already() const {
+  return place_.keeps_shrunk && holds_shrunk_run(place_.path, found_);
 }
 
 OutputFile ReproFiles::open(const std::string& path) const {

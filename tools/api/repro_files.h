@@ -1,7 +1,7 @@
-// The files of one failure: NAME.json, NAME.original.json and NAME.story.json.
+// The files of one failure: NAME.json and NAME.story.json.
 //
-// A shrunk repro takes the name only if it replays, and once the original is safe, so an interrupt
-// or a full disk loses nothing. A pipe or a device gets only the final repro.
+// A shrunk repro holds the run as it was found, and replaces its file only if it replays, so an
+// interrupt or a full disk loses nothing. A pipe or a device gets only the final repro.
 #pragma once
 
 #include <string>
@@ -38,13 +38,14 @@ class ReproFiles final : public FailureStore {
   void write_unchecked(const std::string& path, const Value& tree) const;
   void write_stream(const Value& tree);
   void replace_found(OutputFile& file, const Value& shrunk);
+  bool is_shrunk_already() const;
   void set_repro(const std::string& path);
 
   const Registry& registry_;
   const ReproPlace place_;
   const Value found_;
   SavedFailure& saved_;
-  const std::string folder_, original_;
+  const std::string folder_;
   bool is_stream_ = false;
 };
 

@@ -20,6 +20,11 @@ Value repro_tree(const Scenario& scenario, const RunResult& result,
                  const std::optional<ToldWhy>& cause) {
   Value tree = make_repro(scenario, result);
   if (cause) tree.find("repro")->set("cause", cause_value(*cause));
+  for (const char* key :
+       {"search", "unshrunk"}) {  // a failure that is saved again keeps its origin
+    const Value* origin = scenario.repro() != nullptr ? scenario.repro()->find(key) : nullptr;
+    if (origin != nullptr && !result.violations.empty()) tree.find("repro")->set(key, *origin);
+  }
   return tree;
 }
 

@@ -18,6 +18,7 @@
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/platform/supervisor.h"
+#include "sim/scenario/repro_origin.h"
 #include "tools/api/repro_files.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
@@ -34,12 +35,6 @@ namespace fs = std::filesystem;
 // Returns false only if another holder prevents it. Some file systems have no locks.
 bool try_lock_folder(DIR* folder, int mode) {
   return folder == nullptr || ::flock(::dirfd(folder), mode | LOCK_NB) == 0 || errno != EWOULDBLOCK;
-}
-
-// Returns NAME.json for NAME.original.json, and any other path as it is.
-std::string plain_name(const std::string& path) {
-  if (!path.ends_with(kOriginalEnding)) return path;
-  return path.substr(0, path.size() - kOriginalEnding.size()) + ".json";
 }
 
 fs::file_time_type time_of_write(const std::string& path) {
@@ -77,8 +72,9 @@ void record_shrinking(const ShrinkOutcome& outcome, SavedFailure& saved) {
 // Gives the failures of a campaign their names and budgets.
 class Saver {
  public:
-  Saver(const Registry& registry, const ReproOptions& options, const Control& control)
-      : registry_(registry), options_(options), control_(control) {}
+  Saver(const Registry& registry, const ReproOptions& options, const Control& control,
+        const CampaignOutcome* campaign = nullptr)
+      : registry_(registry), options_(options), control_(control), campaign_(campaign) {}
 
   // Returns whether it saved a run that the folder did not have.
   bool save(const CampaignScenario& scenario, SavedFailure& saved) {
@@ -208,7 +204,7 @@ class Saver {
   ReproFiles files_at(const std::string& path, const CampaignScenario& scenario,
                       SavedFailure& saved) const {
     return {registry_,
-            {plain_name(path), scenario.path, true, options_.shrink},
+            {path, scenario.path, true, options_.shrink},
             found_tree(scenario, saved),
             saved};
   }
@@ -220,14 +216,19 @@ class Saver {
   Value found_tree(const CampaignScenario& scenario, const SavedFailure& saved) const {
     Value tree = make_campaign_repro(scenario.scenario, registry_, saved.failure.first,
                                      saved.failure.violation.fingerprint, options_.workers);
+    const uint64_t runs = campaign_ != nullptr ? campaign_->scenarios[saved.scenario].runs
+                                               : saved.failure.first.index() + 1;
+    const uint64_t failures = std::max<uint64_t>(saved.failure.count, 1);
+    record_failure_rate(tree, std::max(runs, failures), failures);
+    record_campaign(tree, scenario.scenario, options_.strategy);
     if (ProgramLauncher* launcher = launcher_of(registry_, scenario.scenario.protocol)) {
       record_program_files(tree, *launcher);
     }
     return tree;
   }
 
-  // Returns an unused name, or the file that already has this run: NAME.original.json if it has
-  // been shrunk. Names are compared in lower case, as some file systems do.
+  // Returns an unused name, or the file that already has this run, perhaps shrunk. Names are
+  // compared in lower case, as some file systems do.
   std::string take_path(const Scenario& scenario, const Violation& violation, const Value& found) {
     const std::string stem = options_.folder + "/" + safe_file_name(scenario.name) + "-" +
                              safe_file_name(violation.property) + "-" +
@@ -235,11 +236,10 @@ class Saver {
     for (uint64_t n = 1;; ++n) {
       std::string path = stem + (n == 1 ? "" : "-" + std::to_string(n)) + ".json", lower = path;
       for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-      const std::string original = original_of(path);
       // An example is a repro that is being fuzzed.
-      if (is_claimed(path, "--out") || is_claimed(original, "--out")) continue;
-      if (path_exists(original)) path = original;
-      if (path_exists(path) && !holds_same_run(path, found)) continue;
+      if (is_claimed(path, "--out") || path_exists(original_of(path))) continue;
+      if (path_exists(path) && !holds_same_run(path, found) && !holds_shrunk_run(path, found))
+        continue;
       if (taken_.insert(lower).second) return path;
     }
   }
@@ -247,7 +247,8 @@ class Saver {
   const Registry& registry_;
   const ReproOptions& options_;
   const Control& control_;
-  TimeLimit share_;  // for shrinking the current failure
+  const CampaignOutcome* campaign_;  // null while it continues
+  TimeLimit share_;                  // for shrinking the current failure
   std::set<std::string> taken_;
   std::set<std::pair<size_t, uint64_t>> verified_, diverged_;  // by scenario and run
   std::optional<Divergence> last_divergence_;
@@ -321,7 +322,7 @@ std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& sce
                                         const Registry& registry, const CampaignOutcome& outcome,
                                         const ReproOptions& options) {
   const Control unstoppable;
-  Saver saver(registry, options, unstoppable);
+  Saver saver(registry, options, unstoppable, &outcome);
   std::vector<SavedFailure> out;
   for (size_t i = 0; i < scenarios.size(); ++i) {
     for (const DistinctFailure& failure : outcome.scenarios[i].failures) {
@@ -343,7 +344,7 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
                                         std::optional<Divergence>* divergence) {
   std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
   const RunDeadline deadline(time.left_for(TimeLimit::Work::any));
-  Saver saver(registry, options, control);
+  Saver saver(registry, options, control, &outcome);
   if (!saver.may_repeat(scenarios, out)) {
     for (SavedFailure& saved : out) {
       if (saved.trouble.empty()) saved.trouble = kCorruptsMemory;

@@ -3,6 +3,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/repro_origin.h"
 #include "tools/api/save_failures.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
@@ -42,6 +43,10 @@ ShrinkAndSave shrink_and_save(const Registry& registry, const Scenario& failing,
   };
   const RepeatedRuns repeated;
   ShrinkOutcome out = ordain::shrink(failing, registry, limits);
+  if (out.recurs && !unshrunk_tree(out.scenario)) {  // an older repro has it in a second file
+    if (const auto found = find_unshrunk(failing.tree, failing.source))
+      keep_unshrunk(out.scenario, *found);
+  }
   if (!out.recurs || !file) return {std::move(out)};
   // A scenario is named like its file: NAME.shrunk.json holds NAME.
   const std::string file_name = options.save_as.substr(options.save_as.rfind('/') + 1);

@@ -278,7 +278,6 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   write_text_or_null(out, "seed_command", failure.seed_command);
   out.field("strategy_choices", static_cast<uint64_t>(failure.first.answered.size()));
   if (!failure.first.settings.empty()) out.field("strategy_settings", failure.first.settings);
-  write_text_or_null(out, "original_repro", saved.original_repro);
   if (!saved.shrunk_story.empty()) out.field("shrunk_story", saved.shrunk_story);
   if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   write_last_states(out, saved);

@@ -32,6 +32,10 @@ void add_output_options(CLI::App& verb, OutputOptions& options) {
 void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::string& what,
                           const std::string& about) {
   verb.add_option(what, options.path, about)->required()->option_text("FILE");
+  if (what == "REPRO") {
+    verb.add_flag("--unshrunk", options.request.unshrunk,
+                  "take the run as it was found, which a shrunk repro holds");
+  }
   add_setting_options(verb, options.request);
   add_input_option(verb, options.inputs);
 }

@@ -27,8 +27,7 @@ std::vector<std::string> report_changed_files(const Job& job, const api::ReplayO
         {{"read when the run was saved, but not now: " + some_of(files.unread), {}, true}});
     files.changed.insert(files.changed.end(), files.unread.begin(), files.unread.end());
   }
-  // Such a file, and no fix, may be why a command passes now.
-  if (!files.added.empty() && differs && (!expected || job.is_lone_command())) {
+  if (!expected && !files.added.empty() && differs) {
     job.printer.warn(
         {{"read now, but not when the run was saved: " + some_of(files.added), {}, true}});
     files.changed.insert(files.changed.end(), files.added.begin(), files.added.end());

@@ -38,7 +38,7 @@ constexpr const char* kFuzzExamples =
 it stands for its main swarm. --seed random keeps all swarms, also with --runs.
 
 Each distinct failure is shrunk and saved in --out as a self-contained repro for
-`ordain replay`. The run before shrinking is kept as NAME.original.json.
+`ordain replay`.
 
 Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
 3 nondeterministic, 4 undecided, 130 interrupted.)";

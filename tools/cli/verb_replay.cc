@@ -1,4 +1,5 @@
 // `ordain replay REPRO`: a saved run again.
+#include <ordain/fuzz.h>
 #include <ordain/replay.h>
 
 #include <CLI/CLI.hpp>
@@ -9,6 +10,7 @@
 #include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/platform/handler_output.h"
+#include "sim/platform/usable_memory.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/request/stated_bounds.h"
 #include "tools/api/loading/scenario_names.h"
@@ -57,6 +59,7 @@ struct ReplayCommand : Command {
   bool lenient = false;
   bool strict = false;
   bool expect_pass = false;
+  std::map<std::string, uint64_t> passed_searches;  // by the repros of a folder
 };
 
 class ReplayJob : public JobOf<ReplayCommand> {
@@ -87,7 +90,7 @@ class ReplayJob : public JobOf<ReplayCommand> {
   std::string command_text(const Replayed& replayed, const std::string& again) const;
   void write_replay_members(JsonWriter& out, const Replayed& replayed,
                             const std::vector<std::string>& changed_files) const;
-  void warn_of_unwritten(const std::string& reason) const;
+  void refuse_outputs(const std::string& reason) const;
   CommandLine replay_command(const Scenario& run, const ArgumentList& more = {}) const {
     return suggest("replay", command.scenario, run, more);
   }
@@ -99,16 +102,18 @@ class ReplayJob : public JobOf<ReplayCommand> {
   bool has_hidden_files_ = false;
 };
 
-void ReplayJob::warn_of_unwritten(const std::string& reason) const {
-  const auto warn_of = [&](const std::string& option, const std::string& path) {
-    if (!path.empty()) printer.warn({{option + ": \"" + path + "\" is not written: " + reason}});
+void ReplayJob::refuse_outputs(const std::string& reason) const {
+  const auto refuse = [&](const std::string& option, const std::string& path) {
+    if (path.empty()) return;
+    throw InputError(option, Problem{"", "\"" + path + "\" cannot be written: " + reason, "",
+                                     "leave out " + option});
   };
   const RunOutputOptions& files = command.told.files;
-  warn_of(files.trace_option, files.trace);
-  warn_of("--history", files.history);
-  warn_of("--report", files.report);
-  warn_of("--output", files.folder);
-  warn_of("--save-repro", files.repro);
+  refuse(files.trace_option, files.trace);
+  refuse("--history", files.history);
+  refuse("--report", files.report);
+  refuse("--output", files.folder);
+  refuse("--save-repro", files.repro);
 }
 
 std::string version_text(const api::ReplayOutcome& outcome, const std::string& processor,
@@ -136,10 +141,6 @@ bool has_lost_violation(const api::ReplayOutcome& outcome) {
   return outcome.repro.fingerprint && !outcome.in_worker &&
          outcome.run.result.verdict == Verdict::pass;
 }
-
-// Even an added log line changes a program's system calls, and so its threads' schedule.
-constexpr const char* kEditIsNoFix =
-    "after any change to a program, its schedule may have changed too, so this pass proves no fix";
 
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
@@ -174,13 +175,20 @@ api::ReplayOptions ReplayJob::replay_options() const {
   if (command.strict) out.mode = api::ReplayMode::strict;
   if (command.expect_pass) out.mode = api::ReplayMode::expect_pass;
   out.run.control.stop = interrupted;
+  out.jobs = platform::usable_jobs(WorkerLimits{}.memory);
+  out.folder = api::ReproOptions{}.folder;
+  out.passed_searches = &command.passed_searches;
   return out;
 }
 
 ReplayJob::Replayed ReplayJob::replay(const ToldRunOptions& printing) {
   const Scenario& loaded = prepared_->scenario;
   api::ReplayOptions options = replay_options();
-  if (command.expect_pass) options.original = load_original(*this, command.scenario, loaded);
+  std::optional<programs::ReadyClusters> ready;
+  options.on_search = [&] {
+    programs::restarts_are_cold = false;
+    ready.emplace();
+  };
   if (api::needs_worker(loaded)) return {api::replay(registry, loaded, options)};
 
   RunPrinter events(*this, loaded, printing);
@@ -222,8 +230,7 @@ std::string ReplayJob::summary_of(const api::ReplayOutcome& outcome) const {
   std::string out =
       outcome.lenient || outcome.in_worker ? lenient_outcome(outcome) : strict_outcome(outcome);
   if (has_lost_violation(outcome) && processor.empty()) {  // what a user hopes for after a fix
-    out += "; no property is violated now";
-    if (!program.names_programs()) out += ", which --expect-pass accepts";
+    out += "; no property is violated now, and --expect-pass checks whether that is a fix";
   }
   return out + version_text(outcome, processor, command.lenient) +
          (runs_earlier_build() ? "; it ran an earlier build of the same sources" : "") +
@@ -263,8 +270,10 @@ Report ReplayJob::report_on(const Replayed& replayed) {
                                         : "--strict"});
   const CommandLine again = replay_command(run.scenario, mode);
   RunReport shown = report_of(
-      registry, run, command_last(report_trials(*this, outcome, command.scenario).value_or(again)),
-      run.cause ? std::optional(suggest("run", command.scenario, run.scenario)) : std::nullopt);
+      registry, run, command_last(trial_command(*this, outcome, command.scenario).value_or(again)),
+      run.cause && !command.scenario.request.unshrunk
+          ? std::optional(suggest("run", command.scenario, run.scenario))
+          : std::nullopt);
   shown.conclusion = conclusion_ = outcome.conclusion;
   shown.timeline = replayed.timeline;
   shown.is_brief = told.is_brief(run.scenario) && !needs_timeline(run);
@@ -278,13 +287,7 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   const std::vector<std::string> changed_files =
       report_changed_files(*this, outcome, command.expect_pass);
 
-  std::string summary = summary_of(outcome), search;
-  if (program.names_programs() && has_lost_violation(outcome) &&
-      (!command.expect_pass || outcome.conclusion.passed())) {
-    summary += std::string("; ") + kEditIsNoFix;
-    search = is_lone_command() ? command_search_row(registry, run.scenario, palette)
-                               : search_row(*this, command.scenario, run.scenario);
-  }
+  const std::string summary = summary_of(outcome);
   const bool reproduced = !command.expect_pass && outcome.status == api::Status::passed;
   const auto quiet = [&] {
     return reproduced ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
@@ -293,9 +296,8 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   const auto text = [&] {
     shown.headline = (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
     if (outcome.in_worker) return shown.headline + lost_run_rows(run, palette);
-    if (!is_lone_command() || told.timeline || told.why)
-      return report_text(shown, palette) + search;
-    return shown.headline + command_text(replayed, shown.replay) + search;
+    if (!is_lone_command() || told.timeline || told.why) return report_text(shown, palette);
+    return shown.headline + command_text(replayed, shown.replay);
   };
   const auto members = [&](JsonWriter& out) {
     write_members(out, shown);
@@ -303,7 +305,7 @@ Report ReplayJob::report_on(const Replayed& replayed) {
   };
   Report out =
       report(outcome.conclusion.status(), {text, [&] { return report_line(members); }, quiet});
-  if (output.json()) out.after.emplace_back(quiet() + search);
+  if (output.json()) out.after.emplace_back(quiet());
   if (run.divergence) out.after.emplace_back(divergence_text(*run.divergence, run.names));
   return out;
 }
@@ -321,7 +323,7 @@ void ReplayJob::open_debugger() const {
     throw InputError("--debug", Problem{"", "this run hangs or crashes Ordain's process", "",
                                         "save a shorter test with --save-scenario, and name that"});
   }
-  warn_of_unwritten("the run ends in the debugger");
+  refuse_outputs("the run ends in the debugger");
   (has_programs ? whole_program().debug_node : debug_handler)(
       *this, *prepared_,
       {command.debug.node, command.debug.command, selected_event(command.state, *prepared_)});
@@ -336,13 +338,15 @@ Report ReplayJob::replay_recording() const {
     throw InputError("--at", Problem{"", "a live recording takes an input's number, not a time", "",
                                      "--verbose lists the inputs"});
   }
-  warn_of_unwritten("a recording is replayed one node at a time");
-  printer.warn(ignored_options(
-      command,
-      "--set --nodes --loss --delay --duration --mutant --lenient --timeline --why --bin --cluster",
-      "for a live recording"));
-  if (output.json() && command.state.node.empty())
-    printer.warn(ignored_options(command, "--format", "for a live recording without --state"));
+  refuse_outputs("a recording is replayed one node at a time");
+  Warnings ignored = ignored_options(command,
+                                     "--set --nodes --loss --delay --duration --mutant --unshrunk "
+                                     "--lenient --timeline --why --bin --cluster",
+                                     "for a live recording");
+  if (ignored.empty() && output.json() && command.state.node.empty())
+    ignored = ignored_options(command, "--format", "for a live recording without --state");
+  if (!ignored.empty())
+    throw InputError(command.scenario.path, Problem{"", ignored.front().text, "", "leave it out"});
   return whole_program().replay_live(
       *this, command.scenario.path, command.state,
       {command.strict, command.told.verbose, command.scenario.inputs});
@@ -411,7 +415,7 @@ Report ReplayJob::replay_file() {
   const StateOptions& state = command.state;
   const bool lost = api::needs_worker(loaded);
   catch_interrupts();
-  if (lost) warn_of_unwritten("this run hangs or crashes");
+  if (lost) refuse_outputs("this run hangs or crashes");
   ToldRunOptions printing = command.told;
   if (!state.node.empty()) {
     if (lost && !state.has_moment()) {
@@ -479,8 +483,9 @@ void add_replay_verb(Parser& parser) {
   add_program_options(verb, command.program);
   add_state_options(verb, command.state);
   add_debug_options(verb, command.debug);
-  verb.add_flag("--expect-pass", command.expect_pass,
-                "check a fix: the saved schedule must pass, and nothing may be violated nearby")
+  verb.add_flag(
+          "--expect-pass", command.expect_pass,
+          "check a fix: the saved schedule must pass, and so must a new search for the failure")
       ->excludes("--lenient", "--strict", "--state");
   add_run_output_options(verb, command, command.told.files);
   add_output_options(verb, command.output);

@@ -89,18 +89,27 @@ std::filesystem::path private_folder() {
 }  // namespace
 
 std::string portable_text(Value tree, const std::string& saved_file) {
-  Value* inputs = tree.find("inputs");
-  if (inputs == nullptr) return readable_text(tree);
+  Value* repro = tree.find("repro");
+  Value* unshrunk = repro != nullptr ? repro->find("unshrunk") : nullptr;
+  Value* of_unshrunk = unshrunk != nullptr ? unshrunk->find("inputs") : nullptr;
+  if (tree.find("inputs") == nullptr && of_unshrunk == nullptr) return readable_text(tree);
   CarryingRoom room(tree);
-  for (Value& entry : inputs->items) {
-    if (entry.files == nullptr) continue;
-    const bool wanted = is_short_text(*entry.files) || lacks_origin(*entry.files);
-    if (!wanted || !room.carry(entry)) entry = make_reference(*entry.files, saved_file);
+  for (Value* inputs : {tree.find("inputs"), of_unshrunk}) {
+    for (size_t i = 0; inputs != nullptr && i < inputs->items.size(); ++i) {
+      Value& entry = inputs->items[i];
+      if (entry.files == nullptr) continue;
+      const bool wanted = is_short_text(*entry.files) || lacks_origin(*entry.files);
+      if (!wanted || !room.carry(entry)) entry = make_reference(*entry.files, saved_file);
+    }
   }
   return readable_text(tree);
 }
 
 std::string self_contained_text(Value tree, const std::string& option) {
+  if (Value* repro = tree.find("repro")) {  // a page shows one run, and its links hold this text
+    repro->erase("unshrunk");
+    repro->erase("search");
+  }
   Value* inputs = tree.find("inputs");
   if (inputs == nullptr) return readable_text(tree);
   CarryingRoom room(tree);

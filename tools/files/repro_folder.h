@@ -6,9 +6,9 @@
 
 namespace ordain {
 
-// Returns the repros in the order of their names, without the originals of shrunk ones. Returns
-// none for a live recording, and throws InputError for any other folder without a repro. Warns of
-// subfolders that have repros too.
+// Returns the repros of the folder and its subfolders in the order of their names, without the
+// files that accompany shrunk ones. Returns none for a live recording, and throws InputError for
+// any other folder without a repro.
 std::vector<std::string> repros_in(const std::string& folder);
 
 }  // namespace ordain

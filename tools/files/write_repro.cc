@@ -13,6 +13,7 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/scenario/repro_origin.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/folder_lock.h"
 #include "tools/files/own_files.h"
@@ -86,6 +87,24 @@ std::set<std::string> program_hashes_in(const Value& repro) {
   return out;
 }
 
+bool is_same_run(const Value& saved, const Value& tree) {
+  const auto agree = [&](const std::string& pointer) {
+    const Value *a = saved.at_pointer(pointer), *b = tree.at_pointer(pointer);
+    return a == nullptr || b == nullptr ? a == b : write_value_inline(*a) == write_value_inline(*b);
+  };
+  for (const Value* each : {&saved, &tree}) {
+    for (const auto& key : each->keys) {
+      const bool has_paths = key.name == "$schema" || key.name == "inputs" || key.name == "repro";
+      if (!has_paths && !agree(pointer_step(key.name))) return false;
+    }
+  }
+  // A repro lists the files that were read before it was saved, so either list may be the longer.
+  const std::set<std::string> a = program_hashes_in(saved), b = program_hashes_in(tree);
+  return agree("/repro/digest") && agree("/repro/fingerprint") &&
+         (std::includes(a.begin(), a.end(), b.begin(), b.end()) ||
+          std::includes(b.begin(), b.end(), a.begin(), a.end()));
+}
+
 void close_repro(OutputFile& file, const Value& tree, const std::string& source) {
   if (file.flush().empty()) return file.close();  // a pipe or a device
   const FolderLock lock(resolved_path(file.path()).parent_path());
@@ -102,6 +121,18 @@ bool accompanies_repro(const std::string& path) {
   std::error_code none;
   return path.ends_with(ending) &&
          fs::exists(path.substr(0, path.size() - ending.size()) + ".json", none);
+}
+
+std::optional<Value> find_unshrunk(const Value& tree, const std::string& path) {
+  if (std::optional<Value> held = unshrunk_tree(tree)) return held;
+  const std::string beside = original_of(path);
+  std::error_code none;
+  if (tree.at_pointer("/repro/shrunk") == nullptr || !fs::is_regular_file(beside, none)) return {};
+  Value out = read_json(read_text_file(beside, kMaxFileBytes), beside);
+  const Value *ours = tree.at_pointer("/repro/property"), *its = out.at_pointer("/repro/property");
+  const bool is_other = ours != nullptr && (its == nullptr || its->text != ours->text);
+  if (is_other || out.at_pointer("/repro/engine") == nullptr) return {};
+  return out;
 }
 
 std::string safe_file_name(const std::string& name) {
@@ -172,22 +203,13 @@ void save_repro_as_found(OutputFile& file, Value tree, const std::string& source
 }
 
 bool holds_same_run(const std::string& path, const Value& tree) {
-  const Value saved = peek_json(path);
-  const auto agree = [&](const std::string& pointer) {
-    const Value *a = saved.at_pointer(pointer), *b = tree.at_pointer(pointer);
-    return a == nullptr || b == nullptr ? a == b : write_value_inline(*a) == write_value_inline(*b);
-  };
-  for (const Value* each : {&saved, &tree}) {
-    for (const auto& key : each->keys) {
-      const bool has_paths = key.name == "$schema" || key.name == "inputs" || key.name == "repro";
-      if (!has_paths && !agree(pointer_step(key.name))) return false;
-    }
-  }
-  // A repro lists the files that were read before it was saved, so either list may be the longer.
-  const std::set<std::string> a = program_hashes_in(saved), b = program_hashes_in(tree);
-  return agree("/repro/digest") && agree("/repro/fingerprint") &&
-         (std::includes(a.begin(), a.end(), b.begin(), b.end()) ||
-          std::includes(b.begin(), b.end(), a.begin(), a.end()));
+  return is_same_run(peek_json(path), tree);
+}
+
+bool holds_shrunk_run(const std::string& path, const Value& tree) {
+  std::optional<Value> found = unshrunk_tree(peek_json(path));
+  if (found && tree.find("about") != nullptr) found->set("about", *tree.find("about"));
+  return found && is_same_run(*found, tree);
 }
 
 void back_up_other_repro(const std::string& path, const Value& tree) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -11,7 +12,7 @@
 
 namespace ordain {
 
-// A campaign keeps the run that it found beside the shrunk NAME.json, as NAME.original.json.
+// Up to engine 0.14, the run as it was found lay beside the shrunk NAME.json.
 inline constexpr std::string_view kOriginalEnding = ".original.json";
 inline std::string original_of(const std::string& repro) {
   return std::filesystem::path(repro).replace_extension(kOriginalEnding).string();
@@ -25,6 +26,10 @@ inline std::string shrunk_story_of(const std::string& repro) {
 
 // Whether the file is one of those two, and its repro is still there.
 bool accompanies_repro(const std::string& path);
+
+// Returns the repro that `tree`, which was read from `path`, was shrunk from: the one that it
+// holds, or else an older NAME.original.json. Throws InputError if that file is damaged.
+std::optional<Value> find_unshrunk(const Value& tree, const std::string& path);
 
 // Turns a name into part of a file name: at most 64 ASCII letters, digits, "_" and inner "-". A
 // name that is longer or not ASCII ends in its hash, so that it stays distinct.
@@ -49,6 +54,8 @@ void save_repro_as_found(OutputFile& file, Value tree, const std::string& source
 
 // Whether the file is a repro of the same run as `tree`, and of the same program.
 bool holds_same_run(const std::string& path, const Value& tree);
+// Whether the file was shrunk from that run.
+bool holds_shrunk_run(const std::string& path, const Value& tree);
 
 // If the file is a repro of another run, copies it to PATH.~N~ and warns. Throws InputError.
 void back_up_other_repro(const std::string& path, const Value& tree);

@@ -433,11 +433,9 @@ ShrinkOutcome shrink_and_verify(const Scenario& failing, const Registry& registr
   return out;
 }
 
-}  // namespace
-
-ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
-                     const ShrinkOptions& options) {
-  const Scenario drawn = with_kept_faults_listed(prepare_run(failing, registry).scenario);
+ShrinkOutcome shrink_prepared(const Scenario& failing, const Registry& registry,
+                              const ShrinkOptions& options) {
+  const Scenario drawn = with_kept_faults_listed(failing);
   if (!has_programs(failing, registry)) {
     if (failing.repro() != nullptr && read_repro(failing).property == kNoCrash)
       platform::expect_handler_crashes();
@@ -460,6 +458,16 @@ ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
     throw NondeterminismError(found->what);
   }
   return shrink_and_verify(drawn, registry, limits);
+}
+
+}  // namespace
+
+ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
+                     const ShrinkOptions& options) {
+  const Scenario prepared = prepare_run(failing, registry).scenario;
+  ShrinkOutcome out = shrink_prepared(prepared, registry, options);
+  shrinking::keep_first_run(prepared, out);
+  return out;
 }
 
 }  // namespace ordain

@@ -2,8 +2,10 @@
 
 #include "sim/explore/counterexample/fault_needs.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/run/engine_version.h"
 #include "sim/run/undecided_label.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/repro_origin.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -33,6 +35,24 @@ Value ordered(Value tree) {
   for (size_t i = 0; i < tree.keys.size(); ++i) out.set(tree.keys[i].name, tree.items[i]);
   take({"faults", "keep_faults", "events", "properties", "duration", "liveness", "limits", "seed",
         "overrides", "expect", "repro"});
+  return out;
+}
+
+Value found_repro(const Scenario& failing, const ShrinkOutcome& outcome) {
+  Value out = failing.tree;
+  out.erase("reach");
+  set_seed(out, failing.seed);
+  const Value* engine = known_origin(failing, "engine");
+  if (engine != nullptr && engine->text != kEngineVersion)
+    return out;  // its digest is not compared
+  if (engine == nullptr) {
+    out.set("expect", *outcome.scenario.find("expect"));
+    Value& repro = out.set("repro", Value::object());
+    for (const char* key : {"property", "fingerprint", "digest", "engine"}) {
+      if (const Value* value = outcome.scenario.find("repro")->find(key)) repro.set(key, *value);
+    }
+  }
+  out.find("repro")->set("digest", Value::string(outcome.original_digest.hex()));
   return out;
 }
 
@@ -76,6 +96,15 @@ Value shrunk_repro(const Scenario& failing, Value tree, const RunResult& result,
   if (outcome.steps.needs) repro.set("needs", Value::string(outcome.steps.needs->text()));
   repro.set("story", Value::strings(explanation.lines));
   return ordered(std::move(out));
+}
+
+void keep_first_run(const Scenario& failing, ShrinkOutcome& outcome) {
+  if (!outcome.recurs) return;
+  std::optional<Value> found = unshrunk_tree(failing.tree);
+  if (!found && known_origin(failing, "shrunk") == nullptr) found = found_repro(failing, outcome);
+  if (!found) return;
+  keep_unshrunk(outcome.scenario, *found);
+  if (outcome.shrunk_story) keep_unshrunk(*outcome.shrunk_story, *found);
 }
 
 }  // namespace ordain::shrinking

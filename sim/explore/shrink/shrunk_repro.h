@@ -15,4 +15,8 @@ Value shrunk_repro(const Scenario& failing, Value tree, const RunResult& result,
                    const Registry& registry, const ShrinkOutcome& outcome,
                    const Explanation& explanation);
 
+// Stores the run that `outcome` was shrunk from in its repros. If `failing` is shrunk already, that
+// is the run that it holds, if any.
+void keep_first_run(const Scenario& failing, ShrinkOutcome& outcome);
+
 }  // namespace ordain::shrinking

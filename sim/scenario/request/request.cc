@@ -94,7 +94,10 @@ void enable_host_setting(Value& tree, const Registry& registry, const char* key,
                          bool (*is_needed)(const Value&)) {
   const Value* name = tree.find("protocol");
   const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
-  if (protocol == nullptr || !protocol->runs_programs || !is_needed(tree)) return;
+  if (protocol == nullptr || !protocol->runs_programs) return;
+  Value own = tree;
+  own.erase("repro");  // it has the faults of other runs
+  if (!is_needed(own)) return;
   Value* config = tree.find("config");
   if (config == nullptr) config = &tree.set("config", Value::object());
   if (config->is(Value::Kind::object) && config->find(key) == nullptr) {

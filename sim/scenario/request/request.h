@@ -18,6 +18,7 @@ struct ScenarioRequest {
   // keeps the meaning that it had in their engine.
   EngineRules saved_rules{};
   FaultOption fault_option = FaultOption::faults;
+  bool unshrunk = false;  // of a shrunk repro's file, the loader takes the run as it was found
 
   FaultSelection selected_faults() const {
     return {faults, TestSubject::protocol, {}, fault_option};

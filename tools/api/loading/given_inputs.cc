@@ -19,6 +19,7 @@
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
+#include "tools/files/write_repro.h"
 
 namespace ordain {
 namespace {
@@ -50,6 +51,13 @@ std::string requested_system(const Value& tree, const ScenarioRequest& request) 
     if (is_listed(setting.pointer, {"protocol", "/protocol"})) out = setting.value.value_or("");
   }
   return out;
+}
+
+Value unshrunk_or_itself(Value tree, const std::string& path) {
+  if (std::optional<Value> found = find_unshrunk(tree, path)) return std::move(*found);
+  if (tree.at_pointer("/repro/shrunk") == nullptr) return tree;
+  throw InputError(path, Problem{"", "this shrunk repro does not hold its unshrunk run", "",
+                                 "put " + original_of(path) + " beside it"});
 }
 
 }  // namespace
@@ -229,6 +237,17 @@ Scenario GivenInputs::load_candidate(const ScenarioCandidate& candidate, Scenari
 Scenario GivenInputs::load(std::string_view text, const std::string& path,
                            const ScenarioRequest& request) {
   Value tree = read_json(text, path);
+  if (request.unshrunk) tree = unshrunk_or_itself(std::move(tree), path);
+  Scenario out = load_tree(std::move(tree), path, request);
+  if (out.repro() == nullptr) return out;
+  out.load_alike = [typed = options_, path, request](Value other, const Registry& registry) {
+    return GivenInputs(registry, typed).load_tree(std::move(other), path, request);
+  };
+  return out;
+}
+
+Scenario GivenInputs::load_tree(Value tree, const std::string& path,
+                                const ScenarioRequest& request) {
   read_lab_facts(tree, path, registry_);
   const auto kind = tree.find("repro") != nullptr ? Source::Kind::repro : Source::Kind::scenario;
   ScenarioRequest resolved = request;

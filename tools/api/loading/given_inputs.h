@@ -27,6 +27,7 @@ class GivenInputs {
   Scenario load_candidate(const ScenarioCandidate& candidate, ScenarioRequest request);
   // Loads the scenario that was read from `path`.
   Scenario load(std::string_view text, const std::string& path, const ScenarioRequest& request);
+  Scenario load_tree(Value tree, const std::string& path, const ScenarioRequest& request);
   // Loads the scenario `path` as a shard's report has it. Its runs are done, so --input can only
   // say where the same contents are now.
   Scenario load_reported(std::string_view text, const std::string& path, const std::string& report);

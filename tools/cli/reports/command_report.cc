@@ -33,18 +33,4 @@ std::string replayed_command_text(const api::RunOutcome& run, const std::string&
          command_debug_row(replay, palette);
 }
 
-std::string command_search_row(const Registry& registry, const Scenario& scenario,
-                               const Palette& palette) {
-  CommandLine out =
-      suggested_command(registry, "test").with("--runs", "1000").with("--until-failure");
-  if (const std::string faults = faults_of_command(scenario); !faults.empty())
-    out = out.with("--faults", faults);
-  const Value* limit = scenario.tree.at_pointer("/config/recovery");
-  if (limit != nullptr && parse_duration(limit->text) != programs::kTimeLimitOfCommand)
-    out = out.with("--time-limit", limit->text);
-  if (const Value* date = scenario.tree.at_pointer("/config/date"))
-    out = out.with("--date", date->text);
-  return labelled_command(palette, "search", command_last(out));
-}
-
 }  // namespace ordain::cli

@@ -29,8 +29,4 @@ std::string command_debug_row(const CommandLine& replay, const Palette& palette)
 std::string replayed_command_text(const api::RunOutcome& run, const std::string& stack_rows,
                                   const CommandLine& replay, const Palette& palette);
 
-// Returns the row whose command searches for a failure of this scenario with many seeds.
-std::string command_search_row(const Registry& registry, const Scenario& scenario,
-                               const Palette& palette);
-
 }  // namespace ordain::cli

@@ -41,6 +41,7 @@ struct ReproOptions {
   // Called once if a handler has crashed, because repeating such a run may destroy this process.
   // If it returns false, all failures stay as they were found.
   std::function<bool()> may_repeat_crashes{};
+  std::string strategy = "random";  // fuzz() and merge() take it from the campaign
 };
 
 struct FuzzOptions {
@@ -68,7 +69,6 @@ struct SavedFailure {
   std::optional<StoryCounts> original, shrunk;  // the run's sizes, if it was shrunk
   std::string story;                            // the counterexample, as lines of text
   std::string trouble;                          // why it was not saved or not shrunk
-  std::string original_repro{};                 // the file with the run as it was found
   bool shrinking_cut_short = false;             // by its budget
   uint64_t original_steps = 0, shrunk_steps = 0;  // if it was shrunk
   NumberedSteps steps{};                          // of the shrunk run; empty if it was not shrunk

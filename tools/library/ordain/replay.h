@@ -3,6 +3,7 @@
 
 #include <ordain/run.h>
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,25 +25,31 @@ enum class ReplayMode : uint8_t {
 
 struct ReplayOptions {
   ReplayMode mode = ReplayMode::automatic;
-  RunOptions run{};                    // `seed`, `stop_at_violation` and `verify` are ignored
-  std::optional<Scenario> original{};  // the unshrunk repro, which expect_pass also tries
-  // With expect_pass, it is called if the saved schedule has passed and other schedules follow.
-  std::function<void()> on_saved_pass{};
+  RunOptions run{};  // `seed`, `stop_at_violation` and `verify` are ignored
+  // With expect_pass:
+  std::function<void()> on_saved_pass{};  // is called if other runs follow the saved schedule
+  std::function<void()> on_search{};      // is called before the search, which comes last
+  unsigned jobs = 1;                      // the workers of the search
+  std::string folder{};                   // for the repro of a failure that the search finds
+  // The searches that have passed so far. Repros of one campaign that share this search only once.
+  std::map<std::string, uint64_t>* passed_searches = nullptr;
 };
 
 // A further run with which expect_pass checks a fix.
 struct FixTrial {
-  bool is_of_original = false;
-  std::vector<std::string> settings{};  // its differences from that repro, as for --set
+  bool is_of_original = false;          // it is the unshrunk run
+  std::vector<std::string> settings{};  // its differences from the repro, as for --set
   Verdict verdict = Verdict::pass;
   std::optional<Violation> violation{};
-  std::string undecided{};  // the reason, if this run keeps the check from passing
+  std::string undecided{};    // the reason, if this run keeps the check from passing
+  bool is_of_search = false;  // only the run that ends a search is listed
+  std::string repro{};        // the file of that run, if it is saved
 };
 
 struct ReplayOutcome {
   // passed: the saved run recurs. failed: it does not. nondeterministic: it does not, and two new
   // runs differ from each other (run.divergence). With expect_pass, it is the worst result of `run`
-  // and `trials`; an undecided nearby schedule counts only if it has reached a limit.
+  // and `trials`; an undecided guess or run of the search counts only if it has reached a limit.
   Status status = Status::passed;
   RunOutcome run;
   Repro repro;           // the saved property, fingerprint, digest and engine version
@@ -55,6 +62,7 @@ struct ReplayOutcome {
   // With expect_pass:
   std::vector<uint32_t> missed_faults{};  // the positions in "faults" of those that `run` lacks
   std::vector<FixTrial> trials{};
+  uint64_t searched_runs = 0;
 };
 
 // Runs a loaded repro. Throws InputError if the scenario is not a repro, and Interrupted.

@@ -18,6 +18,7 @@
 #include "tools/cli/whole/harness/job.h"
 #include "tools/cli/whole/harness/report.h"
 #include "tools/cli/whole/harness/software.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/write_repro.h"
@@ -65,7 +66,11 @@ void TestJob::add_reruns(programs::TestRun& test) {
   }
   if (!files_.wants_repro()) return;
   output_errors.attempt([&] {
-    files_.write_repro(run.scenario, run.result, test.saved.shrunk ? std::nullopt : run.cause);
+    Scenario found = run.scenario;
+    const Value saved = peek_json(test.saved.repro);
+    if (const Value* search = saved.at_pointer("/repro/search"))
+      found.tree.set("repro", Value::object().with("search", *search));
+    files_.write_repro(found, run.result, test.saved.shrunk ? std::nullopt : run.cause);
   });
 }
 

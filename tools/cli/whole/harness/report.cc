@@ -293,7 +293,6 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
 void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {
   if (saved.repro.empty()) return;
   out.field("repro", saved.repro);
-  out.field("original_repro", saved.original_repro);
   if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   if (!saved.steps.empty()) {
     out.key("counterexample");

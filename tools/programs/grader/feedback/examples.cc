@@ -14,6 +14,8 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/repro_origin.h"
+#include "sim/scenario/request/stated_bounds.h"
 #include "sim/world/driver_node.h"
 #include "tools/api/failure_path.h"
 #include "tools/files/folder_lock.h"
@@ -285,6 +287,9 @@ void Examples::save(const LabTest& test, const Finding& finding, Value repro,
   repro.erase("$schema");
   if (test.runs_program())  // the shrinker's description would outlive a fix
     repro.set("about", Value::string("A run of the test " + to_json(test.name) + "."));
+  // The hidden seeds' results stay out of the file. A bound holds only for the test's own seeds.
+  if (finding.visible.failed > 0 && !has_bounds(run.scenario))
+    record_failure_rate(repro, finding.visible.run, finding.visible.failed);
   ProgramLauncher* launcher = launcher_of(registry, run.scenario.protocol);
   if (launcher != nullptr) record_processor(repro);
   if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);
