@@ -82,7 +82,7 @@ struct PropertyEntry {
   PropertyKind kind = PropertyKind::always;
   std::function<std::unique_ptr<Property>(const ClusterPlan&)> make;
   // It relies on knowing each lost disk, or on the facts of every write that survives a crash, so
-  // a live run does not check it.
+  // a live run checks it only if the scenario names it.
   bool needs_simulator = false;
   // It is checked only if "properties" or "expect" names it, or an enabled mutant violates it.
   bool on_request = false;

@@ -232,9 +232,15 @@ LiveJob::LiveJob(LiveCommand& parsed, Printer& to) : JobOf(parsed, to) {
   if (repeatable_.path != source.path) loaded = api::load(registry, repeatable_.path);
   seed_ = command.seed.value_or(loaded.seed);
   loaded_ = api::prepare(builtin_registry(), loaded, seed_).scenario;
+  std::vector<std::string> named;
+  if (const Value* list = loaded_.tree.find("properties")) {
+    for (const Value& item : list->items) named.push_back(item.text);
+  }
+  named.push_back(loaded_.expect.violates);
   for (ScenarioGroup& group : loaded_.groups) {
     for (const PropertyEntry& property : builtin_registry().find(group.protocol)->properties) {
-      if (property.needs_simulator) std::erase(group.properties, property.name);
+      if (property.needs_simulator && !is_listed(property.name, named))
+        std::erase(group.properties, property.name);
     }
   }
 }
