@@ -122,8 +122,10 @@ TEST(Versions, EachNewQuirkHasASavedFile) {
   for (size_t i = 1; i < kRuleVersions.size(); ++i) {
     if (is_earlier_engine(kRuleVersions.at(i), "0.12")) continue;
     const std::string folder = "tests/released/" + std::string(kRuleVersions.at(i - 1)) + "/quirks";
-    EXPECT_EQ(quirks_ended_by(kRuleVersions.at(i), tables), saved_quirks(folder))
-        << "each quirk needs a file of its name in " << folder << ", saved by that release";
+    for (const std::string& quirk : quirks_ended_by(kRuleVersions.at(i), tables)) {
+      EXPECT_TRUE(saved_quirks(folder).contains(quirk))
+          << quirk << " needs a file of its name in " << folder << ", saved by that release";
+    }
   }
 }
 

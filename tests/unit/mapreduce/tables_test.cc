@@ -7,14 +7,12 @@
 namespace ordain::mapreduce {
 namespace {
 
-// Returns the records as output files show them, followed by the warnings; or the error.
+// Returns the records as output files show them, or the error.
 std::string table_records(const std::string& name, const std::string& text,
                           const TableFormat& format = {}, bool by_fields = true) {
   try {
     const JobFiles read = read_tables({{{name, 0}, Bytes(text)}}, {{"in", by_fields}}, format, {});
-    std::string out(output_text(read.files[0].text, read.tables).view());
-    for (const Problem& warning : read.warnings) out += "warning " + warning.text();
-    return out;
+    return std::string(output_text(read.files[0].text, read.tables).view());
   } catch (const InputError& error) {
     return "error " + error.problems().front().text();
   }
@@ -26,11 +24,12 @@ void expect_records_start(const std::string& actual, const std::string& start) {
 
 TEST(JobTables, UsualSpellingsGiveTheSameRecords) {
   for (const char* text :
-       {"ada,3.5\nbob,-2\n", "ada,3.5\rbob,-2\r", "name,amount\r\nada,3.5\r\nbob,-2",
+       {"who,paid\nada,3.5\nbob,-2\n", "a,b\rada,3.5\rbob,-2\r", "name,amount\r\nada,3.5\r\nbob,-2",
         "\ufeffName;Amount\nada;3,5\nbob;-2\n", "name\tamount\nada\t3.5\n\nbob\t-2\n",
-        "name | amount\nada | 3.5\nbob | -2\n", "sep=:\nada:3.5\nbob:-2\n",
+        "name | amount\nada | 3.5\nbob | -2\n", "sep=:\na:b\nada:3.5\nbob:-2\n",
         "\"name\", \"amount\"\n\"ada\", \"3.5\"\n  \n\"bob\", \"-2\"\n",
-        "name,amount,\nada,3.5,\nbob,-2,\n,,\n", "# Exported today, by me\nada,3.5\nbob,-2\n"}) {
+        "name,amount,\nada,3.5,\nbob,-2,\n,,\n",
+        "# Exported today, by me\na,b\nada,3.5\nbob,-2\n"}) {
     for (const char* name : {"a.csv", "a.txt"}) {
       EXPECT_EQ(table_records(name, text), "ada 3.5\nbob -2\n") << name << ": " << text;
     }
@@ -38,11 +37,13 @@ TEST(JobTables, UsualSpellingsGiveTheSameRecords) {
 }
 
 TEST(JobTables, QuotedFieldsStayWhole) {
-  EXPECT_EQ(table_records("a.csv", "1,\"a, \"\"b\"\"\nc\",,x\n"),
+  TableFormat format;
+  format.header = false;
+  EXPECT_EQ(table_records("a.csv", "1,\"a, \"\"b\"\"\nc\",,x\n", format),
             "1 \"a, \"\"b\"\"\\nc\" \"\" x\n");
-  EXPECT_EQ(table_records("a.tsv", "1\t\"5 inch\n2\t\"a\" b\n"),
+  EXPECT_EQ(table_records("a.tsv", "1\t\"5 inch\n2\t\"a\" b\n", format),
             "1 \"\"\"5 inch\"\n2 \"\"\"a\"\" b\"\n");
-  EXPECT_EQ(table_records("a.txt", "Ada King\t3\nBob\t4\n"), "\"Ada King\" 3\nBob 4\n");
+  EXPECT_EQ(table_records("a.txt", "Ada King\t3\nBob\t4\n", format), "\"Ada King\" 3\nBob 4\n");
 }
 
 TEST(JobTables, OtherTextIsLeftAsItIs) {
@@ -67,17 +68,18 @@ TEST(JobTables, AmbiguityIsAnErrorWithItsLineAndSetting) {
   expect_records_start(table_records("a.csv", "name,amount\n"), "error /header: a.csv has no rows");
 }
 
-TEST(JobTables, AGuessIsReported) {
-  expect_records_start(table_records("a.csv", "ada,King\nbob,Ray\n"),
-                       "ada King\nbob Ray\nwarning /header");
-  expect_records_start(table_records("a.csv", "kunde,betrag\nada,1\n"), "ada 1\nwarning /header");
-  expect_records_start(table_records("a.txt", "a b,1\nc d,2\n"),
-                       "a b,1\nc d,2\nwarning /separator");
-  expect_records_start(table_records("a.csv", "a,1\nTotal,1\n"),
-                       "a 1\nTotal 1\nwarning a.csv, line 2");
-  expect_records_start(table_records("a.csv", "ada,note,abc\nbob,x,1\n"),
-                       "bob x 1\nwarning /header");
-  EXPECT_EQ(table_records("a.csv", "ada,n/a\nbob,1\n"), "ada n/a\nbob 1\n");
+TEST(JobTables, TheWordsOfTheFirstRowDecideNothing) {
+  for (const std::string header : {"name,city\n", "pilot,airport\n", "Cy,Bern\n"})
+    EXPECT_EQ(table_records("a.csv", header + "Ada,Oslo\n"), "Ada Oslo\n");
+}
+
+TEST(JobTables, ADoubtIsRefused) {
+  expect_records_start(table_records("a.txt", "ada,King\nbob,Ray\n"), "error /header");
+  expect_records_start(table_records("a.csv", "ada,King\nada,Ray\n"), "error /header");
+  expect_records_start(table_records("a.txt", "a b,1\nc d,2\n"), "error /separator");
+  expect_records_start(table_records("a.csv", "x,y\na,1\nTotal,1\n"),
+                       "error /total: a.csv, line 3");
+  expect_records_start(table_records("a.csv", ",paid,\nname,early,late\na,1,2\n"), "error /skip");
 }
 
 TEST(JobTables, SettingsReplaceDetection) {

@@ -86,19 +86,17 @@ TEST(RddFunctions, ReportInputToWhichTheyCannotApply) {
   }
 }
 
-TEST(RddFunctions, NameTheDroppedFieldsThatHaveDigits) {
-  EXPECT_EQ(
-      outcome_of({"text().filter(has_number 2).collect()"}, "a 1\nb n/a\nc (4.25)\nd 4.25-\n"),
-      "a 1; warning in.txt, line 3: has_number 2: \"(4.25)\" is not a number, so rows with it "
-      "are dropped, as are those with \"4.25-\"");
+TEST(RddFunctions, DropNoFieldThatHasDigits) {
+  EXPECT_EQ(outcome_of({"text().filter(has_number 2).collect()"}, "a 1\nb n/a\nc (4.25)\n"),
+            "error in.txt, line 3: has_number 2: \"(4.25)\" is not a number");
 }
 
 TEST(RddFields, AreChosenByNumber) {
   EXPECT_EQ(outcome_of({"text().map(pair 2).collect()"}, "a b c\n"), "b=a c");
   EXPECT_EQ(outcome_of({"text().map(pair 3 1).collect()"}, "a b c\n"), "c=a");
-  EXPECT_EQ(
-      outcome_of({"text().map(field 2).collect()"}, "a b\nc\n"),
-      "b; warning in.txt, line 2: field 2: \"c\" has only 1 field; such elements are skipped");
+  EXPECT_EQ(outcome_of({"text().map(field 2).collect()"}, "a b\nc\n"),
+            "error in.txt, line 2: field 2: \"c\" has only 1 field");
+  EXPECT_EQ(outcome_of({"text().filter(field 2).map(field 2).collect()"}, "a b\nc\n"), "b");
 }
 
 TEST(RddManual, ListsEachFunctionWithItsArguments) {

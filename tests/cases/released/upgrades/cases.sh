@@ -75,7 +75,7 @@ case_ambiguous_fault() {
   grep -q 'warning: .*"times"' stderr
 }
 
-# The old files of the replaced scenarios are those of release 0.10.0, and its rules select them.
+# The old files of the replaced scenarios are those of release 0.10.0.
 case_replaced_files() {
   python3 -m tarfile -e "$SCENARIOS/../tests/released/0.10/scenarios.tar.xz" old
   files=("$SCENARIOS"/until_0_10/*/*.json)
@@ -83,55 +83,29 @@ case_replaced_files() {
   for f in "${files[@]}"; do
     name=${f#*/until_0_10/}
     diff -I '"\$schema"' "$f" "old/scenarios/$name"
-    exits 0 "$ORDAIN" run "${name%.json}" --quiet --set fault_semantics=0.10
-    grep -q until_0_10 stderr
+    exits 0 "$ORDAIN" run "until_0_10/${name%.json}" --quiet
   done
 }
 
-# A setting selects a replaced scenario's old file only if it does not fit the story.
-case_replaced_settings() {
-  uses() {
-    exits 0 "$ORDAIN" run "$1" --seed 3 --quiet --set "$3"
-    mv stdout expected
-    exits 0 "$ORDAIN" run "$2" --seed 3 --quiet --set "$3"
-    cmp stdout expected
-  }
-  name=sharded_store/one_move
-  cp "$SCENARIOS/$name.json" story.json
-  for set in /clients/operations=20 operations=20 /config/changes/0/after=1s; do
-    uses until_0_10/$name $name $set
-    grep -q until_0_10 stderr
+# No option selects the earlier version of a story. Its name does, also with a system's alias.
+case_replaced_only_by_name() {
+  for set in clients.operations=10 fault_semantics=0.10; do
+    exits 0 "$ORDAIN" validate --print raft/membership_single --set $set
+    grep -q '"events"' stdout
   done
-  uses until_0_10/$name scenarios/$name.json operations=20
-  for set in /duration=9s /clients/count=2 /network/delay=19ms; do uses story.json $name $set; done
-  exits 1 "$ORDAIN" run $name --seed 3 --set operations=20 --set fault_semantics=0.11
-  exits 2 "$ORDAIN" run $name --set /nodes=x
-  if grep -q until_0_10 stderr; then fail 'the error names the old file'; fi
+  exits 0 "$ORDAIN" run until_0_10/2pc/cooperative_termination --quiet
 }
 
-# An edited story is never replaced, and the current rules select the story. The warning says so
-# once.
-case_replaced_only_if_meant() {
-  story() {
-    exits "$1" "$ORDAIN" run "${@:2}" --quiet
-    if grep -q until_0_10 stderr; then fail "old file: $*"; fi
-  }
-  name=sharded_store/one_move
-  story 0 $name --seed 3 --set operations=20 --set fault_semantics=0.15
-  story 2 $name --set clients.raeds=50%
-  exits 0 "$ORDAIN" run $name --sweep operations=2,3 --runs 1
-  (($(grep -c fault_semantics= stderr) == 1))
-  for old in sharding/one_move 2pc/cooperative_termination; do
-    exits 0 "$ORDAIN" run until_0_10/$old --quiet
-  done
-  mkdir scenarios
-  cp -r "$SCENARIOS"/{raft,until_0_10} scenarios
-  file=./scenarios/raft/membership_single.json
-  exits 0 "$ORDAIN" run $file --set clients.reads=50%
-  grep -q until_0_10 stderr
-  sed 's/"events": \[/&{"at": "500ms", "get": "zz", "expect": 5},/' $file >edited
-  mv edited $file
-  story 1 $file --set clients.reads=50%
+# A playground has the current rules, whatever the command sets, unless its file looks like a
+# download of 0.11.
+case_rules_of_playgrounds() {
+  echo '{"protocol": "raft", "nodes": 3, "seed": 1, "duration": "3s", "playground": {},
+    "events": [{"at": "2s", "never": {"fact": "elected"}, "for": "500ms"}]}' >new.json
+  exits 0 "$ORDAIN" run new.json --set name=a --set about=b --format json
+  holds "'old_rules' not in r"
+  sed 's/^{/{"name": "a", "about": "b", /' new.json >old.json
+  exits 1 "$ORDAIN" run old.json --format json
+  holds "r['old_rules'] == '0.11'"
 }
 
 # A token or a resume file keeps the version of a replaced scenario that its engine used.
@@ -145,8 +119,7 @@ case_replaced_tokens() {
   holds "r['resumed_runs'] == 2"
 }
 
-# The token and the resume file of a playground of 0.11 still fit it, although it now names its
-# rules.
+# The token and the resume file of a playground of 0.11 still fit it.
 case_playground_campaigns() {
   cp "$SCENARIOS"/../tests/released/0.11/{playground_token.txt,playground.resume,more/playground/raft.json} .
   read -r token digest scenario <playground_token.txt

@@ -1,41 +1,32 @@
 # shellcheck shell=bash
 . "$CASES/prelude.sh"
 
-# A newer property may be violated together with the expected one, and the report names it.
-case_newer_property() { # slow
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
-  cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
-  exits 0 "$ORDAIN" run s.json --quiet
-  grep -q 'the newer lock_tables_empty' stdout
-  exits 0 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink
+# A run continues past other violations to the expected one, and reports them after it. Its repro
+# replays.
+case_other_violation_first() { # slow cpu=30
+  exits 0 "$ORDAIN" run mutants/raft/stale_vote_resp --format json --save-repro r.json
+  holds "[v['property'] for v in r['violations']] == ['election_safety', 'elected_by_votes']"
+  holds "r['violations'][0]['event'] > r['violations'][1]['event']"
+  exits 0 "$ORDAIN" replay r.json --strict
+  grep -q 'elected_by_votes is violated too' stdout
 }
 
-# A property that is as old, or that the scenario names, still fails it.
-case_other_properties() { # slow
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
-  cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
-  exits 1 "$ORDAIN" run s.json --set '/properties=["all"]'
-  exits 1 "$ORDAIN" run s.json --set '/properties=["ac5_termination","lock_tables_empty"]'
-  exits 1 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink --set '/properties=["all"]'
-  exits 1 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink \
-    --set '/properties=["ac5_termination","lock_tables_empty"]'
-  exits 1 "$ORDAIN" run s.json --set /expect/violates=lock_tables_empty
+# Another violation does not replace the expected one. The repro of such a run replays.
+case_other_violation_alone() {
+  other=(mutants/paxos/promise_lost --set /expect/violates=validity)
+  exits 1 "$ORDAIN" run "${other[@]}" --save-repro r.json
+  grep -q 'but the scenario expects a violation of validity' stdout
+  exits 0 "$ORDAIN" replay r.json --strict
+  exits 1 "$ORDAIN" fuzz "${other[@]}" --runs 2 --jobs 1 --no-shrink
 }
 
-# A newer property neither replaces the expected violation nor counts as a pass.
-case_newer_property_alone() { # slow
-  python3 -m tarfile -e "$SCENARIOS/../tests/released/0.3/scenarios.tar.xz"
-  cp scenarios/mutants/two_phase_commit/no_resolution.json s.json
-  exits 1 "$ORDAIN" run s.json \
-    --set '/properties=["all","-ac5_termination","-locks_released","-operations_complete"]' \
-    --set /expect/violates=ac1_agreement
-  grep -q '"-lock_tables_empty"' stdout
-  exits 1 "$ORDAIN" fuzz s.json --seed 7 --runs 4 --jobs 1 --no-shrink \
-    --set '/properties=["all","-ac5_termination","-locks_released","-operations_complete"]' \
-    --set /expect/violates=ac1_agreement
-  exits 1 "$ORDAIN" run s.json \
-    --set '/properties=["all","-ac5_termination","-locks_released","-operations_complete"]' \
-    --set '/expect={"verdict":"pass"}'
+# A mutant hides no invariant, except from the seed tokens of engines that left it out.
+case_mutant_hides_no_invariant() {
+  exits 1 "$ORDAIN" run mutants/raft/stale_vote_resp --set '/expect={"verdict":"pass"}' --format json
+  holds "r['violations'][0]['property'] == 'elected_by_votes'"
+  read -r token digest <"$SCENARIOS/../tests/released/0.14/quirks/mutants_hide_fact_checks.txt"
+  exits 1 "$ORDAIN" run raft/swarm --mutant rf.stale_vote_resp --seed "$token" --format json
+  holds "r['digest'] == '$digest'"
 }
 
 # The hint about older rules appears only where the expected violation is missing.

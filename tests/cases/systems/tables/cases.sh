@@ -128,20 +128,52 @@ case_files_are_aligned() {
   printf 'name,amount\nA,5\n' >m/3.csv
   job 2 'm/*.csv'; says '/columns.*3.csv, line 1'
   job 0 '*/?.csv' --set '/config/columns=["name","amount"]'; gives 305
+  printf 'name,pieces,cost\nA,7,1\n' >m/3.csv
+  job 2 'm/*.csv'; says 'or to their numbers'
+  job 0 'm/*.csv' --set '/config/columns=[1,2]'; gives 10
   job 2 'm/*.tsv'; says 'no file matches'
 }
 
-# Column numbers as a header are an error; totals and repeated headers give warnings.
-case_rows_that_are_no_data() {
-  for header in ,0 0,1; do
+# A first row with a number is refused until `header` says what it is. Its words decide nothing.
+case_first_row() {
+  for header in ,0 0,1 store,2024; do
     table 2 "$header\na,1\nb,2\n"; says '/header.*line 1'
   done
+  job 0 t.csv --set /config/header=true; gives 'a 1/b 2'
+  job 0 t.csv --set /config/header=false; gives 'a 1/b 2/store 2024'
   table 2 '0\t1\na\t1\nb\t2\n'; says '"0.t1" may be a header'
-  table 0 'name,amount\na,1\nb,2\n,3\n'; says 'line 4.*total'
-  table 0 'name;amount\na;1,5\nb;2\nSumme;3,5\n'; says 'line 4.*total'
-  table 0 'name,amount\na,1\nb,2\nc,3\n'
-  test ! -s stderr
-  table 0 'item,amount\na,1\nitem,amount\na,−3\n'; says 'line 3.*repeated'; gives 'a -2'
+  table 0 'item,amount\na,1\nitem,amount\na,−3\n'; gives 'a -2'
+  program='map(pair).count()'
+  for header in name,city pilot,airport; do
+    table 0 "$header\nAda,Oslo\nBo,Rome\n"; gives 2
+    test ! -s stderr
+  done
+}
+
+# A last row that may be a total is refused until `total` says what it is.
+case_row_of_totals() {
+  table 2 'name,amount\na,1\nb,2\n,3\n'; says '/total.*line 4'
+  table 2 'name;amount\na;1,5\nb;2\nSumme;3,5\n'; says '/total.*line 4'
+  table 2 'name,amount\na,4\nb,2\nc,3\nYhteensä,9\n'; says '/total.*line 5'
+  job 0 t.csv --set /config/total=true; gives 'a 4/b 2/c 3'
+  job 0 t.csv --set /config/total=false; gives 'Yhteensä 9/a 4/b 2/c 3'
+  table 0 'name,amount\na,1\nb,2\nc,3\n'; gives 'a 1/b 2/c 3'
+}
+
+# A repro of 0.14 keeps its reading of each table, which that release guessed from the words.
+case_older_repro() {
+  exits 0 "$ORDAIN" replay "$SCENARIOS/../tests/released/0.14/quirks/doubtful_inputs_read.json" \
+    --strict --format json
+  holds "[each['elements'] for each in r['results']] == [['3'], ['2'], ['2048']]"
+}
+
+# Rows that a function would skip are refused, unless a filter leaves them out.
+case_rows_without_a_field() {
+  printf 'a 1\nb\n' >t.txt
+  program='map(field 2).reduce(sum)'
+  job 2 t.txt; says 't.txt, line 2'; says 'filter(field 2)'
+  program="filter(field 2).$program"
+  job 0 t.txt; gives 1
 }
 
 # largest refuses amounts, and warns of other texts with digits except ISO dates.
@@ -155,14 +187,14 @@ case_texts_that_look_like_numbers() {
   test ! -s stderr
 }
 
-# A quoted filter that matches nothing, and an argument that a job ignores, give warnings.
+# A quoted filter that matches nothing gives a warning. A job refuses a useless argument.
 case_arguments_without_effect() {
   program='filter(contains \"Ada\").count()'
-  table 0 'Ada,1\n'; says 'quotes are part'
-  table 0 'Bo,1\nBo,2\n"Ada",1\n'; gives 1
+  table 0 'a,b\nAda,1\n'; says 'quotes are part'
+  table 0 'a,b\nBo,1\nBo,2\n"Ada",1\n'; gives 1
   test ! -s stderr
-  exits 0 "$ORDAIN" run join.json --set /config/job=sort --set /config/argument=numeric
-  says 'ignores its argument'
+  exits 2 "$ORDAIN" run join.json --set /config/job=sort --set /config/argument=numeric
+  says 'takes no argument'
 }
 
 # Errors that come from a wrong separator say so, and the report shows where a key ends.
@@ -171,7 +203,7 @@ case_advice_on_separators() {
   job 2 t.txt; says 'quotes do not group'
   printf 'Room 12,3\nRoom 14,4\n' >t.txt
   job 2 t.txt; says '"separator"'
-  job 0 t.txt --set /config/separator=comma
+  job 0 t.txt --set /config/separator=comma --set /config/header=false
   grep -q 'Room 12 -> 3' stdout
   exits 2 "$ORDAIN" run "$SCENARIOS/rdd/sales.json" --set '/config/separator=;'; says 'in one field'
 }
