@@ -151,6 +151,8 @@ void Client::invoke_closing(Ctx& ctx) {
   }
   if (!call || !is_needed || uptime_of(ctx) > closing_ends_) return await_convergence(ctx);
   call->is_final = true;
+  call->is_probe = story_.finished_servers > 0;
+  call->tests_recovery = !ctx.config().host.rules.has(quirk::first_workloads);
   invoke(std::move(*call), ctx);
 }
 

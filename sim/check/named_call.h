@@ -29,6 +29,7 @@ struct NamedCall {
   bool is_poll = false;         // it waits for a state of one server, so no other one could help
   std::string response{};       // the status and the first bytes, if the client has recorded them
   std::string model{};          // that the client declares; see declared_model.h
+  bool tests_recovery = false;  // a workload adds it after healing, so it is no lab's progress
 
   Value history_value() const { return key.is_nil() ? value : Value::vector({key, value}); }
 

@@ -5,6 +5,7 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
+#include "sim/check/named_call.h"
 #include "sim/core/file_report.h"
 #include "sim/core/harness_failure.h"
 #include "sim/program/page_cache.h"
@@ -245,6 +246,7 @@ void check_bounded_facts(const std::string& pointer, const FactCounts& counts,
 void Achievements::take(const TraceEvent& event) {
   if (event.kind == EventKind::fact) ++facts_[std::string(event.fact.type->name)][event.node];
   if (event.kind != EventKind::operation) return;
+  if (const auto* call = check::named_call(event.op); call && call->tests_recovery) return;
   invoked_ += event.op.phase == OpPhase::invoke ? 1 : 0;
   ok_ += event.op.phase == OpPhase::ok ? 1 : 0;
 }

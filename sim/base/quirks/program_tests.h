@@ -49,6 +49,7 @@ inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
 // A cluster without faults passes although its first success comes after the time limit.
 inline constexpr Quirk late_clusters_pass = ended_by("0.14");
 // A scenario without "workload_version": 2 has the first workloads, with no closing operations.
+// With that key, a lab counts those operations as progress.
 inline constexpr Quirk first_workloads = ended_by("0.15");
 // Only a story's clients read at other servers than their own.
 inline constexpr Quirk clients_read_one_server = ended_by("0.15");
