@@ -470,7 +470,7 @@ class GoTests(Project):
         self.assertEqual(lines.count("=== RUN   TestElection"), 1)
         self.write("../go.env", "GOFLAGS=-run=Nothing -exec=true\n")
         errors = flat(self.ordain(f"test -- 'GOENV={self.folder.parent}/go.env' go test", 2))
-        self.assertRegex(errors, 'ignores -exec in GOFLAGS.*"Nothing" of -run selects no test')
+        self.assertIn("-exec in GOFLAGS cannot work", errors)
 
     def test_goflags_cannot_change_the_output_of_the_build(self):
         lines = self.output("test -- 'GOFLAGS=-json -n -v' go test -run Elect")

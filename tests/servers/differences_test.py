@@ -87,7 +87,7 @@ class LeakChecker(Compiled):
             self.build("leak_checker_fails", f"-fsanitize={sanitizer}")
             self.assertIn("not checked", row(self.ordain("test --runs 2 -j 1 -- ./main"), "leaks"))
         for name in "ASAN_OPTIONS", "LSAN_OPTIONS":
-            self.assertIn("\nleaks", self.ordain(f"test -- {name}=detect_leaks=1 ./main"))
+            self.assertIn("cannot run", self.ordain(f"test -- {name}=detect_leaks=1 ./main", 2))
             self.assertNotIn("\nleaks", self.ordain(f"test -- {name}=detect_leaks=0 ./main"))
         self.assertIn("heap-use-after-free", self.ordain("test -- ./main freed", 1))
         self.assert_only_old_rules_fail("")
@@ -337,12 +337,11 @@ class Kills(Project):
     def test_a_job_without_a_result_cannot_get_them(self):
         self.write("Procfile", "job: true\n")
         self.assertIn('"output"', self.ordain("test --cluster . --nemesis kill", 2))
-        for word in "kill", "process-kill", "power-loss":
+        for word in "kill", "process-kill", "power-loss", "pause":
             self.write("cluster.json", json.dumps({"procfile": "Procfile", "nemesis": [word]}))
             self.assertRegex(flat(self.ordain("test --cluster .", 2)),
                              f'"nemesis": "{word}" is not allowed.*"output"')
-        self.ordain("validate cluster.json")
-        self.assertIn("cannot be injected", flat(self.errors))
+        self.assertIn("cannot be injected", flat(self.ordain("validate cluster.json", 2)))
         self.write("Procfile", "job: false\n")
         self.ordain("test --cluster . --faults none", 1)
         self.ordain("replay store/latest --cluster .")

@@ -127,7 +127,7 @@ def verdict(options: argparse.Namespace, cluster: Cluster, names: Names) -> tupl
     is_quoted = "out of order" in " ".join(done.stdout.split())
     if result == "passed" and cluster.seconds == FOREVER and is_quoted:
         result = "quoted"
-    if "may not have recovered" in " ".join(done.stdout.split()):
+    if "is not retried after" in " ".join(done.stdout.split()):
         result += ", with an untried server"
     return result, done.stdout + done.stderr
 

@@ -92,9 +92,7 @@ case_hasty_retransmission() { # slow
 
 # A run that never recovers loses the points of a search, although other runs make enough progress.
 case_stuck_run() { # slow
-  sed -i \
-    's/"counter": true/&, "workload_version": 2/; s/"duration"/"liveness": {"bound": "60s"}, &/' \
-    counter.json
+  sed -i 's/"duration"/"liveness": {"bound": "60s"}, &/' counter.json
   graded 0 correct --test visible
   graded 1 stuck --test visible
   says 'n0 is stuck or too slow'

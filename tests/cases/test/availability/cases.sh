@@ -14,7 +14,7 @@ case_hung_server_behind_failover() { # slow cpu=60
   killed 0; says 'left still ignores write'
   use_released_modules
   gateways hangs RespStore '' 7001 7002
-  isolated 0; says 'left may not have recovered'
+  isolated 0; says 'left is not retried'
   isolated 0 --runs 2; says 'left is not retried'
 }
 

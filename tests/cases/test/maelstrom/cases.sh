@@ -103,13 +103,12 @@ case_node_names() {
   exits 0 node named.py n1,n2
 }
 
-# Envelopes that Maelstrom rejects fail, except in version 1 of the workloads.
+# Envelopes that Maelstrom rejects fail.
 case_envelopes() { # slow
   exits 0 odd integer-id -w echo --node-count 1
   for variant in null-id unknown-key empty-line; do
     exits 1 odd $variant -w echo --node-count 1
   done
-  exits 0 odd empty-line -w echo --node-count 1 --set /config/workload_version=1
 }
 
 # A node or function that stops answering does not pass, but a follower may refuse every request.
@@ -143,10 +142,15 @@ case_names_in_reports() { # slow
   exits 2 odd control -w echo --node-count 2 --set '/config/node_names=["a"]'
 }
 
-# A flag with a typographic dash, and a limited interval, get a warning.
+# What a test would not do is refused, and a limited interval gets a warning.
 case_flags_without_effect() {
-  exits 0 odd –-nemesis -w echo --node-count 1 --nemesis pause --nemesis-interval 7
-  says 'typographic dash'; says 'half of the time limit'
+  exits 2 odd –-nemesis -w echo --node-count 1; says 'typographic dash'
+  exits 2 odd plain -w echo --node-count 1 --nemesis partition; says 'a single node'
+  exits 2 odd plain -w kafka --key-count 17; says 'at most 16'
+  exits 2 odd plain -w echo --nodes n1,n1; says 'choose other names'
+  exits 2 odd plain -w echo --env ASAN_OPTIONS=detect_leaks=1; says 'LeakSanitizer cannot run'
+  exits 0 odd plain -w echo --node-count 1 --nemesis pause --nemesis-interval 7
+  says 'half of the time limit'
 }
 
 # Faults select a node's messages by the type and fields of their bodies.

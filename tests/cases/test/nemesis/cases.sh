@@ -39,7 +39,7 @@ case_torn_append() { # slow
   grep -q tearable found/*[0-9a-f].json
 }
 
-# auto restarts a server only if its file does, and a pass names the faults that no run had.
+# auto restarts a server without state if its file does, and a pass names the untried faults.
 case_auto() { # slow
   . ./setup.sh
   probe 0 --nemesis auto --runs 4 --format json

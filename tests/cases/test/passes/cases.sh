@@ -273,8 +273,6 @@ case_lazy_nodes() { # slow
   lazy 0 correct -w lin-kv --node-count 1 --time-limit 1 --rate 1
   lazy 4 correct -w g-counter --node-count 3 --time-limit 1 --rate 1; says 'no update was invoked'
   lazy 0 followers -w unique-ids --node-count 3 --time-limit 5
-  lazy 0 correct -w lin-kv --node-count 2 --concurrency 1 --time-limit 2
-  says 'some nodes get no client'
 }
 
 # Successful reads do not excuse a cluster whose updates fail.
